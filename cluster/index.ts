@@ -1,6 +1,8 @@
 // The live cluster's public API, for `bin`. Heavy modules are imported on first use.
+
 import type { Scene } from '#scene';
 import type { AuthorError, Exercise } from '../exercises/index.ts';
+import type { Step } from '../grader/index.ts';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { InstallRequest, InstallResult } from './addons/helm/install.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
@@ -276,8 +278,10 @@ export async function playUnfinished(
   root: string,
   signal: AbortSignal,
   onEvent: (event: SceneEvent) => void,
+  failingStep: Step | undefined,
 ): Promise<SceneEvent[]> {
-  return (await import('./scenes/rehearse-scene.ts')).playUnfinished(scene, root, signal, onEvent);
+  const scenes = await import('./scenes/rehearse-scene.ts');
+  return scenes.playUnfinished(scene, root, signal, onEvent, failingStep);
 }
 
 /** Plays an exercise's scene on a simulated cluster and returns its authoring errors. */

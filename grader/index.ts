@@ -41,7 +41,7 @@ export { describeSkippedTests, describeWaitingTests } from './report/pending-tes
 export { withReadablePath } from './report/readable-path.ts';
 export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';
-export { formatStepReport } from './report/step-report.ts';
+export { describeOtherStep, formatStepReport } from './report/step-report.ts';
 export { parseStepNumber, translateAwaitedStep, translateStepTitle } from './report/step-title.ts';
 export { formatTextReport, formatTypeErrors } from './report/text.ts';
 export { trapLines } from './report/trap-lines.ts';
@@ -54,6 +54,7 @@ export { getSimulationTitle, listSimulationParts } from './simulation/built-simu
 export { MissingPartError } from './simulation/missing-part-error.ts';
 export type { SimulationFrame, SimulationInput } from './simulation/simulation-frame.ts';
 export type { Simulator } from './simulation/simulator.ts';
+export { isEdited, parseDeclarations } from './solution/declarations.ts';
 export { fingerprintFile, fingerprintWithImports } from './solution/fingerprint.ts';
 export { toolFolders } from './solution/resolve-import.ts';
 export { SourceTree } from './solution/source-tree.ts';
@@ -62,7 +63,6 @@ export { getSuiteHash, suiteHashesPath } from './suite-hashes.ts';
 export { hasTraps, withTraps } from './traps/with-traps.ts';
 export { listAdvice } from './verdict/advice.ts';
 export { redactForClass } from './verdict/class-view.ts';
-export { isGroupPassed } from './verdict/group-passed.ts';
 export {
   type Difference,
   parseResultRecord,
@@ -86,6 +86,7 @@ export {
 export {
   type EvaluatedStep,
   evaluateSteps,
+  findFailures,
   getCurrentStep,
   getExerciseSteps,
   maskLaterFailures,
@@ -96,5 +97,6 @@ export {
   getAwaitedStep,
   getTestsState,
   isFailure,
+  listFailures,
   type TestsState,
 } from './verdict/rules/test-state.ts';

@@ -15,7 +15,7 @@ export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
 export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/permissions.ts';
 export { checkWorkspaceExists } from './disk/state-lock.ts';
 export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './editor.ts';
-export { findLineToEdit, hasStepTodo } from './find-line-to-edit.ts';
+export { findLineToEdit } from './find-line-to-edit.ts';
 export { chooseFailingTest, chooseTest } from './grading/choose-test.ts';
 export { type RegradeListener, refreshStatus, type StatusScope } from './grading/refresh-status.ts';
 export {

@@ -23,7 +23,7 @@ export {
 export { compareLines, compareSpans, maxDifferences } from './exercise/difference.ts';
 export { evaluateBySteps, type SteppedRecord } from './exercise/evaluate-by-steps.ts';
 export { findExercise } from './exercise/find-exercise.ts';
-export { firstFailure, getFocusedStep } from './exercise/focused-step.ts';
+export { firstFailure, getFocusedStep, getVerdictState } from './exercise/focused-step.ts';
 export { GradingRunner } from './exercise/grading-runner.ts';
 export { getGroupHints, type OpenHints, requestHint, suggestHintGroup } from './exercise/hints.ts';
 export { PreviewRenderer } from './exercise/preview-renderer.ts';
@@ -73,7 +73,7 @@ export { createProgressPort } from './ports/progress-port.ts';
 export { createSimulatorPort } from './ports/simulator-port.ts';
 export { createWorkspacePort } from './ports/workspace-port.ts';
 export type { RunnerAction } from './runner-action.ts';
-export { findFirstFailing } from './scene/find-first-failing.ts';
+export { findFailingStep, findFirstFailing } from './scene/find-first-failing.ts';
 export { sanitizeSceneEvent } from './scene/sanitize-scene-event.ts';
 export { ScenePlayer } from './scene/scene-player.ts';
 export {

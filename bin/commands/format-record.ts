@@ -15,7 +15,6 @@ import {
   translateStepTitle,
 } from '../../grader/index.ts';
 import { getPassedSteps, type Progress } from '../../learner/index.ts';
-import { line, plainText, wrapLine } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { shouldUseColor } from '../terminal.ts';
@@ -66,25 +65,20 @@ export function formatEarlyFailure(
 export function formatRecord(
   record: ResultRecord,
   exercise: Exercise,
-  options: Pick<GradeCommandOptions, 'view' | 'unfold'>,
+  options: Pick<GradeCommandOptions, 'view' | 'unfold' | 'watch'>,
   progress: Progress,
 ): string {
   const steps = getExerciseSteps(exercise);
   const passedBefore = getPassedSteps(progress, exercise.id, steps);
   const rules = listRules(exercise, chooseLanguage(progress.language).language);
-  const reportOptions = { paint: getVerdictPaint(), unfold: options.unfold, rules };
+  // Leave room for the shell's prompt, or for the message that `--watch` adds.
+  const rows = (process.stdout.rows || 24) - (options.watch ? 4 : 1);
+  const reportOptions = { paint: getVerdictPaint(), unfold: options.unfold, rules, rows };
   if (options.view === 'practice' && record.tests.length > 0)
     return formatStepReport(record, { ...reportOptions, steps, passedBefore });
   return formatTextReport(applyView(record, exercise, options), exercise, reportOptions);
 }
 
-/** 80 columns, minus the indent and `Rule 10: `. */
-const ruleWidth = 67;
-
-/**
- * Returns the brief's rules. Translations are wrapped here, because the report only breaks lines at
- * spaces.
- */
 function listRules(exercise: Exercise, language: string): Rule[] {
   const [original, localized] = [
     readTextFile(exercise, 'brief'),
@@ -92,8 +86,5 @@ function listRules(exercise: Exercise, language: string): Rule[] {
   ];
   const rules = parseRules(original.text, getExerciseSteps(exercise));
   if (localized.language === original.language) return rules;
-  return translateRules(rules, localized.text).map(({ translation, ...rule }) => ({
-    ...rule,
-    translation: translation && wrapLine(line(translation), ruleWidth).map(plainText).join('\n'),
-  }));
+  return translateRules(rules, localized.text);
 }

@@ -7,7 +7,7 @@ import {
 } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../exercises/index.ts';
-import { isGroupPassed, translateStepTitle } from '../../grader/index.ts';
+import { translateStepTitle } from '../../grader/index.ts';
 import {
   exerciseProgress,
   type LearnerSession,
@@ -15,7 +15,7 @@ import {
   revealHint,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { findExercise } from '../../presenter/index.ts';
+import { evaluateBySteps, findExercise, suggestHintGroup } from '../../presenter/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
@@ -28,7 +28,7 @@ interface HintOptions {
   readonly workspace?: string;
 }
 
-/** Prints the next hint for the first failing group, and records that it was shown. */
+/** Prints the next hint for the current failure, and records that it was shown. */
 export async function hint(
   id: string,
   levelArg: string | undefined,
@@ -52,11 +52,11 @@ export async function hint(
 }
 
 /**
- * Returns the hints for the requested group, or else for the first group that fails.
+ * Returns the hints for the requested group, or else for the one that the verdict leads with.
  * Throws UsageError if there is none.
  */
 function chooseGroupHints(
-  { workspace }: LearnerSession,
+  { workspace, outline, progress }: LearnerSession,
   exercise: Exercise,
   language: string,
   requestedGroup: string | undefined,
@@ -64,9 +64,10 @@ function chooseGroupHints(
   const allHints = readHints(exercise, language);
   if (requestedGroup !== undefined)
     return findGroupHints(allHints, resolveGroup(exercise.id, requestedGroup));
-  const tests = readVerdict(workspace, exercise)?.tests ?? [];
-  const failing = allHints.find(({ group }) => !isGroupPassed(tests, group));
-  if (failing) return failing;
+  const verdict = readVerdict(workspace, exercise);
+  const { record } = evaluateBySteps(verdict, { outline, progress: progress.read() });
+  if (record?.status !== 'passed')
+    return findGroupHints(allHints, suggestHintGroup({ hints: allHints }, record)!);
   throw new UsageError(
     t('Every test group in {id} passed the last time it was graded.', { id: exercise.id }),
     t('To see hints anyway, add --group TITLE.'),

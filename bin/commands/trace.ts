@@ -87,6 +87,7 @@ function formatTraceText({ exercise, seed, test, steps }: Trace): string {
     ...numberLines(steps, style.width, { digits }),
     [],
     line(t('Result')),
+    ...formatValue(t('failure::compared'), test.compared ?? null),
     ...formatValue(t('failure::expected'), test.expected),
     ...formatValue(t('failure::received'), test.received),
     ...test.message.split('\n').map((row) => line(`  ${row}`)),

@@ -1,4 +1,4 @@
-import { isFailure, type ResultRecord } from '../../grader/index.ts';
+import { listFailures, type ResultRecord } from '../../grader/index.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 
@@ -40,7 +40,7 @@ export async function listRunFailures(data: ClassData, { rows }: Gradebook): Pro
  */
 export function describeFailure(record: ResultRecord, previous?: ResultRecord | null): string {
   if (record.problem) return describeCause(record)!;
-  const failed = record.tests.filter(isFailure);
+  const failed = listFailures(record.tests);
   const broken = failed.filter(({ id }) =>
     previous?.tests.some((each) => each.id === id && each.status === 'passed'),
   );

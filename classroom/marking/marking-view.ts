@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
-import { formatFailure, getGroupRows, isFailure } from '../../grader/index.ts';
+import { formatFailure, getGroupRows, listFailures } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { getUploadId, needsMarking } from '../adjustments/add-marking.ts';
 import { listAttempts } from '../adjustments/choose-attempt.ts';
@@ -241,7 +241,7 @@ export async function getWorkView(
           },
         )
       : [],
-    failures: (record?.tests ?? []).filter(isFailure).map((test) => ({
+    failures: listFailures(record?.tests ?? []).map((test) => ({
       title: `${test.group}: ${test.name}`,
       text: formatFailure(test),
     })),

@@ -4,8 +4,8 @@ import {
   describeWaitingTests,
   formatFailure,
   getGroupRows,
-  isFailure,
   isInProgress,
+  listFailures,
   wording as reportWords,
 } from '../../grader/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
@@ -65,7 +65,7 @@ function renderComment({ line, text, code }: PlacedComment): Markup {
 const tones = { passed: 'good', waiting: 'quiet', wrong: 'bad' } as const;
 
 function renderRecord({ exercise }: ExerciseFeedback, record: ResultRecord): Markup {
-  const failed = record.tests.filter(isFailure);
+  const failed = listFailures(record.tests);
   const undecided = [
     describeWaitingTests(record.tests),
     record.problem ? '' : describeSkippedTests(record.tests),

@@ -1,7 +1,8 @@
-import { joinItems, joinWithAnd, t } from '../../text/messages.ts';
+import type { Step } from '../../grader/index.ts';
+import { joinItems, joinSentences, joinWithAnd, t } from '../../text/messages.ts';
 // Describes the code that the reference solution fills in for while a scene plays.
 import type { InstrumentedFile, Task } from './reference-fallback.ts';
-import type { SceneEnd } from './scene-event.ts';
+import { describeFailingStep, type SceneEnd } from './scene-event.ts';
 
 /** Explains why the reference solution replaces the whole file. */
 export function describeTakeover(missing: Task, actsShown: number): string {
@@ -13,12 +14,14 @@ export function describeTakeover(missing: Task, actsShown: number): string {
     : t("You haven't written {task} yet, so this scene uses the reference solution.", { task });
 }
 
-/** Builds the end event for a file that works so far, but still lacks `next`. */
-export function createUnfinishedEnd(next: Task): SceneEnd {
-  const text = t(
-    "The reference solution filled in for the code you haven't written yet. Write {task}, then watch again.",
-    { task: formatTask(next) },
-  );
+/** Builds the end event for a file that got through the scene, but still lacks `next`. */
+export function createUnfinishedEnd(next: Task, failingStep?: Step): SceneEnd {
+  const text = joinSentences([
+    t("The reference solution filled in for the code you haven't written yet."),
+    failingStep && failingStep.number !== next
+      ? describeFailingStep(failingStep)
+      : t('Write {task}, then watch again.', { task: formatTask(next) }),
+  ]);
   return { kind: 'end', ok: false, outcome: 'right', text };
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Scene } from '#scene';
 import { readCatalog, secretFiles, storyId } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
-import { courseRoot, listSimulationParts } from '../../grader/index.ts';
+import { courseRoot, listSimulationParts, type Step } from '../../grader/index.ts';
 import { t } from '../../text/messages.ts';
 import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/cluster-options.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
@@ -49,10 +49,18 @@ export async function playUnfinished(
   root: string,
   signal?: AbortSignal,
   onEvent?: OnEvent,
+  failingStep?: Step,
 ): Promise<SceneEvent[]> {
   const ownIds = Object.keys(scene.listens);
   try {
-    return await playInSandboxes(scene, { root, ownIds, fallback: 'unwritten', signal, onEvent });
+    return await playInSandboxes(scene, {
+      root,
+      ownIds,
+      fallback: 'unwritten',
+      failingStep,
+      signal,
+      onEvent,
+    });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     const text = t("Your file can't be loaded: {reason}", {
@@ -88,12 +96,13 @@ interface PlayOptions {
   readonly ownIds: readonly string[];
   readonly fallback: FallbackMode;
   readonly hasPassed?: boolean;
+  readonly failingStep?: Step | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onEvent?: OnEvent | undefined;
 }
 
 async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<SceneEvent[]> {
-  const { root, ownIds, fallback, hasPassed, signal, onEvent } = options;
+  const { root, ownIds, fallback, hasPassed, failingStep, signal, onEvent } = options;
   // The story simulation uses every exercise in the cluster, so take the list from there. Importing
   // `partNames` would pull the cluster's code into the site's bundle.
   const ids = [...listSimulationParts(storyId), ...ownIds];
@@ -130,6 +139,7 @@ async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<Scen
       ...learnerBundle,
       open,
       hasPassed,
+      failingStep,
       ...(fallback === 'unwritten' && { openStandalone }),
     };
     const result = await simulateScene(scene, setup, (event) => {

@@ -1,5 +1,6 @@
 import type { Mismatch } from '#scene';
 import type { ClusterPicture } from '#simulation';
+import { type Step, translateStepTitle } from '../../grader/index.ts';
 import { joinSentences, t } from '../../text/messages.ts';
 
 /**
@@ -54,10 +55,24 @@ export interface SceneEnd {
   outcome?: 'right' | 'wrong' | 'stopped';
 }
 
-/** Describes the expected and actual outcome in one sentence, followed by any advice. */
-export function describeMismatch({ expected, actual, advice = '' }: Mismatch): string {
+/**
+ * Describes the expected and actual outcome in one sentence, followed by any advice. The tests know
+ * more than a scene does, so their `failingStep` replaces advice about other steps.
+ */
+export function describeMismatch(
+  { expected, actual, advice = '', steps }: Mismatch,
+  failingStep?: Step,
+): string {
+  const disagrees = failingStep && steps && !steps.includes(failingStep.number);
   return joinSentences([
     t('The scene expected {expected}, but {actual}.', { expected, actual }),
-    advice,
+    disagrees ? describeFailingStep(failingStep) : advice,
   ]);
+}
+
+export function describeFailingStep({ number, title }: Step): string {
+  return t('Start with step {step}, "{title}", which doesn\'t pass its tests yet.', {
+    step: number,
+    title: translateStepTitle(title),
+  });
 }

@@ -1,6 +1,7 @@
 import type { Pod } from 'course/kit';
 import type { Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
+import type { Step } from '../../grader/index.ts';
 import { joinSentences, t } from '../../text/messages.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
@@ -38,6 +39,8 @@ export interface SceneSetup
   openStandalone?(isReference: boolean): Promise<SceneCluster['call']>;
   /** The files have passed, but no live cluster is available. The scene ends as it would on one. */
   readonly hasPassed?: boolean;
+  /** The step that the verdict says to fix. The scene never points to another one. */
+  readonly failingStep?: Step | undefined;
   /** Maps a stack trace to a line in the learner's file. */
   locate(stack: string): { readonly file: string; readonly line: number } | null;
 }
@@ -65,7 +68,7 @@ export async function simulateScene(
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
   if (setup.hasPassed) return simulatePassed(scene, setup, onEvent);
-  const { standIns, isUnwritten, firstTask } = setup;
+  const { standIns, isUnwritten, firstTask, failingStep } = setup;
   const replayWithReference = async (missing: Task, actsShown: number, next: Task) => {
     const text = describeTakeover(missing, actsShown);
     onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
@@ -74,7 +77,7 @@ export async function simulateScene(
       if (event.kind === 'step' ? ++act > actsShown : act >= actsShown)
         onEvent(asReference(event, scene));
     });
-    return end.outcome === 'right' ? createUnfinishedEnd(next) : end;
+    return end.outcome === 'right' ? createUnfinishedEnd(next, failingStep) : end;
   };
   if (isUnwritten) return replayWithReference(firstTask, 0, firstTask);
 
@@ -92,7 +95,7 @@ export async function simulateScene(
   const next = missingSteps.length > 0 ? Math.min(...missingSteps) : missing;
   if (missing) return replayWithReference(missing, acts, next!);
   for (const event of lastAct) onEvent(event);
-  return next && end.outcome === 'right' ? createUnfinishedEnd(next) : end;
+  return next && end.outcome === 'right' ? createUnfinishedEnd(next, failingStep) : end;
 }
 
 /**
@@ -179,7 +182,7 @@ async function playOnce(scene: Scene, setup: SceneSetup, isReference: boolean, o
     const isRight = typeof result === 'string';
     const text = isRight
       ? t('Everything went as expected, but the tests check more than this scene does.')
-      : describeMismatch(result);
+      : describeMismatch(result, setup.failingStep);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
     return isRight ? { end, sentence: result } : { end, blamed: result.steps };
   } catch (error) {

@@ -105,8 +105,9 @@ export class Board {
     }
     const { text, step } = rule;
     return {
-      expected: t('{rule} (step {step})', { rule: text, step }),
+      expected: text,
       actual: problem,
+      advice: t('See step {step}.', { step }),
       steps: [step],
     };
   }

@@ -44,7 +44,7 @@ export interface Scene {
 export interface Mismatch {
   readonly expected: string;
   readonly actual: string;
-  /** Whole sentences that follow, such as "See step 4." */
+  /** Whole sentences that follow, such as "See step 4." Omitted if the tests blame another step. */
   readonly advice?: string;
   /**
    * The exercise steps that may be responsible. If the learner hasn't written any of them yet, the

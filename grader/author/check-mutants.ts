@@ -44,7 +44,7 @@ export async function checkMutants(
       findings.push(
         createFinding('fails only tests with random input', 'add a test with a fixed input'),
       );
-    const failure = formatFirstFailure(result);
+    const failure = formatFirstFailure(result, exercise);
     if (failure !== null) feedback.set(mutant.name, failure);
   }
   if (record) recordFeedback(exercise, feedback);

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
+import { AuthorError, type Exercise, readTextFile, secretFiles } from '../../exercises/index.ts';
+import { parseRules } from '../report/brief-rules.ts';
 import { formatFailure } from '../report/format-failure.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { isFailure } from '../verdict/rules/test-state.ts';
+import { getExerciseSteps } from '../verdict/rules/steps.ts';
+import { listFailures } from '../verdict/rules/test-state.ts';
 
 /**
  * The first failure that a learner would see for each mutant, keyed by mutant name, in the order of
@@ -11,10 +13,18 @@ import { isFailure } from '../verdict/rules/test-state.ts';
  */
 export type Feedback = ReadonlyMap<string, string>;
 
-/** Formats the first failure as a learner would see it. Returns null if no test failed. */
-export function formatFirstFailure({ tests }: ResultRecord, _exercise?: Exercise): string | null {
-  const first = tests.find(isFailure);
-  return first ? formatFailure(first, { fold: true }) : null;
+/**
+ * Formats the first screen of the leading failure, or returns null if no test failed. It leaves out
+ * blank lines and the rules' text, so that rewording a brief rarely changes the recording. The
+ * other tests don't reorder the rules here, because most of them are skipped.
+ */
+export function formatFirstFailure({ tests }: ResultRecord, exercise: Exercise): string | null {
+  const [first] = listFailures(tests);
+  if (!first) return null;
+  const rules = parseRules(readTextFile(exercise, 'brief').text, getExerciseSteps(exercise)).map(
+    (rule) => ({ ...rule, translation: '…' }),
+  );
+  return formatFailure(first, { fold: true, rules }).replaceAll('\n\n', '\n');
 }
 
 /** Writes the golden file that `checkFeedback` compares against. */
@@ -47,5 +57,5 @@ function formatFeedbackFile(feedback: Feedback): string {
  * a status symbol and indents its other lines.
  */
 function formatSection([name, failure]: readonly [name: string, failure: string]): string {
-  return `# ${name}\n\n${failure}\n`;
+  return `# ${name}\n${failure}\n`;
 }

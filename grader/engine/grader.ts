@@ -2,7 +2,9 @@ import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { createResultRecord, defaultSeed, type GradingOutcome } from '../verdict/result.ts';
+import { getExerciseSteps } from '../verdict/rules/steps.ts';
 import { explainFailure, type RerunTest } from './causes/explain-failure.ts';
+import { markRootCause } from './causes/find-root-cause.ts';
 import { declaredTypes } from './declared/declared-types.ts';
 import { readExerciseTexts } from './exercise-texts.ts';
 import type { RunOptions } from './grading-run.ts';
@@ -201,9 +203,16 @@ export class Grader {
       const problem =
         'run' in outcome && submission.findSyntaxError(outcome.run.problem?.message ?? '');
       if (problem) return { problem };
-      if ('internalError' in outcome || !needsDiagnosis(request)) return { ...outcome, submission };
+      if ('internalError' in outcome) return { ...outcome, submission };
+      const solution = {
+        steps: getExerciseSteps(exercise),
+        stub: texts.stub,
+        source: submission.getText(file),
+      };
+      const run = { ...outcome.run, tests: markRootCause(outcome.run.tests, solution) };
+      if (!needsDiagnosis(request)) return { run, submission };
       const rerun = this.createRerunner(command, submission, options, signal);
-      return { run: await explainFailure(outcome.run, exercise, submission, rerun), submission };
+      return { run: await explainFailure(run, exercise, submission, rerun), submission };
     } catch (error) {
       if (error instanceof SubmissionProblem) return { problem: error };
       throw error;

@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../verdict/record.ts';
-import { isFailure } from '../verdict/rules/test-state.ts';
+import { listFailures } from '../verdict/rules/test-state.ts';
 import { escapeMarkdown, formatCodeBlock } from './escape-markdown.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, getGroupRows } from './graded-exercise.ts';
@@ -36,7 +36,7 @@ export function formatExerciseMarkdown({ exercise, record }: GradedExercise): st
 
 /** Formats the failures. The class view of a record may have nothing but a failure's name. */
 function formatFailures(record: ResultRecord): string[] {
-  const failed = record.tests.filter(isFailure);
+  const failed = listFailures(record.tests);
   const detailed = failed
     .filter((test) => test.message || test.at || test.output)
     .slice(0, maxDetailedFailures);

@@ -15,8 +15,6 @@ it.each([
   ['works', 'rules 1 and 3.', [1, 3], ''],
   ['works', 'A case, rule 1.', [1], 'A case.'],
   ['works', 'Rule 1 says so.', [1], 'Rule 1 says so.'],
-  ['works', 'Rule 1: the last call to f below.', [1], 'The test checks the last call to f below.'],
-  ['works', 'Rule 1: No port. Where it goes.', [1], 'No port. The test checks where it goes.'],
   ['works', 'Rule 1: what is sent must be kept.', [1], 'what is sent must be kept.'],
   ['works', 'A case.', [3, 4], 'A case.'],
 ])('the name “%s” with the message “%s” refers to rules %j', (name, message, numbers, note) => {
@@ -57,6 +55,17 @@ it('quotes only the rule that the note blames, even if another one mentions the 
   const differences = [{ at: 'size', expected: null, received: '0' }];
   const test = { ...createFailedTest('works (rules 1, 2)', 'Rule 2: an empty list.'), differences };
   expect(splitFailure(test, all).rules.map(({ number }) => number)).toEqual([2]);
+});
+
+it('leads with the rule whose other tests fail too', () => {
+  const test = createFailedTest('works (rules 3 and 4)', '');
+  const tests = [test, createFakeTest('Get', 'a (rule 3)'), createFailedTest('b (rule 4)', '')];
+  expect(formatFailure(test, { rules, tests })).toContain('Rule 4: Four.\n  Rule 3: Three.');
+});
+
+it("keeps the suite's order if the other tests don't tell the rules apart", () => {
+  const test = createFailedTest('works', 'Rules 4 and 3: A case.');
+  expect(formatFailure(test, { rules })).toContain('Rule 4: Four.\n  Rule 3: Three.');
 });
 
 it('lists the calling lines after the location', () => {

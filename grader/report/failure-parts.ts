@@ -1,6 +1,7 @@
 import { t } from '../../text/messages.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { getGroupRules, type Rule } from './brief-rules.ts';
+import { listCitedRules, stripRulesFromName, stripRulesFromNote } from './cited-rules.ts';
 import { rankRules } from './rank-rules.ts';
 
 /** A failed test's name and message, split into parts that can be laid out separately. */
@@ -22,11 +23,6 @@ export interface FailureParts {
   readonly input: string;
 }
 
-const ruleMention = String.raw`[Rr]ules? (\d+(?:(?:, | and | to )\d+)*)`;
-const mentionInName = new RegExp(String.raw` \(${ruleMention}\)$`);
-const leadingMention = new RegExp(String.raw`^${ruleMention}(?:[:;.]\s+|\.?$)`);
-const trailingMention = new RegExp(String.raw`, ${ruleMention}(?=\.?$)`, 'm');
-
 /** The engine puts a diagnosed cause on the first line of a message. */
 const causePattern =
   /^(?:Your file remembers|Your code (?:returned|gave) a Promise|`[^`]+` (?:changed its argument|threw |returned an error)).*/;
@@ -34,9 +30,13 @@ const randomInputPattern = /^Found with random input\./m;
 
 /**
  * Splits a failure into its parts. If there are no rules, the name and the note keep their rule
- * numbers.
+ * numbers. The verdict's other `tests` help to tell which rule was broken.
  */
-export function splitFailure(test: TestResult, allRules: readonly Rule[]): FailureParts {
+export function splitFailure(
+  test: TestResult,
+  allRules: readonly Rule[],
+  tests: readonly TestResult[] = [],
+): FailureParts {
   const cause = causePattern.exec(test.message)?.[0] ?? '';
   const rest = test.message.slice(cause.length).trim();
   const end = randomInputPattern.exec(rest)?.index ?? rest.length;
@@ -44,30 +44,16 @@ export function splitFailure(test: TestResult, allRules: readonly Rule[]): Failu
   const input = rest.slice(end);
   if (allRules.length === 0)
     return { name: test.name, cause, rules: [], mostRelevant: [], note, input };
-  const mentioned = cause ? [] : findRules(test, note, allRules);
-  // A note that mentions rules has already diagnosed this case, so no other rules are added.
-  const isDiagnosed = leadingMention.test(note) || trailingMention.test(note);
-  const mostRelevant = cause ? [] : rankRules(test, mentioned, isDiagnosed ? mentioned : allRules);
+  const mentioned = cause ? [] : findRules(test, allRules);
+  const mostRelevant = cause ? [] : rankRules(test, mentioned, allRules, tests);
   return {
-    name: test.name.replace(mentionInName, ''),
+    name: stripRulesFromName(test.name),
     cause,
     rules: allRules.filter((rule) => mentioned.includes(rule) || mostRelevant.includes(rule)),
     mostRelevant,
-    note: completeCaptions(note.replace(leadingMention, '').replace(trailingMention, '')),
+    note: stripRulesFromNote(note),
     input,
   };
-}
-
-/** Matches a phrase that only names the compared value, such as "Where the packet goes." */
-const captionPattern =
-  /(?<=^|\. )(?:what|where|which|whether|how (?:many|often|long)|the (?:last call to|keys in|revisions of)) (?:(?! must | should )[^.,:;?\n])+(?=\.?$)/i;
-
-/** Turns a caption into a sentence. Shown by itself as a note, it would seem to be cut off. */
-function completeCaptions(note: string): string {
-  return note.replace(
-    captionPattern,
-    (caption) => `The test checks ${caption[0]!.toLowerCase()}${caption.slice(1)}`,
-  );
 }
 
 /** Records are always in English, so the grader's most common note is translated for display. */
@@ -77,19 +63,10 @@ function translateThrown(note: string): string {
   );
 }
 
-/**
- * Returns the rules that a failure mentions. The note takes precedence over the name, because it is
- * about one specific case.
- */
-function findRules({ name, group }: TestResult, note: string, allRules: readonly Rule[]): Rule[] {
-  const mentioned =
-    leadingMention.exec(note) ??
-    trailingMention.exec(note) ??
-    mentionInName.exec(name) ??
-    new RegExp(String.raw`\b${ruleMention}`).exec(note);
-  const ranges = [...(mentioned?.[1] ?? '').matchAll(/(\d+)(?: to (\d+))?/g)];
-  const rules = allRules.filter(({ number }) =>
-    ranges.some(([, first, last = first]) => number >= Number(first) && number <= Number(last)),
+/** Returns the rules that a failure cites, or else those of its group. */
+function findRules(test: TestResult, allRules: readonly Rule[]): Rule[] {
+  const rules = listCitedRules(test).flatMap((cited) =>
+    allRules.filter(({ number }) => number === cited),
   );
-  return rules.length > 0 ? rules : getGroupRules(group, allRules);
+  return rules.length > 0 ? rules : getGroupRules(test.group, allRules);
 }

@@ -1,4 +1,4 @@
-import { padToWidth } from '../../text/index.ts';
+import { line, padToWidth, plainText, sliceToWidth, widthOf, wrapLine } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
@@ -26,105 +26,188 @@ export interface FailureOptions {
   readonly rules?: readonly Rule[];
   /** The likely type error, already formatted. */
   readonly typeError?: string;
+  /** All of the verdict's tests, which help to tell which rule was broken. */
+  readonly tests?: readonly TestResult[];
+  /** The rows that a folded failure may take, from its title on. */
+  readonly rows?: number | undefined;
 }
 
-/** The most differences that a folded failure shows. */
-const maxFoldedDifferences = 3;
+/** How much of a failure's summary to show. */
+interface Detail {
+  readonly rules: number;
+  readonly differences: number;
+  /** The most rows for one rule, value, quoted call or excerpt of the output. */
+  readonly rowsEach: number;
+  readonly hasBlankLines: boolean;
+}
 
-/** A folded failure starts with this much output. Longer output follows in full at the end. */
-const maxLeadingOutputLines = 5;
+const fullDetail: Detail = {
+  rules: Infinity,
+  differences: Infinity,
+  rowsEach: Infinity,
+  hasBlankLines: true,
+};
+
+/** A folded failure uses the first of these that leaves room for the calls. */
+const foldedDetails: readonly Detail[] = [
+  { rules: 3, differences: 3, rowsEach: 12, hasBlankLines: true },
+  { rules: 3, differences: 2, rowsEach: 8, hasBlankLines: false },
+  { rules: 2, differences: 1, rowsEach: 6, hasBlankLines: false },
+  { rules: 1, differences: 1, rowsEach: 5, hasBlankLines: false },
+  { rules: 1, differences: 1, rowsEach: 3, hasBlankLines: false },
+  { rules: 1, differences: 1, rowsEach: 2, hasBlankLines: false },
+];
+
+/** The rows that the calls get at the expense of further differences, and of anything else. */
+const [preferredCallRows, minCallRows] = [8, 4];
+
+/** What `grade` leaves for a failure in a terminal with 24 rows. */
+const defaultRows = 19;
+
+/** A folded failure includes this much output. Longer output precedes it in full. */
+const maxOutputLines = 5;
 
 /** The width that a folded failure is laid out for. */
 const columns = 80;
 
-/** In a folded failure, a longer note is printed after the values instead of before them. */
-const maxLeadingNoteChars = 4 * columns;
+interface Style extends Detail {
+  readonly paint: Paint;
+  readonly fold: boolean;
+}
 
 /**
  * Formats a failed test: its cause or rule, what differs or where it threw, and what the test did.
  * Unless folded, it also shows both values in full.
  */
-export function formatFailure(
-  test: TestResult,
-  { paint = plainPaint, fold = false, rules = [], typeError = '' }: FailureOptions = {},
-): string {
-  const differences = (test.differences ?? []).map(withReadablePath);
-  const fullValues = fold && differences.length > 0 ? [] : getFullValues(test);
-  const parts = splitFailure(test, rules);
-  const isLong = fold && parts.note.length > maxLeadingNoteChars;
-  const note = isLong ? [] : indent(parts.note);
-  const style = { paint, fold };
+export function formatFailure(test: TestResult, options: FailureOptions = {}): string {
+  const { paint = plainPaint, fold = false, rules = [], rows = defaultRows } = options;
+  const parts = splitFailure(test, rules, options.tests);
   const printed = test.output ? test.output.trimEnd().split('\n') : [];
-  const leadingCount = fold ? maxLeadingOutputLines : 0;
-  const blocks = [
-    [
-      paint('bad', `✗ ${translateStepTitle(test.group)}: `) + paint('strong', parts.name),
-      ...(test.trap ? [formatTrap(test.trap), ''] : []),
-      ...indent(parts.cause),
-      ...indent(typeError),
-      ...outputLines(printed.slice(0, leadingCount), printed.length > leadingCount, paint),
-      ...ruleLines(parts),
-      ...(parts.rules.length > 0 && note.length > 0 ? [''] : []),
-      ...note,
-    ],
-    [
-      ...(test.compared ? [`  compared  ${test.compared}`] : []),
-      ...differenceLines(fold ? mergeDifferences(differences) : differences, style),
-    ],
-    locationLines(test, paint),
-    ...fullValues.map(([label, value, tone]) => valueLines(label, value, tone, style)),
-    [...(isLong ? indent(parts.note) : []), ...indent(parts.input)],
-    callLines(test.did, style),
-    printed.length > leadingCount ? outputLines(printed, false, paint) : [],
-    test.seed === null ? [] : [`  ${wording.seed(test.seed)}`],
+  const format = (detail: Detail, calls: readonly string[], paint: Paint): string =>
+    joinBlocks(detail, [
+      ...summaryBlocks(test, parts, options.typeError ?? '', { ...detail, paint, fold }),
+      calls.length > 0
+        ? [
+            `  ${t('What the test did')}`,
+            ...calls.flatMap((call) => indent(paint('quiet', call), 4)),
+          ]
+        : [],
+      fold ? [] : outputLines(printed, paint),
+      test.seed === null ? [] : [`  ${wording.seed(test.seed)}`],
+    ]);
+  if (!fold) return format(fullDetail, test.did, paint);
+
+  const allCalls = callRows(test, rows);
+  const getRoom = (detail: Detail): number =>
+    rows - countRows(format(detail, allCalls, plainPaint)) + allCalls.length;
+  const fits = (detail: Detail): boolean =>
+    getRoom(detail) >=
+    Math.min(allCalls.length, detail.differences > 1 ? preferredCallRows : minCallRows);
+  const detail = foldedDetails.find(fits) ?? foldedDetails.at(-1)!;
+  const isOutputCut = printed.length > Math.min(maxOutputLines, detail.rowsEach);
+  return joinBlocks(fullDetail, [
+    isOutputCut ? outputLines(printed, paint) : [],
+    [format(detail, callRows(test, Math.max(1, getRoom(detail))), paint)],
+  ]);
+}
+
+function summaryBlocks(
+  test: TestResult,
+  parts: FailureParts,
+  typeError: string,
+  style: Style,
+): string[][] {
+  const { paint, fold, rowsEach } = style;
+  const differences = (test.differences ?? []).map(withReadablePath);
+  const prose = (text: string): string[] => (fold ? wrapProse(text) : indent(text));
+  const printed = fold && test.output ? test.output.trimEnd().split('\n') : [];
+  const fullValues = getFullValues(test).flatMap(([label, value, tone]) =>
+    valueLines(label, value, tone, style),
+  );
+  const heading = [
+    paint('bad', `✗ ${translateStepTitle(test.group)}: `) + paint('strong', parts.name),
+    ...(test.trap ? [formatTrap(test.trap)] : []),
+    ...prose(parts.cause),
+    ...truncate(prose(typeError), rowsEach),
+    ...outputLines(truncate(printed, Math.min(maxOutputLines, rowsEach)), paint),
+    ...ruleLines(parts, style),
   ];
+  const note = truncate(prose(parts.note), 2 * rowsEach);
+  return [
+    ...(parts.rules.length > 0 ? [heading, note] : [[...heading, ...note]]),
+    [
+      ...comparedLines(test),
+      ...(differences.length > 0
+        ? differenceLines(fold ? mergeDifferences(differences) : differences, style)
+        : fullValues),
+    ],
+    locationLines(test, style),
+    fold || differences.length === 0 ? [] : fullValues,
+    truncate(prose(parts.input), rowsEach),
+  ];
+}
+
+function joinBlocks({ hasBlankLines }: Detail, blocks: readonly (readonly string[])[]): string {
   return blocks
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
-    .join('\n\n');
+    .join(hasBlankLines ? '\n\n' : '\n');
 }
 
-type Style = Required<Pick<FailureOptions, 'paint' | 'fold'>>;
+function countRows(text: string): number {
+  return text.split('\n').reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0);
+}
 
-function outputLines(lines: readonly string[], isTruncated: boolean, paint: Paint): string[] {
+function truncate(rows: readonly string[], maxRows: number): string[] {
+  if (rows.length <= maxRows) return [...rows];
+  return [...rows.slice(0, maxRows - 1), `${sliceToWidth(rows[maxRows - 1]!, columns - 6)} …`];
+}
+
+function outputLines(lines: readonly string[], paint: Paint): string[] {
   if (lines.length === 0) return [];
-  const text = lines.join('\n') + (isTruncated ? ' …' : '');
-  return [`  ${t(wording.output)}`, ...indent(paint('quiet', text), 4)];
+  return [`  ${t(wording.output)}`, ...indent(paint('quiet', lines.join('\n')), 4)];
 }
 
-function ruleLines({ rules, mostRelevant }: FailureParts): string[] {
-  const quoted = rules.filter((rule) => mostRelevant.includes(rule));
+function ruleLines({ rules, mostRelevant }: FailureParts, style: Style): string[] {
+  const quoted = mostRelevant.slice(0, style.rules);
   return [
-    ...(quoted.length < rules.length ? indent(wording.checksRules(formatRuleNumbers(rules))) : []),
     ...quoted.flatMap(({ number, text, translation }) =>
-      indent(wrapProse(wording.rule(number, translation ?? text))),
+      truncate(wrapProse(wording.rule(number, translation ?? text)), style.rowsEach),
     ),
+    ...(quoted.length < rules.length ? indent(wording.checksRules(formatRuleNumbers(rules))) : []),
   ];
 }
 
-function wrapProse(text: string): string {
-  return text.replace(new RegExp(`(?=.{${columns - 3}})(.{1,${columns - 4}}) `, 'g'), '$1\n');
+function wrapProse(text: string, by = 2): string[] {
+  return text
+    ? wrapLine(line(text), columns - by).flatMap((row) => indent(plainText(row), by))
+    : [];
+}
+
+function comparedLines({ compared = '' }: TestResult): string[] {
+  const label = `  ${padToWidth(t('failure::compared'), labelWidth)}`;
+  return wrapProse(compared, 2 + labelWidth).map((row, i) => (i > 0 ? row : label + row.trim()));
 }
 
 function differenceLines(all: readonly Difference[], style: Style): string[] {
-  const shown = style.fold ? all.slice(0, maxFoldedDifferences) : all;
+  const shown = all.slice(0, style.differences);
   const omitted = all.length - shown.length;
-  return [
-    ...shown.flatMap(({ at, expected, received }) => [
-      ...(at ? valueLines(t('failure::differs'), at, 'strong', style) : []),
+  return shown.flatMap(({ at, expected, received }, i) => {
+    const more = omitted > 0 && i === shown.length - 1 ? wording.moreDifferences(omitted) : '';
+    return [
+      ...(at || more ? valueLines(t('failure::differs'), at + more, 'strong', style) : []),
       ...valueLines(t('failure::expected'), expected ?? t(wording.mustBeMissing), 'good', style),
       ...valueLines(t('failure::received'), received ?? t(wording.isMissing), 'bad', style),
-    ]),
-    ...(omitted > 0 ? [`  ${wording.moreDifferences(omitted)}`] : []),
-  ];
+    ];
+  });
 }
 
 /** Formats the location in the learner's code where the error was thrown. */
-function locationLines({ at, code, calledFrom }: TestResult, paint: Paint): string[] {
+function locationLines({ at, code, calledFrom }: TestResult, { paint, rowsEach }: Style): string[] {
   if (!at) return [];
   return [
     `  ${padToWidth(t('failure::at'), labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}${formatCallers(calledFrom)}`,
-    ...(code ? indent(addLineNumbers(code, at.line), 4) : []),
+    ...(code ? truncate(indent(addLineNumbers(code, at.line), 4), rowsEach) : []),
   ];
 }
 
@@ -159,24 +242,23 @@ function getFullValues(test: TestResult): LabeledValue[] {
   ];
 }
 
-function valueLines(label: string, value: string, tone: Tone, { paint, fold }: Style): string[] {
-  const rows = fold ? wrapValueLines(value, columns - labelWidth - 2) : value.split('\n');
-  if (rows.length > 1) return [`  ${label}`, ...indent(paint(tone, rows.join('\n')), 4)];
-  return [`  ${padToWidth(label, labelWidth - 1)} ${paint(tone, value)}`];
+function valueLines(label: string, value: string, tone: Tone, style: Style): string[] {
+  const { paint, fold, rowsEach } = style;
+  if (!fold && value.includes('\n')) return [`  ${label}`, ...indent(paint(tone, value), 4)];
+  const rows = fold ? truncate(wrapValueLines(value, columns - labelWidth - 4), rowsEach) : [value];
+  return rows.map(
+    (row, i) => `  ${padToWidth(i > 0 ? '' : label, labelWidth - 1)} ${paint(tone, row)}`,
+  );
 }
 
 const labelWidth = 10;
 
-function callLines(calls: readonly string[], { paint, fold }: Style): string[] {
-  if (calls.length === 0) return [];
-  const lines = (fold ? chooseCalls(calls) : calls).flatMap((call) => {
-    if (typeof call === 'number') return wording.moreCalls(call);
-    return fold ? wrapValueLines(call, columns - 4) : call;
-  });
-  return [
-    `  ${t('What the test did')}`,
-    ...lines.flatMap((call) => indent(paint('quiet', call), 4)),
-  ];
+function callRows(test: TestResult, maxRows: number): string[] {
+  const width = columns - 4;
+  const rows = chooseCalls(test.did).flatMap((call) =>
+    typeof call === 'number' ? wording.moreCalls(call) : wrapValueLines(call, width),
+  );
+  return truncate(rows, maxRows);
 }
 
 function indent(text: string, by = 2): string[] {

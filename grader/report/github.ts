@@ -1,5 +1,5 @@
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { getAwaitedStep, isFailure } from '../verdict/rules/test-state.ts';
+import { getAwaitedStep, listFailures } from '../verdict/rules/test-state.ts';
 import { escapeMarkdown } from './escape-markdown.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { formatFailure } from './format-failure.ts';
@@ -76,7 +76,7 @@ function getProblemAnnotations({ problem, exercise, submission }: ResultRecord):
 
 function getFailureAnnotations(record: ResultRecord): Annotation[] {
   const { submission } = record;
-  return record.tests.filter(isFailure).map((test) => ({
+  return listFailures(record.tests).map((test) => ({
     level: 'error',
     file: test.at?.file ?? submission.file,
     line: test.at?.line ?? 1,

@@ -1,7 +1,7 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, SourceLocation, TestResult } from '../verdict/record.ts';
 import { evaluateSteps, findFailures, type Step } from '../verdict/rules/steps.ts';
-import { isFailure } from '../verdict/rules/test-state.ts';
+import { listFailures } from '../verdict/rules/test-state.ts';
 import { wording } from './wording.ts';
 
 /**
@@ -10,9 +10,7 @@ import { wording } from './wording.ts';
  */
 export function formatLinesReport(record: ResultRecord, steps?: readonly Step[]): string {
   const { problem, tests, typeErrors, submission } = record;
-  const failures = steps
-    ? findFailures(evaluateSteps(steps, tests), tests)
-    : tests.filter((test) => isFailure(test));
+  const failures = steps ? findFailures(evaluateSteps(steps, tests), tests) : listFailures(tests);
   const fileStart: SourceLocation = { file: submission.file, line: 1, column: 1 };
   const diagnostics = [
     ...(problem
@@ -22,7 +20,7 @@ export function formatLinesReport(record: ResultRecord, steps?: readonly Step[])
       formatDiagnostic(
         test.at ?? fileStart,
         'error',
-        `${test.group}: ${test.name}. ${describeMismatch(test)}`,
+        `${test.group}: ${test.name}. ${test.compared ? `Compared ${test.compared}: ` : ''}${describeMismatch(test)}`,
       ),
     ),
     ...listAdvice(record).map((text) => formatDiagnostic(fileStart, 'warning', text)),

@@ -1,33 +1,58 @@
 import type { TestResult } from '../verdict/record.ts';
+import { isFailure } from '../verdict/rules/test-state.ts';
 import { getGroupRules, type Rule } from './brief-rules.ts';
+import { citesRulesInNote, listCitedRules } from './cited-rules.ts';
 
 const maxQuotedRules = 3;
 
 /**
- * Picks the rules to quote for a failure, most relevant first: those that mention the differing
- * field, then those that share the most words with the failure. Another rule of the group goes
- * ahead of the `mentioned` ones if it defines that field.
+ * Picks the rules to quote for a failure, most likely broken first: those whose other tests fail
+ * too, then those that mention the differing field. Unless the suite has diagnosed this case,
+ * another rule of the group joins the `mentioned` ones if it defines that field.
  */
 export function rankRules(
   test: TestResult,
   mentioned: readonly Rule[],
   allRules: readonly Rule[],
+  tests: readonly TestResult[],
 ): Rule[] {
   const fields = listFields(test);
-  const mentionsField = ({ text }: Rule) =>
+  const mentionsField = ({ text }: Rule): boolean =>
     listCodeWords(text).some((word) => fields.includes(word));
-  const others = getGroupRules(test.group, allRules).filter((rule) => !mentioned.includes(rule));
+  const others = citesRulesInNote(test)
+    ? []
+    : getGroupRules(test.group, allRules).filter((rule) => !mentioned.includes(rule));
   const additional = mentioned.some(mentionsField)
     ? others.filter(({ text }) => fields.some((field) => text.startsWith(`\`${field}\``)))
     : others.filter(mentionsField).slice(0, 1);
-  const callee = /^[\w.]+/.exec(test.did.findLast((call) => /^\w/.test(call)) ?? '');
-  const failureStems = listStems(`${test.name} ${test.message} ${callee ?? ''}`);
-  const countShared = ({ text }: Rule) =>
-    listStems(text).filter((w) => failureStems.includes(w)).length;
-  const ranked = (
-    mentioned.length > maxQuotedRules ? mentioned.filter(mentionsField) : mentioned
-  ).toSorted((a, b) => +mentionsField(b) - +mentionsField(a) || countShared(b) - countShared(a));
-  return [...additional, ...ranked].slice(0, maxQuotedRules);
+  const getFailureRate = measureFailureRates(tests.filter(({ id }) => id !== test.id));
+  const isPlausible = (rule: Rule): boolean =>
+    mentioned.length <= maxQuotedRules || mentionsField(rule) || getFailureRate(rule) > unknownRate;
+  return [...additional, ...mentioned.filter(isPlausible)]
+    .sort((a, b) => getFailureRate(b) - getFailureRate(a) || +mentionsField(b) - +mentionsField(a))
+    .slice(0, maxQuotedRules);
+}
+
+/** The failure rate of a rule that no other test cites. */
+const unknownRate = 0.25;
+
+/**
+ * Returns a function that tells which share of a rule's tests fail. A test that cites several rules
+ * says less about each of them.
+ */
+function measureFailureRates(tests: readonly TestResult[]): (rule: Rule) => number {
+  const outcomes = tests
+    .filter((test) => test.status === 'passed' || isFailure(test))
+    .map((test) => ({ cited: listCitedRules(test), hasFailed: test.status !== 'passed' }));
+  return ({ number }) => {
+    let [failed, total] = [0, 0];
+    for (const { cited, hasFailed } of outcomes) {
+      const weight = cited.includes(number) ? 1 / cited.length ** 2 : 0;
+      total += weight;
+      if (hasFailed) failed += weight;
+    }
+    return total === 0 ? unknownRate : failed / total;
+  };
 }
 
 /**
@@ -47,9 +72,4 @@ function listCodeWords(text: string): string[] {
   return (text.match(/`[^`]*`|\b[a-z]+[A-Z]\w*/g) ?? []).flatMap(
     (code) => code.match(/\w+/g) ?? [],
   );
-}
-
-/** Returns each word's first five letters, so that `request` and `requests` match. */
-function listStems(text: string): string[] {
-  return [...new Set(text.toLowerCase().match(/\b[a-z]{5}/g))];
 }

@@ -41,11 +41,25 @@ describe('formatStepReport', () => {
     expect(text).not.toContain('Live: c');
   });
 
-  it('leads with a step that used to pass and now fails', () => {
+  it('mentions a later step that used to pass, but leads with the same failure as the UI', () => {
     const tests = [createFakeTest('Replay', 'a', failing), createFakeTest('Live', 'b', failing)];
     const text = report(tests, ['Go on live']);
-    expect(text).toContain('✗ Step 2 used to pass but now fails: Go on live.');
-    expect(text).toContain('✗ Live: b');
+    expect(text).toContain('Step 2 used to pass but now fails too. Fix step 1 first.');
+    expect(text).toContain('✗ Replay: a');
+  });
+
+  it.each([23, 40])("keeps a long failure's title within the last %i rows", (rows) => {
+    const long = (text: string) => Array.from({ length: 30 }, (_, i) => `${text} ${i}`);
+    const test = createFakeTest('Replay', 'a', {
+      ...failing,
+      expected: long('expected').join('\n'),
+      received: long('received').join('\n'),
+      did: [...long('put()'), long('drain()').join('\n')],
+      output: long('printed').join('\n'),
+    });
+    const text = formatStepReport(createFakeRecord({ tests: [test] }), { steps, rows });
+    const screen = text.trimEnd().split('\n').slice(-rows).join('\n');
+    expect(screen).toMatch(/✗ Replay: a.*expected 0.*received 0.*drain\(\) 0.*course trace/s);
   });
 
   it('explains what prevented the tests from running', () => {

@@ -1,6 +1,7 @@
 import { padToWidth } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { listAdvice } from '../verdict/advice.ts';
-import type { ResultRecord } from '../verdict/record.ts';
+import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import {
   type EvaluatedStep,
@@ -34,28 +35,80 @@ const symbols = { works: '✓', broken: '✗', now: '▸', later: '·' } as cons
  */
 export function formatStepReport(
   record: ResultRecord,
-  { steps, passedBefore, paint = plainPaint, unfold = false, rules = [] }: StepReportOptions,
+  { steps, passedBefore, ...options }: StepReportOptions,
 ): string {
+  const { paint = plainPaint, unfold = false } = options;
   const evaluated = evaluateSteps(steps, record.tests, passedBefore);
-  const current = getCurrentStep(evaluated);
-  const failures = findFailures(evaluated, record.tests);
-  const shown = unfold ? failures : failures.slice(0, 1);
-  const blocks = [
-    `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`,
-    wording.topLevelOutput(record),
-    shown.length > 0 && !unfold
-      ? formatPassedSteps(evaluated, paint)
-      : formatStepTable(evaluated, record, paint),
-    record.problem
-      ? formatProblem(record, paint)
-      : formatHeadline(evaluated, current, failures.length > 0, paint),
-    ...shown.map((test) => formatRecordFailure(test, record, { paint, unfold, rules })),
-    failures.length > shown.length ? wording.moreFailures(failures.length - shown.length) : '',
-    ...listAdvice(record).map(wording.advice),
-    shown.length > 0 ? wording.briefAndHint(record.exercise) : formatNextAction(record, current),
-    formatTypeErrors(record, { paint, unfold }, shown[0]),
-  ];
-  return `${blocks.filter(Boolean).join('\n\n')}\n`;
+  const current = getCurrentStep(evaluated, record.tests);
+  const failures = record.unstartedStep && !unfold ? [] : findFailures(evaluated, record.tests);
+  const headline = record.problem
+    ? formatProblem(record, paint)
+    : formatHeadline(evaluated, current, failures.length > 0, paint);
+  const advice = listAdvice(record).map(wording.advice);
+  const typeErrors = formatTypeErrors(record, options, failures[0] ?? null);
+  const body =
+    failures.length > 0 && !unfold
+      ? [
+          // A terminal shows the end of the output, so everything else goes above the failure.
+          ...advice,
+          typeErrors,
+          joinLines([
+            formatPassedSteps(evaluated, paint),
+            headline,
+            describeOtherStep(evaluated, record.tests),
+          ]),
+          formatLeadingFailure(failures, record, options),
+        ]
+      : [
+          formatStepTable(evaluated, record, paint),
+          headline,
+          ...failures.map((test) => formatRecordFailure(test, record, options)),
+          ...advice,
+          failures.length > 0
+            ? wording.briefAndHint(record.exercise)
+            : formatNextAction(record, current),
+          typeErrors,
+        ];
+  const title = `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`;
+  return `${[title, wording.topLevelOutput(record), ...body].filter(Boolean).join('\n\n')}\n`;
+}
+
+/** Formats the first failure and where to find more, in at most `rows` rows. */
+function formatLeadingFailure(
+  [first, ...others]: readonly TestResult[],
+  record: ResultRecord,
+  { rows = defaultRows, ...options }: TextOptions,
+): string {
+  const footer = joinLines([
+    others.length > 0 ? wording.moreFailures(others.length) : '',
+    wording.hintAndTrace(record.exercise),
+  ]);
+  const rowsLeft = rows - footer.split('\n').length - 1;
+  return `${formatRecordFailure(first!, record, { ...options, rows: rowsLeft })}\n\n${footer}`;
+}
+
+/** A standard terminal, minus the shell's prompt. */
+const defaultRows = 23;
+
+function joinLines(lines: readonly string[]): string {
+  return lines.filter(Boolean).join('\n');
+}
+
+/** Explains why the verdict isn't about another step that fails too. Returns '' if there's none. */
+export function describeOtherStep(
+  steps: readonly EvaluatedStep[],
+  tests: readonly TestResult[],
+): string {
+  const current = getCurrentStep(steps, tests);
+  if (!current) return '';
+  const failures = findFailures(steps, tests);
+  const other = steps.find(
+    (step) => step !== current && failures.some(({ group }) => step.groups.includes(group)),
+  );
+  if (other && other.number < current.number) return wording.stepUsesThis(other);
+  return other?.state === 'broken' && current.state !== 'broken'
+    ? wording.laterStepRegressed(other, current)
+    : '';
 }
 
 /** Summarizes the leading passed steps in one line, to be shown above a failure. */
@@ -70,10 +123,11 @@ function formatStepTable(
   paint: Paint,
 ): string {
   // A stub may pass some tests of a later step. That needs no explanation until the learner has
-  // earned a point.
+  // earned a point, or while the current step hasn't been started.
   const isAhead = (group: string) =>
-    record.points === 0 &&
-    steps.some(({ state, groups }) => state === 'later' && groups.includes(group));
+    record.unstartedStep !== undefined ||
+    (record.points === 0 &&
+      steps.some(({ state, groups }) => state === 'later' && groups.includes(group)));
   const notes = findBlockingTests(record.tests.filter(({ group }) => !isAhead(group)))
     .slice(0, 1)
     .map(wording.blockingTest);
@@ -130,5 +184,9 @@ function formatNextAction(record: ResultRecord, current: EvaluatedStep | undefin
     (test) => current.groups.includes(test.group) && getAwaitedStep(test) !== null,
   );
   const at = waiting?.at ? ` (${waiting.at.file}:${waiting.at.line})` : '';
-  return `${wording.nextStep(current, at)}\n${wording.briefAndHint(record.exercise)}`;
+  return joinLines([
+    wording.nextStep(current, at),
+    record.unstartedStep ? t('To see what its tests expect, use --unfold.') : '',
+    wording.briefAndHint(record.exercise),
+  ]);
 }

@@ -3,7 +3,7 @@ import { t } from '../../text/messages.ts';
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
-import { getAwaitedStep, isFailure } from '../verdict/rules/test-state.ts';
+import { getAwaitedStep, listFailures } from '../verdict/rules/test-state.ts';
 import type { Rule } from './brief-rules.ts';
 import { formatFailure } from './format-failure.ts';
 import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';
@@ -23,10 +23,13 @@ export interface TextOptions {
    * The numbered rules from the exercise's instructions, so that the relevant ones can be quoted.
    */
   readonly rules?: readonly Rule[];
+  /** The rows that the terminal can show, from the first failure's title on. */
+  readonly rows?: number | undefined;
 }
 
 /** How many failures are listed by name after the first. The group table counts all of them. */
 const maxNamedFailures = 8;
+const maxListedTypeErrors = 5;
 
 /**
  * Formats a grading result for the terminal: the verdict, the points per test group, the first
@@ -38,7 +41,7 @@ export function formatTextReport(
   exercise: ReportedExercise,
   { paint = plainPaint, unfold = false, rules = [] }: TextOptions = {},
 ): string {
-  const failed = record.tests.filter(isFailure);
+  const failed = listFailures(record.tests);
   const unfolded = unfold ? failed : failed.slice(0, 1);
   const blocks = [
     formatHeadline(record, paint),
@@ -97,14 +100,12 @@ function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, pain
 /** Formats one of a record's failures. If it's folded, it includes the likely type error. */
 export function formatRecordFailure(
   test: TestResult,
-  { typeErrors }: ResultRecord,
+  { typeErrors, tests }: ResultRecord,
   { unfold, ...options }: TextOptions,
 ): string {
   const likely = !unfold && findLikelyTypeError(test, typeErrors);
-  const typeError = likely
-    ? wording.typeError(formatTypeError(likely), typeErrors!.length - 1)
-    : '';
-  return formatFailure(test, { ...options, fold: !unfold, typeError });
+  const typeError = likely ? wording.typeError(formatTypeError(likely)) : '';
+  return formatFailure(test, { ...options, fold: !unfold, typeError, tests });
 }
 
 /** Formats what stopped the tests, and the trap behind it. */
@@ -127,24 +128,20 @@ function formatFailureNames(failed: readonly TestResult[], paint: Paint): string
   ].join('\n');
 }
 
-/**
- * Formats the type errors, or returns '' if there are none. After a folded failure, they're only
- * counted, unless the failure already shows one.
- */
+/** Lists the type errors, except for one that the folded `failure` already shows. */
 export function formatTypeErrors(
-  { typeErrors, status, tests }: ResultRecord,
+  { typeErrors, tests }: ResultRecord,
   { paint = plainPaint, unfold = false }: TextOptions = {},
-  failure: TestResult | undefined = tests.find(isFailure),
+  failure: TestResult | null = listFailures(tests)[0] ?? null,
 ): string {
-  if (!typeErrors?.length) return '';
-  if (failure && !unfold) {
-    const likely = findLikelyTypeError(failure, typeErrors);
-    return likely ? '' : paint('quiet', wording.otherTypeErrors(typeErrors.length));
-  }
-  const lines = (unfold ? typeErrors : typeErrors.slice(0, 5)).map(
+  const likely = failure && !unfold && findLikelyTypeError(failure, typeErrors);
+  const others = (typeErrors ?? []).filter((error) => error !== likely);
+  if (others.length === 0) return '';
+  const lines = (unfold ? others : others.slice(0, maxListedTypeErrors)).map(
     ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
   );
-  return [wording.typeErrors(typeErrors.length, status === 'passed'), ...lines].join('\n');
+  const heading = failure ? wording.otherTypeErrors : wording.typeErrors;
+  return [heading(others.length), ...lines].join('\n');
 }
 
 function formatNextAction(

@@ -34,33 +34,22 @@ export const wording = {
   mustBeMissing: msg('nothing (should be absent)'),
   isMissing: msg('nothing (missing)'),
   moreDifferences: (count: number) =>
-    plural(
-      '{count} more difference. Use --unfold to see both values in full.',
-      '{count} more differences. Use --unfold to see both values in full.',
-      count,
-    ),
+    plural(', and {count} more place', ', and {count} more places', count),
   calledFrom: (lines: readonly number[]) =>
     plural(', called from line {lines}', ', called from lines {lines}', lines.length, {
       lines: joinItems(lines.map(String)),
     }),
   rule: (number: number, text: string) => t('Rule {number}: {text}', { number, text }),
   checksRules: (rules: string) => t('This test checks {rules} of the brief.', { rules }),
-  typeError: (error: string, others: number) =>
-    others > 0
-      ? t('Type error on {error} ({others} more with --unfold)', { error, others })
-      : t('Type error on {error}', { error }),
+  typeError: (error: string) => t('Type error on {error}', { error }),
   otherTypeErrors: (count: number) =>
     plural(
-      'Found {count} type error. Use --unfold to see it.',
-      'Found {count} type errors. Use --unfold to see them.',
+      'Found {count} type error, which may be unrelated to the failure:',
+      'Found {count} type errors, which may be unrelated to the failure:',
       count,
     ),
   moreCalls: (count: number) =>
-    plural(
-      '... {count} more call (use --unfold to see all) ...',
-      '... {count} more calls (use --unfold to see all) ...',
-      count,
-    ),
+    plural('... {count} more call ...', '... {count} more calls ...', count),
   blockingTest: ({ group, name }: TestResult) =>
     t('“{group}” earns no points until this test passes: {name}', {
       group: translateStepTitle(group),
@@ -80,18 +69,17 @@ export const wording = {
       count,
     ),
   andMore: (count: number) => t('... and {count} more (use --unfold to see all)', { count }),
-  typeErrors: (count: number, isPassed: boolean) =>
-    isPassed
-      ? plural(
-          "Found {count} type error (type errors don't affect the verdict):",
-          "Found {count} type errors (type errors don't affect the verdict):",
-          count,
-        )
-      : plural(
-          'Found {count} type error, which may point to the cause:',
-          'Found {count} type errors, which may point to the cause:',
-          count,
-        ),
+  typeErrors: (count: number) =>
+    plural(
+      "Found {count} type error (type errors don't affect the verdict):",
+      "Found {count} type errors (type errors don't affect the verdict):",
+      count,
+    ),
+  hintAndTrace: (exercise: string) =>
+    [
+      t('Get a hint: npx course hint {exercise}', { exercise }),
+      t('See every call: npx course trace {exercise}', { exercise }),
+    ].join('\n'),
   briefAndHint: (exercise: string) =>
     t('Read the brief: npx course brief {exercise}. Get a hint: npx course hint {exercise}', {
       exercise,
@@ -119,6 +107,13 @@ export const wording = {
       number,
       title: translateStepTitle(title),
     }),
+  laterStepRegressed: (broken: Step, first: Step) =>
+    t('Step {broken} used to pass but now fails too. Fix step {first} first.', {
+      broken: broken.number,
+      first: first.number,
+    }),
+  stepUsesThis: ({ number }: Step) =>
+    t('Step {number} uses this code and fails too, so fix this first.', { number }),
   allStepsPass: (total: number) => t('✓ All {total} steps pass. Exercise complete.', { total }),
   nextStep: ({ number, title }: Step, location: string) =>
     t('Next: step {number}, {title}{location}.', {

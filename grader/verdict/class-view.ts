@@ -34,7 +34,7 @@ export function redactForClass(
 
 function redactTest(test: TestResult, number: number, visibility: Visibility): TestResult {
   if (visibility === 'values') return test;
-  const { group, name, status, at, output } = test;
+  const { group, name, status, at, output, isRootCause } = test;
   const title = visibility === 'names' ? { id: test.id, name } : anonymizeTitle(group, number);
   const hidden = {
     did: [],
@@ -43,7 +43,7 @@ function redactTest(test: TestResult, number: number, visibility: Visibility): T
     message: '',
     seed: null,
   };
-  return { ...title, group, status, at, output, ...hidden };
+  return { ...title, group, status, at, output, ...hidden, ...(isRootCause && { isRootCause }) };
 }
 
 /** Matches a step's number and name as stubs write them. */

@@ -65,6 +65,8 @@ const testSchema = v.object({
   trace: v.exactOptional(v.array(v.string())),
   /** A passed test's tip for improving the code. It costs no points. */
   advice: v.exactOptional(v.string()),
+  /** Set on the failure to fix first, if earlier tests fail because they use the same function. */
+  isRootCause: v.exactOptional(v.boolean()),
   /** Added after grading, for display only. */
   trap: v.exactOptional(trapSchema),
 });
@@ -133,6 +135,11 @@ const recordSchema = v.object({
    */
   boxesEnded: v.optional(v.number(), 0),
   tests: v.array(testSchema),
+  /**
+   * The number of the current step, if it only fails because the learner hasn't started it. Added
+   * by the workspace, for display only.
+   */
+  unstartedStep: v.exactOptional(v.number()),
 });
 
 /** A location in the learner's file. Lines and columns start at 1. */

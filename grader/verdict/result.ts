@@ -166,6 +166,7 @@ function toTestResult(test: RawTest, submission: LocatableSubmission, seed: numb
     output: escapeControlChars(test.output, limits.output),
     seed: test.random ? seed : null,
     ...(test.trace && { trace: sanitizeTrace(test.trace) }),
+    ...(test.isRootCause && { isRootCause: true }),
     ...(test.advice && { advice: escapeControlChars(test.advice, limits.message) }),
   };
 }

@@ -1,4 +1,6 @@
-import type { Exercise } from '../../exercises/index.ts';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Exercise, publicFiles } from '../../exercises/index.ts';
 import {
   evaluateSteps,
   type GradeRequest,
@@ -9,6 +11,7 @@ import {
   type Sources,
 } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { decodeText } from '../../text/index.ts';
 import {
   clearStatus,
   exerciseProgress,
@@ -20,10 +23,11 @@ import {
 import { setCurrent } from '../progress/progress-state.ts';
 import { isStarted } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
-import type { Score } from '../versions/log.ts';
-import { isScoreSaved, saveVersion, toScore } from '../versions/versions.ts';
+import { getVersionId, hashFiles, type Score } from '../versions/log.ts';
+import { isScoreSaved, listVersions, saveVersion, toScore } from '../versions/versions.ts';
 import { infoPath, type Workspace } from '../workspace.ts';
 import { readWorkspaceInfo } from '../workspace-info.ts';
+import { findUnstartedStep } from './unstarted-step.ts';
 import { hashInputs, readVerdict, saveVerdict, type WorkspaceRecord } from './verdicts.ts';
 
 /**
@@ -50,7 +54,17 @@ export async function gradeFiles(
   const isRepeatable = seed === undefined && !isGraderFailure(record);
   if (isStarted(workspace, exercise))
     trySaveVersion(workspace, exercise, sources, isRepeatable ? toScore(record) : undefined);
-  return isRepeatable ? { ...record, inputHash } : record;
+  if (!isRepeatable) return record;
+  const unstartedStep = findUnstartedStep(exercise, record, {
+    stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
+    source: decodeText(sources.get(exercise.file) ?? new Uint8Array()),
+    hasEarned: (points) =>
+      listVersions(workspace, exercise).some(
+        ({ id, score }) =>
+          (score?.points ?? 0) >= points && id !== getVersionId(hashFiles(sources)),
+      ),
+  });
+  return { ...record, inputHash, ...(unstartedStep && { unstartedStep }) };
 }
 
 /** Like `gradeFiles`, for the live cluster, whose files may or may not be in a workspace. */

@@ -1,5 +1,12 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { Grader, ResultRecord, TestResult } from '../../grader/index.ts';
+import {
+  evaluateSteps,
+  findFailures,
+  type Grader,
+  getExerciseSteps,
+  type ResultRecord,
+  type TestResult,
+} from '../../grader/index.ts';
 
 /** The result of replaying a failing test, with the steps that it took. */
 export interface Trace {
@@ -13,7 +20,7 @@ export interface Trace {
 export interface TraceRequest {
   readonly exercise: Exercise;
   readonly root: string;
-  /** The test's id or a substring of it. Defaults to the first failing test. */
+  /** The test's id or a substring of it. Defaults to the failure that the verdict leads with. */
   readonly test?: string;
   readonly seed?: number;
   readonly signal?: AbortSignal;
@@ -29,7 +36,9 @@ export async function traceTest(
 ): Promise<Trace | ResultRecord> {
   const record = await grader.grade({ ...request, trace: true });
   const failed = record.tests.filter(({ trace }) => trace !== undefined);
-  const test = query === undefined ? failed[0] : findTest(failed, query);
+  const steps = evaluateSteps(getExerciseSteps(request.exercise), record.tests);
+  const [leading = failed[0]] = findFailures(steps, failed);
+  const test = query === undefined ? leading : findTest(failed, query);
   if (!test) return record;
   return { exercise: record.exercise, seed: record.seed, test, steps: test.trace ?? [] };
 }

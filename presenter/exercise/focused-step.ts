@@ -1,23 +1,25 @@
 import {
   type EvaluatedStep,
   getCurrentStep,
-  isFailure,
+  getTestsState,
+  listFailures,
   type ResultRecord,
   type TestResult,
+  type TestsState,
 } from '../../grader/index.ts';
 import type { SteppedRecord } from './evaluate-by-steps.ts';
 
-/**
- * Returns the step that the headline and the brief focus on: the one with the first failure, or
- * else the next one to implement.
- */
+/** Returns the step that the headline and the brief focus on. */
 export function getFocusedStep({ record, steps }: SteppedRecord): EvaluatedStep | undefined {
-  const failure = record && firstFailure(record);
-  return (
-    steps.find(({ groups }) => failure && groups.includes(failure.group)) ?? getCurrentStep(steps)
-  );
+  return getCurrentStep(steps, record?.tests ?? []);
 }
 
-export function firstFailure({ tests }: ResultRecord): TestResult | undefined {
-  return tests.find(isFailure);
+/** Returns the failure to open. A step that hasn't been started is a task, and has none. */
+export function firstFailure({ tests, unstartedStep }: ResultRecord): TestResult | undefined {
+  return unstartedStep ? undefined : listFailures(tests)[0];
+}
+
+/** Returns the state of all tests. Those of a step that hasn't been started are waiting. */
+export function getVerdictState({ tests, unstartedStep }: ResultRecord): TestsState {
+  return unstartedStep ? 'waiting' : getTestsState(tests);
 }

@@ -1,4 +1,4 @@
-import { getAwaitedStep, isFailure, type ResultRecord } from '../../grader/index.ts';
+import { getAwaitedStep, listFailures, type ResultRecord } from '../../grader/index.ts';
 import type { ExerciseText } from '../ports/ports.ts';
 
 type Hints = Pick<ExerciseText, 'hints'> | null;
@@ -15,12 +15,12 @@ export function getGroupHints(text: Hints, group: string): readonly string[] {
 }
 
 /**
- * Among the groups with hints, picks the first failing one, then the next to implement, then the
+ * Among the groups with hints, picks the leading failure's, then the next to implement, then the
  * first.
  */
 export function suggestHintGroup(text: Hints, record: ResultRecord | null): string | undefined {
   const tests = (record?.tests ?? []).filter(({ group }) => getGroupHints(text, group).length > 0);
-  const candidate = tests.find(isFailure) ?? tests.find(getAwaitedStep);
+  const candidate = listFailures(tests)[0] ?? tests.find(getAwaitedStep);
   return candidate?.group ?? text?.hints[0]?.group;
 }
 

@@ -1,10 +1,6 @@
-import {
-  type EvaluatedStep,
-  getCurrentStep,
-  getTestsState,
-  type ResultRecord,
-} from '../../grader/index.ts';
+import { type EvaluatedStep, type ResultRecord } from '../../grader/index.ts';
 import type { TextStyle } from '../../text/index.ts';
+import { getVerdictState } from './focused-step.ts';
 
 /**
  * Returns a verdict's symbol and style. The symbol is enough without color. An exercise counts as
@@ -12,13 +8,14 @@ import type { TextStyle } from '../../text/index.ts';
  * broke.
  */
 export function verdictSymbol(
-  { status, problem, tests }: ResultRecord,
+  record: ResultRecord,
   steps: readonly EvaluatedStep[] = [],
 ): readonly [string, TextStyle] {
+  const { status, problem, tests } = record;
   if (status === 'passed') return ['✓', 'pass'];
   if (status !== 'failed' || problem) return ['✗', 'fail'];
-  if (steps[0]?.state === 'works' && getCurrentStep(steps)?.state === 'now')
+  if (steps[0]?.state === 'works' && steps.every(({ state }) => state !== 'broken'))
     return ['◐', 'partial'];
-  if (getTestsState(tests) !== 'waiting') return ['✗', 'fail'];
+  if (getVerdictState(record) !== 'waiting') return ['✗', 'fail'];
   return tests.some((test) => test.status === 'passed') ? ['◐', 'partial'] : ['○', 'muted'];
 }

@@ -2,27 +2,27 @@ import { playPassed, playUnfinished } from '../../cluster/browser.ts';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { loadScene } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
-import { courseRoot } from '../../grader/index.ts';
-import { findFirstFailing, sanitizeSceneEvent } from '../../presenter/index.ts';
+import { courseRoot, type ResultRecord } from '../../grader/index.ts';
+import { findFailingStep, findFirstFailing, sanitizeSceneEvent } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { translateTitle } from '../workbench/translate-title.ts';
 
 /**
  * Plays a scene with the files in the workspace at `root`. In a browser, even passing files run on
- * a simulated cluster. They're graded first, unless the caller knows whether they pass. Aborting
+ * a simulated cluster. They're graded first, unless the caller has their verdict. Aborting
  * `signal` stops the workers.
  */
 export async function* playScene(
   root: string,
   id: string,
   signal: AbortSignal,
-  passes?: boolean,
+  verdict?: ResultRecord,
 ): AsyncIterable<SceneEvent> {
   const scene = await loadScene(id);
   const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
-  const failing = passes === undefined && (await findFirstFailing(root, exercises, signal));
+  const failing = verdict === undefined && (await findFirstFailing(root, exercises, signal));
   if (failing && exercises.length > 1) {
-    const { title, file } = translateTitle(failing);
+    const { title, file } = translateTitle(failing.exercise);
     const text = t('This scene runs your own code, so "{title}" ({file}) has to pass first.', {
       title,
       file,
@@ -30,10 +30,12 @@ export async function* playScene(
     yield { kind: 'end', ok: false, text };
     return;
   }
-  const play = (passes ?? !failing) ? playPassed : playUnfinished;
+  const record = failing ? failing.record : verdict;
+  const play = record === undefined || record.status === 'passed' ? playPassed : playUnfinished;
+  const step = record && findFailingStep(exercises[0]!, record);
   const events = new ReadableStream<SceneEvent>({
     async start(stream) {
-      const all = await play(scene, root, signal, (event) => stream.enqueue(event));
+      const all = await play(scene, root, signal, (event) => stream.enqueue(event), step);
       stream.enqueue(all.at(-1)!);
       stream.close();
     },

@@ -1,4 +1,5 @@
 import type { SceneEvent } from '../../cluster/index.ts';
+import type { ResultRecord } from '../../grader/index.ts';
 import {
   advanceBeat,
   captionEvents,
@@ -32,8 +33,8 @@ const buttonLabels = {
 
 /** A player for a scene, which is a scripted demo of the learner's code on a simulated cluster. */
 export interface SceneView {
-  /** Runs the scene with the current files. Unless `passes` is given, they're graded first. */
-  run(options: { readonly autoplay: boolean; readonly passes?: boolean }): void;
+  /** Runs the scene with the current files. Without a `verdict`, they're graded first. */
+  run(options: { readonly autoplay: boolean; readonly verdict?: ResultRecord }): void;
 }
 
 /** The outline of a cluster, shown until its first picture is ready. */
@@ -53,7 +54,7 @@ export function mountScene(
   // With reduced motion the terminal skips to the end. Here, the scene waits at its start instead.
   const initial = createSceneState(id, { screenReader: false, reducedMotion: false });
   let state = initial;
-  let passes: boolean | undefined;
+  let verdict: ResultRecord | undefined;
 
   const update = (next: SceneState) => {
     const previous = findPicture(state);
@@ -67,7 +68,7 @@ export function mountScene(
   };
   const cluster = {
     playScene: (_: string, stop: AbortSignal) =>
-      playScene(workbench.workspace.path, id, stop, passes),
+      playScene(workbench.workspace.path, id, stop, verdict),
   };
   const player = new ScenePlayer({ ...workbench, cluster }, (action) =>
     update(sceneReducer(state, action)),
@@ -90,7 +91,7 @@ export function mountScene(
   update({ ...initial, paused: true });
   return {
     run(options) {
-      passes = options.passes;
+      verdict = options.verdict;
       const paused = !options.autoplay || matchMedia('(prefers-reduced-motion: reduce)').matches;
       update({ ...initial, paused });
       // The previous run's picture would stay until this one has drawn its first.

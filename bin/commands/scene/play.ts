@@ -9,7 +9,7 @@ import {
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { findFirstFailing, sanitizeSceneEvent } from '../../../presenter/index.ts';
+import { findFailingStep, findFirstFailing, sanitizeSceneEvent } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import { outdatedClusterError } from '../cluster/outdated-cluster.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
@@ -54,8 +54,11 @@ async function play(
   const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
   emit(words.checkingEvent(exercises));
   const failing = await findFirstFailing(root, exercises, signal);
-  if (failing && exercises.length > 1) return words.notPassingEvent(failing);
-  if (failing) return (await playUnfinished(scene, root, signal, emit)).at(-1)!;
+  if (failing && exercises.length > 1) return words.notPassingEvent(failing.exercise);
+  if (failing) {
+    const step = findFailingStep(failing.exercise, failing.record);
+    return (await playUnfinished(scene, root, signal, emit, step)).at(-1)!;
+  }
   if (!(await findCluster(root))) {
     emit(words.startingEvent());
     const { own } = await chooseOwnParts(clusterTarget, catalog, { workspace: root });

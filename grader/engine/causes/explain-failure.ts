@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../../exercises/index.ts';
 import type { WatchMode } from '../../boundary/protocol.ts';
-import { isFailure } from '../../verdict/rules/test-state.ts';
+import { listFailures } from '../../verdict/rules/test-state.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
 import { readExerciseTexts } from '../exercise-texts.ts';
 import { readProvidedLines } from '../submission/provided-lines.ts';
@@ -33,7 +33,7 @@ export async function explainFailure(
   submission: Submission,
   rerunTest: RerunTest,
 ): Promise<RawRun> {
-  const failed = run.tests.find(isFailure);
+  const [failed] = listFailures(run.tests);
   // Don't rerun code that lost a sandbox, since it would lose the next one too.
   if (failed?.status !== 'failed' || run.problem || run.sandboxesLost > 0) return run;
   const only = { id: failed.id, replay: failed.replay ?? null };

@@ -178,7 +178,8 @@ export class Submission {
     return file;
   }
 
-  private getText(file: string): string {
+  /** Returns the source of a file that has been read. */
+  getText(file: string): string {
     const { content } = this.sources.get(file)!;
     if (content instanceof Error) throw content;
     return decodeText(content);

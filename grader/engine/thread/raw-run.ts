@@ -28,6 +28,7 @@ export interface RawTest {
   readonly trace?: readonly string[];
   /** Advice that a passed test left for the learner. */
   readonly advice?: string;
+  readonly isRootCause?: boolean;
   /**
    * The errors and argument mutations that the sandbox recorded. Only set when a failed test is
    * rerun to diagnose it.

@@ -40,7 +40,7 @@ describe("an exercise's steps", () => {
     expect(getStates([...tests, test('stories', 'failed')])).toEqual(['now', 'works', 'later']);
   });
 
-  it('come first if they used to pass and now fail', () => {
+  it('show their failures in order, including those of a later step that used to pass', () => {
     const tests = [
       test('put', 'passed'),
       test('get', 'passed'),
@@ -49,17 +49,17 @@ describe("an exercise's steps", () => {
     ];
     const evaluated = evaluateSteps(steps, tests, ['Everything']);
     expect(evaluated.map(({ state }) => state)).toEqual(['works', 'now', 'broken']);
-    expect(getCurrentStep(evaluated)?.title).toBe('Everything');
-    expect(findFailures(evaluated, tests)).toEqual([tests[3], tests[2]]);
+    expect(getCurrentStep(evaluated, tests)?.number).toBe(2);
+    expect(findFailures(evaluated, tests)).toEqual([tests[2], tests[3]]);
   });
 
   it("don't count as failures while unimplemented", () => {
     const waiting = test('put', 'failed', 'NotImplemented: not implemented yet: step 1: put');
     const evaluated = evaluateSteps(steps, [waiting]);
-    expect([getCurrentStep(evaluated)?.number, findFailures(evaluated, [waiting])]).toEqual([
-      1,
-      [],
-    ]);
+    expect([
+      getCurrentStep(evaluated, [waiting])?.number,
+      findFailures(evaluated, [waiting]),
+    ]).toEqual([1, []]);
     expect(evaluateSteps(steps, [waiting], ['Put and get'])[0]?.state).toBe('now');
   });
 });

@@ -1,5 +1,5 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
-import { isFailure, type TestOutcome } from './test-state.ts';
+import { isFailure, listFailures, type TestOutcome } from './test-state.ts';
 
 /**
  * One step of an exercise, about ten minutes of work. Its test groups pass once it is implemented.
@@ -13,7 +13,8 @@ export interface Step {
 
 /**
  * `works`: all its tests pass. `broken`: it passed before and fails now. `now`: the first step that
- * has never passed. `later`: any other step, whose tests count as waiting whatever their result.
+ * has never passed, or one whose code makes an earlier step fail. `later`: any other step, whose
+ * tests count as waiting whatever their result.
  */
 export type StepState = 'works' | 'broken' | 'now' | 'later';
 
@@ -49,33 +50,32 @@ export function evaluateSteps(
     // Restoring the stub isn't a regression: those tests are waiting, not failing.
     if (passedBefore.includes(step.title) && stepTests.some(isFailure))
       return { ...step, state: 'broken' };
-    const state = isNext ? 'now' : 'later';
+    const state = isNext || stepTests.some(({ isRootCause }) => isRootCause) ? 'now' : 'later';
     isNext = false;
     return { ...step, state };
   });
 }
 
 /**
- * Returns the step that the learner should look at: a broken one, or else the next one. Returns
- * undefined if all pass.
+ * Returns the step that the learner should look at: the one with the leading failure, or else the
+ * next one to write. Returns undefined if all pass.
  */
-export function getCurrentStep(steps: readonly EvaluatedStep[]): EvaluatedStep | undefined {
-  return (
-    steps.find(({ state }) => state === 'broken') ?? steps.find(({ state }) => state === 'now')
+export function getCurrentStep(
+  steps: readonly EvaluatedStep[],
+  tests: readonly GroupedTest[],
+): EvaluatedStep | undefined {
+  const [failure] = findFailures(steps, tests);
+  return steps.find(({ groups, state }) =>
+    failure ? groups.includes(failure.group) : state === 'now',
   );
 }
 
-/** Returns the failures in the steps that the learner has reached, broken steps first. */
+/** Returns the failures in the steps that the learner has reached, in the order to fix them. */
 export function findFailures<Test extends GroupedTest>(
   steps: readonly EvaluatedStep[],
   tests: readonly Test[],
 ): Test[] {
-  const reached = steps
-    .filter(({ state }) => state === 'broken' || state === 'now')
-    .sort((a, b) => Number(b.state === 'broken') - Number(a.state === 'broken'));
-  return reached.flatMap(({ groups }) =>
-    tests.filter((test) => groups.includes(test.group) && isFailure(test)),
-  );
+  return listFailures(maskLaterFailures(steps, tests));
 }
 
 /**

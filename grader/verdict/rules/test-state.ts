@@ -3,6 +3,7 @@ export interface TestOutcome {
   readonly status: 'passed' | 'failed' | 'timed-out' | 'not-run';
   readonly did: readonly string[];
   readonly received: string | null;
+  readonly isRootCause?: boolean;
 }
 
 /**
@@ -35,6 +36,12 @@ export function getAwaitedStep({ status, did, received }: TestOutcome): string |
  */
 export function isFailure(test: TestOutcome): boolean {
   return test.status === 'timed-out' || (test.status === 'failed' && getAwaitedStep(test) === null);
+}
+
+/** Lists the failures in the order to fix them. Every view of a verdict leads with the first. */
+export function listFailures<Test extends TestOutcome>(tests: readonly Test[]): Test[] {
+  const rank = ({ isRootCause }: Test): number => (isRootCause ? 0 : 1);
+  return tests.filter(isFailure).sort((a, b) => rank(a) - rank(b));
 }
 
 /** Returns the combined state of some tests, such as one group or the whole suite. */

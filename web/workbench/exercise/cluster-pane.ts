@@ -84,10 +84,10 @@ export function mountClusterPane(
     }
     if (hasScene) {
       const scene = mountScene(host, id, workbench, signal);
-      return ({ status }, isFirst) => {
+      return (verdict, isFirst) => {
         shownSource = readSource();
         // Nothing moves next to the brief until the learner has written something.
-        scene.run({ autoplay: isWatching || !isFirst, passes: status === 'passed' });
+        scene.run({ autoplay: isWatching || !isFirst, verdict });
       };
     }
     if (!simulation) return undefined;

@@ -1,7 +1,6 @@
-import { hasStepTodo, type Outline, type Progress } from '../../../learner/index.ts';
+import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   evaluateBySteps,
-  firstFailure,
   getFocusedStep,
   type OpenHints,
   type RunnerAction,
@@ -15,8 +14,6 @@ export interface ExerciseState extends SteppedRecord {
   readonly isGrading: boolean;
   /** Whether the file has changed since `record`, and its verdict is being held back. */
   readonly isOutdated: boolean;
-  /** Whether a step has just passed, and nothing suggests that the learner has begun the next. */
-  readonly hasAdvanced: boolean;
   /** Why the file couldn't be graded. It's never the learner's fault. */
   readonly error: string | null;
   readonly hints: OpenHints | null;
@@ -24,7 +21,7 @@ export interface ExerciseState extends SteppedRecord {
 
 export type ExerciseAction =
   | RunnerAction
-  | { readonly type: 'run-requested' | 'verdict-held' }
+  | { readonly type: 'verdict-held' }
   | { readonly type: 'hints-changed'; readonly hints: OpenHints | null };
 
 const idle = { isGrading: false, isOutdated: false, error: null } as const;
@@ -32,18 +29,15 @@ const idle = { isGrading: false, isOutdated: false, error: null } as const;
 /** `openStep` is the first step that has never passed. */
 export function createExerciseState(verdict: SteppedRecord, openStep = 1): ExerciseState {
   const stepNumber = verdict.record ? (stepOf(verdict) ?? openStep) : 1;
-  return { ...verdict, ...idle, stepNumber, hasAdvanced: false, hints: null };
+  return { ...verdict, ...idle, stepNumber, hints: null };
 }
 
-/** `course.source` is the text of the learner's file. */
 export function exerciseReducer(
   state: ExerciseState,
   action: ExerciseAction,
-  course: { readonly outline: Outline; readonly progress: Progress; readonly source: string },
+  course: { readonly outline: Outline; readonly progress: Progress },
 ): ExerciseState {
   switch (action.type) {
-    case 'run-requested':
-      return { ...state, isGrading: true, hasAdvanced: false };
     case 'grading-started':
       return { ...state, isGrading: true };
     case 'graded': {
@@ -51,11 +45,8 @@ export function exerciseReducer(
       const groupTests = action.record.tests.filter(({ group }) => group === state.hints?.group);
       const isSolved =
         groupTests.length > 0 && groupTests.every(({ status }) => status === 'passed');
-      const hasAdvanced =
-        (advances(verdict, state) || (state.hasAdvanced && isSameFile(verdict, state))) &&
-        !failsInAttemptedStep(verdict, course.source);
       const stepNumber = stepOf(verdict) ?? state.stepNumber;
-      return { ...verdict, ...idle, stepNumber, hasAdvanced, hints: isSolved ? null : state.hints };
+      return { ...verdict, ...idle, stepNumber, hints: isSolved ? null : state.hints };
     }
     case 'stub-graded':
       return { ...state, ...idle, record: null, steps: [], stepNumber: 1 };
@@ -85,19 +76,6 @@ function stepOf(verdict: SteppedRecord): number | undefined {
 
 function advances(next: SteppedRecord, { stepNumber }: ExerciseState): boolean {
   return (stepOf(next) ?? 0) > stepNumber;
-}
-
-/**
- * A step that hasn't been written can fail too, if its stub returns a wrong result. But the stub
- * keeps its TODO, and neither throws nor hangs.
- */
-function failsInAttemptedStep(verdict: SteppedRecord, source: string): boolean {
-  const { record } = verdict;
-  const failure = record && firstFailure(record);
-  if (!failure) return false;
-  const step = getFocusedStep(verdict);
-  const hasTodo = step?.state === 'now' && hasStepTodo(record.exercise, source, step);
-  return !hasTodo || failure.at !== null || record.status !== 'failed';
 }
 
 function isSameFile(a: SteppedRecord, b: SteppedRecord): boolean {

@@ -140,10 +140,6 @@ export class ExerciseView {
     const watch: GraderPort['watch'] = (id, listener) =>
       grader.watch(id, {
         ...listener,
-        started: () => {
-          if (editor.lastSave === 'manual') this.dispatch({ type: 'run-requested' });
-          listener.started();
-        },
         early: (record) => {
           if (editor.lastSave === 'auto') return;
           listener.early(record);
@@ -170,12 +166,14 @@ export class ExerciseView {
   private dispatch(action: ExerciseAction): void {
     if (action.type === 'show-message') showMessage(markup`${action.message}`);
     const before = this.state;
-    this.state = exerciseReducer(before, action, { ...this.course, source: this.readSource() });
+    this.state = exerciseReducer(before, action, this.course);
     if (this.state === before) return;
     this.render();
-    const { record, isOutdated, isGrading, hasAdvanced } = this.state;
+    const { record, isOutdated, isGrading } = this.state;
     if (!isGrading)
-      this.workbench.editor.mark(record && !isOutdated && !hasAdvanced ? listFailures(record) : []);
+      this.workbench.editor.mark(
+        record && !isOutdated && !record.unstartedStep ? listFailures(record) : [],
+      );
     if (record?.submission.hash !== before.record?.submission.hash)
       element('verdict').scrollTop = 0;
   }

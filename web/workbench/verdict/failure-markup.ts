@@ -33,11 +33,11 @@ type Problem = NonNullable<ResultRecord['problem']>;
 /** Renders a failed test: what went wrong, where, the rules that it checks, and its calls. */
 export function failureMarkup(
   test: TestResult,
-  { typeErrors }: ResultRecord,
+  { typeErrors, tests }: ResultRecord,
   options: VerdictOptions,
   isOpen: boolean,
 ): Markup {
-  const { name, cause, note, input, mostRelevant } = splitFailure(test, options.text.rules);
+  const { name, cause, note, input, mostRelevant } = splitFailure(test, options.text.rules, tests);
   const typeError = findLikelyTypeError(test, typeErrors);
   const rules = mostRelevant.map(({ number, text, translation }) =>
     row(t('Rule {number}', { number }), inlineCodeMarkup(translation ?? text)),
@@ -51,7 +51,7 @@ ${trapRow(test, options)}
 ${[cause, note].map((text) => text && markup`<p lang="en">${inlineCodeMarkup(text)}</p>`)}
 ${typeError ? row(t('Type error'), markup`${locationMarkup(typeError.at, options)} ${typeError.message}`) : null}
 ${preRow(msg('Your log'), test.output)}
-${valuesMarkup(test)}
+${test.compared ? row(t('Compared'), markup`<span lang="en">${inlineCodeMarkup(test.compared)}</span>`) : null}${valuesMarkup(test)}
 ${sourceRow(test, options)}
 ${rules}
 ${preRow(msg('Input'), input)}${preRow(msg('Calls'), calls.join('\n'))}

@@ -1,6 +1,6 @@
-import { isFailure, type ResultRecord } from '../../../grader/index.ts';
+import type { ResultRecord } from '../../../grader/index.ts';
 import { exerciseProgress } from '../../../learner/index.ts';
-import { classifyVerdict, verdictSymbol } from '../../../presenter/index.ts';
+import { classifyVerdict, firstFailure, verdictSymbol } from '../../../presenter/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
 import { msg, t } from '../../../text/messages.ts';
 import type { ExerciseState } from '../exercise/exercise-state.ts';
@@ -19,14 +19,13 @@ const headlines = {
 
 /** Renders a verdict's one-line summary, which screen readers announce whenever it changes. */
 export function headlineMarkup(state: ExerciseState, { progress }: VerdictOptions): Markup {
-  const { record, steps, isOutdated, hasAdvanced, error } = state;
+  const { record, steps, isOutdated, error } = state;
   if (error) return lineMarkup(['✗', 'fail'], t('Not graded'), [], error);
   if (record?.problem?.kind === 'no-box') return markup`<b>${t('Not graded')}</b>`;
   if (isOutdated)
     return markup`<b>${t('Work in progress')}</b> <span>${t('Run the tests when you’re ready.')}</span>`;
   if (!record) return markup`<b>${t('Not started')}</b>`;
-  // The steps that pass only make up for a failure in one that the learner hasn't begun.
-  const symbol = verdictSymbol(record, hasAdvanced ? steps : []);
+  const symbol = verdictSymbol(record);
   const passed = steps.filter((step) => step.state === 'works').length;
   const stepsDone =
     passed > 0 &&
@@ -53,8 +52,8 @@ function lineMarkup(
   return markup`<b class="${tone}"><span aria-hidden="true">${symbol}</span> ${title}</b> <span>${facts.filter(Boolean).join(' · ')}</span> <span class="visually-hidden">${spoken}</span>`;
 }
 
-function describeFirstFailure({ problem, tests }: ResultRecord): string {
-  const failure = problem ?? tests.find(isFailure);
+function describeFirstFailure(record: ResultRecord): string {
+  const failure = record.problem ?? firstFailure(record);
   if (!failure) return '';
   const name = 'name' in failure ? failure.name : failure.message;
   const where = failure.at ? t('Line {line}', { line: failure.at.line }) : '';

@@ -25,12 +25,12 @@ const waits = { ...fails, received: 'NotImplemented: not implemented yet: step 2
 const hangs = { status: 'timed-out' } as const;
 
 /** Renders the first verdict of a file, given one test result for each step. */
-function show(source: string, results: readonly Partial<TestResult>[]) {
+function show(results: readonly Partial<TestResult>[], fields = {}) {
   const tests = results.map((each, i) => createFakeTest(steps[i]!.title, `test ${i + 1}`, each));
   const status = results.includes(hangs) ? 'timed-out' : 'failed';
-  const record = createFakeRecord({ exercise: exercise.id, status, tests });
+  const record = createFakeRecord({ exercise: exercise.id, status, tests, ...fields });
   const action = { type: 'graded', exercise: exercise.id, record, focusVerdict: true } as const;
-  const state = exerciseReducer(notStarted, action, { ...course, source });
+  const state = exerciseReducer(notStarted, action, course);
   return {
     symbol: verdictSymbol(record, state.steps)[0],
     headline: headlineMarkup(state, options).text,
@@ -39,31 +39,32 @@ function show(source: string, results: readonly Partial<TestResult>[]) {
 }
 
 it.each([
-  ['fails without its TODO', '', [passes, fails, fails], 'test 2'],
-  [
-    'shares its number with a TODO from an older stub',
-    `// TODO step 2, ${steps[2]!.title}.`,
-    [passes, fails, fails],
-    'test 2',
-  ],
-  ['throws', '// TODO step 2', [passes, throws, fails], 'test 2'],
-  ['times out', '// TODO step 2', [passes, hangs, fails], 'test 2'],
-  ['times out after an unwritten one', '// TODO step 2', [passes, waits, hangs], 'test 3'],
-])('shows the failure if one step passes and a later one %s', (_, source, results, name) => {
-  const { headline, pane } = show(source, results);
+  ['fails', [passes, fails, fails], 'test 2'],
+  ['throws', [passes, throws, fails], 'test 2'],
+  ['times out', [passes, hangs, fails], 'test 2'],
+  ['times out after an unwritten one', [passes, waits, hangs], 'test 3'],
+])('shows the failure if one step passes and a later one %s', (_, results, name) => {
+  const { headline, pane } = show(results);
   expect(headline).toMatch(new RegExp(`class="fail".*1 of 3 steps done.*First failure: ${name}`));
   expect(pane).toContain(`<details class="failure" open><summary lang="en">${name}`);
   expect(pane).not.toContain('Go to the TODO');
 });
 
-it('leads to the TODO of a step that seems untouched, and still names its failure', () => {
-  const { headline, pane } = show('// TODO step 2', [passes, fails, fails]);
-  expect(headline).toMatch(/class="partial".*1 of 3 steps done.*First failure: test 2/);
+it('leads with the root cause, and says why the earlier step fails', () => {
+  const { headline, pane } = show([fails, { ...fails, isRootCause: true }, fails]);
+  expect(headline).toContain('First failure: test 2');
+  expect(pane).toMatch(/Step 1 uses this code.*open><summary lang="en">test 2/s);
+});
+
+it("presents a step that hasn't been started as a task, with its tests on request", () => {
+  const { headline, pane } = show([passes, fails, fails], { unstartedStep: 2 });
+  expect(headline).toMatch(/class="partial".*1 of 3 steps done/);
+  expect(headline + pane).not.toMatch(/First failure|✗/);
   expect(pane).toMatch(/Go to the TODO.*<details class="failure"><summary lang="en">test 2/);
 });
 
 it("doesn't give a timeout the terminal's symbol for progress", () => {
-  expect(show('', [passes, passes, hangs]).symbol).toBe('✗');
+  expect(show([passes, passes, hangs]).symbol).toBe('✗');
 });
 
 it('shows and announces why a file was not graded', () => {

@@ -1,10 +1,13 @@
 import {
+  describeOtherStep,
+  getCurrentStep,
   getExerciseSteps,
   getTestsState,
-  isFailure,
   listAdvice,
+  listFailures,
   listGroupPoints,
   type ResultRecord,
+  type TestResult,
   translateStepTitle,
 } from '../../../grader/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
@@ -52,21 +55,22 @@ function nextStepMarkup({ step, exercise }: VerdictOptions): Markup | null {
 /** Renders the first failure in full, unless its step is still to do, and the others collapsed. */
 function failuresMarkup(
   record: ResultRecord,
-  { steps, hasAdvanced }: ExerciseState,
+  { steps }: ExerciseState,
   options: VerdictOptions,
 ): Markup | null {
-  const [first, ...others] = record.tests.filter(isFailure);
+  const [first, ...others] = listFailures(record.tests);
   if (!first) return record.problem ? null : nextStepMarkup(options);
-  const regressed = steps.find(({ state }) => state === 'broken');
-  return markup`${regressed ? markup`<p class="muted">${t('Step {number} used to pass, but it fails now.', { number: regressed.number })}</p>` : null}
-${hasAdvanced && nextStepMarkup(options)}${failureMarkup(first, record, options, !hasAdvanced)}
-${
-  !hasAdvanced &&
-  collapse(
-    msg('Other failures ({count})'),
-    others.map((test) => failureMarkup(test, record, options, false)),
-  )
-}`;
+  const renderClosed = (test: TestResult): Markup => failureMarkup(test, record, options, false);
+  if (record.unstartedStep)
+    return markup`${nextStepMarkup(options)}${collapse(msg('Tests to pass ({count})'), [first, ...others].map(renderClosed))}`;
+  const current = getCurrentStep(steps, record.tests);
+  const note =
+    describeOtherStep(steps, record.tests) ||
+    (current?.state === 'broken' &&
+      t('Step {number} used to pass, but it fails now.', { number: current.number }));
+  return markup`${note && markup`<p class="muted">${note}</p>`}
+${failureMarkup(first, record, options, true)}
+${collapse(msg('Other failures ({count})'), others.map(renderClosed))}`;
 }
 
 /** Renders the buttons that a pass unlocks. */
@@ -81,7 +85,8 @@ function groupsMarkup(record: ResultRecord, { exercise }: VerdictOptions): Marku
   if (record.tests.length === 0) return null;
   const rows = listGroupPoints(record, exercise.points).map(({ group, earned, worth }) => {
     const tests = record.tests.filter((test) => test.group === group);
-    const state = getTestsState(tests);
+    const testsState = getTestsState(tests);
+    const state = testsState === 'wrong' && record.unstartedStep ? 'waiting' : testsState;
     const passed = tests.filter(({ status }) => status === 'passed').length;
     const result =
       state === 'waiting'

@@ -1,4 +1,4 @@
-import { isFailure } from '../../../../grader/index.ts';
+import { listFailures } from '../../../../grader/index.ts';
 import {
   findItem,
   getGroupHints,
@@ -147,6 +147,6 @@ export function nextDiffTarget(
 
 /** Returns the id of the selected failing test, or else of the first one. */
 export function testToReplay({ record, folds }: ExerciseState): string | undefined {
-  const failing = record?.tests.filter(isFailure);
-  return (failing?.find((test) => isSelected(test, folds)) ?? failing?.[0])?.id;
+  const failing = listFailures(record?.tests ?? []);
+  return (failing.find((test) => isSelected(test, folds)) ?? failing[0])?.id;
 }

@@ -38,6 +38,7 @@ export const messages = {
       t('the brief (Tab)'),
       ...(hasLesson ? [t('the lesson (L)')] : []),
       ...(hasHint ? [t('a hint (h)')] : []),
+      t('the trace (t)'),
     ]),
   /** Alternatives, from longest to shortest. */
   howToEdit: (file: string, editor: string | null) =>
@@ -80,8 +81,6 @@ export const messages = {
       count,
     ),
   seed: (seed: number) => t('{seed}; reproduce with npx course grade --seed {seed}', { seed }),
-  moreDifferences: (count: number) =>
-    plural(', and {count} more place', ', and {count} more places', count),
   moreCalls: (count: number) =>
     plural(
       '… {count} more call; press t to see all',
@@ -119,11 +118,6 @@ export const messages = {
     }),
   stepsPass: (count: number, total: number) =>
     t(', {count} of {total} steps pass', { count, total }),
-  stepRegressed: (broken: Step, first: Step) =>
-    t('Step {broken} used to pass but now fails too. Fix step {first} first.', {
-      broken: broken.number,
-      first: first.number,
-    }),
   notRun: (count: number) => plural('{count} test not run', '{count} tests not run', count),
   confirmReset: msg('Reset to the stub? Your file is backed up; u restores it.'),
   reviewing: msg('Checking what this would change …'),

@@ -3,6 +3,7 @@ import type { InformerMove as Move, InformerOutcome as Outcome } from '#scene';
 import {
   type Call,
   joinItems,
+  joinSentences,
   listPods,
   type Mismatch,
   msg,
@@ -231,7 +232,7 @@ export class Pipeline {
       size,
       { replicas },
     );
-    return { ...mismatch, advice };
+    return { ...mismatch, advice: joinSentences([advice, mismatch.advice ?? '']) };
   }
 
   #listStored(): string[] {

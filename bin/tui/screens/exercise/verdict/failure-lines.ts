@@ -125,6 +125,7 @@ function layOutSummary(
       : []),
     ...ruleRows(parts, width, budget.rules),
     ...(isNoteInSummary ? note : []),
+    ...labelLines(t('failure::compared'), wrapRecordText(test.compared ?? '', width)),
     ...values,
     ...labelLines(t('failure::at'), locationRows(test, options, width, budget.code)),
     ...labelLines(t('failure::your log'), logFits ? log : logTailRows(test, width, budget.log)),

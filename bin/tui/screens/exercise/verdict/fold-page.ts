@@ -1,7 +1,7 @@
 // Selection and scrolling for the verdict pane, which shows an exercise's test results as a list of
 // collapsible entries called folds. `FoldPage` is the rendered list, `FoldState` is the user's
 // position in it, and `top` is always the index of the first visible line.
-import { getAwaitedStep, isFailure } from '../../../../../grader/index.ts';
+import { isFailure } from '../../../../../grader/index.ts';
 import { type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { clampTop, type Movement, movementDelta } from '../../../text/page.ts';
@@ -86,7 +86,7 @@ function isGroup(id: string): boolean {
  * learner hasn't written yet.
  */
 export function firstWaitingGroup({ tests }: ResultRecord): string | undefined {
-  return tests.find(getAwaitedStep)?.group;
+  return tests.find(({ status }) => status === 'failed')?.group;
 }
 
 /** Returns whether a fold still contains a failure. */

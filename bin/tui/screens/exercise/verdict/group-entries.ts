@@ -1,4 +1,9 @@
-import { getAwaitedStep, isFailure, splitFailure, trapLines } from '../../../../../grader/index.ts';
+import {
+  getAwaitedStep,
+  listFailures,
+  splitFailure,
+  trapLines,
+} from '../../../../../grader/index.ts';
 import { firstFailure } from '../../../../../presenter/index.ts';
 import { indentLines, type Line, span, wrapLine } from '../../../../../text/index.ts';
 import { t } from '../../../../../text/messages.ts';
@@ -35,8 +40,8 @@ export function groupEntries(
       summary.status !== 'passed' && folds.expanded.includes(groupFoldId(summary.group));
     entries.push(groupHeader(summary, isExpanded));
     if (!isExpanded) continue;
-    for (const test of tests.filter(isFailure))
-      entries.push(...failureEntries(test, folds, options, rowsFor(test)));
+    for (const test of listFailures(tests))
+      entries.push(...failureEntries(test, record, folds, options, rowsFor(test)));
     entries.push(...mutedEntries(pendingTexts(tests), options));
   }
   return entries;
@@ -89,12 +94,13 @@ function mutedEntries(texts: readonly string[], { width }: VerdictOptions): Fold
 /** Returns a failure's entry, plus one for its full values if they add anything. */
 function failureEntries(
   test: TestResult,
+  { tests }: ResultRecord,
   folds: FoldState,
   options: VerdictOptions,
   visibleRows: number,
 ): Fold[] {
   const isExpanded = folds.expanded.includes(test.id);
-  const sections = splitFailure(test, options.rules);
+  const sections = splitFailure(test, options.rules, tests);
   const marker = span(test.status === 'timed-out' ? '◷ ' : '✗ ', 'fail');
   const name = wrapLine([span(sections.name)], options.width - 6);
   const head = indentLines(name, [span('  '), foldMarker(isExpanded), marker]);

@@ -1,8 +1,10 @@
 import {
+  type EvaluatedStep,
   findNextStep,
   formatRuleNumbers,
   formatRuleRange,
   type GroupPoints,
+  getCurrentStep,
   getGroupRules,
   getTestsState,
   listGroupPoints,
@@ -58,19 +60,15 @@ export function compactGroupSummaries(
   record: ResultRecord,
   options: VerdictOptions,
 ): GroupSummary[] {
+  const current = getCurrentStep(options.steps, record.tests);
   const summaries = listGroupPoints(record, options.points).map(({ group }) => {
     const status = getTestsState(record.tests.filter((test) => test.group === group));
     const step = options.steps.find(({ groups }) => groups.includes(group));
     const title = step
       ? messages.groupOfStep(group, step, options.steps.length)
       : translateStepTitle(group);
-    const hasRegressed = status === 'wrong' && step?.state === 'broken';
-    return {
-      group,
-      status,
-      title,
-      text: hasRegressed ? ` ${t('(passed before)')}` : '',
-    };
+    const note = status === 'wrong' && step && current ? describeFailingStep(step, current) : '';
+    return { group, status, title, text: note && ` ${note}` };
   });
   const passedCount = summaries.findIndex(({ status }) => status !== 'passed');
   if (passedCount < 1) return summaries;
@@ -83,12 +81,20 @@ export function compactGroupSummaries(
   return [{ ...summaries[0]!, title, text }, ...summaries.slice(passedCount)];
 }
 
+function describeFailingStep(step: EvaluatedStep, current: EvaluatedStep): string {
+  if (step.number < current.number) return t('(uses step {number})', { number: current.number });
+  return step.state === 'broken' ? t('(passed before)') : '';
+}
+
 /** Summarizes each group, using the most detailed format that fits for all of them. */
 export function groupSummaries(record: ResultRecord, options: VerdictOptions): GroupSummary[] {
   const groups = listGroupPoints(record, options.points).map((points) => {
     const { group } = points;
     const tests = record.tests.filter((test) => test.group === group);
-    return { group, status: getTestsState(tests), stats: getGroupStats(points, tests, options) };
+    // Without a failure to show, a failing group is one that the learner hasn't started.
+    const state = getTestsState(tests);
+    const status = state === 'wrong' && record.unstartedStep ? 'waiting' : state;
+    return { group, status, stats: getGroupStats(points, tests, options) };
   });
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(translateStepTitle(group))));
   const available = options.width - markerWidth - titleWidth;

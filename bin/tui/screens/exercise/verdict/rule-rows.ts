@@ -24,7 +24,7 @@ export function ruleRows(
     );
   };
   for (let count = mostRelevant.length; count > 0; count--) {
-    const quoted = rules.filter((rule) => mostRelevant.slice(0, count).includes(rule));
+    const quoted = mostRelevant.slice(0, count);
     const rows = [...quoted.flatMap(quote), ...listOthers(quoted)];
     if (rows.length <= maxRows) return rows;
   }

@@ -2,12 +2,12 @@ import {
   isReceivedInMessage,
   mergeDifferences,
   withReadablePath,
+  wording,
 } from '../../../../../grader/index.ts';
 import { compareLines, compareSpans, maxDifferences } from '../../../../../presenter/index.ts';
 import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
 import { t } from '../../../../../text/messages.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
-import { messages } from '../wording.ts';
 import {
   labelLines,
   replaceTabs,
@@ -63,10 +63,7 @@ function createDifferenceRenderer({ at, expected, received }: Difference, width:
     },
   );
   return (maxRows: number, more: number): Line[] => {
-    const path = [
-      span(at, 'strong'),
-      span(more > 0 ? messages.moreDifferences(more) : '', 'muted'),
-    ];
+    const path = [span(at, 'strong'), span(more > 0 ? wording.moreDifferences(more) : '', 'muted')];
     return [
       ...labelLines(t('failure::differs'), at || more > 0 ? wrapLine(path, width) : []),
       ...pairRows(rows, width, maxRows),

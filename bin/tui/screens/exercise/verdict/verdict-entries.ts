@@ -3,11 +3,16 @@ import {
   type EvaluatedStep,
   findNextStep,
   getCurrentStep,
-  getTestsState,
   listAdvice,
   trapLines,
+  wording,
 } from '../../../../../grader/index.ts';
-import { firstFailure, getFocusedStep, verdictSymbol } from '../../../../../presenter/index.ts';
+import {
+  firstFailure,
+  getFocusedStep,
+  getVerdictState,
+  verdictSymbol,
+} from '../../../../../presenter/index.ts';
 import {
   clickable,
   indentLines,
@@ -73,7 +78,7 @@ const blankEntry: Fold = { id: null, lines: [[]] };
 function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
   const { width, watchMode } = options;
   const passed = record.status === 'passed';
-  const next = getTestsState(record.tests) === 'waiting' ? nextText(record, options.steps) : null;
+  const next = getVerdictState(record) === 'waiting' ? nextText(record, options.steps) : null;
   const texts = [
     ...(passed ? [span(t(sceneMessages.byWatchMode[watchMode].passMessage))] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
@@ -118,7 +123,7 @@ function afterPassLines(options: VerdictOptions): Line[] {
 }
 
 function nextText({ tests }: ResultRecord, steps: readonly EvaluatedStep[]): string | null {
-  const step = getCurrentStep(steps);
+  const step = getCurrentStep(steps, tests);
   if (step) return messages.nextStep(step);
   const next = findNextStep(tests);
   return next && messages.implementNext(next);
@@ -138,9 +143,9 @@ function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line
   const step = getFocusedStep({ record, steps });
   if (!step || record.status !== 'failed') return [overallTitle()];
   if (step.state === 'broken') return [];
-  const regressed = steps.find(({ state }) => state === 'broken');
-  if (regressed) return [line(`✗ ${messages.stepRegressed(regressed, step)}`, 'fail')];
-  if (getTestsState(record.tests) !== 'waiting') return [];
+  const regressed = steps.find(({ state, number }) => state === 'broken' && number > step.number);
+  if (regressed) return [line(`✗ ${wording.laterStepRegressed(regressed, step)}`, 'fail')];
+  if (getVerdictState(record) !== 'waiting') return [];
   const previousStep = steps[step.number - 2];
   return [
     previousStep
