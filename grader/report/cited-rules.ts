@@ -21,11 +21,6 @@ export function listCitedRules({ name, message }: TestResult): number[] {
   );
 }
 
-/** Returns whether the suite has named the rules that this very case breaks. */
-export function citesRulesInNote({ message }: TestResult): boolean {
-  return leading.test(message) || trailing.test(message);
-}
-
 export function stripRulesFromName(name: string): string {
   return name.replace(inName, '');
 }

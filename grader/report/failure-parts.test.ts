@@ -42,10 +42,10 @@ it('quotes the rule and prints random input after the values', () => {
   );
 });
 
-it('ranks the rule that defines the differing field first, even if the test mentions others', () => {
+it('ranks the rule that mentions the differing field first', () => {
   const all = parseRules('**Get**\n1. Add.\n2. `size` is a sum.\n3. Sort.');
   const differences = [{ at: '[2].size', expected: '1', received: '2' }];
-  const test = { ...createFailedTest('works (rule 1)', ''), differences };
+  const test = { ...createFailedTest('works (rules 1 and 2)', ''), differences };
   expect(splitFailure(test, all).mostRelevant.map(({ number }) => number)).toEqual([2, 1]);
   expect(formatFailure(test)).toContain('size in item 3 of the array');
 });

@@ -45,12 +45,11 @@ export function splitFailure(
   if (allRules.length === 0)
     return { name: test.name, cause, rules: [], mostRelevant: [], note, input };
   const mentioned = cause ? [] : findRules(test, allRules);
-  const mostRelevant = cause ? [] : rankRules(test, mentioned, allRules, tests);
   return {
     name: stripRulesFromName(test.name),
     cause,
-    rules: allRules.filter((rule) => mentioned.includes(rule) || mostRelevant.includes(rule)),
-    mostRelevant,
+    rules: allRules.filter((rule) => mentioned.includes(rule)),
+    mostRelevant: rankRules(test, mentioned, tests),
     note: stripRulesFromNote(note),
     input,
   };

@@ -1,34 +1,27 @@
 import type { TestResult } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
-import { getGroupRules, type Rule } from './brief-rules.ts';
-import { citesRulesInNote, listCitedRules } from './cited-rules.ts';
+import type { Rule } from './brief-rules.ts';
+import { listCitedRules } from './cited-rules.ts';
 
 const maxQuotedRules = 3;
 
 /**
  * Picks the rules to quote for a failure, most likely broken first: those whose other tests fail
- * too, then those that mention the differing field. Unless the suite has diagnosed this case,
- * another rule of the group joins the `mentioned` ones if it defines that field.
+ * too, then those that mention the differing field.
  */
 export function rankRules(
   test: TestResult,
   mentioned: readonly Rule[],
-  allRules: readonly Rule[],
   tests: readonly TestResult[],
 ): Rule[] {
   const fields = listFields(test);
   const mentionsField = ({ text }: Rule): boolean =>
     listCodeWords(text).some((word) => fields.includes(word));
-  const others = citesRulesInNote(test)
-    ? []
-    : getGroupRules(test.group, allRules).filter((rule) => !mentioned.includes(rule));
-  const additional = mentioned.some(mentionsField)
-    ? others.filter(({ text }) => fields.some((field) => text.startsWith(`\`${field}\``)))
-    : others.filter(mentionsField).slice(0, 1);
   const getFailureRate = measureFailureRates(tests.filter(({ id }) => id !== test.id));
   const isPlausible = (rule: Rule): boolean =>
     mentioned.length <= maxQuotedRules || mentionsField(rule) || getFailureRate(rule) > unknownRate;
-  return [...additional, ...mentioned.filter(isPlausible)]
+  return mentioned
+    .filter(isPlausible)
     .sort((a, b) => getFailureRate(b) - getFailureRate(a) || +mentionsField(b) - +mentionsField(a))
     .slice(0, maxQuotedRules);
 }
