@@ -11,10 +11,16 @@ export function testCordonedNodes(): void {
   const key = 'node.kubernetes.io/unschedulable';
 
   it('rejects a cordoned node and accepts an ordinary one (rule 8)', () => {
-    expect(filterUnschedulable(pod(), cordoned)).toEqual(rejected);
-    expect(filterUnschedulable({}, cordoned), 'A Pod with no spec').toEqual(rejected);
+    expect(
+      filterUnschedulable(pod(), cordoned),
+      'The node is cordoned, and the Pod has no tolerations',
+    ).toEqual(rejected);
+    expect(
+      filterUnschedulable({}, cordoned),
+      'The node is cordoned, and the Pod has no spec',
+    ).toEqual(rejected);
     for (const testNode of [{}, { spec: {} }, { spec: { unschedulable: false } }])
-      expect(filterUnschedulable(pod(), testNode)).toEqual(fits);
+      expect(filterUnschedulable(pod(), testNode), "The node isn't cordoned").toEqual(fits);
   });
 
   it('accepts a Pod that tolerates the unschedulable taint (rule 8)', () => {
@@ -23,7 +29,10 @@ export function testCordonedNodes(): void {
       { key, effect: 'NoSchedule' },
       { operator: 'Exists' },
     ])
-      expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(fits);
+      expect(
+        filterUnschedulable(pod(toleration), cordoned),
+        "The node is cordoned, but the Pod's toleration matches unschedulableTaint",
+      ).toEqual(fits);
   });
 
   it('rejects a Pod that tolerates only some other taint (rule 8)', () => {
@@ -32,7 +41,10 @@ export function testCordonedNodes(): void {
       { key, value: 'true', effect: 'NoSchedule' },
       { key: 'node.kubernetes.io/not-ready', operator: 'Exists' },
     ])
-      expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(rejected);
+      expect(
+        filterUnschedulable(pod(toleration), cordoned),
+        "The node is cordoned, and the Pod's toleration doesn't match unschedulableTaint",
+      ).toEqual(rejected);
   });
 
   it('requires the toleration even for a DaemonSet Pod in kube-system (rule 8)', () => {
@@ -49,16 +61,25 @@ export function testCordonedNodes(): void {
 
   it('accepts the node again after kubectl uncordon (rule 8)', () => {
     const metadata = { name: 'node-1' };
-    expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'Cordoned').toEqual(rejected);
-    expect(filterUnschedulable(pod(), { spec: {}, metadata }), 'Uncordoned').toEqual(fits);
+    expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'The node is cordoned').toEqual(
+      rejected,
+    );
+    expect(
+      filterUnschedulable(pod(), { spec: {}, metadata }),
+      'The node is no longer cordoned',
+    ).toEqual(fits);
   });
 
   it('uses the new tolerations of a Pod recreated with the same name (rule 8)', () => {
-    const pods = [pod({ operator: 'Exists' }), pod()];
-    const results = pods.map((each) =>
-      filterUnschedulable({ ...each, metadata: { name: 'web-0' } }, cordoned),
-    );
-    expect(results, 'Before and after').toEqual([fits, rejected]);
+    const metadata = { name: 'web-0' };
+    expect(
+      filterUnschedulable({ ...pod({ operator: 'Exists' }), metadata }, cordoned),
+      'The Pod tolerates every taint',
+    ).toEqual(fits);
+    expect(
+      filterUnschedulable({ ...pod(), metadata }, cordoned),
+      'The new web-0 has no tolerations',
+    ).toEqual(rejected);
   });
 
   it("ignores the node's taints (rule 9)", () => {
@@ -69,7 +90,9 @@ export function testCordonedNodes(): void {
     const both: Node = {
       spec: { unschedulable: true, taints: [taint('dedicated=db:NoSchedule')] },
     };
-    expect(filterUnschedulable(pod(), both), 'The node is also cordoned').toEqual(rejected);
+    expect(filterUnschedulable(pod(), both), 'The node is cordoned, and also has a taint').toEqual(
+      rejected,
+    );
     expect(
       filterUnschedulable(pod({ key, operator: 'Exists' }), both),
       'The Pod tolerates the unschedulable taint, but not the other one',

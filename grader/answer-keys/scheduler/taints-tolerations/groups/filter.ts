@@ -12,8 +12,14 @@ import { fits, node, pod, taint, taintRejection } from '../objects.ts';
 export function testFilter(): void {
   it('rejects a node with an untolerated NoSchedule or NoExecute taint (rule 6)', () => {
     const rejected = taintRejection('dedicated: db');
-    expect(filterTaints(pod(), node('dedicated=db:NoSchedule'))).toEqual(rejected);
-    expect(filterTaints(pod(), node('dedicated=db:NoExecute'))).toEqual(rejected);
+    for (const effect of ['NoSchedule', 'NoExecute']) {
+      const status = filterTaints(pod(), node(`dedicated=db:${effect}`));
+      const rule = status?.code === rejected.code ? 7 : 6;
+      expect(
+        status,
+        `Rule ${rule}: The node has the taint dedicated=db:${effect}, and the Pod has no tolerations`,
+      ).toEqual(rejected);
+    }
     for (const testPod of [{}, { spec: { containers: [] } }])
       expect(
         filterTaints(testPod, node('dedicated=db:NoSchedule')),
@@ -29,65 +35,6 @@ export function testFilter(): void {
     for (const result of callAll(calls)) expect(result).toEqual(fits);
   });
 
-  it('needs only one matching toleration for a taint (rule 6)', () => {
-    const testPod = pod({ key: 'other', operator: 'Exists' }, { key: 'dedicated', value: 'db' });
-    expect(filterTaints(testPod, node('dedicated=db:NoSchedule'))).toEqual(fits);
-    expect(filterTaints(testPod, node('dedicated=web:NoSchedule'))).toEqual(
-      taintRejection('dedicated: web'),
-    );
-    const twice = pod({ key: 'dedicated', value: 'db' }, { key: 'dedicated', value: 'web' });
-    expect(filterTaints(twice, node('dedicated=db:NoSchedule')), 'One key, two values').toEqual(
-      fits,
-    );
-  });
-
-  it('requires a toleration for every taint (rule 6)', () => {
-    const testNode = node('dedicated=db:NoSchedule', 'gpu:NoSchedule');
-    expect(filterTaints(pod({ key: 'dedicated', value: 'db' }), testNode)).toEqual(
-      taintRejection('gpu: '),
-    );
-    const both = pod({ key: 'dedicated', value: 'db' }, { key: 'gpu', operator: 'Exists' });
-    expect(filterTaints(both, testNode)).toEqual(fits);
-  });
-
-  it('requires both of two taints with the same key to be tolerated (rule 6)', () => {
-    const testNode = node('out:NoSchedule', 'out:NoExecute');
-    const half = pod({ key: 'out', operator: 'Exists', effect: 'NoSchedule' });
-    expect(filterTaints(half, testNode)).toEqual(taintRejection('out: '));
-    expect(filterTaints(pod({ key: 'out', operator: 'Exists' }), testNode)).toEqual(fits);
-  });
-
-  it('matches each toleration as a whole, and lets it cover several taints (rule 6)', () => {
-    const halves = pod({ key: 'a', value: '2' }, { key: 'b', value: '1' });
-    expect(filterTaints(halves, node('a=1:NoSchedule'))).toEqual(taintRejection('a: 1'));
-    const testNode = node('a=1:NoSchedule', 'constructor:NoExecute');
-    expect(filterTaints(pod({ operator: 'Exists' }), testNode)).toEqual(fits);
-    expect(filterTaints(pod({ key: 'a', value: '1' }), testNode)).toEqual(
-      taintRejection('constructor: '),
-    );
-  });
-
-  it('ignores taints with any other effect (rule 6)', () => {
-    expect(filterTaints(pod(), node('old:PreferNoSchedule'))).toEqual(fits);
-    expect(filterTaints(pod(), node('old:NoSleep')), 'An unknown effect').toEqual(fits);
-    expect(filterTaints(pod(), node('old:')), 'An empty effect').toEqual(fits);
-  });
-
-  it("names the node's first untolerated taint in the reason (rule 7)", () => {
-    const testNode = node(
-      'old:PreferNoSchedule',
-      'a=1:NoSchedule',
-      'b=2:NoExecute',
-      'c=3:NoSchedule',
-    );
-    expect(filterTaints(pod(), testNode)).toEqual(taintRejection('a: 1'));
-    expect(filterTaints(pod({ key: 'a', operator: 'Exists' }), testNode)).toEqual(
-      taintRejection('b: 2'),
-    );
-    const aAndB = pod({ key: 'b', operator: 'Exists' }, { key: 'a', operator: 'Exists' });
-    expect(filterTaints(aAndB, testNode)).toEqual(taintRejection('c: 3'));
-  });
-
   it('puts nothing after the space if the taint has no value (rule 7)', () => {
     expect(filterTaints(pod(), node('node.kubernetes.io/not-ready:NoSchedule'))).toEqual(
       taintRejection('node.kubernetes.io/not-ready: '),
@@ -97,41 +44,148 @@ export function testFilter(): void {
     );
   });
 
+  it('needs only one matching toleration for a taint (rule 6)', () => {
+    const testPod = pod({ key: 'other', operator: 'Exists' }, { key: 'dedicated', value: 'db' });
+    expect(
+      filterTaints(testPod, node('dedicated=db:NoSchedule')),
+      "The second of the Pod's two tolerations matches the node's only taint",
+    ).toEqual(fits);
+    expect(
+      filterTaints(testPod, node('dedicated=web:NoSchedule')),
+      "Neither of the Pod's two tolerations matches the taint dedicated=web",
+    ).toEqual(taintRejection('dedicated: web'));
+    const twice = pod({ key: 'dedicated', value: 'db' }, { key: 'dedicated', value: 'web' });
+    expect(
+      filterTaints(twice, node('dedicated=db:NoSchedule')),
+      'The Pod has two tolerations with the same key, and the first matches the taint',
+    ).toEqual(fits);
+  });
+
+  it('requires a toleration for every taint (rule 6)', () => {
+    const testNode = node('dedicated=db:NoSchedule', 'gpu:NoSchedule');
+    expect(
+      filterTaints(pod({ key: 'dedicated', value: 'db' }), testNode),
+      'The Pod tolerates the taint dedicated=db, but not the taint gpu',
+    ).toEqual(taintRejection('gpu: '));
+    const both = pod({ key: 'dedicated', value: 'db' }, { key: 'gpu', operator: 'Exists' });
+    expect(
+      filterTaints(both, testNode),
+      "Each of the node's two taints is matched by a different toleration",
+    ).toEqual(fits);
+  });
+
+  it('requires both of two taints with the same key to be tolerated (rule 6)', () => {
+    const testNode = node('out:NoSchedule', 'out:NoExecute');
+    const half = pod({ key: 'out', operator: 'Exists', effect: 'NoSchedule' });
+    expect(
+      filterTaints(half, testNode),
+      'The Pod tolerates out:NoSchedule, but not out:NoExecute',
+    ).toEqual(taintRejection('out: '));
+    expect(
+      filterTaints(pod({ key: 'out', operator: 'Exists' }), testNode),
+      "The Pod's toleration has no effect field, so it matches both taints",
+    ).toEqual(fits);
+  });
+
+  it('matches each toleration as a whole, and lets it cover several taints (rule 6)', () => {
+    const halves = pod({ key: 'a', value: '2' }, { key: 'b', value: '1' });
+    expect(
+      filterTaints(halves, node('a=1:NoSchedule')),
+      'The Pod tolerates a=2 and b=1, but the taint is a=1',
+    ).toEqual(taintRejection('a: 1'));
+    const testNode = node('a=1:NoSchedule', 'constructor:NoExecute');
+    expect(
+      filterTaints(pod({ operator: 'Exists' }), testNode),
+      "The Pod's only toleration matches both taints",
+    ).toEqual(fits);
+    expect(
+      filterTaints(pod({ key: 'a', value: '1' }), testNode),
+      'The Pod tolerates the taint a=1, but not the one whose key is "constructor"',
+    ).toEqual(taintRejection('constructor: '));
+  });
+
+  it('ignores taints with any other effect (rule 6)', () => {
+    expect(
+      filterTaints(pod(), node('old:PreferNoSchedule')),
+      "The node's only taint has the effect PreferNoSchedule",
+    ).toEqual(fits);
+    expect(
+      filterTaints(pod(), node('old:NoSleep')),
+      "The node's only taint has the unknown effect NoSleep",
+    ).toEqual(fits);
+    expect(filterTaints(pod(), node('old:')), "The node's only taint has an empty effect").toEqual(
+      fits,
+    );
+  });
+
+  it("names the node's first untolerated taint in the reason (rule 7)", () => {
+    const testNode = node(
+      'old:PreferNoSchedule',
+      'a=1:NoSchedule',
+      'b=2:NoExecute',
+      'c=3:NoSchedule',
+    );
+    expect(
+      filterTaints(pod(), testNode),
+      'The node has a PreferNoSchedule taint, and then the untolerated taints a, b and c',
+    ).toEqual(taintRejection('a: 1'));
+    expect(
+      filterTaints(pod({ key: 'a', operator: 'Exists' }), testNode),
+      'The Pod tolerates a, which leaves b=2:NoExecute and then c=3:NoSchedule',
+    ).toEqual(taintRejection('b: 2'));
+    const aAndB = pod({ key: 'b', operator: 'Exists' }, { key: 'a', operator: 'Exists' });
+    expect(filterTaints(aAndB, testNode), 'The Pod tolerates a and b, but not c').toEqual(
+      taintRejection('c: 3'),
+    );
+  });
+
   it('ignores the time fields in taints and tolerations (rules 5 and 6)', () => {
     const key = 'node.kubernetes.io/not-ready';
     const testNode = {
       spec: { taints: [{ ...taint(`${key}:NoExecute`), timeAdded: '2025-01-01T00:00:00Z' }] },
     };
-    expect(filterTaints(pod(), testNode), 'The taint has a timeAdded').toEqual(
-      taintRejection(`${key}: `),
-    );
+    expect(
+      filterTaints(pod(), testNode),
+      'Rule 6: The taint has a timeAdded, and the Pod has no tolerations',
+    ).toEqual(taintRejection(`${key}: `));
     const testPod = pod({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
-    expect(filterTaints(testPod, testNode), 'The toleration has tolerationSeconds').toEqual(fits);
+    expect(
+      filterTaints(testPod, testNode),
+      'Rule 5: The toleration matches the taint, and has tolerationSeconds',
+    ).toEqual(fits);
   });
 
   it('uses the new taints of a node recreated with the same name (rule 6)', () => {
-    const nodes = [node('old:NoSchedule'), node()];
-    const results = nodes.map((each) =>
-      filterTaints(pod(), { ...each, metadata: { name: 'node-1' } }),
+    const metadata = { name: 'node-1' };
+    expect(filterTaints(pod(), { ...node('old:NoSchedule'), metadata })).toEqual(
+      taintRejection('old: '),
     );
-    expect(results, 'Before and after').toEqual([taintRejection('old: '), fits]);
+    expect(filterTaints(pod(), { ...node(), metadata }), 'The new node-1 has no taints').toEqual(
+      fits,
+    );
   });
 
   it('uses the new tolerations of a Pod recreated with the same name (rule 6)', () => {
-    const pods = [pod({ operator: 'Exists' }), pod()];
-    const results = pods.map((each) =>
-      filterTaints({ ...each, metadata: { name: 'web-0' } }, node('old:NoSchedule')),
-    );
-    expect(results, 'Before and after').toEqual([fits, taintRejection('old: ')]);
+    const metadata = { name: 'web-0' };
+    const testNode = node('old:NoSchedule');
+    expect(filterTaints({ ...pod({ operator: 'Exists' }), metadata }, testNode)).toEqual(fits);
+    expect(
+      filterTaints({ ...pod(), metadata }, testNode),
+      'The new web-0 has no tolerations',
+    ).toEqual(taintRejection('old: '));
   });
 
   it('ignores spec.unschedulable (rule 9)', () => {
-    expect(filterTaints(pod(), { spec: { unschedulable: true } })).toEqual(fits);
+    expect(
+      filterTaints(pod(), { spec: { unschedulable: true } }),
+      'The node is cordoned, but has no taints',
+    ).toEqual(fits);
     const key = 'node.kubernetes.io/unschedulable';
     const both = { spec: { unschedulable: true, taints: [taint(`${key}:NoSchedule`)] } };
-    expect(filterTaints(pod(), both), 'The cordoned node also has a taint').toEqual(
-      taintRejection(`${key}: `),
-    );
+    expect(
+      filterTaints(pod(), both),
+      "The cordoned node also has a taint that the Pod doesn't tolerate",
+    ).toEqual(taintRejection(`${key}: `));
   });
 
   it("doesn't modify the Pod or the node", () => {
@@ -157,7 +211,10 @@ export function testFilter(): void {
           ({ effect }) => effect !== 'PreferNoSchedule',
         );
         const expected = first ? taintRejection(`${first.key}: ${first.value ?? ''}`) : fits;
-        expect(result.value, describeCase(tolerations, nodes[0]!)).toEqual(expected);
+        expect(
+          result.value,
+          `${describeCase(tolerations, nodes[0]!)}. Compared: the result of filterTaints`,
+        ).toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });

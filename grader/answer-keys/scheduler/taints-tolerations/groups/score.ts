@@ -22,30 +22,45 @@ export function testScore(): void {
   const far = 'far:PreferNoSchedule';
 
   it('gives a lower score to a node with more taints (rules 10 and 11)', () => {
-    expect(scoreTaints(pod(), [node(), node(old), node(old, slow)])).toEqual([100, 50, 0]);
+    expect(
+      scoreTaints(pod(), [node(), node(old), node(old, slow)]),
+      'Rules 11, 10 and 12: The nodes have 0, 1 and 2 untolerated PreferNoSchedule taints',
+    ).toEqual([100, 50, 0]);
     expect(
       scoreTaints(pod(), [node(old, slow), node(old), node()]),
-      'The same nodes in reverse order',
+      'Rules 12 and 11: The nodes have 2, 1 and 0 untolerated PreferNoSchedule taints',
     ).toEqual([0, 50, 100]);
   });
 
   it('scores every node 100 if none has a PreferNoSchedule taint (rule 11)', () => {
-    expect(scoreTaints(pod(), [node(), {}, { spec: {} }])).toEqual([100, 100, 100]);
-    expect(scoreTaints({}, [node()]), 'A Pod with no spec').toEqual([100]);
+    expect(
+      scoreTaints(pod(), [node(), {}, { spec: {} }]),
+      'None of the three nodes has a taint, so the highest count is 0',
+    ).toEqual([100, 100, 100]);
+    expect(scoreTaints({}, [node()]), 'The Pod has no spec, and the node has no taints').toEqual([
+      100,
+    ]);
   });
 
   it('scores the node with the most taints 0, even if it has only one (rule 11)', () => {
-    expect(scoreTaints(pod(), [node(), node(old)])).toEqual([100, 0]);
-    expect(scoreTaints(pod(), [node(old)]), 'The only node').toEqual([0]);
+    expect(
+      scoreTaints(pod(), [node(), node(old)]),
+      'The counts are 0 and 1, so the highest count is 1',
+    ).toEqual([100, 0]);
+    expect(
+      scoreTaints(pod(), [node(old)]),
+      'The only node has a count of 1, which is also the highest',
+    ).toEqual([0]);
   });
 
   it('rounds the fraction down before subtracting it from 100 (rule 11)', () => {
-    expect(scoreTaints(pod(), [node(old), node(old, slow, far)]), '100 − 33 and 100 − 100').toEqual(
-      [67, 0],
-    );
+    expect(
+      scoreTaints(pod(), [node(old), node(old, slow, far)]),
+      'The counts are 1 and 3, so the first node scores 100 − ⌊33.3⌋ = 67',
+    ).toEqual([67, 0]);
     expect(
       scoreTaints(pod(), [node(old, slow), node(old, slow, far)]),
-      '100 − 66 and 100 − 100',
+      'The counts are 2 and 3, so the first node scores 100 − ⌊66.7⌋ = 34',
     ).toEqual([34, 0]);
   });
 
@@ -54,7 +69,10 @@ export function testScore(): void {
       node(...Array.from({ length: i + 1 }, (_, each) => `old-${each}:PreferNoSchedule`)),
     );
     const scores = [92, 84, 75, 67, 59, 50, 42, 34, 25, 17, 9, 0];
-    expect(scoreTaints(pod(), nodes), 'The nodes have 1 to 12 taints').toEqual(scores);
+    expect(
+      scoreTaints(pod(), nodes),
+      'The 12 nodes have counts of 1 to 12, in that order, so the highest count is 12',
+    ).toEqual(scores);
   });
 
   it("doesn't count tolerated taints (rule 10)", () => {
@@ -62,34 +80,30 @@ export function testScore(): void {
       { key: 'old', operator: 'Exists', effect: 'PreferNoSchedule' },
       { key: 'slow' },
     );
-    expect(scoreTaints(testPod, [node(), node(old, slow), node(old, slow, far)])).toEqual([
-      100, 100, 0,
-    ]);
-  });
-
-  it('uses the new tolerations of a Pod recreated with the same name (rule 10)', () => {
-    const pods = [pod({ operator: 'Exists' }), pod()];
-    const results = pods.map((each) =>
-      scoreTaints({ ...each, metadata: { name: 'web-0' } }, [node(old), node()]),
-    );
-    expect(results, 'Before and after').toEqual([
-      [100, 100],
-      [0, 100],
-    ]);
+    expect(
+      scoreTaints(testPod, [node(), node(old, slow), node(old, slow, far)]),
+      'The Pod tolerates the taints old and slow, but not far, so the counts are 0, 0 and 1',
+    ).toEqual([100, 100, 0]);
   });
 
   it('applies a toleration with no effect, but not one with a different effect (rule 10)', () => {
     const strict = pod({ key: 'old', operator: 'Exists', effect: 'NoSchedule' });
-    expect(scoreTaints(strict, [node(), node(old)])).toEqual([100, 0]);
+    expect(
+      scoreTaints(strict, [node(), node(old)]),
+      'The Pod tolerates old:NoSchedule, but not old:PreferNoSchedule, so the counts are 0 and 1',
+    ).toEqual([100, 0]);
     const general = pod({ key: 'old', operator: 'Exists' });
-    expect(scoreTaints(general, [node(), node(old)])).toEqual([100, 100]);
+    expect(
+      scoreTaints(general, [node(), node(old)]),
+      'The Pod tolerates the taint old with any effect, so both counts are 0',
+    ).toEqual([100, 100]);
   });
 
   it('skips a taint only once when two tolerations match it (rule 10)', () => {
     const testPod = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
     expect(
       scoreTaints(testPod, [node(old, slow), node(far, slow), node()]),
-      'The counts are 1, 2 and 0',
+      "Both tolerations match the first node's taint old. The counts are 1, 2 and 0",
     ).toEqual([50, 0, 100]);
   });
 
@@ -97,24 +111,46 @@ export function testScore(): void {
     const testPod = pod({ key: 'old' }, { key: 'slow' });
     expect(
       scoreTaints(testPod, [node(old, slow, far), node(far)]),
-      'The counts are 1 and 1',
+      "The Pod tolerates two of the first node's three taints, so the counts are 1 and 1",
     ).toEqual([0, 0]);
   });
 
   it('applies a toleration with no key, but not one with a different value (rule 10)', () => {
     const nodes = [node('old=1:PreferNoSchedule'), node('old=2:PreferNoSchedule')];
-    expect(scoreTaints(pod({ value: '1' }), nodes)).toEqual([100, 0]);
+    expect(
+      scoreTaints(pod({ value: '1' }), nodes),
+      'The toleration matches old=1, but not old=2, so the counts are 0 and 1',
+    ).toEqual([100, 0]);
   });
 
   it("doesn't count taints with any other effect (rule 10)", () => {
     const hard = node('a:NoSchedule', 'b:NoExecute', 'c:NoSchedule');
-    expect(scoreTaints(pod(), [hard, node(old), node()])).toEqual([100, 0, 100]);
+    expect(
+      scoreTaints(pod(), [hard, node(old), node()]),
+      'The first node has only NoSchedule and NoExecute taints, so the counts are 0, 1 and 0',
+    ).toEqual([100, 0, 100]);
   });
 
   it('counts taints even on a node that a filter would reject (rule 10)', () => {
     const cordoned = { spec: { ...node(old, slow).spec, unschedulable: true } };
     const nodes = [node(), node(old, 'a:NoSchedule'), cordoned];
-    expect(scoreTaints(pod(), nodes), 'The counts are 0, 1 and 2').toEqual([100, 50, 0]);
+    expect(
+      scoreTaints(pod(), nodes),
+      'The counts are 0, 1 and 2. The second node also has a NoSchedule taint, and the third is cordoned',
+    ).toEqual([100, 50, 0]);
+  });
+
+  it('uses the new tolerations of a Pod recreated with the same name (rule 10)', () => {
+    const metadata = { name: 'web-0' };
+    const nodes = [node(old), node()];
+    expect(
+      scoreTaints({ ...pod({ operator: 'Exists' }), metadata }, nodes),
+      'The Pod tolerates every taint, so both counts are 0',
+    ).toEqual([100, 100]);
+    expect(
+      scoreTaints({ ...pod(), metadata }, nodes),
+      'The new web-0 has no tolerations, so the counts are 1 and 0',
+    ).toEqual([0, 100]);
   });
 
   it('returns no scores if there are no nodes (rule 12)', () => {
@@ -143,7 +179,10 @@ export function testScore(): void {
               ({ effect }) => effect === 'PreferNoSchedule',
             ).length,
         );
-        expect(result.value, describeCase(tolerations, ...nodes)).toEqual(expectedScores(counts));
+        expect(
+          result.value,
+          `${describeCase(tolerations, ...nodes)}. Compared: the result of scoreTaints`,
+        ).toEqual(expectedScores(counts));
       }
     });
     fc.assert(property, { numRuns: 1 });

@@ -16,24 +16,29 @@ export function testTolerations(): void {
       value: 'db',
       effect: 'NoSchedule',
     };
-    expect(tolerates(toleration, 'dedicated=db:NoSchedule')).toBe(true);
-    expect(tolerates(toleration, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
-    expect(tolerates(toleration, 'team=db:NoSchedule'), 'The keys differ').toBe(false);
-    expect(tolerates(toleration, 'dedicated=db:NoExecute'), 'The effects differ').toBe(false);
-  });
-
-  it('treats a missing or empty operator as Equal, not Exists (rule 2)', () => {
-    const toleration: Toleration = { key: 'dedicated', value: 'db' };
-    for (const variant of [toleration, { ...toleration, operator: '' }]) {
-      expect(tolerates(variant, 'dedicated=db:NoSchedule')).toBe(true);
-      expect(tolerates(variant, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
-    }
+    expect(
+      tolerates(toleration, 'dedicated=db:NoSchedule'),
+      'The keys, values and effects are all the same',
+    ).toBe(true);
+    expect(tolerates(toleration, 'dedicated=web:NoSchedule'), 'Rule 2: The values differ').toBe(
+      false,
+    );
+    expect(tolerates(toleration, 'team=db:NoSchedule'), 'Rule 1: The keys differ').toBe(false);
+    expect(tolerates(toleration, 'dedicated=db:NoExecute'), 'Rule 1: The effects differ').toBe(
+      false,
+    );
   });
 
   it('ignores the value with Exists (rule 3)', () => {
     const toleration: Toleration = { key: 'gpu', operator: 'Exists', effect: 'NoSchedule' };
-    expect(tolerates(toleration, 'gpu:NoSchedule'), 'A taint with no value').toBe(true);
-    expect(tolerates(toleration, 'gpu=a100:NoSchedule'), 'A taint with a value').toBe(true);
+    expect(
+      tolerates(toleration, 'gpu:NoSchedule'),
+      'The keys and effects are the same, and the taint has no value',
+    ).toBe(true);
+    expect(
+      tolerates(toleration, 'gpu=a100:NoSchedule'),
+      'The keys and effects are the same, and only the taint has a value',
+    ).toBe(true);
     expect(
       tolerates({ ...toleration, value: 'h100' }, 'gpu=a100:NoSchedule'),
       'Both have a value, and the values differ',
@@ -48,46 +53,52 @@ export function testTolerations(): void {
     expect(tolerates(stronger, 'gpu:NoSchedule'), 'The effects differ').toBe(false);
   });
 
-  it('requires keys and values to match exactly (rules 1 and 2)', () => {
-    const key = 'node.kubernetes.io';
-    expect(
-      tolerates({ key, operator: 'Exists' }, `${key}/not-ready:NoSchedule`),
-      "The taint's key is longer",
-    ).toBe(false);
-    expect(
-      tolerates({ key: 'disk', value: 'ssd' }, 'disk=ssd2:NoSchedule'),
-      "The taint's value is longer",
-    ).toBe(false);
-    expect(
-      tolerates({ key: 'disk', value: 'ssd' }, 'disk=SSD:NoSchedule'),
-      "The taint's value has capital letters",
-    ).toBe(false);
-    expect(
-      tolerates({ key: 'disk', value: 'ssd' }, 'Disk=ssd:NoSchedule'),
-      "The taint's key has a capital letter",
-    ).toBe(false);
-  });
-
   it("matches any effect if the toleration's effect is empty (rule 1)", () => {
     for (const effect of ['NoSchedule', 'PreferNoSchedule', 'NoExecute']) {
-      expect(tolerates({ key: 'old', operator: 'Exists' }, `old:${effect}`), effect).toBe(true);
+      expect(
+        tolerates({ key: 'old', operator: 'Exists' }, `old:${effect}`),
+        `The toleration's effect is missing, so it matches ${effect}`,
+      ).toBe(true);
       expect(
         tolerates({ key: 'old', operator: 'Exists', effect: '' }, `old:${effect}`),
-        effect,
+        `The toleration's effect is empty, so it matches ${effect}`,
       ).toBe(true);
     }
   });
 
+  it('treats a missing or empty operator as Equal, not Exists (rule 2)', () => {
+    const toleration: Toleration = { key: 'dedicated', value: 'db' };
+    for (const variant of [toleration, { ...toleration, operator: '' }]) {
+      expect(
+        tolerates(variant, 'dedicated=db:NoSchedule'),
+        'The keys and values are the same',
+      ).toBe(true);
+      expect(tolerates(variant, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
+    }
+  });
+
   it('matches any key with an empty key and Exists, but still checks the effect (rule 1)', () => {
-    expect(tolerates({ operator: 'Exists' }, 'dedicated=db:NoExecute')).toBe(true);
-    expect(tolerates({ key: '', operator: 'Exists' }, 'old:NoSchedule')).toBe(true);
+    expect(
+      tolerates({ operator: 'Exists' }, 'dedicated=db:NoExecute'),
+      "The toleration's key and effect are both missing",
+    ).toBe(true);
+    expect(
+      tolerates({ key: '', operator: 'Exists' }, 'old:NoSchedule'),
+      "The toleration's key is empty",
+    ).toBe(true);
     const strict: Toleration = { operator: 'Exists', effect: 'NoSchedule' };
-    expect(tolerates(strict, 'old:NoSchedule')).toBe(true);
+    expect(
+      tolerates(strict, 'old:NoSchedule'),
+      "The toleration's key is missing, and the effects are the same",
+    ).toBe(true);
     expect(tolerates(strict, 'old:NoExecute'), 'The effects differ').toBe(false);
   });
 
   it('still compares values with an empty key and Equal (rule 2)', () => {
-    expect(tolerates({ value: 'db' }, 'dedicated=db:NoSchedule')).toBe(true);
+    expect(
+      tolerates({ value: 'db' }, 'dedicated=db:NoSchedule'),
+      "Rules 1 and 2: The toleration's key is missing, and the values are the same",
+    ).toBe(true);
     expect(tolerates({ value: 'db' }, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
   });
 
@@ -107,6 +118,26 @@ export function testTolerations(): void {
     ).toBe(false);
   });
 
+  it('requires keys and values to match exactly (rules 1 and 2)', () => {
+    const key = 'node.kubernetes.io';
+    expect(
+      tolerates({ key, operator: 'Exists' }, `${key}/not-ready:NoSchedule`),
+      "Rule 1: The taint's key is longer",
+    ).toBe(false);
+    expect(
+      tolerates({ key: 'disk', value: 'ssd' }, 'disk=ssd2:NoSchedule'),
+      "Rule 2: The taint's value is longer",
+    ).toBe(false);
+    expect(
+      tolerates({ key: 'disk', value: 'ssd' }, 'disk=SSD:NoSchedule'),
+      "Rule 2: The taint's value has capital letters",
+    ).toBe(false);
+    expect(
+      tolerates({ key: 'disk', value: 'ssd' }, 'Disk=ssd:NoSchedule'),
+      "Rule 1: The taint's key has a capital letter",
+    ).toBe(false);
+  });
+
   it('tolerates nothing with any other operator (rule 4)', () => {
     const operators = ['exists', 'EXISTS', 'equal', 'In', 'DoesNotExist'];
     const results = callAll(
@@ -115,7 +146,11 @@ export function testTolerations(): void {
         args: [{ key: 'a', operator, value: 'b' }, taint('a=b:NoSchedule')],
       })),
     );
-    for (const [i, operator] of operators.entries()) expect(results[i], operator).toBe(false);
+    for (const [i, operator] of operators.entries())
+      expect(
+        results[i],
+        `The operator is "${operator}", which is neither "Equal" nor "Exists"`,
+      ).toBe(false);
   });
 
   it('tolerates nothing with an unknown operator, even with no key or value (rule 4)', () => {
@@ -125,28 +160,32 @@ export function testTolerations(): void {
 
   it('matches an empty toleration only to taints with no value (rules 1 and 2)', () => {
     expect(tolerates({}, 'old:NoExecute')).toBe(true);
-    expect(tolerates({}, 'old=yes:NoExecute'), 'The taint has a value').toBe(false);
+    expect(
+      tolerates({}, 'old=yes:NoExecute'),
+      'Rule 2: The toleration has no value, but the taint has one',
+    ).toBe(false);
     expect(
       tolerates({ operator: 'Equal', value: '' }, 'old=yes:NoExecute'),
-      'The taint has a value',
+      "Rule 2: The toleration's value is empty, but the taint's isn't",
     ).toBe(false);
   });
 
   it('compares values as strings, and allows wildcards only in the toleration (rules 1 and 2)', () => {
-    expect(tolerates({ key: 'cores', value: '1' }, 'cores=01:NoSchedule'), '1 is not 01').toBe(
-      false,
-    );
+    expect(
+      tolerates({ key: 'cores', value: '1' }, 'cores=01:NoSchedule'),
+      'Rule 2: The values "1" and "01" are different strings',
+    ).toBe(false);
     expect(
       tolerates({ key: 'old', value: 'yes' }, 'old:NoSchedule'),
-      'The taint has no value',
+      'Rule 2: The toleration has a value, but the taint has none',
     ).toBe(false);
     expect(
       tolerates({ key: 'team2', operator: 'Exists' }, 'team:NoSchedule'),
-      "The taint's key is shorter",
+      "Rule 1: The taint's key is shorter",
     ).toBe(false);
     expect(
       tolerates({ key: 'old', effect: 'NoSchedule' }, 'old:PreferNoSchedule'),
-      'The effects differ',
+      'Rule 1: The effects differ',
     ).toBe(false);
   });
 
@@ -158,7 +197,7 @@ export function testTolerations(): void {
             { operator: 'Exists', effect, tolerationSeconds },
             `old:${effect || 'NoSchedule'}`,
           ),
-          `${tolerationSeconds} seconds, with the effect "${effect}"`,
+          `The toleration matches the taint, and its tolerationSeconds is ${tolerationSeconds}`,
         ).toBe(true);
   });
 }
