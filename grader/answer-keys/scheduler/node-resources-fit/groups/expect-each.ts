@@ -18,6 +18,8 @@ export function expectEach<Fn extends (...args: never[]) => unknown>(
   for (const [i, [message, ...args]] of calls.entries()) {
     if (deepEqual(outcomes[i], { value: expected })) continue;
     expect(fn(...(args as never[])), message).toEqual(expected);
-    expect(outcomes[i], message).toEqual({ value: expected });
+    expect(outcomes[i], `${message}. Compared: the outcome of an earlier, identical call`).toEqual({
+      value: expected,
+    });
   }
 }

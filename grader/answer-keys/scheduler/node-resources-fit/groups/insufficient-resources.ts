@@ -1,11 +1,10 @@
-import type { NodeInfo, Pod } from 'course/kit';
+import type { Pod } from 'course/kit';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { type Assertion, expect, it } from 'vitest';
 import {
   filterResources,
   type InsufficientResource,
   insufficientResources,
-  podRequest,
 } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
 import {
@@ -21,6 +20,8 @@ import {
 import { container, gi, nodeInfo, pod, podWithInit } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
+import { testRowAmounts } from './row-amounts.ts';
+import { cpuRequest, shortage, sortRows, tooManyPods } from './rows.ts';
 
 /**
  * Tests which of a node's resources are insufficient for a Pod. `nodeInfo` takes the node's
@@ -30,47 +31,71 @@ import { expectEach } from './expect-each.ts';
 export function testInsufficientResources(): void {
   it("reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)", () => {
     const info = nodeInfo({ cpu: '4' }, pod({ cpu: '3500m' }));
-    expect(insufficientResources(pod({ cpu: '700m' }), info)).toEqual([
-      shortage('cpu', 700, 3500, 4000),
-    ]);
-    expect(insufficientResources(pod({ cpu: '400m' }), info)).toEqual([]);
+    expectWithFreeSlots(
+      insufficientResources(pod({ cpu: '700m' }), info),
+      'The node has 4000m of CPU and its Pod uses 3500m, which leaves 500m. The new Pod requests 700m',
+    ).toEqual([shortage('cpu', 700, 3500, 4000)]);
+    expectWithFreeSlots(
+      insufficientResources(pod({ cpu: '400m' }), info),
+      'The node has 500m of CPU left, and the new Pod requests 400m',
+    ).toEqual([]);
     const gpu = pod({ 'example.com/gpu': '1' });
     expect(
       insufficientResources(gpu, nodeInfo({ 'example.com/gpu': '1' }, gpu)),
-      'The only GPU is taken',
+      "Rule 1: The new Pod requests a GPU, but the node's only GPU is taken",
     ).toEqual([shortage('example.com/gpu', 1, 1, 1)]);
   });
 
   it('accepts a Pod that requests exactly what is left (rule 1)', () => {
     const info = nodeInfo({ cpu: '4', memory: '8Gi' }, pod({ cpu: '3', memory: '4Gi' }));
-    expect(insufficientResources(pod({ cpu: '1', memory: '4Gi' }), info)).toEqual([]);
-    expect(insufficientResources(pod({ cpu: '1001m' }), info), 'One millicore too many').toEqual([
-      shortage('cpu', 1001, 3000, 4000),
-    ]);
+    expect(
+      insufficientResources(pod({ cpu: '1', memory: '4Gi' }), info),
+      'The node has 1 CPU and 4Gi of memory left, and the new Pod requests exactly that',
+    ).toEqual([]);
+    expect(
+      insufficientResources(pod({ cpu: '1001m' }), info),
+      'The node has 1000m of CPU left, and the new Pod requests 1001m',
+    ).toEqual([shortage('cpu', 1001, 3000, 4000)]);
   });
 
   it("never reports a resource that the Pod doesn't request (rule 1)", () => {
     const full = nodeInfo({ cpu: '1', memory: '1Gi' }, pod({ cpu: '2', memory: '4Gi' }));
-    expect(insufficientResources(pod(), full)).toEqual([]);
-    expect(insufficientResources(pod({ cpu: '0' }), full), 'A request of 0').toEqual([]);
-    expect(insufficientResources(pod({ memory: '1' }), full)).toEqual([
-      shortage('memory', 1, 4 * gi, gi),
-    ]);
+    expect(
+      insufficientResources(pod(), full),
+      'The node is overfull, but the new Pod requests nothing',
+    ).toEqual([]);
+    expect(
+      insufficientResources(pod({ cpu: '0' }), full),
+      'The node is overfull, but the new Pod requests 0 CPUs',
+    ).toEqual([]);
+    expect(
+      insufficientResources(pod({ memory: '1' }), full),
+      'The node is out of both CPU and memory, but the new Pod requests only memory',
+    ).toEqual([shortage('memory', 1, 4 * gi, gi)]);
   });
 
   it('requires a Pod slot even for a Pod with no requests (rule 2)', () => {
     const [one, two] = [nodeInfo({ pods: '2' }, pod()), nodeInfo({ pods: '2' }, pod(), pod())];
-    expect(insufficientResources(pod(), one), 'One slot is free').toEqual([]);
-    expect(insufficientResources(pod(), two), 'No slots are free').toEqual([tooManyPods(2, 2)]);
+    expect(
+      insufficientResources(pod(), one),
+      'The node has 2 Pod slots and 1 Pod, so one slot is free',
+    ).toEqual([]);
+    expect(
+      insufficientResources(pod(), two),
+      'The node has 2 Pod slots and 2 Pods, so no slot is free',
+    ).toEqual([tooManyPods(2, 2)]);
     expect(
       insufficientResources({}, { node: {}, pods: [] }),
-      'The node lists no Pod slots',
+      "The node doesn't list `pods`, so it has 0 Pod slots",
     ).toEqual([tooManyPods(0, 0)]);
   });
 
   it('lists every insufficient resource, in order (rules 2 and 3)', () => {
     const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
-    expect(insufficientResources(pod(request), nodeInfo({ pods: '0' }))).toEqual([
+    expect(
+      insufficientResources(pod(request), nodeInfo({ pods: '0' })),
+      'Rules 3 and 2: The node has 0 Pod slots, and none of the four resources that the Pod requests',
+    ).toEqual([
       tooManyPods(0, 0),
       shortage('cpu', 1, 0, 0),
       shortage('memory', 2, 0, 0),
@@ -87,18 +112,26 @@ export function testInsufficientResources(): void {
       status: { phase: 'Running' },
     };
     const info = nodeInfo({ cpu: '3', pods: '2' }, waiting, terminating);
-    expect(insufficientResources(pod({ cpu: '1' }), info)).toEqual([
-      tooManyPods(2, 2),
-      shortage('cpu', 1000, 3000, 3000),
-    ]);
+    expect(
+      insufficientResources(pod({ cpu: '1' }), info),
+      "The node's 2 slots and 3 CPUs are taken by a Pending Pod (1 CPU) and a terminating Pod (2 CPUs)",
+    ).toEqual([tooManyPods(2, 2), shortage('cpu', 1000, 3000, 3000)]);
   });
 
   it('treats every kind of Pod the same (rules 1, 2 and 4)', () => {
     const base = pod({ cpu: '1' });
     const fullNodeWith = (testPod: Pod) => nodeInfo({ cpu: '1', pods: '1' }, testPod);
     const calls = podVariants(base).flatMap(([description, testPod]) => [
-      [`The node has a Pod ${description}`, base, fullNodeWith(testPod)] as const,
-      [`The new Pod is one ${description}`, testPod, fullNodeWith(base)] as const,
+      [
+        `Rules 2 and 4: The node's only slot and CPU are taken by a Pod ${description}`,
+        base,
+        fullNodeWith(testPod),
+      ] as const,
+      [
+        `Rules 1 and 2: The node's only slot and CPU are taken, and the new Pod is one ${description}`,
+        testPod,
+        fullNodeWith(base),
+      ] as const,
     ]);
     expectEach(insufficientResources, calls, [
       tooManyPods(1, 1),
@@ -119,67 +152,22 @@ export function testInsufficientResources(): void {
     ]);
   });
 
-  it("notices when a node's allocatable resources change (rule 5)", () => {
-    const withGpus = (gpus: string): NodeInfo => {
-      const { node, pods } = nodeInfo({ 'example.com/gpu': gpus });
-      return { node: { metadata: { name: 'n1', uid: 'u1' }, ...node }, pods };
-    };
-    const testPod = pod({ 'example.com/gpu': '1' });
-    expect(insufficientResources(testPod, withGpus('1')), 'At first').toEqual([]);
-    expect(insufficientResources(testPod, withGpus('0')), 'The GPU has failed').toEqual([
-      shortage('example.com/gpu', 1, 0, 0),
-    ]);
-  });
-
-  it('uses podRequest for each Pod on the node (rule 4)', () => {
-    const first: Pod = { spec: { ...pod({ cpu: '1' }).spec!, overhead: { cpu: '250m' } } };
-    const second = podWithInit([container({ cpu: '2' })], { cpu: '500m' });
-    const third = pod({ cpu: '100m' }, { cpu: '200m' });
-    const used = cpuRequest(first) + cpuRequest(second) + cpuRequest(third);
-    const info = nodeInfo({ cpu: '4' }, first, second, third);
-    expect(insufficientResources(pod({ cpu: '4' }), info)).toEqual([
-      shortage('cpu', 4000, used, 4000),
-    ]);
-  });
-
-  it('uses the new requests of a Pod recreated with the same name (rule 4)', () => {
-    const web = (cpu: string): Pod => ({ ...pod({ cpu }), metadata: { name: 'web-0' } });
-    const used = ['1', '3'].map((cpu) => {
-      const info = nodeInfo({ cpu: '4' }, web(cpu));
-      return insufficientResources(pod({ cpu: '4' }), info)[0]?.used;
-    });
-    expect(used, '`used` before and after').toEqual([1000, 3000]);
-  });
-
-  it('rounds the request of each Pod on the node separately (rule 4)', () => {
-    const info = nodeInfo({ cpu: '2m' }, pod({ cpu: '100u' }), pod({ cpu: '100u' }));
-    expect(insufficientResources(pod({ cpu: '1m' }), info)).toEqual([shortage('cpu', 1, 2, 2)]);
-  });
-
-  it("uses the node's allocatable resources, not its capacity (rule 5)", () => {
-    const status = { allocatable: { pods: '110', cpu: '1' }, capacity: { pods: '110', cpu: '8' } };
-    const info: NodeInfo = { node: { status }, pods: [] };
-    expect(insufficientResources(pod({ cpu: '2' }), info)).toEqual([
-      shortage('cpu', 2000, 0, 1000),
-    ]);
-  });
-
-  it("treats a resource that the node doesn't list as 0 (rule 5)", () => {
-    const status = { allocatable: { pods: '110' }, capacity: { 'example.com/gpu': '1' } };
-    const info: NodeInfo = { node: { status }, pods: [] };
-    expect(insufficientResources(pod({ 'example.com/gpu': '1' }), info)).toEqual([
-      shortage('example.com/gpu', 1, 0, 0),
-    ]);
-  });
+  testRowAmounts();
 
   it('handles a node with more Pods than slots (rule 2)', () => {
     const info = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
-    expect(insufficientResources(pod({ cpu: '1' }), info)).toEqual([tooManyPods(2, 1)]);
+    expect(
+      insufficientResources(pod({ cpu: '1' }), info),
+      'The node has 1 Pod slot and 2 Pods',
+    ).toEqual([tooManyPods(2, 1)]);
   });
 
   it('accepts a request of 0 for an extended resource too (rule 1)', () => {
     const info = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
-    expect(insufficientResources(pod({ 'example.com/gpu': '0' }), info)).toEqual([]);
+    expect(
+      insufficientResources(pod({ 'example.com/gpu': '0' }), info),
+      "The node's Pods use more GPUs than it has, but the new Pod requests 0",
+    ).toEqual([]);
     expect(insufficientResources(pod(), info), "The new Pod doesn't mention the GPU").toEqual([]);
   });
 
@@ -192,35 +180,50 @@ export function testInsufficientResources(): void {
       pod({ [gpu]: '1' }),
     );
     const rows = insufficientResources(pod({ cpu: '1', [pages]: '2', [gpu]: '1' }), info);
-    expect(sortRows(rows), 'In any order').toEqual([
-      shortage(gpu, 1, 2, 2),
-      shortage(pages, 2, 3, 4),
-    ]);
+    expect(
+      sortRows(rows),
+      'The node has no GPU and 1 byte of huge pages left, but the Pod requests 1 and 2. Compared: the returned rows, sorted by resource',
+    ).toEqual([shortage(gpu, 1, 2, 2), shortage(pages, 2, 3, 4)]);
   });
 
   it('uses podRequest for the new Pod (rule 4)', () => {
     const { spec } = podWithInit([container({ cpu: '2' })], { cpu: '1' }, { cpu: '1500m' });
     const testPod: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
     const tooMuch = shortage('cpu', cpuRequest(testPod), 0, 500);
-    expect(insufficientResources(testPod, nodeInfo({ cpu: '500m' }))).toEqual([tooMuch]);
+    expect(
+      insufficientResources(testPod, nodeInfo({ cpu: '500m' })),
+      `The node has 500m of CPU, and your podRequest returns ${tooMuch.requested}m for the new Pod`,
+    ).toEqual([tooMuch]);
   });
 
   it('counts a Pod on the node that has no requests as using nothing (rule 4)', () => {
     const all = { cpu: '1', memory: '1Gi' };
-    expect(insufficientResources(pod(all), nodeInfo(all, pod({})))).toEqual([]);
+    expect(
+      insufficientResources(pod(all), nodeInfo(all, pod({}))),
+      "The new Pod requests the whole node, and the Pod that's already there requests nothing",
+    ).toEqual([]);
   });
 
   it("doesn't apply the scoring defaults when checking the fit (rule 4)", () => {
-    expect(insufficientResources(pod({}, {}), nodeInfo({ cpu: '1m', memory: '1Mi' }))).toEqual([]);
+    expect(
+      insufficientResources(pod({}, {}), nodeInfo({ cpu: '1m', memory: '1Mi' })),
+      "The new Pod's two containers request nothing",
+    ).toEqual([]);
   });
 
   it('reports every reason through filterResources (rule 3)', () => {
     const info = nodeInfo({ pods: '1', cpu: '1' }, pod({ cpu: '1' }));
-    expect(filterResources(pod({ memory: '1Gi', cpu: '1m' }), info)).toEqual({
+    expect(
+      filterResources(pod({ memory: '1Gi', cpu: '1m' }), info),
+      'The node has no Pod slot, CPU or memory left',
+    ).toEqual({
       code: 'Unschedulable',
       reasons: ['Too many pods', 'Insufficient cpu', 'Insufficient memory'],
     });
-    expect(filterResources(pod({ cpu: '1' }), nodeInfo({ cpu: '1' }))).toEqual({
+    expect(
+      filterResources(pod({ cpu: '1' }), nodeInfo({ cpu: '1' })),
+      'The node is empty, and has the 1 CPU that the Pod requests',
+    ).toEqual({
       code: 'Success',
       reasons: [],
     });
@@ -255,39 +258,23 @@ export function testInsufficientResources(): void {
         const expected = [tooManyPods(info.lives.length, info.places), ...rows].filter(
           ({ requested, used, capacity }) => requested > 0 && requested + used > capacity,
         );
-        expect(sortRows(outcome.value), describeCase(life, info)).toEqual(sortRows(expected));
+        expect(
+          sortRows(outcome.value),
+          `${describeCase(life, info)}. Compared: the returned rows, sorted by resource`,
+        ).toEqual(sortRows(expected));
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/**
- * Returns a Pod's CPU request according to the learner's own `podRequest`. These tests are the
- * exercise's first step, so they must pass while that function handles only one container.
- */
-function cpuRequest(testPod: Pod): number {
-  return podRequest(testPod).cpu ?? 0;
-}
-
-function shortage(
-  resource: string,
-  requested: number,
-  used: number,
-  capacity: number,
-): InsufficientResource {
-  return { resource, reason: `Insufficient ${resource}`, requested, used, capacity };
-}
-
-/**
- * Sorts rows by resource, because the order of extended resources depends on the order in which the
- * containers list them.
- */
-function sortRows(rows: unknown): unknown {
-  if (!Array.isArray(rows)) return rows;
-  return rows.toSorted((a, b) => `${a?.resource}`.localeCompare(`${b?.resource}`));
-}
-
-function tooManyPods(used: number, capacity: number): InsufficientResource {
-  return { resource: 'pods', reason: 'Too many pods', requested: 1, used, capacity };
+/** Starts an assertion about a node with free Pod slots, where a `pods` row breaks rule 2. */
+function expectWithFreeSlots(rows: InsufficientResource[], note: string): Assertion {
+  const hasPodsRow = Array.isArray(rows) && rows.some((row) => row?.resource === 'pods');
+  return expect(
+    rows,
+    hasPodsRow
+      ? 'Rules 2 and 1: The node has free Pod slots, so the pods row fits'
+      : `Rule 1: ${note}`,
+  );
 }

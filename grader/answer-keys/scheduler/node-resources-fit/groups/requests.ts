@@ -25,11 +25,15 @@ function pinInSandbox(testPod: Pod): Pod {
 /** Tests the requests of a Pod without init containers. */
 export function testRequests(): void {
   it("adds up the containers' requests for each resource (rule 6)", () => {
-    expect(podRequest(pod({ cpu: '300m', memory: '1Gi' }, { cpu: '400m', memory: '1Gi' }))).toEqual(
-      { cpu: 700, memory: 2 * gi },
-    );
+    expect(
+      podRequest(pod({ cpu: '300m', memory: '1Gi' }, { cpu: '400m', memory: '1Gi' })),
+      'The two containers request 300m and 400m of CPU, and 1Gi of memory each',
+    ).toEqual({ cpu: 700, memory: 2 * gi });
     const testPod = pod({ cpu: '250m', memory: '64Mi' }, { cpu: '1' }, { memory: '1Gi' });
-    expect(podRequest(testPod), 'Not every container requests every resource').toEqual({
+    expect(
+      podRequest(testPod),
+      'Of the three containers, two request CPU (250m and 1000m) and two request memory (64Mi and 1Gi)',
+    ).toEqual({
       cpu: 1250,
       memory: gi + 64 * mi,
     });
@@ -37,7 +41,9 @@ export function testRequests(): void {
 
   it('counts every container in a Pod that has many (rule 6)', () => {
     const twelve = Array.from({ length: 12 }, () => ({ cpu: '1' }));
-    expect(podRequest(pod(...twelve)), '12 containers').toEqual({ cpu: 12_000 });
+    expect(podRequest(pod(...twelve)), 'Each of the 12 containers requests 1000m of CPU').toEqual({
+      cpu: 12_000,
+    });
   });
 
   it('returns no amounts for a Pod with no requests (rule 6)', () => {
@@ -48,7 +54,10 @@ export function testRequests(): void {
   it('ignores limits (rule 6)', () => {
     const limits = { cpu: '2', memory: '1Gi', 'example.com/gpu': '1' };
     const resources = { requests: { cpu: '1' }, limits };
-    expect(podRequest({ spec: { containers: [{ name: 'c', resources }] } })).toEqual({ cpu: 1000 });
+    expect(
+      podRequest({ spec: { containers: [{ name: 'c', resources }] } }),
+      'The container requests only 1000m of CPU. Its other amounts are limits',
+    ).toEqual({ cpu: 1000 });
   });
 
   it('returns cpu in millicores and everything else in whole units (rule 7)', () => {
@@ -67,28 +76,43 @@ export function testRequests(): void {
   });
 
   it('rounds up only once, after adding everything (rule 7)', () => {
-    expect(podRequest(pod({ cpu: '100u' })), 'A tenth of a millicore').toEqual({ cpu: 1 });
-    expect(podRequest(pod({ cpu: '500u' }, { cpu: '500u' })), 'Half a millicore, twice').toEqual({
+    expect(
+      podRequest(pod({ cpu: '100u' })),
+      'The container requests a tenth of a millicore (100u), which rounds up to 1',
+    ).toEqual({ cpu: 1 });
+    expect(
+      podRequest(pod({ cpu: '500u' }, { cpu: '500u' })),
+      'Each of the two containers requests half a millicore (500u), which makes exactly 1',
+    ).toEqual({
       cpu: 1,
     });
     expect(
       podRequest(pod({ memory: '1500m' }, { memory: '1500m' })),
-      'One and a half bytes, twice',
+      'Each of the two containers requests 1.5 bytes (1500m), which makes exactly 3',
     ).toEqual({ memory: 3 });
   });
 
   it('applies ifMissing to each container that omits the resource (rule 8)', () => {
     const ifMissing = { cpu: '100m', memory: '200Mi' };
     const testPod = pod({ cpu: '1' }, { memory: '1Gi' }, {});
-    expect(podRequest(testPod, ifMissing)).toEqual({ cpu: 1200, memory: gi + 400 * mi });
+    expect(
+      podRequest(testPod, ifMissing),
+      'Two of the three containers omit each resource. With ifMissing, cpu is 1000m + 2 · 100m, and memory is 1Gi + 2 · 200Mi',
+    ).toEqual({ cpu: 1200, memory: gi + 400 * mi });
     expect(
       podRequest({ spec: { containers: [{ name: 'c' }] } }, ifMissing),
-      'A container with no resources',
+      'The container has no resources field, so it counts as requesting the amounts in ifMissing',
     ).toEqual({ cpu: 100, memory: 200 * mi });
     for (const empty of [pod(), {}])
-      expect(podRequest(empty, ifMissing), 'A Pod with no containers').toEqual({});
+      expect(
+        podRequest(empty, ifMissing),
+        'The Pod has no containers that ifMissing could apply to',
+      ).toEqual({});
     const { cpu = 0 } = podRequest(pod({ cpu: '0' }), { cpu: '100m' });
-    expect(cpu, 'The cpu of a container that requests 0').toBe(0);
+    expect(
+      cpu,
+      "The container requests 0 CPUs, so it doesn't omit cpu. Compared: the field cpu of the result",
+    ).toBe(0);
   });
 
   it('handles the same Pod both with and without ifMissing (rule 8)', () => {
@@ -99,10 +123,12 @@ export function testRequests(): void {
       "podRequest(web, { cpu: '100m' })",
     ]);
     const pinned = pinInSandbox(web);
+    const note = 'The container omits cpu, and only the second call has ifMissing';
+    expect(podRequest(pinned).cpu ?? 0, `${note}. Compared: cpu in the first result`).toBe(0);
     expect(
-      [podRequest(pinned).cpu ?? 0, podRequest(pinned, { cpu: '100m' }).cpu],
-      'The cpu in the two results',
-    ).toEqual([0, 100]);
+      podRequest(pinned, { cpu: '100m' }).cpu,
+      `${note}. Compared: cpu in the second result`,
+    ).toBe(100);
   });
 
   it("doesn't modify the Pod or ifMissing", () => {

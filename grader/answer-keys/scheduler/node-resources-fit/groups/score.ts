@@ -19,13 +19,16 @@ export function testScore(): void {
   it('gives a higher score to a node with more left over (rules 12 and 13)', () => {
     const small = nodeInfo({ cpu: '4', memory: '10000' });
     const large = nodeInfo({ cpu: '6', memory: '10000' });
+    const scores = scoreLeastAllocated(threeCpuPod, [small, large]);
+    // These come from the right resource scores, if their average isn't rounded down or is a sum.
+    const rules = [37.5, 38, 75].includes(scores?.[0] ?? 0) ? 'Rules 13 and 12' : 'Rules 12 and 13';
     expect(
-      scoreLeastAllocated(threeCpuPod, [small, large]),
-      'The first node scores 25 for cpu and 50 for memory. The second scores 50 and 50',
+      scores,
+      `${rules}: With the new Pod, the first node has 25% of its CPU and 50% of its memory left: ⌊(25 + 50) / 2⌋ = 37. The second has 50% of each left`,
     ).toEqual([37, 50]);
     expect(
       scoreLeastAllocated(threeCpuPod, [large, small]),
-      'The same nodes in reverse order',
+      'With the new Pod, the first node has 50% of its CPU and memory left. The second has 25% and 50%. Scores are in the order of nodeInfos',
     ).toEqual([50, 37]);
   });
 
@@ -33,7 +36,7 @@ export function testScore(): void {
     const info = nodeInfo({ cpu: '3', memory: '3' });
     expect(
       scoreLeastAllocated(pod({ cpu: '1', memory: '2' }), [info]),
-      '66 for cpu and 33 for memory',
+      '2/3 of the CPU and 1/3 of the memory are left, which score 66 and 33. The node scores ⌊(66 + 33) / 2⌋ = 49',
     ).toEqual([49]);
   });
 
@@ -44,7 +47,7 @@ export function testScore(): void {
     ];
     expect(
       scoreLeastAllocated(threeCpuPod, nodes),
-      'The first node scores 40 for cpu and 75 for memory. The second scores 40 and 80',
+      'Each node already has a Pod. With that and the new Pod, the first has 40% of its CPU and 75% of its memory left, and the second 40% and 80%',
     ).toEqual([57, 60]);
   });
 
@@ -54,14 +57,17 @@ export function testScore(): void {
       metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' },
     };
     const info = nodeInfo({ cpu: '10', memory: '20000' }, terminating);
-    expect(scoreLeastAllocated(threeCpuPod, [info]), '40 for cpu and 75 for memory').toEqual([57]);
+    expect(
+      scoreLeastAllocated(threeCpuPod, [info]),
+      'The terminating Pod and the new Pod leave 40% of the CPU and 75% of the memory',
+    ).toEqual([57]);
   });
 
   it('counts every kind of Pod on the node (rules 4 and 12)', () => {
     const calls = podVariants(pod({ cpu: '3', memory: '0' })).map(([description, testPod]) => {
       const nodes = [nodeInfo({ cpu: '10', memory: '20000' }, testPod)];
       return [
-        `The node has a Pod ${description}: 40 for cpu and 75 for memory`,
+        `The node has a Pod ${description}. With that and the new Pod, 40% of the CPU and 75% of the memory are left`,
         threeCpuPod,
         nodes,
       ] as const;
@@ -74,7 +80,10 @@ export function testScore(): void {
     attachCalls(() => [
       'scoreLeastAllocated(pod, nodeInfos), with 110 empty 4-CPU nodes and a Pod that requests 3 CPUs',
     ]);
-    expect(scoreLeastAllocated(threeCpuPod, nodes)[109], "The last node's score").toBe(25);
+    expect(
+      scoreLeastAllocated(threeCpuPod, nodes)[109],
+      "Each node has 25% of its CPU left. Compared: the last node's score",
+    ).toBe(25);
   });
 
   it("uses the node's allocatable resources as its capacity (rules 5 and 12)", () => {
@@ -82,26 +91,20 @@ export function testScore(): void {
     const status = { allocatable, capacity: { cpu: '6', memory: '20000' } };
     expect(
       scoreLeastAllocated(threeCpuPod, [{ node: { status }, pods: [] }]),
-      '25 for cpu and 50 for memory',
+      'The new Pod leaves 25% of the allocatable CPU and 50% of the allocatable memory',
     ).toEqual([37]);
-  });
-
-  it('multiplies by 100 before dividing, to avoid rounding errors (rule 12)', () => {
-    const info = nodeInfo({ cpu: '1' });
-    expect(scoreLeastAllocated(pod({ cpu: '900m' }), [info], { cpu: 1 })).toEqual([10]);
-    expect(scoreLeastAllocated(pod({ cpu: '430m' }), [info], { cpu: 1 })).toEqual([57]);
-    expect(scoreLeastAllocated(pod({ cpu: '710m' }), [info], { cpu: 1 })).toEqual([29]);
   });
 
   it('counts a resource more if it has a higher weight (rule 13)', () => {
     const nodes = [nodeInfo({ cpu: '4', memory: '10000' })];
     expect(
       scoreLeastAllocated(threeCpuPod, nodes, { memory: 2, cpu: 1 }),
-      '25 for cpu, and 50 for memory with weight 2',
+      'CPU scores 25 with weight 1, and memory scores 50 with weight 2, so the node scores ⌊(25 + 2 · 50) / 3⌋ = 41',
     ).toEqual([41]);
-    expect(scoreLeastAllocated(threeCpuPod, nodes, { cpu: 1 }), 'Only cpu has a weight').toEqual([
-      25,
-    ]);
+    expect(
+      scoreLeastAllocated(threeCpuPod, nodes, { cpu: 1 }),
+      'Only CPU has a weight, and 25% of it is left',
+    ).toEqual([25]);
   });
 
   it('scores an overcommitted resource as 0, never less (rule 12)', () => {
@@ -111,7 +114,7 @@ export function testScore(): void {
     ];
     expect(
       scoreLeastAllocated(pod({ cpu: '3', memory: '0' }), nodes),
-      'The first node scores 0 for cpu and 100 for memory. The second scores 0 and 50',
+      'On both nodes, the Pods would request 6 of 4 CPUs, so CPU scores 0. Memory scores 100 on the first node and 50 on the second',
     ).toEqual([50, 25]);
   });
 
@@ -120,60 +123,81 @@ export function testScore(): void {
     const nodeWith = (...pods: Pod[]) => nodeInfo({ cpu: '1', memory: '2000Mi' }, ...pods);
     expect(
       scoreLeastAllocated(noRequests, [nodeWith()]),
-      'The new Pod has such a container, and the node is empty',
+      "The new Pod's container counts as 100m and 200Mi, which leaves 90% of the empty node's 1000m and 2000Mi",
     ).toEqual([90]);
     expect(
       scoreLeastAllocated(noRequests, [nodeWith(noRequests, pod({}, {}))]),
-      'The node has three such containers, and each one also counts as 100m and 200Mi',
+      "The node's Pods have three such containers, and the new Pod has one. They count as 400m and 800Mi, which leaves 60% of each resource",
     ).toEqual([60]);
     expect(
       scoreLeastAllocated(pod({ cpu: '500m' }), [nodeWith()]),
-      'Only the memory request is missing',
+      'The new Pod requests 500m of 1000m, so CPU scores 50. Its missing memory request counts as 200Mi of 2000Mi, which scores 90',
     ).toEqual([70]);
     expect(
       scoreLeastAllocated(pod({ cpu: '0', memory: '0' }), [nodeWith()]),
-      'Requests of 0',
+      "The new Pod's requests are 0 rather than missing, so the whole node is left",
     ).toEqual([100]);
   });
 
   it("leaves out the weight of a resource that doesn't count (rule 13)", () => {
     expect(
       scoreLeastAllocated(threeCpuPod, [nodeInfo({ memory: '10000' })]),
-      'The node has no cpu',
+      'The node has no CPU, so only memory counts, and it scores 50',
     ).toEqual([50]);
     expect(
       scoreLeastAllocated(threeCpuPod, [{ node: {}, pods: [] }]),
-      'The node has no resources',
+      'The node lists no resources, so none of them counts',
     ).toEqual([0]);
     const weights = { cpu: 1, memory: 1, 'example.com/gpu': 1 };
     const info = nodeInfo({ cpu: '6', memory: '10000', 'example.com/gpu': '10' });
-    expect(scoreLeastAllocated(threeCpuPod, [info], weights), 'The Pod requests no GPU').toEqual([
-      50,
-    ]);
+    expect(
+      scoreLeastAllocated(threeCpuPod, [info], weights),
+      'GPUs have a weight, but the Pod requests none, so only CPU and memory count. Both score 50',
+    ).toEqual([50]);
     const twoGpuPod = pod({ cpu: '3', memory: '5000', 'example.com/gpu': '2' });
     expect(
       scoreLeastAllocated(twoGpuPod, [info], weights),
-      'The Pod requests 2 of 10 GPUs',
+      'The Pod requests 2 of 10 GPUs, so GPUs count and score 80. CPU and memory both score 50',
     ).toEqual([60]);
   });
 
+  it('multiplies by 100 before dividing, to avoid rounding errors (rule 12)', () => {
+    const info = nodeInfo({ cpu: '1' });
+    expect(
+      scoreLeastAllocated(pod({ cpu: '900m' }), [info], { cpu: 1 }),
+      '100m of 1000m are left, and 100 · 100 / 1000 is exactly 10',
+    ).toEqual([10]);
+    expect(
+      scoreLeastAllocated(pod({ cpu: '430m' }), [info], { cpu: 1 }),
+      '570m of 1000m are left, and 100 · 570 / 1000 is exactly 57. In floating point, 0.57 · 100 is slightly less',
+    ).toEqual([57]);
+    expect(
+      scoreLeastAllocated(pod({ cpu: '710m' }), [info], { cpu: 1 }),
+      '290m of 1000m are left, and 100 · 290 / 1000 is exactly 29. In floating point, 0.29 · 100 is slightly less',
+    ).toEqual([29]);
+  });
+
   it('skips a resource that the node lists as 0 (rule 13)', () => {
-    expect(scoreLeastAllocated(threeCpuPod, [nodeInfo({ cpu: '0', memory: '10000' })])).toEqual([
-      50,
-    ]);
+    expect(
+      scoreLeastAllocated(threeCpuPod, [nodeInfo({ cpu: '0', memory: '10000' })]),
+      'The node has 0 CPUs, so only memory counts, and it scores 50',
+    ).toEqual([50]);
   });
 
   it('scores a resource that no Pod requests as entirely free (rules 12 and 13)', () => {
     const info = nodeInfo({ cpu: '6', 'ephemeral-storage': '1Gi' });
     expect(
       scoreLeastAllocated(threeCpuPod, [info], { cpu: 1, 'ephemeral-storage': 1 }),
-      '50 for cpu and 100 for ephemeral-storage',
+      'Rule 12: CPU scores 50. No Pod requests ephemeral-storage, so it scores 100',
     ).toEqual([75]);
   });
 
   it("counts the cpu of the node's Pods even if the new Pod requests 0 (rules 12 and 13)", () => {
     const info = nodeInfo({ cpu: '4' }, pod({ cpu: '3' }));
-    expect(scoreLeastAllocated(pod({ cpu: '0' }), [info])).toEqual([25]);
+    expect(
+      scoreLeastAllocated(pod({ cpu: '0' }), [info]),
+      "Rule 12: The node's Pod requests 3 of 4 CPUs, which leaves 25%",
+    ).toEqual([25]);
   });
 
   it("scores an extended resource using its weight and the node's Pods (rules 12 and 13)", () => {
@@ -184,7 +208,7 @@ export function testScore(): void {
     ];
     expect(
       scoreLeastAllocated(gpus('2'), nodes, { cpu: 1, 'example.com/gpu': 3 }),
-      'The first node scores 100 for cpu and 20 for GPUs, with weight 3. The second has no GPUs',
+      'On the first node, CPU scores 100 and GPUs score 20: (100 + 3 · 20) / 4 = 40. The second has no GPUs, so only CPU counts',
     ).toEqual([40, 100]);
   });
 
@@ -193,13 +217,16 @@ export function testScore(): void {
     const testPod: Pod = { spec: { ...spec!, overhead: { cpu: '50m' } } };
     expect(
       scoreLeastAllocated(testPod, [nodeInfo({ cpu: '1' }, testPod)], { cpu: 1 }),
-      'Each of the two Pods counts as 250m',
+      "Both Pods count as 250m of the node's 1000m: 100m for the container, 100m by default for the sidecar, and 50m of overhead",
     ).toEqual([50]);
   });
 
   it("handles byte counts that don't fit in 32 bits (rule 12)", () => {
     const info = nodeInfo({ memory: '4Ti' }, pod({ memory: '2Ti' }));
-    expect(scoreLeastAllocated(pod({ memory: '1Ti' }), [info])).toEqual([25]);
+    expect(
+      scoreLeastAllocated(pod({ memory: '1Ti' }), [info]),
+      "The two Pods request 3Ti of the node's 4Ti of memory, which leaves 25%",
+    ).toEqual([25]);
   });
 
   it('returns no scores if there are no nodes', () => {
@@ -230,7 +257,9 @@ export function testScore(): void {
         if ('error' in outcome) throw outcome.error;
         const scores = testCase.nodes.map((info) => expectedScore(testCase, info));
         const message = `The weights are ${JSON.stringify(testCase.weights)}. ${describeCase(testCase.life, ...testCase.nodes)}`;
-        expect(outcome.value, message).toEqual(scores);
+        expect(outcome.value, `${message}. Compared: the result of scoreLeastAllocated`).toEqual(
+          scores,
+        );
       }
     });
     fc.assert(property, { numRuns: 1 });
