@@ -18,13 +18,29 @@ export function testProtection(): void {
   const webs = [labeledPod('web1'), labeledPod('web2'), labeledPod('web3')];
 
   it('protects every Pod once the allowed disruptions are used up (rules 4 to 6)', () => {
-    expect(namesOf(findProtected(webs, [budget('web', 1)]))).toEqual(['web2', 'web3']);
-    expect(namesOf(findProtected(webs, [budget('web', 0)]))).toEqual(['web1', 'web2', 'web3']);
-    expect(namesOf(findProtected(webs, [budget('web', 3)]))).toEqual([]);
+    expectProtected(
+      findProtected(webs, [budget('web', 1)]),
+      ['web2', 'web3'],
+      'Rules 6 and 5: The budget covers web1, web2 and web3, and allows one disruption, which web1 uses up',
+    );
+    expectProtected(
+      findProtected(webs, [budget('web', 0)]),
+      ['web1', 'web2', 'web3'],
+      'Rules 6 and 4: The budget covers web1, web2 and web3, and allows no disruptions',
+    );
+    expectProtected(
+      findProtected(webs, [budget('web', 3)]),
+      [],
+      'Rules 6 and 4: The budget covers web1, web2 and web3, and allows three disruptions',
+    );
   });
 
   it("allows no disruptions if the budget's status isn't set yet (rule 4)", () => {
-    expect(namesOf(findProtected([labeledPod('web1')], [budget('web')]))).toEqual(['web1']);
+    expectProtected(
+      findProtected([labeledPod('web1')], [budget('web')]),
+      ['web1'],
+      'The budget covers web1, and has no status',
+    );
   });
 
   it('reads the allowance only from disruptionsAllowed (rule 4)', () => {
@@ -35,27 +51,35 @@ export function testProtection(): void {
       spec: { ...spec, maxUnavailable: 3 },
       status: { ...status!, observedGeneration: 1, disruptedPods },
     };
-    expect(namesOf(findProtected(webs, [busy]))).toEqual(['web2', 'web3']);
+    expectProtected(
+      findProtected(webs, [busy]),
+      ['web2', 'web3'],
+      'The budget covers web1, web2 and web3, and its disruptionsAllowed is 1',
+    );
     const fresh = { metadata: busy.metadata, spec: busy.spec };
-    expect(namesOf(findProtected([labeledPod('web1')], [fresh])), 'No status').toEqual(['web1']);
+    expectProtected(
+      findProtected([labeledPod('web1')], [fresh]),
+      ['web1'],
+      'The budget covers web1. It has a maxUnavailable, but no status',
+    );
   });
 
   it('starts each call with the full budget (rule 4)', () => {
     const pinned = pinInSandbox(budget('web', 1));
-    attachCalls(() => [
-      'findProtected([web1], [budget]), twice. The budget allows one disruption.',
-    ]);
-    const protectedNames = () => namesOf(findProtected([labeledPod('web1')], [pinned]));
-    expect(
-      [protectedNames(), protectedNames()],
-      'The test makes two calls. These are the protected Pods from each',
-    ).toEqual([[], []]);
+    for (const call of ['first', 'second']) {
+      attachCalls(() => [`findProtected([web1], [budget]), for the ${call} time`]);
+      expectProtected(
+        findProtected([labeledPod('web1')], [pinned]),
+        [],
+        'The budget allows one disruption',
+      );
+    }
   });
 
   it('counts every kind of Pod against a budget that covers it (rules 5 and 6)', () => {
     const cases = podVariants(inNamespace('default', labeledPod('web1'))).map(
       ([description, web]) => ({
-        message: `A Pod ${description}`,
+        message: `This is a Pod ${description}, and its budget allows no disruptions`,
         args: [[web], [inNamespace(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
           typeof findProtected
         >,
@@ -67,14 +91,25 @@ export function testProtection(): void {
 
   it('counts a Pod only against budgets that cover it (rule 5)', () => {
     const pods = [labeledPod('web1'), labeledPod('db1'), labeledPod('web2'), labeledPod('db2')];
-    expect(namesOf(findProtected(pods, [budget('web', 1)]))).toEqual(['web2']);
-    expect(findProtected([labeledPod('db1')], [budget('web', 0)])).toEqual([]);
+    expectProtected(
+      findProtected(pods, [budget('web', 1)]),
+      ['web2'],
+      'The Pods are web1, db1, web2 and db2. The budget covers only the web Pods, and allows one disruption',
+    );
+    expect(
+      findProtected([labeledPod('db1')], [budget('web', 0)]),
+      "The only budget doesn't cover db1",
+    ).toEqual([]);
   });
 
   it('tracks each budget separately (rule 5)', () => {
     const pods = [labeledPod('web1'), labeledPod('db1'), labeledPod('web2'), labeledPod('db2')];
     const budgets = [budget('web', 2), budget('db', 1)];
-    expect(namesOf(findProtected(pods, budgets))).toEqual(['db2']);
+    expectProtected(
+      findProtected(pods, budgets),
+      ['db2'],
+      'The budget for web1 and web2 allows two disruptions, and the one for db1 and db2 allows one',
+    );
   });
 
   it('counts a Pod against every budget that covers it, including the last (rules 5 and 6)', () => {
@@ -83,21 +118,34 @@ export function testProtection(): void {
       spec: { selector: { matchExpressions: [{ key: 'app', operator: 'Exists' }] } },
     };
     const pods = [labeledPod('web1'), labeledPod('db1')];
-    expect(namesOf(findProtected(pods, [budget('web', 0), all]))).toEqual(['web1', 'db1']);
-    expect(namesOf(findProtected(pods, [all, budget('web', 0)]))).toEqual(['web1', 'db1']);
+    expectProtected(
+      findProtected(pods, [budget('web', 0), all]),
+      ['web1', 'db1'],
+      'The first budget covers only web1, and allows no disruptions. The second covers web1 and db1, and allows one, which web1 uses up',
+    );
+    expectProtected(
+      findProtected(pods, [all, budget('web', 0)]),
+      ['web1', 'db1'],
+      'The first budget covers web1 and db1, and allows one disruption, which web1 uses up. The second covers only web1, and allows none',
+    );
   });
 
   it('distinguishes budgets with the same name in different namespaces (rules 4 and 5)', () => {
     const pods = [inNamespace('dev', labeledPod('web1')), inNamespace('prod', labeledPod('web2'))];
-    const protectedNames = (dev: number, prod: number) =>
-      namesOf(
-        findProtected(pods, [
-          inNamespace('dev', budget('web', dev)),
-          inNamespace('prod', budget('web', prod)),
-        ]),
-      );
-    expect(protectedNames(1, 1), 'Each budget allows one disruption').toEqual([]);
-    expect(protectedNames(0, 2), 'The budget in dev allows none').toEqual(['web1']);
+    const budgets = (dev: number, prod: number) => [
+      inNamespace('dev', budget('web', dev)),
+      inNamespace('prod', budget('web', prod)),
+    ];
+    expectProtected(
+      findProtected(pods, budgets(1, 1)),
+      [],
+      'The namespaces dev and prod each have one Pod, and a budget named web that allows one disruption',
+    );
+    expectProtected(
+      findProtected(pods, budgets(0, 2)),
+      ['web1'],
+      'The budget dev/web allows no disruptions for web1, while prod/web allows two for web2',
+    );
   });
 
   it('distinguishes Pods with the same name in different namespaces (rule 6)', () => {
@@ -105,7 +153,7 @@ export function testProtection(): void {
     const actual = findProtected(pods, [inNamespace('prod', budget('web', 0))]);
     expect(
       actual.map(({ metadata }) => metadata?.namespace),
-      'The namespaces of the protected Pods',
+      'Both dev and prod have a web1, but only prod has a budget. Compared: the namespaces of the protected Pods',
     ).toEqual(['prod']);
   });
 
@@ -119,10 +167,11 @@ export function testProtection(): void {
       [2, 1],
       [1, 1],
     ] as const)
-      expect(
-        namesOf(findProtected(webs, [budget('web', one), second(other)])),
-        `The budgets allow ${one} and ${other}`,
-      ).toEqual(['web2', 'web3']);
+      expectProtected(
+        findProtected(webs, [budget('web', one), second(other)]),
+        ['web2', 'web3'],
+        `Two budgets cover web1, web2 and web3. Their disruptionsAllowed are ${one} and ${other}`,
+      );
   });
 
   it('processes and returns the Pods in order, whatever their priorities and names (rule 5)', () => {
@@ -133,7 +182,11 @@ export function testProtection(): void {
       labeledPod('web1', 40),
     ];
     const actual = findProtected(pods, [budget('db', 0), budget('web', 1)]);
-    expect(namesOf(actual)).toEqual(['web2', 'db1', 'web1']);
+    expectProtected(
+      actual,
+      ['web2', 'db1', 'web1'],
+      'The Pods are web3, web2, db1 and web1, in that order. The web budget allows one disruption, and the db budget none',
+    );
   });
 
   it('protects no Pods if there are no budgets (rule 6)', () => {
@@ -158,7 +211,7 @@ export function testProtection(): void {
         const outcome = outcomes[i]!;
         if ('error' in outcome) throw outcome.error;
         const expected = pods.filter((_, index) => isProtected(pods, index, budgets));
-        expect(outcome.value, 'The protected Pods').toEqual(expected);
+        expect(outcome.value, 'Compared: the result of findProtected').toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });
@@ -180,8 +233,8 @@ function pinInSandbox(original: PodDisruptionBudget): PodDisruptionBudget {
   return runBeside(findProtected, makeInstance, original);
 }
 
-function namesOf(pods: readonly Pod[]): string[] {
-  return pods.map(nameOf);
+function expectProtected(pods: readonly Pod[], names: string[], note: string): void {
+  expect(pods.map(nameOf), `${note}. Compared: the names of the protected Pods`).toEqual(names);
 }
 
 const apps = ['web', 'web2', 'db'];

@@ -1,10 +1,10 @@
-import { deepEqual, type Pod, type PodDisruptionBudget } from 'course/kit';
+import { deepEqual, type Pod } from 'course/kit';
 import fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { type Candidate, type Fits, selectVictims } from '#exercise/scheduler/preemption';
-import { oneOf } from '#lifelike';
 import { attachCalls, batch, copyBack, runBeside } from '#suite';
+import { anyNode, createFitsCallbacks, createWebPod, expectedCandidate } from '../any-nodes.ts';
 import {
   asTerminating,
   budget,
@@ -19,6 +19,8 @@ import {
 } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
+import { expectVictims, shop, victims } from './expect-victims.ts';
+import { testProtectedVictims } from './protected-victims.ts';
 
 /**
  * Tests which Pods on a node are selected as victims, to be evicted for the new Pod `shop`. All
@@ -29,7 +31,6 @@ import { expectEach } from './expect-each.ts';
  * Pods.
  */
 export function testVictims(): void {
-  const shop = pod('shop', 100);
   /**
    * `fits` callbacks for 0 to 12 free CPUs. They run in the learner's sandbox, because calling back
    * into the suite is slow.
@@ -41,38 +42,100 @@ export function testVictims(): void {
 
   it('picks only the Pods that have to go as victims (rules 7 to 10)', () => {
     const info = nodeInfo('n1', pod('batch', 10), pod('db', 500), pod('web', 50));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(2)))).toEqual(victims('batch'));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(1)))).toEqual(
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(2)),
+      victims('batch'),
+      'Rules 9, 8 and 7: The node has batch (priority 10), db (500) and web (50). shop (100) fits if at most two of them stay',
+    );
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(1)),
       victims('web', 'batch'),
+      'Rules 9, 8 and 7: The node has batch (priority 10), db (500) and web (50). shop (100) fits if only one of them stays',
     );
   });
 
   it('never picks a Pod with the same or a higher priority (rule 7)', () => {
     const info = nodeInfo('n1', pod('db', 500), pod('other', 100));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(1)))).toBeUndefined();
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(1)),
+      undefined,
+      "The Pod shop has priority 100, and the node's Pods have 500 and 100",
+    );
   });
 
   it('defaults a missing priority to 0 (rule 7)', () => {
     const noPriority = nodeInfo('n1', pod('web'));
     const negativePriority = nodeInfo('n1', pod('web', -1));
-    expect(summarize(selectVictims(pod('shop', 1), noPriority, [], fitsWithin(0)))).toEqual(
+    expectVictims(
+      selectVictims(pod('shop', 1), noPriority, [], fitsWithin(0)),
       victims('web'),
+      'The Pod shop has priority 1, and needs the whole node. web has no priority',
     );
-    expect(summarize(selectVictims(pod('shop'), noPriority, [], fitsWithin(0)))).toBeUndefined();
-    expect(summarize(selectVictims(pod('shop'), negativePriority, [], fitsWithin(0)))).toEqual(
+    expectVictims(
+      selectVictims(pod('shop'), noPriority, [], fitsWithin(0)),
+      undefined,
+      'Neither shop nor web has a priority, so both count as 0',
+    );
+    expectVictims(
+      selectVictims(pod('shop'), negativePriority, [], fitsWithin(0)),
       victims('web'),
+      'The Pod shop has no priority, and needs the whole node. web has priority -1',
     );
   });
 
   it('returns undefined if there are no lower-priority Pods, even if the new Pod fits (rule 7)', () => {
     for (const info of [nodeInfo('n1', pod('db', 500)), nodeInfo('n1')])
-      expect(summarize(selectVictims(shop, info, [], fitsWithin(5)))).toBeUndefined();
+      expectVictims(
+        selectVictims(shop, info, [], fitsWithin(5)),
+        undefined,
+        'No Pod on the node has a lower priority than shop',
+      );
   });
 
-  it('returns no victims if every Pod can stay (rule 10)', () => {
-    const info = nodeInfo('n1', labeledPod('web', 50), labeledPod('db', 10));
-    expect(summarize(selectVictims(shop, info, [budget('db', 0)], fitsWithin(2)))).toEqual(
-      victims(),
+  it("returns undefined if removing every lower-priority Pod isn't enough (rule 8)", () => {
+    const info = nodeInfo('n1', pod('db', 500), pod('web', 50));
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(0)),
+      undefined,
+      "The Pod shop (priority 100) needs the whole node, but db (500) can't be a victim",
+    );
+  });
+
+  it('reprieves the most important Pod first (rule 9)', () => {
+    const info = nodeInfo('n1', pod('batch', 10), pod('web', 50), pod('job', 20));
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(1)),
+      victims('job', 'batch'),
+      'Only one of batch (priority 10), web (50) and job (20) can stay',
+    );
+  });
+
+  it('reprieves a smaller Pod after a larger one has become a victim (rule 9)', () => {
+    const info = nodeInfo('n1', pod('large', 50), pod('small', 10), pod('medium', 20));
+    const fits = fitsWithin(3, { large: 4, medium: 2 });
+    expectVictims(
+      selectVictims(shop, info, [], fits),
+      victims('large'),
+      'The Pod shop leaves room for 3 CPUs. In order of importance, large needs 4, medium 2 and small 1',
+    );
+  });
+
+  it('reprieves the longer-running Pod first if priorities are equal (rule 9)', () => {
+    const info = nodeInfo(
+      'n1',
+      startedPod('new', 10, 30),
+      startedPod('old', 10, 5),
+      pod('newest', 10),
+    );
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(2)),
+      victims('newest'),
+      'Two of the three Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
+    );
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(1)),
+      victims('new', 'newest'),
+      'One of the three Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
     );
   });
 
@@ -85,107 +148,22 @@ export function testVictims(): void {
       pod('d', 0),
       pod('e', 10),
     );
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(1)))).toEqual(
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(1)),
       victims('b', 'd', 'a', 'c'),
+      'Only one of a (priority -5), b (9), c (-10), d (0) and e (10) can stay',
     );
   });
 
-  it("returns undefined if removing every lower-priority Pod isn't enough (rule 8)", () => {
-    const info = nodeInfo('n1', pod('db', 500), pod('web', 50));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(0)))).toBeUndefined();
-  });
-
-  it('reprieves the most important Pod first (rule 9)', () => {
-    const info = nodeInfo('n1', pod('batch', 10), pod('web', 50), pod('job', 20));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(1)))).toEqual(
-      victims('job', 'batch'),
-    );
-  });
-
-  it('reprieves a smaller Pod after a larger one has become a victim (rule 9)', () => {
-    const info = nodeInfo('n1', pod('large', 50), pod('small', 10), pod('medium', 20));
-    const fits = fitsWithin(3, { large: 4, medium: 2 });
-    expect(summarize(selectVictims(shop, info, [], fits))).toEqual(victims('large'));
-  });
-
-  it('reprieves the longer-running Pod first if priorities are equal (rule 9)', () => {
-    const info = nodeInfo(
-      'n1',
-      startedPod('new', 10, 30),
-      startedPod('old', 10, 5),
-      pod('newest', 10),
-    );
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(2)))).toEqual(victims('newest'));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(1)))).toEqual(
-      victims('new', 'newest'),
-    );
-  });
-
-  it('reprieves protected Pods before more important ones (rule 9)', () => {
-    const info = nodeInfo('n1', labeledPod('web', 50), labeledPod('db', 10));
-    const result = selectVictims(shop, info, [budget('db', 0)], fitsWithin(1));
-    expect(summarize(result)).toEqual(victims('web'));
-  });
-
-  it("reprieves a protected Pod only once, so that it isn't counted twice (rule 9)", () => {
-    const info = nodeInfo('n1', labeledPod('db', 90), labeledPod('web', 50), labeledPod('job', 20));
-    const result = selectVictims(shop, info, [budget('db', 0)], fitsWithin(2));
-    expect(summarize(result), 'There is room for two, and db is protected').toEqual(victims('job'));
-  });
-
-  it('uses up the budget on the most important Pods (rule 9)', () => {
-    const info = nodeInfo(
-      'n1',
-      labeledPod('web1', 10),
-      labeledPod('web2', 50),
-      labeledPod('db', 20),
-    );
-    const result = selectVictims(shop, info, [budget('web', 1)], fitsWithin(1));
-    expect(
-      summarize(result),
-      'Only web1 is protected, because web2 uses up the allowed disruption',
-    ).toEqual(victims('web2', 'db'));
-  });
-
-  it('sorts the victims and counts the protected ones (rule 10)', () => {
-    const info = nodeInfo('n1', labeledPod('db', 10), labeledPod('web', 50), labeledPod('job', 20));
-    const result = selectVictims(shop, info, [budget('db', 0), budget('job', 0)], fitsWithin(0));
-    expect(summarize(result)).toEqual({ ...victims('web', 'job', 'db'), violations: 2 });
-  });
-
-  it('reprieves the most important of the protected Pods first (rule 9)', () => {
-    const info = nodeInfo('n1', labeledPod('web1', 10), labeledPod('web2', 50));
-    const result = selectVictims(shop, info, [budget('web', 0)], fitsWithin(1));
-    expect(summarize(result)).toEqual({ ...victims('web1'), violations: 1 });
-  });
-
-  it("doesn't count a Pod against a budget if it can't be a victim (rule 9)", () => {
-    const info = nodeInfo('n1', labeledPod('web1', 500), labeledPod('web2', 50));
-    const result = selectVictims(shop, info, [budget('web', 1)], fitsWithin(1));
-    expect(summarize(result), "web1 can't be a victim, so web2 isn't protected").toEqual(
-      victims('web2'),
-    );
-  });
-
-  it('counts a violation even if the Pod that used up the budget is reprieved (rule 10)', () => {
-    const info = nodeInfo('n1', labeledPod('web1', 50), labeledPod('web2', 10));
-    const result = selectVictims(shop, info, [budget('web', 1)], fitsWithin(1, { web2: 2 }));
-    expect(summarize(result), 'web2 is protected, but too large').toEqual({
-      ...victims('web2'),
-      violations: 1,
-    });
-  });
-
-  it('lists the longer-running victim first if priorities are equal (rule 10)', () => {
-    const old = startedPod('old', 10, 5);
-    const web = { ...startedPod('web', 10, 30), metadata: labeledPod('web').metadata! };
-    const result = selectVictims(shop, nodeInfo('n1', web, old), [budget('web', 0)], fitsWithin(0));
-    expect(summarize(result)).toEqual({ ...victims('old', 'web'), violations: 1 });
-  });
+  testProtectedVictims();
 
   it('can pick a Pod that is already being deleted (rule 7)', () => {
     const info = nodeInfo('n1', asTerminating(pod('old', 10)));
-    expect(summarize(selectVictims(shop, info, [], fitsWithin(0)))).toEqual(victims('old'));
+    expectVictims(
+      selectVictims(shop, info, [], fitsWithin(0)),
+      victims('old'),
+      'The Pod shop needs the whole node. The Pod old has a lower priority, and is being deleted',
+    );
   });
 
   it('decides whether a Pod can be a victim by its priority alone (rules 7 and 8)', () => {
@@ -203,13 +181,23 @@ export function testVictims(): void {
     const critical = pod('dns', 2_000_000_000);
     expectEach(selectVictims, [
       ...podVariants(pod('old', 10)).map(([description, old]) =>
-        createCase(`old is a Pod ${description}`, shop, [old], candidate('n1', [old])),
+        createCase(
+          `Rule 7: The node has a lower-priority Pod ${description}`,
+          shop,
+          [old],
+          candidate('n1', [old]),
+        ),
       ),
       ...podVariants(pod('db', 500)).map(([description, db]) =>
-        createCase(`db is a Pod ${description}`, shop, [db, pod('old', 10)], undefined),
+        createCase(
+          `Rules 8 and 7: The node has a higher-priority Pod ${description}`,
+          shop,
+          [db, pod('old', 10)],
+          undefined,
+        ),
       ),
       createCase(
-        'Both priorities are very high',
+        'Rule 7: The new Pod has priority 2000001000, and dns has 2000000000',
         pod('proxy', 2_000_001_000),
         [critical],
         candidate('n1', [critical]),
@@ -223,11 +211,14 @@ export function testVictims(): void {
     const info = nodeInfo('n1', web('prod', 500), web('test', 20), web('dev', 10));
     const result = selectVictims(shop, info, [inNamespace('dev', budget('web', 0))], fitsWithin(1));
     const evicted = result?.victims.map(({ metadata }) => metadata?.namespace);
-    expect(evicted, 'The namespaces of the victims. There is room for one Pod').toEqual([
-      'test',
-      'dev',
-    ]);
-    expect(result?.violations, 'Only web in dev is protected').toBe(1);
+    expect(
+      evicted,
+      "There is room only for prod/web, which can't be a victim. Compared: the namespaces of the victims",
+    ).toEqual(['test', 'dev']);
+    expect(
+      result?.violations,
+      "Rule 10: dev/web is protected, but test/web isn't. Compared: the field violations",
+    ).toBe(1);
   });
 
   it('picks many victims for a large Pod (rule 9)', () => {
@@ -236,7 +227,7 @@ export function testVictims(): void {
       'selectVictims(shop, nodeInfo, [], fits)\n  The node has 30 lower-priority Pods. shop fits alongside 5 of them.',
     ]);
     const result = selectVictims(shop, nodeInfo('n1', ...pods), [], sandboxFits[5]!);
-    expect(result?.victims.length, 'The number of victims').toBe(25);
+    expect(result?.victims.length, 'Compared: the number of victims').toBe(25);
   });
 
   it("doesn't modify the node or the budgets", () => {
@@ -270,82 +261,12 @@ export function testVictims(): void {
         if (deepEqual(actual, expected)) continue;
         // Repeat the call on its own, so that the learner sees one case with its calls to `fits`.
         const message = `With shop on it, the node has ${freeCpus} CPUs left for other Pods`;
-        expect(summarize(selectVictims(shop, info, budgets, fits)), message).toEqual(expected);
-        expect(actual, message).toEqual(expected);
+        expectVictims(selectVictims(shop, info, budgets, fits), expected, message);
+        expect(actual, `${message}. Compared: the result of an earlier, identical call`).toEqual(
+          expected,
+        );
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
-
-  /**
-   * Computes the expected victims by queuing the lower-priority Pods and reprieving them from the
-   * front.
-   */
-  function expectedCandidate(
-    pods: readonly Pod[],
-    [onlyBudget]: PodDisruptionBudget[],
-    fits: (pods: readonly Pod[]) => boolean,
-  ): Candidate | undefined {
-    const rank = (each: Pod) => -(each.spec?.priority ?? 0) * 100 + minuteOf(each);
-    const lower = pods.filter((each) => (each.spec?.priority ?? 0) < 100);
-    const inOrder = lower.sort((a, b) => rank(a) - rank(b));
-    const notLower = pods.filter((each) => !lower.includes(each));
-    if (lower.length === 0 || !fits(notLower)) return undefined;
-    const allowedCount = onlyBudget?.status?.disruptionsAllowed ?? lower.length;
-    const queue = [...inOrder.slice(allowedCount), ...inOrder.slice(0, allowedCount)];
-    const staying = [...notLower];
-    for (const each of queue) if (fits([...staying, each])) staying.push(each);
-    const evicted = inOrder.filter((each) => !staying.includes(each));
-    const violations = evicted.filter((each) => inOrder.indexOf(each) >= allowedCount).length;
-    return { nodeName: 'n1', victims: evicted, violations };
-  }
 }
-
-/**
- * Creates `fits` callbacks for 0 to 12 free CPUs. A Pod counts as its CPU request, or 1 if it has
- * none. This function is sent to the sandbox as source text.
- */
-function createFitsCallbacks(): Fits[] {
-  return Array.from({ length: 13 }, (_, free) => (pods) => {
-    const cpus = pods.map(({ spec }) => Number(spec?.containers[0]?.resources?.requests?.cpu ?? 1));
-    return cpus.reduce((sum, each) => sum + each, 0) <= free;
-  });
-}
-
-/** Returns the expected summary for these victims, with no violations. */
-function victims(...names: string[]) {
-  return { nodeName: 'n1', victims: names, violations: 0 };
-}
-
-/** Creates a Pod covered by the `web` budget. Its name ends with the minute at which it started. */
-function createWebPod({
-  startedAt,
-  priority,
-  cpus,
-}: Record<'startedAt' | 'priority' | 'cpus', number>): Pod {
-  const name = `web${startedAt}`;
-  const containers = [{ name: 'c', resources: { requests: { cpu: `${cpus}` } } }];
-  return {
-    ...startedPod(name, priority, startedAt),
-    metadata: { name, labels: { app: 'web' } },
-    spec: { priority, containers },
-  };
-}
-
-function minuteOf({ status }: Pod): number {
-  return Number(status?.startTime?.slice(14, 16));
-}
-
-/** A node with up to ten Pods, each started in a different minute, and room for some of them. */
-const anyNode = fc.record({
-  pods: fc.uniqueArray(
-    fc.record({
-      startedAt: fc.integer({ min: 1, max: 59 }),
-      priority: oneOf([10, 9, 50, 99, 100, 101, 0, -5, 2_000_000_000]),
-      cpus: fc.integer({ min: 1, max: 4 }),
-    }),
-    { maxLength: 10, selector: ({ startedAt }) => startedAt },
-  ),
-  freeCpus: fc.nat(12),
-  disruptionsAllowed: fc.option(fc.nat(3), { nil: undefined }),
-});
