@@ -1,4 +1,5 @@
 import { keyOf, type Node, type Pod, type SchedulerPlugin, seededRandom } from 'course/kit';
+import { expect } from 'vitest';
 import { Scheduler, type SchedulerOptions } from '#exercise/scheduler/scheduling-cycle';
 import { attachCalls, callAll } from '#suite';
 import { node, pod, shortKey } from './objects.ts';
@@ -27,7 +28,8 @@ export class SchedulerHarness {
       const name = shortKey(bound);
       this.bindings.push(`${name} to ${nodeName}`);
       const error = bindError?.(name);
-      this.#calls.push(`  bind(${name}, ${nodeName})${error ? ` throws ${error.message}` : ''}`);
+      const outcome = error ? ` -> threw ${error.name}: ${error.message}` : '';
+      this.#calls.push(`  your code called bind(${name}, ${nodeName})${outcome}`);
       if (error) throw error;
     };
     attachCalls(() => this.#calls);
@@ -113,16 +115,31 @@ export class SchedulerHarness {
     );
   }
 
+  expectPodsByNode(expected: Record<string, string[]>, note: string): void {
+    expect(this.podsByNode(), `${note}. Compared: the Pods on each node in nodeInfos()`).toEqual(
+      expected,
+    );
+  }
+
+  expectBindings(expected: string[], note: string): void {
+    expect(this.bindings, `${note}. Compared: your calls to bind`).toEqual(expected);
+  }
+
   #callEach(calls: readonly Call[]): void {
     callAll(calls.map(([method, ...args]) => ({ on: this.#scheduler, method, args })));
   }
 
   #callAndLog(call: string, invoke: () => unknown): unknown {
     const logIndex = this.#calls.push(call) - 1;
-    const outcome = invoke();
-    this.#calls[logIndex] +=
-      ` -> ${outcome === undefined ? 'undefined' : describeOutcome(outcome)}`;
-    return outcome;
+    try {
+      const outcome = invoke();
+      this.#calls[logIndex] +=
+        ` -> ${outcome === undefined ? 'undefined' : describeOutcome(outcome)}`;
+      return outcome;
+    } catch (error) {
+      this.#calls[logIndex] += ` -> threw ${error}`;
+      throw error;
+    }
   }
 }
 

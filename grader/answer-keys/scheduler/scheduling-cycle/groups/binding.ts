@@ -11,13 +11,18 @@ export function testBinding(): void {
     harness.schedule(3);
     harness.schedule(3);
     harness.schedule(3);
-    expect([4, 4, 4, 4].map((now) => harness.bind(now))).toEqual([
-      placed('b', 'n1'),
+    expect(harness.bind(4), 'The Pod b was the first to be scheduled').toEqual(placed('b', 'n1'));
+    expect(harness.bind(4), 'Rules 12 and 11: The Pod b is bound, so a is next').toEqual(
       placed('a', 'n1'),
+    );
+    expect(harness.bind(4), 'Rules 12 and 11: Only dev/b is left to bind').toEqual(
       placed('dev/b', 'n1'),
-      undefined,
-    ]);
-    expect(harness.bindings, 'The calls to `bind`').toEqual(['b to n1', 'a to n1', 'dev/b to n1']);
+    );
+    expect(harness.bind(4), 'Rules 11 and 12: All three Pods are bound').toBeUndefined();
+    harness.expectBindings(
+      ['b to n1', 'a to n1', 'dev/b to n1'],
+      'Each of the three Pods must be bound exactly once',
+    );
   });
 
   it('binds each Pod to its own node (rule 11)', () => {
@@ -26,15 +31,18 @@ export function testBinding(): void {
     harness.addPods(0, 'web', 'dev/web');
     for (const now of [5, 5]) harness.schedule(now);
     for (const now of [6, 6]) harness.bind(now);
-    expect(harness.bindings, 'The calls to `bind`').toEqual(['web to n1', 'dev/web to n2']);
+    harness.expectBindings(
+      ['web to n1', 'dev/web to n2'],
+      'Each node has room for one Pod, and n1 has the higher score',
+    );
   });
 
   it('binds nothing if no Pod is assumed (rule 11)', () => {
     const harness = new SchedulerHarness([]);
     harness.addNodes('n1');
     harness.addPods(0, 'a');
-    expect(harness.bind(0)).toBeUndefined();
-    expect(harness.bindings, 'The calls to `bind`').toEqual([]);
+    expect(harness.bind(0), "The Pod a is queued, but hasn't been scheduled").toBeUndefined();
+    harness.expectBindings([], "The Pod a is queued, but hasn't been scheduled");
   });
 
   it('binds a Pod even if its node is gone, and lets the apiserver decide (rule 11)', () => {
@@ -43,7 +51,9 @@ export function testBinding(): void {
     harness.addPods(0, 'a');
     harness.schedule(0);
     harness.deleteNode('n1');
-    expect(harness.bind(1)).toEqual(placed('a', 'n1'));
+    expect(harness.bind(1), 'The node n1 was deleted between scheduleOne and bindOne').toEqual(
+      placed('a', 'n1'),
+    );
   });
 
   it("keeps a bound Pod on its node and doesn't retry it (rule 12)", () => {
@@ -53,16 +63,19 @@ export function testBinding(): void {
     harness.schedule(0);
     harness.bind(2);
     harness.changePod(pod('a'), 3);
+    harness.expectPodsByNode(
+      {
+        n1: ['a'],
+      },
+      'After its binding, the Pod a must stay on n1, even if a stale update shows it without a node',
+    );
     expect(
-      harness.podsByNode(),
-      'After a stale update that shows the Pod without its node',
-    ).toEqual({
-      n1: ['a'],
-    });
-    expect(harness.schedule(600_000)).toBeUndefined();
+      harness.schedule(600_000),
+      'The only Pod is bound, so the queue must be empty',
+    ).toBeUndefined();
     harness.changePod(pod('a', { nodeName: 'n1' }), 600_001);
-    expect(harness.bind(600_002)).toBeUndefined();
-    expect(harness.bindings, 'The calls to `bind`').toEqual(['a to n1']);
+    expect(harness.bind(600_002), 'The only Pod is already bound').toBeUndefined();
+    harness.expectBindings(['a to n1'], 'Rule 11: The Pod a must be bound exactly once');
   });
 
   it('binds a Pod recreated with the same name to its new node (rule 11)', () => {
@@ -75,7 +88,10 @@ export function testBinding(): void {
       harness.deletePod('db-0');
       harness.deleteNode(nodeName);
     }
-    expect(harness.bindings, 'The calls to `bind`').toEqual(['db-0 to n1', 'db-0 to n2']);
+    harness.expectBindings(
+      ['db-0 to n1', 'db-0 to n2'],
+      'The only node was n1 for the first db-0, and n2 for the second',
+    );
   });
 
   it("doesn't bind a Pod that has since been placed, finished or deleted (rule 11)", () => {
@@ -87,8 +103,13 @@ export function testBinding(): void {
     harness.changePod(pod('taken', { nodeName: 'n2' }), 6);
     harness.deletePod('gone');
     harness.changePod({ ...pod('ended'), status: { phase: 'Succeeded' } }, 6);
-    expect([7, 7].map((now) => harness.bind(now))).toEqual([placed('a', 'n1'), undefined]);
-    expect(harness.bindings, 'The calls to `bind`').toEqual(['a to n1']);
-    expect(harness.podsByNode()).toEqual({ n1: ['a'], n2: ['taken'] });
+    const note = 'Of the four Pods, only a still needs a binding';
+    expect(harness.bind(7), note).toEqual(placed('a', 'n1'));
+    expect(harness.bind(7), 'No Pod is left to bind').toBeUndefined();
+    harness.expectBindings(['a to n1'], note);
+    harness.expectPodsByNode(
+      { n1: ['a'], n2: ['taken'] },
+      'Rule 12: The Pod a was bound to n1, and someone else placed the Pod taken on n2',
+    );
   });
 }

@@ -25,36 +25,49 @@ export function testFailedAttempts(): void {
     harness.addNodes('n1');
     harness.changePod(pod('old', { nodeName: 'n1' }));
     harness.addPods(0, 'dev/web');
-    expect(harness.schedule(0)).toEqual(unschedulable('dev/web', fullMessage));
-    expect(harness.schedule(60_000), 'A minute later, nothing has happened').toBeUndefined();
+    expect(harness.schedule(0), "The plugin Room rejects the only node, because it's full").toEqual(
+      unschedulable('dev/web', fullMessage),
+    );
+    expect(
+      harness.schedule(60_000),
+      "Room rejected dev/web, and nothing has changed since, so the Pod must still be waiting for one of Room's events",
+    ).toBeUndefined();
     harness.deletePod('old');
-    expect(harness.schedule(60_000), 'The Pod named old is gone').toEqual(placed('dev/web', 'n1'));
+    expect(
+      harness.schedule(60_000),
+      'Room rejected dev/web at time 0. Deleting the Pod old is an event for Room, so the queue retries dev/web if it was requeued',
+    ).toEqual(placed('dev/web', 'n1'));
   });
 
   it('waits only for events that matter to the plugins that rejected the Pod (rule 8)', () => {
     const harness = new SchedulerHarness([labelPlugin, podLimitPlugin(0)]);
     harness.changeNode('n1', { for: 'other' });
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(
+    expect(harness.schedule(0), 'The plugin Label rejects the only node').toEqual(
       unschedulable('web', '0/1 nodes are available: 1 Not for this Pod.'),
     );
     harness.changePod(pod('old', { nodeName: 'n1' }), 1);
     harness.deletePod('old');
-    expect(harness.schedule(5000), 'Only Room waits for Pod deletions').toBeUndefined();
+    expect(
+      harness.schedule(5000),
+      'Only Label rejected web. A Pod deletion is an event for Room but not for Label, so web must keep waiting',
+    ).toBeUndefined();
     harness.changeNode('n1', { for: 'web' });
-    expect(harness.schedule(5000), 'Label waits for node changes').toEqual(
-      unschedulable('web', fullMessage),
-    );
+    expect(
+      harness.schedule(5000),
+      'Label rejected web, and a node update is an event for Label, so web is retried. This time, Room rejects it',
+    ).toEqual(unschedulable('web', fullMessage));
     harness.changeNode('n1', { for: 'web', more: 'yes' });
     expect(
       harness.schedule(60_000),
-      'Only Room rejected the Pod in the last attempt',
+      "Only Room rejected web in its last attempt. A node update isn't an event for Room, so web must keep waiting",
     ).toBeUndefined();
     harness.changePod(pod('old', { nodeName: 'n1' }), 60_001);
     harness.deletePod('old');
-    expect(harness.schedule(60_002), 'Room waits for Pod deletions').toEqual(
-      unschedulable('web', fullMessage),
-    );
+    expect(
+      harness.schedule(60_002),
+      'Room rejected web in its last attempt, and a Pod deletion is an event for Room, so web is retried',
+    ).toEqual(unschedulable('web', fullMessage));
   });
 
   it('records every plugin that rejected the Pod (rule 8)', () => {
@@ -62,16 +75,22 @@ export function testFailedAttempts(): void {
     harness.changeNode('n1', { for: 'other' });
     harness.addNodes('n2', 'n3');
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(
+    expect(harness.schedule(0), 'Label rejects n1, and Room rejects n2 and n3').toEqual(
       unschedulable('web', '0/3 nodes are available: 1 Not for this Pod, 2 Too many pods.'),
     );
     harness.changePod(pod('old', { nodeName: 'n2' }), 1);
     harness.deletePod('old');
-    expect(harness.schedule(1000), 'Room rejected n2 and n3').toMatchObject({
+    expect(
+      harness.schedule(1000),
+      'Label rejected n1, and Room rejected n2 and n3. A Pod deletion is an event for Room, so web is retried',
+    ).toMatchObject({
       reason: 'Unschedulable',
     });
     harness.changeNode('n1', { for: 'other', more: 'yes' });
-    expect(harness.schedule(3000), 'Label rejected n1').toMatchObject({ reason: 'Unschedulable' });
+    expect(
+      harness.schedule(3000),
+      'Label rejected n1, and Room rejected n2 and n3. A node update is an event for Label, so web is retried',
+    ).toMatchObject({ reason: 'Unschedulable' });
   });
 
   it('records the last of many plugins that rejected the Pod (rule 8)', () => {
@@ -89,20 +108,17 @@ export function testFailedAttempts(): void {
     harness.addPods(0, 'web');
     harness.schedule(0);
     harness.addNodes('n4');
-    expect(harness.schedule(1000), 'The last plugin waits for new nodes').toEqual(
-      placed('web', 'n4'),
-    );
+    expect(
+      harness.schedule(1000),
+      'A different plugin rejected each of n1, n2 and n3. A new node is an event only for the third plugin, which is enough to retry web',
+    ).toEqual(placed('web', 'n4'));
   });
 
   it('retries the Pod after its back-off if there are no nodes (rule 8)', () => {
     const harness = new SchedulerHarness([podLimitPlugin(1)]);
     harness.addPods(0, 'web');
     const noNodes = unschedulable('web', 'no nodes available to schedule pods');
-    expect([50, 1049, 1050].map((now) => harness.schedule(now))).toEqual([
-      noNodes,
-      undefined,
-      noNodes,
-    ]);
+    expectRetryAfterBackoff(harness, noNodes, 'There are no nodes');
   });
 
   it('keeps retrying a Pod however often it has failed (rule 8)', () => {
@@ -110,7 +126,10 @@ export function testFailedAttempts(): void {
     harness.addPods(0, 'web');
     harness.repeatCycle(40);
     harness.addNodes('n1');
-    expect(harness.schedule(400_000), 'A node finally appears').toEqual(placed('web', 'n1'));
+    expect(
+      harness.schedule(400_000),
+      'There were no nodes for 40 calls to scheduleOne, but now there is one',
+    ).toEqual(placed('web', 'n1'));
   });
 
   it('accepts a real timestamp for `now`, which needs more than 32 bits (rule 8)', () => {
@@ -118,7 +137,10 @@ export function testFailedAttempts(): void {
     const harness = new SchedulerHarness([]);
     harness.addPods(start, 'web');
     harness.schedule(start);
-    expect(harness.schedule(start + 999), 'The back-off lasts one second').toBeUndefined();
+    expect(
+      harness.schedule(start + 999),
+      'The attempt failed 999 ms ago, and the back-off lasts 1000 ms',
+    ).toBeUndefined();
   });
 
   it('retries the Pod after its back-off if a plugin fails (rule 9)', () => {
@@ -137,13 +159,15 @@ export function testFailedAttempts(): void {
       const harness = new SchedulerHarness([plugin]);
       harness.addNodes('n1', 'n2');
       harness.addPods(0, 'dev/web');
-      const error = failed('dev/web', message);
-      expect([50, 1049, 1050].map((now) => harness.schedule(now))).toEqual([
-        error,
-        undefined,
-        error,
-      ]);
-      expect(harness.podsByNode(), 'No Pod is assumed').toEqual({ n1: [], n2: [] });
+      expectRetryAfterBackoff(
+        harness,
+        failed('dev/web', message),
+        `The plugin ${plugin.name} fails with a PluginError`,
+      );
+      harness.expectPodsByNode(
+        { n1: [], n2: [] },
+        'Both attempts failed, so the Pod must not be on a node',
+      );
     }
   });
 
@@ -158,7 +182,10 @@ export function testFailedAttempts(): void {
     ]);
     harness.addNodes('n1', 'n2', 'n3', 'n4');
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(failed('web', 'running "Disk" filter plugin: timeout'));
+    expect(
+      harness.schedule(0),
+      'The plugin Disk rejects n1, accepts n2 and n4, and fails with a PluginError on n3',
+    ).toEqual(failed('web', 'running "Disk" filter plugin: timeout'));
   });
 
   it('waits for no event after a plugin fails, even if another node was rejected (rule 9)', () => {
@@ -172,7 +199,10 @@ export function testFailedAttempts(): void {
     harness.addNodes('n2');
     harness.addPods(0, 'web');
     harness.schedule(0);
-    expect(harness.schedule(1000), 'After its back-off').toMatchObject({
+    expect(
+      harness.schedule(1000),
+      'At time 0, Label rejected n1, and Disk failed on n2. The Pod waits only for its back-off, which ends at 1000',
+    ).toMatchObject({
       reason: 'SchedulerError',
     });
   });
@@ -183,7 +213,7 @@ export function testFailedAttempts(): void {
     ]);
     harness.addNodes('n1', 'n2');
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(
+    expect(harness.schedule(0), 'The plugin Full rejects both nodes, each for two reasons').toEqual(
       unschedulable('web', '0/2 nodes are available: 2 No cpu, 2 No memory.'),
     );
   });
@@ -196,7 +226,10 @@ export function testFailedAttempts(): void {
       const harness = new SchedulerHarness([{ name: 'Buggy', filter }]);
       harness.addNodes('n1');
       harness.addPods(0, 'web');
-      expect(thrownBy(() => harness.schedule(0))).toBe(`${bug.name}: a bug`);
+      expect(
+        thrownBy(() => harness.schedule(0)),
+        "The plugin Buggy throws an error that isn't a PluginError. Compared: what scheduleOne throws",
+      ).toBe(`${bug.name}: a bug`);
     }
   });
 
@@ -205,9 +238,10 @@ export function testFailedAttempts(): void {
     harness.addPods(0, 'a', 'b');
     harness.schedule(5);
     harness.addNodes('n1');
-    expect(harness.schedule(2000), 'b has been waiting since time 1, and a since time 5').toEqual(
-      placed('b', 'n1'),
-    );
+    expect(
+      harness.schedule(2000),
+      'Rule 8: The Pod b has been waiting since time 1, and a only since its failed attempt at time 5',
+    ).toEqual(placed('b', 'n1'));
   });
 
   it("doesn't let a waiting Pod block the others (rule 8)", () => {
@@ -215,10 +249,21 @@ export function testFailedAttempts(): void {
     harness.changeNode('n1', { for: 'small' });
     harness.changePod(pod('big', { priority: 9 }), 0);
     harness.addPods(1, 'small');
-    expect([2, 2, 2].map((now) => harness.schedule(now))).toEqual([
-      unschedulable('big', '0/1 nodes are available: 1 Not for this Pod.'),
+    expect(
+      harness.schedule(2),
+      'The Pod big has the higher priority, but Label rejects it',
+    ).toEqual(unschedulable('big', '0/1 nodes are available: 1 Not for this Pod.'));
+    expect(harness.schedule(2), 'The Pod big is waiting, so small is next').toEqual(
       placed('small', 'n1'),
-      undefined,
-    ]);
+    );
+    expect(harness.schedule(2), 'The Pod big is still waiting').toBeUndefined();
   });
+}
+
+/** Checks that an attempt fails, and that it's repeated exactly one second later. */
+function expectRetryAfterBackoff(harness: SchedulerHarness, outcome: object, cause: string): void {
+  expect(harness.schedule(50), cause).toEqual(outcome);
+  const note = `${cause}, so the Pod must be requeued at time 50 and wait only for its back-off, which ends at 1050`;
+  expect(harness.schedule(1049), note).toBeUndefined();
+  expect(harness.schedule(1050), note).toEqual(outcome);
 }

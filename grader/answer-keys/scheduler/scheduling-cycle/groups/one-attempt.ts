@@ -17,16 +17,27 @@ export function testOneAttempt(): void {
     harness.addNodes('n1', 'n2', 'n3');
     harness.changePod(pod('old', { nodeName: 'n1' }));
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(placed('web', 'n3'));
-    expect(harness.podsByNode()).toEqual({ n1: ['old'], n2: [], n3: ['web'] });
-    expect(harness.bindings, 'Calls to `bind` before bindOne').toEqual([]);
+    const outcome = harness.schedule(0) as { nodeName?: string } | undefined;
+    const rules = outcome?.nodeName === 'n3' ? 'Rule 7' : 'Rules 6 and 7';
+    expect(
+      outcome,
+      `${rules}: Room rejects n1, which is full. Likes gives 10 to n2 and 50 to n3`,
+    ).toEqual(placed('web', 'n3'));
+    harness.expectPodsByNode(
+      { n1: ['old'], n2: [], n3: ['web'] },
+      'Rule 7: The attempt picked n3, so web must now be assumed there',
+    );
+    harness.expectBindings([], 'Rule 7: The test has called scheduleOne, but not bindOne');
   });
 
   it('finds the best node at the end of a long array (rules 5 and 6)', () => {
     const harness = new SchedulerHarness([scorePlugin('LikesTheLast', { n120: 1 })]);
     harness.addNodes(...nodeNames(120));
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(placed('web', 'n120'));
+    expect(
+      harness.schedule(0),
+      'All 120 nodes are feasible. n120 scores 1, and the others score 0',
+    ).toEqual(placed('web', 'n120'));
   });
 
   it('lets one plugin both filter and score (rule 6)', () => {
@@ -34,7 +45,10 @@ export function testOneAttempt(): void {
     const harness = new SchedulerHarness([both, scorePlugin('LikesN1Less', { n1: 10 })]);
     harness.addNodes('n1', 'n2');
     harness.addPods(0, 'web');
-    expect(harness.schedule(0)).toEqual(placed('web', 'n2'));
+    expect(
+      harness.schedule(0),
+      'The first plugin accepts both nodes and gives 50 to n2. The second gives 10 to n1',
+    ).toEqual(placed('web', 'n2'));
   });
 
   it('leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)', () => {
@@ -48,15 +62,16 @@ export function testOneAttempt(): void {
       'unschedulable and being deleted',
     );
     harness.addPods(0, 'web');
-    expect(harness.schedule(0), 'Room rejects n1, and no plugin rejects n2').toEqual(
-      placed('web', 'n2'),
-    );
+    expect(
+      harness.schedule(0),
+      "Room rejects n1, which is full with a Pod that's being deleted. No plugin rejects n2",
+    ).toEqual(placed('web', 'n2'));
   });
 
   it('returns undefined if no Pod is active (rule 5)', () => {
     const harness = new SchedulerHarness([]);
     harness.addNodes('n1');
-    expect(harness.schedule(0)).toBeUndefined();
+    expect(harness.schedule(0), 'The queue is empty').toBeUndefined();
   });
 
   it('counts an assumed Pod when placing the next one (rule 7)', () => {
@@ -66,10 +81,10 @@ export function testOneAttempt(): void {
     harness.schedule(5);
     harness.schedule(5);
     const placedPods = Object.values(harness.podsByNode()).flat();
-    expect(placedPods.sort(), 'Pods on n1 and n2, which have room for one Pod each').toEqual([
-      'a',
-      'b',
-    ]);
+    expect(
+      placedPods.sort(),
+      'n1 and n2 have room for one Pod each. Compared: the Pods in nodeInfos(), sorted by name',
+    ).toEqual(['a', 'b']);
   });
 
   it('takes the highest-priority Pod from the queue first (rule 5)', () => {
@@ -78,11 +93,11 @@ export function testOneAttempt(): void {
     harness.addPods(0, 'usual');
     harness.changePod(pod('urgent', { priority: 9 }), 1);
     harness.changePod(pod('later', { priority: -1 }), 2);
-    expect([3, 4, 5].map((now) => harness.schedule(now))).toEqual([
-      placed('urgent', 'n1'),
-      placed('usual', 'n1'),
-      placed('later', 'n1'),
-    ]);
+    for (const [i, name] of ['urgent', 'usual', 'later'].entries())
+      expect(
+        harness.schedule(3 + i),
+        'The queue holds urgent (priority 9), usual (0) and later (-1), and each attempt takes one',
+      ).toEqual(placed(name, 'n1'));
   });
 
   it('skips scoring if only one node is feasible (rule 6)', () => {
@@ -93,7 +108,10 @@ export function testOneAttempt(): void {
     harness.addNodes('n1', 'n2');
     harness.changePod(pod('old', { nodeName: 'n1' }));
     harness.addPods(0, 'web');
-    expect(harness.schedule(0), 'A score of 999 would be an error').toEqual(placed('web', 'n2'));
+    expect(
+      harness.schedule(0),
+      "Room rejects n1, so only n2 is feasible. The plugin Broken fails if it's asked for scores",
+    ).toEqual(placed('web', 'n2'));
   });
 
   it('passes the other nodes to score plugins too (rule 6)', () => {
@@ -101,7 +119,7 @@ export function testOneAttempt(): void {
     const counts: SchedulerPlugin = {
       name: 'Counts',
       score: (_pod, feasible, nodeInfos) => {
-        seen.push([feasible.length, nodeInfos.length]);
+        seen.push({ feasible: feasible.length, nodeInfos: nodeInfos.length });
         return feasible.map(() => 0);
       },
     };
@@ -110,7 +128,10 @@ export function testOneAttempt(): void {
     harness.changePod(pod('old', { nodeName: 'n1' }));
     harness.addPods(0, 'web');
     harness.schedule(0);
-    expect(seen, 'The number of feasible nodes, and of all nodes').toEqual([[2, 3]]);
+    expect(
+      seen,
+      "Two of the three nodes are feasible, and they must be scored once. Compared: how many nodes each call to the plugin's score received",
+    ).toEqual([{ feasible: 2, nodeInfos: 3 }]);
   });
 
   it('rescores for each Pod, taking assumed Pods into account (rules 6 and 7)', () => {
@@ -121,10 +142,13 @@ export function testOneAttempt(): void {
     const harness = new SchedulerHarness([emptiest, scorePlugin('LikesN1', { n1: 1 })]);
     harness.addNodes('n1', 'n2');
     harness.addPods(0, 'web', 'dev/web');
-    expect([5, 5].map((now) => harness.schedule(now))).toEqual([
+    expect(harness.schedule(5), 'Rule 6: n1 scores 51, and n2 scores 50').toEqual(
       placed('web', 'n1'),
-      placed('dev/web', 'n2'),
-    ]);
+    );
+    expect(
+      harness.schedule(5),
+      'With web assumed on it, n1 now scores 41, and n2 still scores 50',
+    ).toEqual(placed('dev/web', 'n2'));
   });
 
   it('breaks ties between nodes at random (rules 4 and 6)', () => {
@@ -136,7 +160,7 @@ export function testOneAttempt(): void {
     const used = Object.entries(harness.podsByNode()).filter(([, pods]) => pods.length > 0);
     expect(
       used.map(([name]) => name),
-      'The nodes picked for 12 Pods',
+      'Rules 6 and 4: n1 and n2 tie for each of 12 Pods. Compared: the nodes that got at least one Pod',
     ).toEqual(['n1', 'n2']);
   });
 }

@@ -21,7 +21,9 @@ export function testRandomScenarios(): void {
           now += step.wait;
           expect(applyStep(harness, step, now)).toEqual(applyStep(reference, step, now));
         }
-        expect(harness.podsByNode(), 'The Pods on each node').toEqual(reference.podsByNode());
+        expect(harness.podsByNode(), 'Compared: the Pods on each node in nodeInfos()').toEqual(
+          reference.podsByNode(),
+        );
       }),
       { numRuns: 6 },
     );

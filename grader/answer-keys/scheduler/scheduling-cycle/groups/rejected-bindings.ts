@@ -24,15 +24,26 @@ export function testRejectedBindings(): void {
     harness.addNodes('n1');
     harness.addPods(0, 'dev/a');
     harness.schedule(0);
-    expect(harness.bind(5)).toEqual(failed('dev/a', alreadyAssigned('dev/a').message));
-    expect(harness.podsByNode()).toEqual({ n1: [] });
-    expect(harness.bind(6), 'The Pod is no longer assumed').toBeUndefined();
-    expect([1004, 1005].map((now) => harness.schedule(now))).toEqual([
-      undefined,
-      placed('dev/a', 'n1'),
-    ]);
-    expect(harness.bind(1006)).toEqual(placed('dev/a', 'n1'));
-    expect(harness.bindings, 'The calls to `bind`').toEqual(['dev/a to n1', 'dev/a to n1']);
+    expect(harness.bind(5), 'The first call to bind throws an ApiError (409 Conflict)').toEqual(
+      failed('dev/a', alreadyAssigned('dev/a').message),
+    );
+    harness.expectPodsByNode(
+      { n1: [] },
+      'The binding was rejected, so dev/a must no longer be on n1',
+    );
+    expect(
+      harness.bind(6),
+      'The binding was rejected, so no Pod is assumed any more',
+    ).toBeUndefined();
+    const note =
+      'The Pod must be requeued at time 5, when its binding was rejected. Its back-off then ends at 1005';
+    expect(harness.schedule(1004), note).toBeUndefined();
+    expect(harness.schedule(1005), note).toEqual(placed('dev/a', 'n1'));
+    expect(harness.bind(1006), 'The second call to bind succeeds').toEqual(placed('dev/a', 'n1'));
+    harness.expectBindings(
+      ['dev/a to n1', 'dev/a to n1'],
+      'Rule 11: Each of the two attempts needs exactly one call to bind',
+    );
   });
 
   it('can pick a different node on the next attempt (rules 7 and 13)', () => {
@@ -50,7 +61,10 @@ export function testRejectedBindings(): void {
     harness.bind(1);
     harness.changePod(pod('other', { nodeName: 'n1' }), 2);
     harness.addNodes('n2');
-    expect(harness.schedule(5000), 'n1 is full, and n2 is new').toEqual(placed('a', 'n2'));
+    expect(
+      harness.schedule(5000),
+      "The binding to n1 was rejected, and n1 is now full. The plugin NodeName accepts n2, unless the queued Pod's spec.nodeName names another node",
+    ).toEqual(placed('a', 'n2'));
   });
 
   it('can pick the same node on the next attempt (rules 6 and 13)', () => {
@@ -59,7 +73,10 @@ export function testRejectedBindings(): void {
     harness.addPods(0, 'a');
     harness.schedule(0);
     harness.bind(1);
-    expect(harness.schedule(5000), 'n1 still has the highest score').toEqual(placed('a', 'n1'));
+    expect(
+      harness.schedule(5000),
+      'The binding to n1 was rejected, but n1 still has the highest score',
+    ).toEqual(placed('a', 'n1'));
   });
 
   it('keeps retrying a Pod however often its binding is rejected (rule 13)', () => {
@@ -67,17 +84,28 @@ export function testRejectedBindings(): void {
     harness.addNodes('n1');
     harness.addPods(0, 'a');
     harness.repeatCycle(20);
-    expect(harness.bindings.length, 'Calls to `bind`').toBe(20);
+    expect(
+      harness.bindings.length,
+      'Every binding is rejected, and the back-off is over before each of the 20 rounds. Compared: the number of calls to bind',
+    ).toBe(20);
   });
 
   it("retries a Pod that didn't fit once the slot is freed (rule 13)", () => {
     const harness = new SchedulerHarness([podLimitPlugin(1)], rejectOnce());
     harness.addNodes('n1');
     harness.addPods(0, 'a', 'b');
-    expect(harness.schedule(2)).toEqual(placed('a', 'n1'));
-    expect(harness.schedule(2)).toMatchObject({ reason: 'Unschedulable' });
+    expect(harness.schedule(2), 'Rule 7: The only node has room for one Pod').toEqual(
+      placed('a', 'n1'),
+    );
+    expect(
+      harness.schedule(2),
+      'Rules 7 and 8: The only node has room for one Pod, and a is assumed on it',
+    ).toMatchObject({ reason: 'Unschedulable' });
     harness.bind(3);
-    expect(harness.schedule(1002)).toEqual(placed('b', 'n1'));
+    expect(
+      harness.schedule(1002),
+      'The binding of a was rejected, which frees n1 for b. The back-off of b ends at 1002',
+    ).toEqual(placed('b', 'n1'));
   });
 
   it('counts each rejection as a failed attempt, so the back-off grows (rule 13)', () => {
@@ -88,10 +116,10 @@ export function testRejectedBindings(): void {
       harness.schedule(now);
       harness.bind(now);
     }
-    expect([2999, 3000].map((now) => harness.schedule(now))).toEqual([
-      undefined,
-      placed('a', 'n1'),
-    ]);
+    const note =
+      'Every binding is rejected, and the Pod must wait only for its back-off: from time 0 to 1000, and then from 1000 to 3000';
+    expect(harness.schedule(2999), note).toBeUndefined();
+    expect(harness.schedule(3000), note).toEqual(placed('a', 'n1'));
   });
 
   it('treats every apiserver error as a rejection, not just a conflict (rule 13)', () => {
@@ -103,10 +131,17 @@ export function testRejectedBindings(): void {
     harness.schedule(0);
     for (const [i, code] of codes.entries()) {
       error = new ApiError({ code, message: `error ${code}` });
-      expect(harness.bind(i * 10_000)).toEqual(failed('a', error.message));
-      expect(harness.bindings.length, 'Calls to `bind`, one for each `bindOne`').toBe(i + 1);
-      expect(harness.podsByNode(), "The Pod isn't on its node").toEqual({ n1: [] });
-      expect(harness.schedule((i + 1) * 10_000), 'After its back-off').toEqual(placed('a', 'n1'));
+      const note = `The apiserver rejects the binding with an ApiError ${code}`;
+      expect(harness.bind(i * 10_000), note).toEqual(failed('a', error.message));
+      expect(
+        harness.bindings.length,
+        'Rules 11 and 13: Each bindOne must call bind once. Compared: the number of calls to bind',
+      ).toBe(i + 1);
+      harness.expectPodsByNode({ n1: [] }, note);
+      expect(
+        harness.schedule((i + 1) * 10_000),
+        `${note}. Ten seconds later, the back-off is over, so the Pod must be retried`,
+      ).toEqual(placed('a', 'n1'));
     }
   });
 
@@ -115,7 +150,10 @@ export function testRejectedBindings(): void {
     harness.addNodes('n1');
     harness.addPods(0, 'a');
     harness.schedule(0);
-    expect(thrownBy(() => harness.bind(0))).toBe('RangeError: a bug');
+    expect(
+      thrownBy(() => harness.bind(0)),
+      "The bind function throws a RangeError, which isn't an ApiError. Compared: what bindOne throws",
+    ).toBe('RangeError: a bug');
   });
 
   it('binds a requeued Pod after those that were assumed in the meantime (rules 11 and 13)', () => {
@@ -128,12 +166,10 @@ export function testRejectedBindings(): void {
     harness.addPods(4, 'c');
     for (const now of [5, 1003]) harness.schedule(now);
     for (const now of [1004, 1004, 1004]) harness.bind(now);
-    expect(harness.bindings, 'The calls to `bind`').toEqual([
-      'a to n1',
-      'b to n1',
-      'c to n1',
-      'a to n1',
-    ]);
+    harness.expectBindings(
+      ['a to n1', 'b to n1', 'c to n1', 'a to n1'],
+      'The first binding of a is rejected. By the time its back-off ends, b and c are ahead of it',
+    );
   });
 
   it('handles a Deployment that outgrows its cluster until a node is added', () => {
@@ -141,26 +177,21 @@ export function testRejectedBindings(): void {
     harness.addNodes('n1');
     harness.addPods(0, 'w1', 'w2', 'w3', 'w4');
     const fullMessage = '0/1 nodes are available: 1 Too many pods.';
-    expect([10, 10, 10, 10].map((now) => harness.schedule(now))).toEqual([
-      placed('w1', 'n1'),
-      placed('w2', 'n1'),
-      unschedulable('w3', fullMessage),
-      unschedulable('w4', fullMessage),
-    ]);
+    for (const name of ['w1', 'w2'])
+      expect(harness.schedule(10), 'Rule 7: n1 has room for two Pods').toEqual(placed(name, 'n1'));
+    for (const name of ['w3', 'w4'])
+      expect(harness.schedule(10), 'Rule 8: n1 is full').toEqual(unschedulable(name, fullMessage));
     for (const now of [20, 20]) harness.bind(now);
     harness.addNodes('n2');
-    expect([1009, 1010, 1010].map((now) => harness.schedule(now))).toEqual([
-      undefined,
-      placed('w3', 'n2'),
-      placed('w4', 'n2'),
-    ]);
+    const note = 'Rule 8: The new node has room for w3 and w4, whose back-off ends at 1010';
+    expect(harness.schedule(1009), note).toBeUndefined();
+    for (const name of ['w3', 'w4'])
+      expect(harness.schedule(1010), note).toEqual(placed(name, 'n2'));
     for (const now of [1011, 1011]) harness.bind(now);
-    expect(harness.bindings, 'The calls to `bind`').toEqual([
-      'w1 to n1',
-      'w2 to n1',
-      'w3 to n2',
-      'w4 to n2',
-    ]);
+    harness.expectBindings(
+      ['w1 to n1', 'w2 to n1', 'w3 to n2', 'w4 to n2'],
+      'Rule 11: Each of the four Pods must be bound once',
+    );
   });
 
   it('handles another scheduler getting there first', () => {
@@ -169,14 +200,27 @@ export function testRejectedBindings(): void {
     );
     harness.addNodes('n1');
     harness.addPods(0, 'a');
-    expect(harness.schedule(1)).toEqual(placed('a', 'n1'));
-    expect(harness.bind(2)).toMatchObject({ reason: 'SchedulerError' });
+    expect(harness.schedule(1), 'Rule 7: The only node has room for one Pod').toEqual(
+      placed('a', 'n1'),
+    );
+    expect(harness.bind(2), 'Rule 13: The apiserver rejects the binding of a').toMatchObject({
+      reason: 'SchedulerError',
+    });
     harness.addNodes('n9');
     harness.changePod(pod('a', { nodeName: 'n9' }), 3);
     harness.addPods(4, 'b');
-    expect(harness.schedule(5000), 'a has a node, so b is next').toEqual(placed('b', 'n1'));
+    expect(
+      harness.schedule(5000),
+      'Rule 13: Another scheduler placed a on n9, so n1 is free for b',
+    ).toEqual(placed('b', 'n1'));
     harness.bind(5000);
-    expect(harness.schedule(10_000)).toBeUndefined();
-    expect(harness.podsByNode()).toEqual({ n1: ['b'], n9: ['a'] });
+    expect(
+      harness.schedule(10_000),
+      'Rule 12: Both Pods have a node, so the queue must be empty',
+    ).toBeUndefined();
+    harness.expectPodsByNode(
+      { n1: ['b'], n9: ['a'] },
+      'Rules 12 and 13: The Pod b was bound to n1, and another scheduler placed a on n9',
+    );
   });
 }

@@ -28,16 +28,21 @@ export function testScoreAndPick(): void {
       podLimitPlugin(1),
       scorePlugin('B', { n1: 7 }, 2),
     ];
-    expect(score(plugins, 'n1', 'n2', 'n3')).toEqual(toScoreList({ n1: 44, n2: 300, n3: 0 }));
+    expect(
+      score(plugins, 'n1', 'n2', 'n3'),
+      'Plugin A (weight 3) gives 10 to n1 and 100 to n2, and B (weight 2) gives 7 to n1. All other scores are 0',
+    ).toEqual(toScoreList({ n1: 44, n2: 300, n3: 0 }));
   });
 
   it('defaults the weight to 1, and respects a weight of 0 (rule 3)', () => {
-    expect(score([scorePlugin('A', { n1: 10 })], 'n1'), 'No weight').toEqual(
-      toScoreList({ n1: 10 }),
-    );
-    expect(score([scorePlugin('A', { n1: 10 }, 0)], 'n1'), 'Weight 0').toEqual(
-      toScoreList({ n1: 0 }),
-    );
+    expect(
+      score([scorePlugin('A', { n1: 10 })], 'n1'),
+      'The only plugin gives 10 to n1, and has no weight',
+    ).toEqual(toScoreList({ n1: 10 }));
+    expect(
+      score([scorePlugin('A', { n1: 10 }, 0)], 'n1'),
+      'The only plugin gives 10 to n1, and has weight 0',
+    ).toEqual(toScoreList({ n1: 0 }));
   });
 
   it("returns the scores in node order, whatever the nodes' names (rule 3)", () => {
@@ -55,11 +60,14 @@ export function testScoreAndPick(): void {
     });
     const weights = [3_000_000_000, 1] as const;
     const scores = score([plugin('A', weights[0]), plugin('B', weights[1])], ...scoreByNode.keys());
-    const description = [...scoreByNode].map(([name, each]) => `${each} to ${name}`).join(', ');
+    const description = [...scoreByNode].map(([name, each]) => `${each} to "${name}"`).join(', ');
     attachCalls(() => [
-      `scoreNodes([a, b], web, feasible, all): the weights are ${weights.join(' and ')}, and each plugin gives ${description}`,
+      `scoreNodes([a, b], web, feasible, nodeInfos)\n  The weights are ${weights.join(' and ')}.\n  Each plugin gives ${description}.`,
     ]);
-    expect(scores).toEqual(
+    expect(
+      scores,
+      'The feasible nodes are named "node-10", "constructor", "10" and "9", in that order',
+    ).toEqual(
       [...scoreByNode].map(([nodeName, each]) => ({ nodeName, score: each * 3_000_000_001 })),
     );
   });
@@ -69,18 +77,19 @@ export function testScoreAndPick(): void {
   });
 
   it('has each plugin score the feasible nodes, and passes it all the nodes (rule 3)', () => {
-    const receivedArgs: unknown[][] = [];
+    const receivedArgs: unknown[] = [];
     const plugin: SchedulerPlugin = {
       name: 'A',
-      score: (_pod, ...nodes) => {
-        receivedArgs.push(nodes);
+      score: (_pod, feasible, nodeInfos, ...extra: unknown[]) => {
+        receivedArgs.push({ feasible, nodeInfos, ...extra });
         return [1, 2];
       },
     };
     score([plugin], 'n1', 'n2');
-    expect(receivedArgs, 'The second and third arguments to `score`').toEqual([
-      [emptyNodes('n1', 'n2'), emptyNodes('n1', 'n2', 'full')],
-    ]);
+    expect(
+      receivedArgs,
+      "The plugin must run once. n1 and n2 are feasible, and the node named full isn't. Compared: the arguments of each call to the plugin's score",
+    ).toEqual([{ feasible: emptyNodes('n1', 'n2'), nodeInfos: emptyNodes('n1', 'n2', 'full') }]);
   });
 
   it('picks the highest score wherever it is in the array (rule 4)', () => {
@@ -95,7 +104,10 @@ export function testScoreAndPick(): void {
     const scores = { low: 999, ...Object.fromEntries(best.map((name) => [name, 1000])) };
     const picks = pickRepeatedly(scores, 150);
     const picked = [...new Set(picks)].sort().join(' ');
-    expect(picked, 'The nodes picked over 150 calls').toBe(best.join(' '));
+    expect(
+      picked,
+      'The 12 nodes a to l tie for the highest score. Compared: the nodes picked at least once in 150 calls',
+    ).toBe(best.join(' '));
   });
 
   it('picks each tied node with equal probability (rule 4)', () => {
@@ -107,7 +119,10 @@ export function testScoreAndPick(): void {
       return times > 82 && times < 152 ? aboutOneThird : `${times} times`;
     };
     const counts = { a: count('a'), b: count('b'), c: count('c') };
-    expect(counts, 'How often each node was picked').toEqual({
+    expect(
+      counts,
+      'The nodes a, b and c tie for the highest score, and follow four with lower scores. Compared: how often each was picked in 350 calls',
+    ).toEqual({
       a: aboutOneThird,
       b: aboutOneThird,
       c: aboutOneThird,
@@ -118,7 +133,7 @@ export function testScoreAndPick(): void {
     const choices = Array.from({ length: 6 }, () => pick({ a: 1, b: 1, c: 1, d: 1 }, 7));
     expect(
       new Set(choices).size,
-      'The number of different picks in 6 runs with the same numbers',
+      'Four nodes tie, and `random` returns the same numbers in each of 6 calls. Compared: the number of different nodes picked',
     ).toBe(1);
   });
 }
