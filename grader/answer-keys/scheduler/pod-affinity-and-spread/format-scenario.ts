@@ -6,20 +6,25 @@ import type {
   PodAffinityTerm,
   StringMap,
 } from 'course/kit';
+import type { Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 
 /** Formats the Pod to schedule and the cluster, one node per line, for a failure message. */
-export function formatScenario(pod: Pod, nodeInfos: readonly NodeInfo[]): string {
-  return [`pod: ${formatPod(pod)}`, ...nodeInfos.map((info) => `node ${formatNode(info)}`)].join(
-    '\n',
-  );
+export function formatScenario(pod: Pod, { nodeInfos, namespaceLabels }: Snapshot): string {
+  const lines = [`new ${formatPod(pod)}`, ...nodeInfos.map((info) => `node ${formatNode(info)}`)];
+  if (!lines.some((line) => line.includes('namespace'))) return lines.join('\n');
+  return [
+    ...lines,
+    ...Object.entries(namespaceLabels).map(
+      ([name, labels]) => `namespace ${name} (${formatLabels(labels)})`,
+    ),
+    'Unless noted, a Pod is in the namespace shop.',
+  ].join('\n');
 }
 
 function formatNode({ node, pods }: NodeInfo): string {
   const texts = pods.map(formatPod);
   const isRepetitive = texts.length > 4 && new Set(texts).size === 1;
-  const podList = isRepetitive
-    ? `${texts.length} Pods ${texts[0]}`
-    : texts.join(' and ') || 'no Pods';
+  const podList = isRepetitive ? `${texts.length} × ${texts[0]}` : texts.join(' and ') || 'no Pods';
   return `${node.metadata?.name} (${formatLabels(node.metadata?.labels)}): ${podList}`;
 }
 
@@ -27,13 +32,14 @@ function formatPod({ metadata, spec }: Pod): string {
   const details = [
     metadata?.namespace === 'shop' ? '' : `in namespace ${metadata?.namespace ?? '""'}`,
     metadata?.deletionTimestamp ? 'being deleted' : '',
-    ...requiredTerms(spec?.affinity?.podAffinity).map((term) => `near ${formatTerm(term)}`),
+    ...requiredTerms(spec?.affinity?.podAffinity).map((term) => `affinity to ${formatTerm(term)}`),
     ...requiredTerms(spec?.affinity?.podAntiAffinity).map(
-      (term) => `away from ${formatTerm(term)}`,
+      (term) => `anti-affinity to ${formatTerm(term)}`,
     ),
     ...(spec?.topologySpreadConstraints ?? []).map((each) =>
       [
-        `${each.whenUnsatisfiable === 'DoNotSchedule' ? 'spread' : 'softly spread'} ${formatTerm(each)}`,
+        `spread ${formatTerm(each)}`,
+        each.whenUnsatisfiable === 'DoNotSchedule' ? '' : each.whenUnsatisfiable,
         `maxSkew ${each.maxSkew}`,
         each.minDomains === undefined ? '' : `minDomains ${each.minDomains}`,
       ]
@@ -41,8 +47,8 @@ function formatPod({ metadata, spec }: Pod): string {
         .join(', '),
     ),
   ].filter(Boolean);
-  const name = metadata?.name ? `${metadata.name}, ` : '';
-  return `${name}${formatLabels(metadata?.labels)}${details.length === 0 ? '' : ` [${details.join('; ')}]`}`;
+  const name = metadata?.name ? `${metadata.name} ` : '';
+  return `Pod ${name}(${[formatLabels(metadata?.labels), ...details].join('; ')})`;
 }
 
 function requiredTerms(
@@ -64,9 +70,9 @@ function formatTerm({
   namespaces,
   namespaceSelector,
 }: TermLike): string {
-  const listed = namespaces?.length ? ` in ${namespaces.join(', ')}` : '';
+  const listed = namespaces?.length ? ` in namespace ${namespaces.join(' or ')}` : '';
   const selected = namespaceSelector
-    ? ` in namespaces matching ${formatSelector(namespaceSelector)}`
+    ? `${listed && ' or'} in namespaces matching ${formatSelector(namespaceSelector)}`
     : '';
   return `${formatSelector(labelSelector)}${listed}${selected} by ${topologyKey}`;
 }

@@ -2,8 +2,16 @@ import type { LabelSelector, NodeInfo, Pod, PodAffinityTerm, StringMap } from 'c
 import type { Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 
 // A model of the scheduler's Pod affinity and topology spread filters, which gives the expected
-// results in random tests. It groups the nodes into domains (nodes with the same value for a
-// topology key, such as a zone), then examines each domain's Pods.
+// results in random tests and explains every failure. It groups the nodes into domains (nodes with
+// the same value for a topology key, such as a zone), then examines each domain's Pods.
+
+/** The brief's name for the status that a node must get, and why, in whole sentences. */
+interface Verdict {
+  readonly status: string;
+  readonly reason: string;
+}
+
+export type Model = (pod: Pod, candidate: NodeInfo, snapshot: Snapshot) => Verdict;
 
 type NamespaceLabels = Readonly<Record<string, StringMap>>;
 
@@ -69,55 +77,97 @@ function requiredTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity'): PodAf
   return pod.spec?.affinity?.[kind]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
-/**
- * Returns the first check that fails on this node (affinity, anti-affinity, or other Pods'
- * anti-affinity), or undefined.
- */
-export function findAffinityViolation(pod: Pod, candidate: NodeInfo, snapshot: Snapshot) {
+function formatDomain({ node }: NodeInfo, key: string): string {
+  return `${key}=${node.metadata!.labels![key] || '""'}`;
+}
+
+/** Returns the first rejection, or else all the reasons why the node fits. */
+function combine(verdicts: readonly Verdict[]): Verdict {
+  const reason = verdicts.map((each) => each.reason).join(' ');
+  return verdicts.find(({ status }) => status !== 'fits') ?? { status: 'fits', reason };
+}
+
+/** Models `filterPodAffinity`. A check has no verdict if there are no terms for it. */
+export const modelAffinity: Model = (...args) =>
+  combine([checkAffinity, checkAntiAffinity, checkOthers].flatMap((check) => check(...args) ?? []));
+
+function checkAffinity(pod: Pod, candidate: NodeInfo, snapshot: Snapshot): Verdict | undefined {
   const namespaceLabels = snapshot.namespaceLabels;
   const affinityTerms = requiredTerms(pod, 'podAffinity');
+  if (affinityTerms.length === 0) return undefined;
   const matchesAllTerms = (other: Pod) =>
     affinityTerms.every((term) => termMatches(namespaceLabels, term, pod, other));
   const matchingPods = (infos: NodeInfo[]) =>
     infos.flatMap(({ pods }) => pods.filter(matchesAllTerms));
-  const ownDomains = affinityTerms.map(({ topologyKey }) =>
-    nodesInSameDomain(snapshot, candidate, topologyKey),
+  const keys = affinityTerms.map(({ topologyKey }) => topologyKey);
+  const missing = keys.find((key) => !nodesInSameDomain(snapshot, candidate, key));
+  if (missing) return { status: 'breaksAffinity', reason: `This node has no ${missing} label.` };
+  const empty = keys.find(
+    (key) => matchingPods(nodesInSameDomain(snapshot, candidate, key)!).length === 0,
   );
-  const matchesAnywhere = affinityTerms.flatMap(({ topologyKey }) =>
-    [...groupByDomain(snapshot.nodeInfos, topologyKey).values()].flatMap(matchingPods),
+  const terms = keys.length > 1 ? 'all the affinity terms' : 'the affinity term';
+  if (!empty) {
+    const domains = new Set(keys.map((key) => formatDomain(candidate, key)));
+    return {
+      status: 'fits',
+      reason: `There is a Pod that matches ${terms} in ${[...domains].join(', and one in ')}.`,
+    };
+  }
+  const noMatch = `No Pod in ${formatDomain(candidate, empty)} matches ${terms}`;
+  const isElsewhere = keys.some(
+    (key) => [...groupByDomain(snapshot.nodeInfos, key).values()].flatMap(matchingPods).length > 0,
   );
-  const isFirstPod = matchesAnywhere.length === 0 && matchesAllTerms(pod);
-  if (ownDomains.some((domain) => !domain || (matchingPods(domain).length === 0 && !isFirstPod)))
-    return 'affinity';
-
-  const podsInDomain = (key: string) =>
-    nodesInSameDomain(snapshot, candidate, key)?.flatMap(({ pods }) => pods) ?? [];
-  if (
-    requiredTerms(pod, 'podAntiAffinity').some((term) =>
-      podsInDomain(term.topologyKey).some((other) =>
-        termMatches(namespaceLabels, term, pod, other),
-      ),
-    )
-  )
-    return 'anti-affinity';
-
-  const isRepelled = snapshot.nodeInfos.some((info) =>
-    info.pods.some((other) =>
-      requiredTerms(other, 'podAntiAffinity').some(
-        (term) =>
-          termMatches(namespaceLabels, term, other, pod) &&
-          nodesInSameDomain(snapshot, info, term.topologyKey)?.includes(candidate),
-      ),
-    ),
-  );
-  return isRepelled ? 'others' : undefined;
+  if (isElsewhere)
+    return { status: 'breaksAffinity', reason: `${noMatch}, but one in another domain does.` };
+  return matchesAllTerms(pod)
+    ? {
+        status: 'fits',
+        reason: `The new Pod matches ${terms}, and no Pod in any domain does, so it can go first.`,
+      }
+    : { status: 'breaksAffinity', reason: `${noMatch}, and neither does the new Pod.` };
 }
 
-/**
- * Returns why the first violated constraint fails on this node (a missing label or too much skew),
- * or undefined.
- */
-export function findSpreadViolation(pod: Pod, candidate: NodeInfo, snapshot: Snapshot) {
+function checkAntiAffinity(pod: Pod, candidate: NodeInfo, snapshot: Snapshot): Verdict | undefined {
+  const verdicts = requiredTerms(pod, 'podAntiAffinity').map((term): Verdict => {
+    const domain = nodesInSameDomain(snapshot, candidate, term.topologyKey);
+    if (!domain) return { status: 'fits', reason: `This node has no ${term.topologyKey} label.` };
+    const match = `in ${formatDomain(candidate, term.topologyKey)} matches the new Pod's anti-affinity term`;
+    return domain
+      .flatMap(({ pods }) => pods)
+      .some((other) => termMatches(snapshot.namespaceLabels, term, pod, other))
+      ? { status: 'breaksAntiAffinity', reason: `A Pod ${match}.` }
+      : { status: 'fits', reason: `No Pod ${match}.` };
+  });
+  return verdicts.length > 0 ? combine(verdicts) : undefined;
+}
+
+function checkOthers(pod: Pod, candidate: NodeInfo, snapshot: Snapshot): Verdict | undefined {
+  const terms = snapshot.nodeInfos.flatMap((info) =>
+    info.pods.flatMap((owner) =>
+      requiredTerms(owner, 'podAntiAffinity').map((term) => ({ info, owner, term })),
+    ),
+  );
+  if (terms.length === 0) return undefined;
+  const matching = terms.filter(({ term, owner }) =>
+    termMatches(snapshot.namespaceLabels, term, owner, pod),
+  );
+  if (matching.length === 0)
+    return { status: 'fits', reason: "No placed Pod's anti-affinity term matches the new Pod." };
+  const near = matching.find(({ info, term }) =>
+    nodesInSameDomain(snapshot, info, term.topologyKey)?.includes(candidate),
+  );
+  const { info, term } = near ?? matching[0]!;
+  const match = `A Pod on node ${info.node.metadata!.name} has an anti-affinity term that matches the new Pod`;
+  return near
+    ? {
+        status: 'breaksAntiAffinityOfOthers',
+        reason: `${match}, and keeps it out of ${formatDomain(info, term.topologyKey)}.`,
+      }
+    : { status: 'fits', reason: `${match}, but they wouldn't share a ${term.topologyKey}.` };
+}
+
+/** Models `filterTopologySpread`. */
+export function modelSpread(pod: Pod, candidate: NodeInfo, snapshot: Snapshot): Verdict {
   const constraints = pod.spec?.topologySpreadConstraints ?? [];
   const hard = constraints.filter((each) => each.whenUnsatisfiable !== 'ScheduleAnyway');
   const eligible = snapshot.nodeInfos.filter((info) =>
@@ -125,7 +175,8 @@ export function findSpreadViolation(pod: Pod, candidate: NodeInfo, snapshot: Sna
   );
   const verdicts = hard.map(({ topologyKey, labelSelector, maxSkew, minDomains }) => {
     const domain = nodesInSameDomain(snapshot, candidate, topologyKey);
-    if (!domain) return 'label';
+    if (!domain)
+      return { status: 'lacksSpreadLabel', reason: `This node has no ${topologyKey} label.` };
     const isSelected = ({ metadata }: Pod) => selects(labelSelector, metadata!.labels);
     const countPods = (infos: NodeInfo[]) =>
       infos
@@ -137,9 +188,13 @@ export function findSpreadViolation(pod: Pod, candidate: NodeInfo, snapshot: Sna
     const globalMin = hasTooFewDomains
       ? 0
       : counts.reduce((min, each) => (each < min ? each : min));
-    const countAfter =
-      countPods(domain.filter((info) => eligible.includes(info))) + Number(isSelected(pod));
-    return countAfter > globalMin + maxSkew ? 'skew' : undefined;
+    const count = countPods(domain.filter((info) => eligible.includes(info)));
+    const added = Number(isSelected(pod));
+    const skew = count + added - globalMin;
+    return {
+      status: skew > maxSkew ? 'breaksSpread' : 'fits',
+      reason: `The count in ${formatDomain(candidate, topologyKey)} is ${count}, the new Pod adds ${added} and min is ${globalMin}, so the skew is ${skew} (maxSkew is ${maxSkew}).`,
+    };
   });
-  return verdicts.find((verdict) => verdict !== undefined);
+  return combine(verdicts);
 }

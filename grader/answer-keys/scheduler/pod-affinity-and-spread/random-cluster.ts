@@ -10,8 +10,9 @@ import type { filterPodAffinity, Snapshot } from '#exercise/scheduler/pod-affini
 import { namesLike } from '#lifelike';
 import { batch } from '#suite';
 import { formatScenario } from './format-scenario.ts';
+import type { Model } from './model.ts';
 import { node, type PodOptions, pod, selector } from './objects.ts';
-import { type StatusName, toStatusName } from './run-filter.ts';
+import { toStatusName } from './run-filter.ts';
 
 const namespaces = ['shop', 'shop2', 'sho'];
 const anySpreadKey = fc.constantFrom('zone', 'zone', 'zone', 'host', 'host', 'rack');
@@ -163,7 +164,7 @@ export function anyCases(who: fc.Arbitrary<Pod>): fc.Arbitrary<Case[]> {
   return casesOf(fc.record({ who, snapshot }).map(withNames), 60).map((cases) =>
     Object.assign(cases, {
       [fc.toStringMethod]: () =>
-        cases.map((each) => formatScenario(each.who, each.snapshot.nodeInfos)).join('\n'),
+        cases.map((each) => formatScenario(each.who, each.snapshot)).join('\n'),
     }),
   );
 }
@@ -175,7 +176,7 @@ export function anyCases(who: fc.Arbitrary<Pod>): fc.Arbitrary<Case[]> {
 export function expectModelResults(
   filter: typeof filterPodAffinity,
   cases: readonly Case[],
-  model: (who: Pod, info: NodeInfo, snapshot: Snapshot) => StatusName,
+  model: Model,
 ): void {
   const calls = cases.flatMap(({ who, snapshot: cluster }) =>
     cluster.nodeInfos.map((info) => ({ who, info, cluster })),
@@ -187,8 +188,10 @@ export function expectModelResults(
   for (const [i, { who, info, cluster }] of calls.entries()) {
     const outcome = outcomes[i]!;
     if ('error' in outcome) throw outcome.error;
-    expect(toStatusName(outcome.value), `On ${info.node.metadata!.name}`).toEqual(
-      model(who, info, cluster),
-    );
+    const { status, reason } = model(who, info, cluster);
+    expect(
+      toStatusName(outcome.value),
+      `${reason} Compared: the status returned for ${info.node.metadata!.name}`,
+    ).toEqual(status);
   }
 }

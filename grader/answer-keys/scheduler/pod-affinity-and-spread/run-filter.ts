@@ -1,10 +1,12 @@
 import type { NodeInfo, Pod, Status, StringMap } from 'course/kit';
+import { expect } from 'vitest';
 import {
   filterPodAffinity,
   filterTopologySpread,
 } from '#exercise/scheduler/pod-affinity-and-spread';
 import { attachCalls, callAll } from '#suite';
 import { formatScenario } from './format-scenario.ts';
+import { type Model, modelAffinity, modelSpread } from './model.ts';
 
 const spreadReason = "node(s) didn't match pod topology spread constraints";
 
@@ -27,7 +29,6 @@ const statuses = {
   ),
 };
 
-export type StatusName = keyof typeof statuses;
 export const fits = 'fits';
 export const breaksAffinity = 'breaksAffinity';
 export const breaksAntiAffinity = 'breaksAntiAffinity';
@@ -51,40 +52,66 @@ function rejection(code: Status['code'], reason: string): Status {
 /** Labels by namespace name. */
 type NamespaceLabels = Record<string, StringMap>;
 
-/**
- * Runs the learner's `filterPodAffinity` on every node and returns the status names by node name.
- */
+/** The learner's status for one node. `explain` returns the reason for the right status. */
+interface NodeResult {
+  readonly name: string;
+  readonly status: unknown;
+  readonly explain: () => string;
+}
+
+/** Fails on the first node whose status isn't the one in `expected`, which is keyed by node name. */
+export function expectStatuses(
+  results: readonly NodeResult[],
+  expected: Record<string, unknown>,
+  note?: string,
+): void {
+  for (const { name, status, explain } of results) {
+    if (status === expected[name]) continue;
+    const parts = [note && `${note}.`, explain(), `Compared: the status returned for node ${name}`];
+    expect(status, parts.filter(Boolean).join(' ')).toEqual(expected[name]);
+  }
+}
+
+/** Runs the learner's `filterPodAffinity` on every node. */
 export function runAffinityFilter(
   pod: Pod,
   nodes: readonly NodeInfo[],
   namespaces?: NamespaceLabels,
-) {
-  return runOnEachNode(filterPodAffinity, 'filterPodAffinity', pod, nodes, namespaces);
+): NodeResult[] {
+  return runOnEachNode(
+    filterPodAffinity,
+    'filterPodAffinity',
+    modelAffinity,
+    pod,
+    nodes,
+    namespaces,
+  );
 }
 
-/**
- * Runs the learner's `filterTopologySpread` on every node and returns the status names by node
- * name.
- */
-export function runSpreadFilter(pod: Pod, nodes: readonly NodeInfo[]) {
-  return runOnEachNode(filterTopologySpread, 'filterTopologySpread', pod, nodes);
+/** Runs the learner's `filterTopologySpread` on every node. */
+export function runSpreadFilter(pod: Pod, nodes: readonly NodeInfo[]): NodeResult[] {
+  return runOnEachNode(filterTopologySpread, 'filterTopologySpread', modelSpread, pod, nodes);
 }
 
 function runOnEachNode(
   filter: typeof filterPodAffinity,
   name: string,
+  model: Model,
   pod: Pod,
   nodeInfos: readonly NodeInfo[],
   namespaceLabels: NamespaceLabels = {},
-): Record<string, unknown> {
-  // The raw arguments would be too long to read, so summarize them.
-  const summary = formatScenario(pod, nodeInfos).replace(/^/gm, '  ');
-  attachCalls(() => [`${name}(pod, node, snapshot), once for each node\n${summary}`]);
+): NodeResult[] {
   const snapshot = { nodeInfos, namespaceLabels };
+  // The raw arguments would be too long to read, so summarize them.
+  attachCalls(() => [
+    `${name}(pod, node, snapshot), once for each node\n${formatScenario(pod, snapshot).replace(/^/gm, '  ')}`,
+  ]);
   const results = callAll(
     nodeInfos.map(({ node }) => ({ on: filter, args: [pod, node, snapshot] })),
   );
-  return Object.fromEntries(
-    results.map((result, i) => [nodeInfos[i]!.node.metadata!.name, toStatusName(result)]),
-  );
+  return nodeInfos.map((info, i) => ({
+    name: info.node.metadata!.name!,
+    status: toStatusName(results[i]),
+    explain: () => model(pod, info, snapshot).reason,
+  }));
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
 import { copyBack } from '#suite';
 import { node, pod, selector, term } from '../objects.ts';
-import { breaksAffinity, fits, runAffinityFilter } from '../run-filter.ts';
+import { breaksAffinity, expectStatuses, fits, runAffinityFilter } from '../run-filter.ts';
 
 /**
  * Tests that a Pod fits only in domains that contain Pods matching its affinity terms. A domain is
@@ -16,28 +16,33 @@ export function testAffinity(): void {
 
   it("accepts every node in the other Pod's zone, and no others (rules 2 and 3)", () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'zone=1'), node('c', 'zone=2')];
-    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
+    expectStatuses(runAffinityFilter(toDb, nodes), { a: fits, b: fits, c: breaksAffinity });
   });
 
   it('accepts every node for a Pod with no terms (rule 3)', () => {
     const dbWithAffinity = pod('app=db', { affinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', dbWithAffinity), node('b', '')];
-    expect(runAffinityFilter(pod('app=web'), nodes)).toEqual({ a: fits, b: fits });
-    expect(runAffinityFilter({}, nodes), 'A Pod with no labels or spec').toEqual({
-      a: fits,
-      b: fits,
-    });
+    expectStatuses(
+      runAffinityFilter(pod('app=web'), nodes),
+      { a: fits, b: fits },
+      'Rules 3 and 8: The new Pod has no terms, and the placed Pod has only an affinity term',
+    );
+    expectStatuses(
+      runAffinityFilter({}, nodes),
+      { a: fits, b: fits },
+      'The new Pod has no labels and no spec',
+    );
   });
 
   it('requires the same node if the topology key is the hostname (rule 2)', () => {
     const newPod = pod('app=web', { affinity: [term('app=db', 'host')] });
     const nodes = [node('a', 'zone=1,host=a', db), node('b', 'zone=1,host=b')];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: fits, b: breaksAffinity });
+    expectStatuses(runAffinityFilter(newPod, nodes), { a: fits, b: breaksAffinity });
   });
 
   it('rejects a node without the label, even if the other Pod is on it (rule 3)', () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'rack=1', db), node('c', '')];
-    expect(runAffinityFilter(toDb, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(toDb, nodes), {
       a: fits,
       b: breaksAffinity,
       c: breaksAffinity,
@@ -50,7 +55,7 @@ export function testAffinity(): void {
       node('a', 'zone=1', db, pod('tier=back')),
       node('b', 'zone=2', pod('app=db,tier=back')),
     ];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expectStatuses(runAffinityFilter(newPod, nodes), { a: breaksAffinity, b: fits });
   });
 
   it('requires the right domain for every term (rule 2)', () => {
@@ -62,7 +67,7 @@ export function testAffinity(): void {
       node('d', 'zone=1'),
       node('e', 'zone=1,rack=2'),
     ];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(newPod, nodes), {
       a: fits,
       e: fits,
       b: breaksAffinity,
@@ -78,7 +83,7 @@ export function testAffinity(): void {
       node('b', 'zone=2,rack=2', db),
       node('c', 'zone=1,rack=2'),
     ];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: fits, b: fits, c: fits });
+    expectStatuses(runAffinityFilter(newPod, nodes), { a: fits, b: fits, c: fits });
   });
 
   it('counts a Pod in another namespace only if the term covers that namespace (rule 1)', () => {
@@ -86,28 +91,34 @@ export function testAffinity(): void {
       node('a', 'zone=1', pod('app=db', { namespace: 'bank' })),
       node('b', 'zone=2', db),
     ];
-    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expectStatuses(
+      runAffinityFilter(toDb, nodes),
+      { a: breaksAffinity, b: fits },
+      "The term covers only the new Pod's namespace, shop",
+    );
     const toRed = { namespaceSelector: selector('team=red') };
     const newPod = pod('app=web', { affinity: [term('app=db', 'zone', toRed)] });
-    expect(
+    expectStatuses(
       runAffinityFilter(newPod, nodes, { bank: { team: 'red' } }),
+      { a: fits, b: breaksAffinity },
       "The term selects the red team's namespaces, and bank is the only one",
-    ).toEqual({ a: fits, b: breaksAffinity });
+    );
     const toListed = [term('app=db', 'zone', { ...toRed, namespaces: ['bank'] })];
-    expect(
+    expectStatuses(
       runAffinityFilter(pod('app=web', { affinity: toListed }), nodes, { shop: { team: 'red' } }),
+      { a: fits, b: fits },
       'The term lists bank and selects shop',
-    ).toEqual({ a: fits, b: fits });
+    );
   });
 
   it('treats a label with an empty value as a domain (rule 2)', () => {
     const nodes = [node('a', 'zone=', db), node('b', 'zone='), node('c', '')];
-    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
+    expectStatuses(runAffinityFilter(toDb, nodes), { a: fits, b: fits, c: breaksAffinity });
   });
 
   it('counts a Pod that is being deleted (rule 1)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true })), node('b', 'zone=2')];
-    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity });
+    expectStatuses(runAffinityFilter(toDb, nodes), { a: fits, b: breaksAffinity });
   });
 
   it("doesn't modify the Pod or the cluster", () => {
@@ -121,6 +132,9 @@ export function testAffinity(): void {
       node('a', 'zone=1,host=a', newPod, db),
     ];
     const input = [newPod, nodes[0]!.node, { nodeInfos: nodes, namespaceLabels: {} }];
-    expect(copyBack(filterPodAffinity, ...input).args).toEqual(input);
+    expect(
+      copyBack(filterPodAffinity, ...input).args,
+      'Compared: the arguments before and after the call',
+    ).toEqual(input);
   });
 }

@@ -1,14 +1,15 @@
 import type { PodAffinityTerm } from 'course/kit';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
-import { findAffinityViolation } from '../model.ts';
+import { modelAffinity } from '../model.ts';
 import { node, pod, selector, term } from '../objects.ts';
 import { anyAffinityPod, anyCases, expectModelResults } from '../random-cluster.ts';
 import {
   breaksAffinity,
   breaksAntiAffinity,
   breaksAntiAffinityOfOthers,
+  expectStatuses,
   fits,
   runAffinityFilter,
 } from '../run-filter.ts';
@@ -25,7 +26,7 @@ export function testAntiAffinityOfOthers(): void {
 
   it('lets a placed Pod keep the new one out of its whole zone (rule 8)', () => {
     const nodes = [node('a', 'zone=1', avoidsWeb), node('b', 'zone=1'), node('c', 'zone=2')];
-    expect(runAffinityFilter(web, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(web, nodes), {
       a: breaksAntiAffinityOfOthers,
       b: breaksAntiAffinityOfOthers,
       c: fits,
@@ -34,17 +35,14 @@ export function testAntiAffinityOfOthers(): void {
 
   it("keeps out only the Pods that the placed Pod's term matches (rule 8)", () => {
     const nodes = [node('a', 'zone=1', avoidsWeb)];
-    expect(runAffinityFilter(pod('app=cache'), nodes)).toEqual({ a: fits });
-    expect(
-      runAffinityFilter(pod('app=db'), nodes),
-      'A Pod with the same labels as the placed one',
-    ).toEqual({ a: fits });
+    expectStatuses(runAffinityFilter(pod('app=cache'), nodes), { a: fits });
+    expectStatuses(runAffinityFilter(pod('app=db'), nodes), { a: fits });
   });
 
   it('keeps out a new Pod that has terms of its own (rule 8)', () => {
     const avoidsCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', avoidsWeb), node('b', 'zone=2')];
-    expect(runAffinityFilter(avoidsCache, nodes), 'There is no cache').toEqual({
+    expectStatuses(runAffinityFilter(avoidsCache, nodes), {
       a: breaksAntiAffinityOfOthers,
       b: fits,
     });
@@ -52,7 +50,7 @@ export function testAntiAffinityOfOthers(): void {
 
   it("ignores the term of a Pod whose node doesn't have the label (rule 8)", () => {
     const nodes = [node('a', '', avoidsWeb), node('b', 'zone=1'), node('c', '')];
-    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: fits, c: fits });
+    expectStatuses(runAffinityFilter(web, nodes), { a: fits, b: fits, c: fits });
   });
 
   it("applies each of a placed Pod's terms with its own topology key (rule 8)", () => {
@@ -62,7 +60,7 @@ export function testAntiAffinityOfOthers(): void {
       node('b', 'zone=1,rack=2'),
       node('c', 'zone=2,rack=1'),
     ];
-    expect(runAffinityFilter(web, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(web, nodes), {
       a: breaksAntiAffinityOfOthers,
       b: fits,
       c: breaksAntiAffinityOfOthers,
@@ -75,31 +73,32 @@ export function testAntiAffinityOfOthers(): void {
         ...(['a', 'zone=1'] as const),
         pod('', { namespace: 'bank', antiAffinity: [term('app=web', 'zone', overrides)] }),
       );
-    expect(runAffinityFilter(web, [inBank({})]), 'The term covers bank').toEqual({ a: fits });
-    expect(
+    expectStatuses(
+      runAffinityFilter(web, [inBank({})]),
+      { a: fits },
+      "The term covers only its owner's namespace, bank, and the new Pod is in shop",
+    );
+    expectStatuses(
       runAffinityFilter(web, [inBank({ namespaces: ['shop'] })]),
-      'The term covers shop',
-    ).toEqual({
-      a: breaksAntiAffinityOfOthers,
-    });
+      { a: breaksAntiAffinityOfOthers },
+      "The term lists the new Pod's namespace",
+    );
     const toRed = [inBank({ namespaceSelector: selector('team=red') })];
-    expect(
+    expectStatuses(
       runAffinityFilter(web, toRed, { shop: { team: 'red' } }),
-      'shop belongs to the red team',
-    ).toEqual({
-      a: breaksAntiAffinityOfOthers,
-    });
-    expect(
+      { a: breaksAntiAffinityOfOthers },
+      "The term selects the new Pod's namespace",
+    );
+    expectStatuses(
       runAffinityFilter(web, toRed, { bank: { team: 'red' } }),
-      'bank belongs to the red team',
-    ).toEqual({
-      a: fits,
-    });
+      { a: fits },
+      'The term selects only bank, and the new Pod is in shop',
+    );
   });
 
   it('applies the terms of a Pod that is being deleted (rule 8)', () => {
     const terminating = pod('', { ending: true, antiAffinity: [term('app=web', 'zone')] });
-    expect(runAffinityFilter(web, [node('a', 'zone=1', terminating)])).toEqual({
+    expectStatuses(runAffinityFilter(web, [node('a', 'zone=1', terminating)]), {
       a: breaksAntiAffinityOfOthers,
     });
   });
@@ -107,24 +106,27 @@ export function testAntiAffinityOfOthers(): void {
   it('ignores the affinity terms of placed Pods (rule 8)', () => {
     const toCache = pod('app=db', { affinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', toCache), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: fits });
+    expectStatuses(
+      runAffinityFilter(web, nodes),
+      { a: fits, b: fits },
+      'The placed Pod has an affinity term, but no anti-affinity',
+    );
   });
 
   it("reports the new Pod's own terms first if they also reject the node (rule 9)", () => {
     const avoidsDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
-    expect(
+    expectStatuses(
       runAffinityFilter(avoidsDb, [node('a', 'zone=1', avoidsWeb)]),
-      'Both want to be apart',
-    ).toEqual({
-      a: breaksAntiAffinity,
-    });
+      { a: breaksAntiAffinity },
+      'Each Pod has an anti-affinity term that matches the other',
+    );
     const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });
     const nodes = [
       node('a', 'zone=1', avoidsWeb),
       node('b', 'zone=2', avoidsWeb),
       node('c', 'zone=3'),
     ];
-    expect(runAffinityFilter(toDb, nodes), 'Only the new Pod wants to be near').toEqual({
+    expectStatuses(runAffinityFilter(toDb, nodes), {
       a: breaksAntiAffinityOfOthers,
       b: breaksAntiAffinityOfOthers,
       c: breaksAffinity,
@@ -134,47 +136,40 @@ export function testAntiAffinityOfOthers(): void {
   it('returns the same reason whatever order the Pods are in (rule 9)', () => {
     const avoidsCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', avoidsWeb), node('b', 'zone=1', pod('app=cache'))];
-    expect(runAffinityFilter(avoidsCache, nodes)).toEqual({
-      a: breaksAntiAffinity,
-      b: breaksAntiAffinity,
-    });
+    expectStatuses(
+      runAffinityFilter(avoidsCache, nodes),
+      { a: breaksAntiAffinity, b: breaksAntiAffinity },
+      "A placed Pod's anti-affinity rejects the node too, but the new Pod's comes first",
+    );
     const toCache = pod('app=web', { affinity: [term('app=cache', 'zone')] });
-    expect(
+    expectStatuses(
       runAffinityFilter(toCache, [node('a', 'zone=1', avoidsWeb)]),
-      'There is no cache',
-    ).toEqual({
-      a: breaksAffinity,
-    });
+      { a: breaksAffinity },
+      "A placed Pod's anti-affinity rejects the node too, but affinity comes first",
+    );
   });
 
   it('keeps out even the first Pod of a group (rules 4 and 8)', () => {
     const first = pod('app=web', { affinity: [term('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', pod('app=cache'), avoidsWeb), node('b', 'zone=2')];
-    expect(runAffinityFilter(first, nodes)).toEqual({ a: breaksAntiAffinityOfOthers, b: fits });
+    expectStatuses(
+      runAffinityFilter(first, nodes),
+      { a: breaksAntiAffinityOfOthers, b: fits },
+      'Rule 8',
+    );
   });
 
   it("still applies a placed Pod's other terms when its node lacks one term's label (rules 7 and 8)", () => {
     const strict = pod('', { antiAffinity: [term('app=web', 'rack'), term('app=web', 'zone')] });
-    expect(
-      runAffinityFilter(web, [node('a', 'zone=', strict)]),
-      'The zone label has an empty value',
-    ).toEqual({
+    expectStatuses(runAffinityFilter(web, [node('a', 'zone=', strict)]), {
       a: breaksAntiAffinityOfOthers,
     });
   });
 
   it('handles random Pods and nodes', () => {
-    const statusByViolation = {
-      affinity: breaksAffinity,
-      'anti-affinity': breaksAntiAffinity,
-      others: breaksAntiAffinityOfOthers,
-    } as const;
-    const property = fc.property(anyCases(anyAffinityPod), (cases) => {
-      expectModelResults(filterPodAffinity, cases, (...args) => {
-        const violation = findAffinityViolation(...args);
-        return violation ? statusByViolation[violation] : fits;
-      });
-    });
+    const property = fc.property(anyCases(anyAffinityPod), (cases) =>
+      expectModelResults(filterPodAffinity, cases, modelAffinity),
+    );
     fc.assert(property, { numRuns: 1 });
   });
 }

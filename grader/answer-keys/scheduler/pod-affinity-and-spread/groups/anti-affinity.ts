@@ -1,6 +1,12 @@
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { node, pod, selector, term } from '../objects.ts';
-import { breaksAffinity, breaksAntiAffinity, fits, runAffinityFilter } from '../run-filter.ts';
+import {
+  breaksAffinity,
+  breaksAntiAffinity,
+  expectStatuses,
+  fits,
+  runAffinityFilter,
+} from '../run-filter.ts';
 
 /**
  * Tests that a Pod stays out of domains that contain Pods matching its anti-affinity terms. A
@@ -17,7 +23,7 @@ export function testAntiAffinity(): void {
       ...[node('a', 'zone=10', db), node('b', 'zone=10')],
       ...[node('c', 'zone=1'), node('d', 'zone=100')],
     ];
-    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(avoidsDb, nodes), {
       a: breaksAntiAffinity,
       b: breaksAntiAffinity,
       c: fits,
@@ -27,7 +33,7 @@ export function testAntiAffinity(): void {
 
   it('accepts a node without the label, even if the other Pod is on it (rule 7)', () => {
     const nodes = [node('a', 'zone=1', db), node('b', '', db), node('c', 'rack=1')];
-    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({ a: breaksAntiAffinity, b: fits, c: fits });
+    expectStatuses(runAffinityFilter(avoidsDb, nodes), { a: breaksAntiAffinity, b: fits, c: fits });
   });
 
   it("rejects the node if any term matches, using that term's topology key (rule 6)", () => {
@@ -40,7 +46,7 @@ export function testAntiAffinity(): void {
       node('e', 'zone=3,rack=4'),
       node('f', 'zone=1,rack=3'),
     ];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(newPod, nodes), {
       a: breaksAntiAffinity,
       c: breaksAntiAffinity,
       d: breaksAntiAffinity,
@@ -52,18 +58,23 @@ export function testAntiAffinity(): void {
 
   it("still applies the other terms when the node lacks one term's label (rule 7)", () => {
     const newPod = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=db', 'zone')] });
-    expect(runAffinityFilter(newPod, [node('a', 'zone=1', db)])).toEqual({ a: breaksAntiAffinity });
+    expectStatuses(runAffinityFilter(newPod, [node('a', 'zone=1', db)]), { a: breaksAntiAffinity });
   });
 
   it('counts a Pod in another namespace only if the term covers that namespace (rule 6)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { namespace: 'bank' })), node('b', 'zone=2')];
-    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({ a: fits, b: fits });
+    expectStatuses(
+      runAffinityFilter(avoidsDb, nodes),
+      { a: fits, b: fits },
+      "The term covers only the new Pod's namespace, shop",
+    );
     const redNamespaces = { namespaceSelector: selector('team=red') };
     const newPod = pod('app=web', { antiAffinity: [term('app=db', 'zone', redNamespaces)] });
-    expect(
+    expectStatuses(
       runAffinityFilter(newPod, nodes, { bank: { team: 'red' } }),
+      { a: breaksAntiAffinity, b: fits },
       "The term selects the red team's namespaces, which include bank",
-    ).toEqual({ a: breaksAntiAffinity, b: fits });
+    );
   });
 
   it('counts a Pod in another namespace even if it has the same name (rule 6)', () => {
@@ -74,17 +85,17 @@ export function testAntiAffinity(): void {
       antiAffinity: [term('app=db', 'zone', shopNamespace)],
     });
     const nodes = [node('a', 'zone=1', pod('app=db', { name: 'web-0' })), node('b', 'zone=2')];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: breaksAntiAffinity, b: fits });
+    expectStatuses(runAffinityFilter(newPod, nodes), { a: breaksAntiAffinity, b: fits });
   });
 
   it('counts a Pod that is being deleted (rule 6)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true }))];
-    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({ a: breaksAntiAffinity });
+    expectStatuses(runAffinityFilter(avoidsDb, nodes), { a: breaksAntiAffinity });
   });
 
   it('treats a label with an empty value as a domain (rules 6 and 7)', () => {
     const nodes = [node('a', 'zone=', pod('app=cache'), db), node('b', 'zone='), node('c', '')];
-    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(avoidsDb, nodes), {
       a: breaksAntiAffinity,
       b: breaksAntiAffinity,
       c: fits,
@@ -96,15 +107,16 @@ export function testAntiAffinity(): void {
       affinity: [term('app=web', 'zone')],
       antiAffinity: [term('app=db', 'zone')],
     });
-    expect(runAffinityFilter(newPod, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
-      a: breaksAntiAffinity,
-      b: fits,
-    });
+    expectStatuses(
+      runAffinityFilter(newPod, [node('a', 'zone=1', db), node('b', 'zone=2')]),
+      { a: breaksAntiAffinity, b: fits },
+      'Rules 6 and 4',
+    );
   });
 
   it("doesn't let a Pod that matches its own term keep itself out (rule 6)", () => {
     const newPod = pod('app=db', { antiAffinity: [term('app=db', 'zone')] });
-    expect(runAffinityFilter(newPod, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
+    expectStatuses(runAffinityFilter(newPod, [node('a', 'zone=1', db), node('b', 'zone=2')]), {
       a: breaksAntiAffinity,
       b: fits,
     });
@@ -120,7 +132,7 @@ export function testAntiAffinity(): void {
       node('b', 'zone=1,host=b', db),
       node('c', 'zone=2,host=c', db),
     ];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(newPod, nodes), {
       a: fits,
       b: breaksAntiAffinity,
       c: breaksAffinity,

@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { node, pod, selector, term } from '../objects.ts';
-import { breaksAffinity, fits, runAffinityFilter } from '../run-filter.ts';
+import { breaksAffinity, expectStatuses, fits, runAffinityFilter } from '../run-filter.ts';
 
 /**
  * Tests the exception for the first Pod of a group whose Pods require affinity to each other, which
@@ -13,32 +13,22 @@ export function testFirstPod(): void {
 
   it('lets the first Pod of a group go to any zone, and makes the second follow it (rule 4)', () => {
     const empty = [node('a', 'zone=1', pod('app=db')), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, empty), 'The first Pod').toEqual({ a: fits, b: fits });
+    expectStatuses(runAffinityFilter(web, empty), { a: fits, b: fits });
     const withFirstPod = [node('a', 'zone=1', web), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, withFirstPod), 'The second Pod').toEqual({
-      a: fits,
-      b: breaksAffinity,
-    });
+    expectStatuses(runAffinityFilter(web, withFirstPod), { a: fits, b: breaksAffinity });
   });
 
   it("makes no exception for a Pod that doesn't match its own term (rule 4)", () => {
     const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });
     const nodes = [node('a', 'zone=1'), node('b', 'zone=2')];
-    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: breaksAffinity, b: breaksAffinity });
+    expectStatuses(runAffinityFilter(toDb, nodes), { a: breaksAffinity, b: breaksAffinity });
   });
 
   it('requires the first Pod to match all of its own terms (rule 4)', () => {
     const affinity = [term('app=web', 'zone'), term('tier=back', 'zone')];
     const nodes = [node('a', 'zone=1')];
-    expect(
-      runAffinityFilter(pod('app=web', { affinity }), nodes),
-      'It matches one of two terms',
-    ).toEqual({
-      a: breaksAffinity,
-    });
-    expect(runAffinityFilter(pod('app=web,tier=back', { affinity }), nodes), 'Both').toEqual({
-      a: fits,
-    });
+    expectStatuses(runAffinityFilter(pod('app=web', { affinity }), nodes), { a: breaksAffinity });
+    expectStatuses(runAffinityFilter(pod('app=web,tier=back', { affinity }), nodes), { a: fits });
   });
 
   it('keeps the exception when a placed Pod matches only some of the terms (rule 4)', () => {
@@ -46,18 +36,18 @@ export function testFirstPod(): void {
       affinity: [term('app=web', 'zone'), term('tier=back', 'zone')],
     });
     const nodes = [node('a', 'zone=1', pod('app=web')), node('b', 'zone=2')];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: fits, b: fits });
+    expectStatuses(runAffinityFilter(newPod, nodes), { a: fits, b: fits });
   });
 
   it('requires the topology label even for the first Pod (rule 5)', () => {
     const nodes = [node('a', ''), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expectStatuses(runAffinityFilter(web, nodes), { a: breaksAffinity, b: fits });
   });
 
   it("requires every term's topology label for the first Pod (rule 5)", () => {
     const newPod = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
     const nodes = [node('a', 'zone=1'), node('b', 'rack=1'), node('c', 'zone=1,rack=1')];
-    expect(runAffinityFilter(newPod, nodes)).toEqual({
+    expectStatuses(runAffinityFilter(newPod, nodes), {
       a: breaksAffinity,
       b: breaksAffinity,
       c: fits,
@@ -71,38 +61,35 @@ export function testFirstPod(): void {
       node('b', 'zone=2,rack=2'),
       node('c', 'zone=1,rack=2'),
     ];
-    expect(runAffinityFilter(newPod, nodes), 'A web Pod is in zone 1, but not in any rack').toEqual(
-      {
-        a: breaksAffinity,
-        b: breaksAffinity,
-        c: breaksAffinity,
-      },
+    expectStatuses(
+      runAffinityFilter(newPod, nodes),
+      { a: breaksAffinity, b: breaksAffinity, c: breaksAffinity },
+      'A web Pod is in zone 1, but not in any rack',
     );
   });
 
   it("keeps the exception when a Pod that counts isn't in any domain (rule 4)", () => {
     const nodes = [node('a', '', web), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expectStatuses(runAffinityFilter(web, nodes), { a: breaksAffinity, b: fits });
   });
 
   it('keeps the exception when the other Pod is in another namespace (rule 4)', () => {
     const nodes = [node('a', 'zone=1', pod('app=web', { namespace: 'bank' })), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: fits });
+    expectStatuses(runAffinityFilter(web, nodes), { a: fits, b: fits });
   });
 
   it('ends the exception even if the other Pod is being deleted (rules 1 and 4)', () => {
     const nodes = [node('a', 'zone=1', pod('app=web', { ending: true })), node('b', 'zone=2')];
-    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: breaksAffinity });
+    expectStatuses(runAffinityFilter(web, nodes), { a: fits, b: breaksAffinity });
   });
 
   it("ends the exception when the other Pod's node has only the last term's label (rule 4)", () => {
     const newPod = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
     const nodes = [node('a', 'rack=1', pod('app=web')), node('b', 'zone=2,rack=2')];
-    expect(runAffinityFilter(newPod, nodes), 'A web Pod is in rack 1, but not in any zone').toEqual(
-      {
-        a: breaksAffinity,
-        b: breaksAffinity,
-      },
+    expectStatuses(
+      runAffinityFilter(newPod, nodes),
+      { a: breaksAffinity, b: breaksAffinity },
+      'A web Pod is in rack 1, but not in any zone',
     );
   });
 
@@ -110,15 +97,20 @@ export function testFirstPod(): void {
     const newPod = pod('app=web', {
       affinity: [term('app=web', 'zone', { namespaceSelector: selector('team=red') })],
     });
-    expect(
+    expectStatuses(
       runAffinityFilter(newPod, [node('a', 'zone=1')], { shop: { team: 'red' } }),
-      'shop belongs to the red team',
-    ).toEqual({ a: fits });
+      { a: fits },
+      "The term selects the new Pod's own namespace",
+    );
   });
 
   it("doesn't match a Pod to its own term if the term covers another namespace (rule 4)", () => {
     const toBank = term('app=web', 'zone', { namespaces: ['bank'] });
     const newPod = pod('app=web', { affinity: [toBank] });
-    expect(runAffinityFilter(newPod, [node('a', 'zone=1')])).toEqual({ a: breaksAffinity });
+    expectStatuses(
+      runAffinityFilter(newPod, [node('a', 'zone=1')]),
+      { a: breaksAffinity },
+      'The term covers only the namespace bank, and the new Pod is in shop',
+    );
   });
 }

@@ -1,10 +1,16 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { filterTopologySpread } from '#exercise/scheduler/pod-affinity-and-spread';
-import { findSpreadViolation } from '../model.ts';
+import { modelSpread } from '../model.ts';
 import { node, pod, spread } from '../objects.ts';
 import { anyCases, anySpreadPod, expectModelResults } from '../random-cluster.ts';
-import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
+import {
+  breaksSpread,
+  expectStatuses,
+  fits,
+  lacksSpreadLabel,
+  runSpreadFilter,
+} from '../run-filter.ts';
 
 /**
  * Tests which nodes and Pods count toward a topology spread constraint. `spread('app=web', 'zone')`
@@ -19,14 +25,22 @@ export function testSpreadCounting(): void {
     for (const namespace of ['bank', 'shop2', 'sho', 'default']) {
       const other = pod('app=web', { namespace });
       const nodes = [node('a', 'zone=1', other, other), node('b', 'zone=2', web)];
-      expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+      expectStatuses(
+        runSpreadFilter(byZone, nodes),
+        { a: fits, b: breaksSpread },
+        "The two Pods in zone 1 aren't in the new Pod's namespace",
+      );
     }
   });
 
   it("doesn't count Pods that are being deleted (rule 14)", () => {
     const terminating = pod('app=web', { ending: true });
     const nodes = [node('a', 'zone=1', terminating, terminating), node('b', 'zone=2', web)];
-    expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+    expectStatuses(
+      runSpreadFilter(byZone, nodes),
+      { a: fits, b: breaksSpread },
+      'The two Pods in zone 1 are being deleted',
+    );
   });
 
   it("ignores a node for every constraint if it lacks one constraint's label (rule 15)", () => {
@@ -39,10 +53,11 @@ export function testSpreadCounting(): void {
       node('c', 'zone=1', web),
       node('d', 'zone=3'),
     ];
-    expect(
+    expectStatuses(
       runSpreadFilter(newPod, nodes),
-      'Ignoring c and d, which have no host label, zones 1 and 2 have one Pod each',
-    ).toEqual({ a: fits, b: fits, c: lacksSpreadLabel, d: lacksSpreadLabel });
+      { a: fits, b: fits, c: lacksSpreadLabel, d: lacksSpreadLabel },
+      "Nodes c and d have no host label, so they don't count",
+    );
   });
 
   it("ignores a node that lacks the third constraint's label (rule 15)", () => {
@@ -53,30 +68,28 @@ export function testSpreadCounting(): void {
       node('b', 'zone=2,host=b,rack=x'),
       node('c', 'zone=2,host=c', web),
     ];
-    expect(
+    expectStatuses(
       runSpreadFilter(newPod, nodes),
-      'Ignoring c, which has no rack label, zone 2 is empty',
-    ).toEqual({
-      a: breaksSpread,
-      b: fits,
-      c: lacksSpreadLabel,
-    });
+      { a: breaksSpread, b: fits, c: lacksSpreadLabel },
+      "Node c has no rack label, so it doesn't count",
+    );
   });
 
   it("counts a node that lacks only a ScheduleAnyway constraint's label (rule 15)", () => {
     const soft = spread('app=web', 'host', { whenUnsatisfiable: 'ScheduleAnyway' });
     const newPod = pod('app=web', { spread: [soft, spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=2,host=b')];
-    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: fits });
+    expectStatuses(runSpreadFilter(newPod, nodes), { a: breaksSpread, b: fits });
   });
 
   it("doesn't count a zone toward minDomains if none of its nodes count (rules 13 and 15)", () => {
     const byBoth = [spread('app=web', 'zone', { minDomains: 2 }), spread('app=web', 'host')];
     const nodes = [node('a', 'zone=1,host=a', web), node('b', 'zone=2')];
-    expect(
+    expectStatuses(
       runSpreadFilter(pod('app=web', { spread: byBoth }), nodes),
-      'Ignoring b, which has no host label, there is one zone, and minDomains is 2',
-    ).toEqual({ a: breaksSpread, b: lacksSpreadLabel });
+      { a: breaksSpread, b: lacksSpreadLabel },
+      'Rules 15 and 13: Node b has no host label, so only one zone counts, and minDomains is 2',
+    );
   });
 
   it("counts Pods in the new Pod's namespace (rule 14)", () => {
@@ -85,7 +98,7 @@ export function testSpreadCounting(): void {
       node('a', 'zone=1', web, web),
       node('b', 'zone=2', pod('app=web', { namespace: 'bank' })),
     ];
-    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: fits, b: breaksSpread });
+    expectStatuses(runSpreadFilter(newPod, nodes), { a: fits, b: breaksSpread });
   });
 
   it('treats a zone as having 0 Pods if none of its nodes count (rules 10 and 15)', () => {
@@ -93,10 +106,11 @@ export function testSpreadCounting(): void {
       spread: [spread('app=web', 'zone'), spread('app=web', 'rack')],
     });
     const nodes = [node('a', 'zone=1', web, web), node('b', 'zone=2')];
-    expect(runSpreadFilter(newPod, nodes), 'No node has a rack').toEqual({
-      a: lacksSpreadLabel,
-      b: lacksSpreadLabel,
-    });
+    expectStatuses(
+      runSpreadFilter(newPod, nodes),
+      { a: lacksSpreadLabel, b: lacksSpreadLabel },
+      'Rules 15 and 10: Neither node has both labels, so no Pod counts and the zone constraint is met',
+    );
   });
 
   it("uses each constraint's own maxSkew and minDomains (rules 12 and 13)", () => {
@@ -104,7 +118,7 @@ export function testSpreadCounting(): void {
       spread: [spread('app=web', 'zone', { maxSkew: 9, minDomains: 3 }), spread('app=web', 'host')],
     });
     const nodes = [node('a', 'zone=1,host=a', web, web), node('b', 'zone=2,host=b', web)];
-    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: fits });
+    expectStatuses(runSpreadFilter(newPod, nodes), { a: breaksSpread, b: fits });
   });
 
   it("uses each constraint's own selector (rule 12)", () => {
@@ -116,17 +130,13 @@ export function testSpreadCounting(): void {
       node('b', 'zone=2,host=b', pod('tier=front')),
       node('c', 'zone=2,host=c'),
     ];
-    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
+    expectStatuses(runSpreadFilter(newPod, nodes), { a: breaksSpread, b: breaksSpread, c: fits });
   });
 
   it('handles random Pods and nodes', () => {
-    const statusByViolation = { label: lacksSpreadLabel, skew: breaksSpread } as const;
-    const property = fc.property(anyCases(anySpreadPod), (cases) => {
-      expectModelResults(filterTopologySpread, cases, (...args) => {
-        const violation = findSpreadViolation(...args);
-        return violation ? statusByViolation[violation] : fits;
-      });
-    });
+    const property = fc.property(anyCases(anySpreadPod), (cases) =>
+      expectModelResults(filterTopologySpread, cases, modelSpread),
+    );
     fc.assert(property, { numRuns: 1 });
   });
 }
