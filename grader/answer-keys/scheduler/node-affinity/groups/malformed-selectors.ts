@@ -7,7 +7,7 @@ import { batch } from '#suite';
 import { matchingNodes } from '../model.ts';
 import { allOf, anyOf, expression, node, nodeName, term } from '../objects.ts';
 import { anyFlawedSelector, anyNodes } from '../random-selectors.ts';
-import { captureOutcome, getErrorFields, invalidSelectorOutcome } from '../selector-errors.ts';
+import { expectInvalidSelector, expectResult, getErrorFields } from '../selector-errors.ts';
 
 const malformed = expression('cores', 'Gt', 'many');
 const ssd = expression('disk', 'In', 'ssd');
@@ -22,34 +22,43 @@ const matches = (selector: NodeSelector, labels: Record<string, string>) =>
  */
 export function testMalformedSelectors(): void {
   it('throws for a malformed selector instead of returning false', () => {
-    const expected = invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values');
-    expect(
-      captureOutcome(() => matches(allOf(malformed), { cores: '8' })),
-      'rule 9: Gt (many)',
-    ).toEqual(expected);
+    const expected = ['nodeSelectorTerms[0].matchExpressions[0].values'];
+    expectInvalidSelector(
+      () => matches(allOf(malformed), { cores: '8' }),
+      expected,
+      'Rules 9 and 8: The only term, cores Gt (many), is malformed',
+    );
   });
 
   it('throws for a malformed requirement even if its term would fail anyway', () => {
     const selector = allOf(expression('zone', 'In', 'eu-1'), malformed);
-    expect(
-      captureOutcome(() => matches(selector, { zone: 'us-1' })),
-      "rule 8: the zone doesn't match",
-    ).toEqual(invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[1].values'));
+    expectInvalidSelector(
+      () => matches(selector, { zone: 'us-1' }),
+      ['nodeSelectorTerms[0].matchExpressions[1].values'],
+      "Rules 9 and 8: The term's first expression doesn't match, and its second, cores Gt (many), is malformed",
+    );
   });
 
   it('never matches a malformed term, even one that would otherwise match', () => {
     const selector = allOf(expression('zone', 'NotIn', '-1'));
-    expect(
-      captureOutcome(() => matches(selector, { zone: 'eu-1' })),
-      'rule 8: zone NotIn (-1)',
-    ).toEqual(invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values'));
+    expectInvalidSelector(
+      () => matches(selector, { zone: 'eu-1' }),
+      ['nodeSelectorTerms[0].matchExpressions[0].values'],
+      "Rule 8: The only term, zone NotIn (-1), is malformed, because -1 isn't a valid label value",
+    );
   });
 
   it('ignores a malformed term when another term matches', () => {
     const disk = { disk: 'ssd' };
     const [bad, good] = [term(malformed), term(ssd)];
-    expect(matches(anyOf(good, bad), disk), 'rule 9: the malformed term is last').toBe(true);
-    expect(matches(anyOf(bad, good), disk), 'rule 9: the malformed term is first').toBe(true);
+    expectResult(
+      () => matches(anyOf(good, bad), disk),
+      'Rule 9: The first term matches, and the second is malformed',
+    ).toBe(true);
+    expectResult(
+      () => matches(anyOf(bad, good), disk),
+      'Rule 9: The first term is malformed, but the second matches',
+    ).toBe(true);
   });
 
   it('still throws if a non-matching term comes before or after the malformed one', () => {
@@ -57,10 +66,11 @@ export function testMalformedSelectors(): void {
       anyOf(term(malformed), term(ssd)),
       anyOf(term(ssd), term(malformed)),
     ].entries())
-      expect(
-        captureOutcome(() => matches(selector, { disk: 'hdd' })),
-        'rule 9: no term matches',
-      ).toEqual(invalidSelectorOutcome(`nodeSelectorTerms[${index}].matchExpressions[0].values`));
+      expectInvalidSelector(
+        () => matches(selector, { disk: 'hdd' }),
+        [`nodeSelectorTerms[${index}].matchExpressions[0].values`],
+        `Rules 9 and 8: The term at index ${index} is malformed, and the other one doesn't match`,
+      );
   });
 
   it('throws for too few or too many values', () => {
@@ -68,10 +78,11 @@ export function testMalformedSelectors(): void {
       expression('zone', 'NotIn'),
       expression('disk', 'DoesNotExist', 'ssd'),
     ])
-      expect(
-        captureOutcome(() => matches(allOf(requirement), {})),
-        `rule 8: ${requirement.operator}`,
-      ).toEqual(invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values'));
+      expectInvalidSelector(
+        () => matches(allOf(requirement), {}),
+        ['nodeSelectorTerms[0].matchExpressions[0].values'],
+        `Rule 8: The only term is malformed, because it has the wrong number of values for ${requirement.operator}`,
+      );
   });
 
   it('reports every malformed requirement by its path in the original selector', () => {
@@ -87,17 +98,16 @@ export function testMalformedSelectors(): void {
       ...Array(8).fill({}),
       term(malformed),
     );
-    expect(
-      captureOutcome(() => matches(selector, { disk: 'ssd' })),
-      'rules 8 and 9: all errors, in order',
-    ).toEqual(
-      invalidSelectorOutcome(
+    expectInvalidSelector(
+      () => matches(selector, { disk: 'ssd' }),
+      [
         'nodeSelectorTerms[1].matchExpressions[1].key',
         'nodeSelectorTerms[1].matchExpressions[2].operator',
         'nodeSelectorTerms[1].matchFields[1].values',
         'nodeSelectorTerms[3].matchExpressions[0].values',
         'nodeSelectorTerms[12].matchExpressions[0].values',
-      ),
+      ],
+      'Rules 9 and 8: No term matches. The term at index 1 has three errors, those at 3 and 12 have one each, and most others are empty',
     );
   });
 
@@ -111,13 +121,13 @@ export function testMalformedSelectors(): void {
         calls.map(({ flawed, testNode }) => [flawed.selector, testNode] as const),
       );
       for (const [i, { allNodes, flawed, testNode }] of calls.entries()) {
-        const { selector, goodTerms, badPaths } = flawed;
+        const { goodTerms, badPaths } = flawed;
         const isMatch = matchingNodes(allNodes, anyOf(...goodTerms)).includes(testNode);
         const outcome = outcomes[i]!;
         const actual = 'error' in outcome ? getErrorFields(outcome.error) : outcome.value;
         expect(
           actual,
-          `${JSON.stringify(selector)} on ${JSON.stringify(testNode.metadata)}`,
+          `Compared: the result for the node ${testNode.metadata!.name}, or the paths in its error`,
         ).toEqual(badPaths.length > 0 && !isMatch ? badPaths : isMatch);
       }
     });

@@ -17,7 +17,7 @@ import {
   withReusedName,
 } from '../objects.ts';
 import { anyNodes, anyPreferences } from '../random-selectors.ts';
-import { captureOutcome, invalidSelectorOutcome } from '../selector-errors.ts';
+import { expectInvalidSelector, expectResult } from '../selector-errors.ts';
 
 const inZone = (zone: string) => term(expression('zone', 'In', zone));
 const eu1 = node('eu-1', { zone: 'eu-1' });
@@ -36,8 +36,14 @@ export function testScore(): void {
     const pod = podPreferring(manyCores, prefer(50, inZone('eu-1')), outside);
     const a = node('a', { disk: 'ssd', zone: 'eu-1', cores: '8' });
     const b = node('b', { disk: 'ssd', zone: 'eu-2', cores: '2' });
-    expect(scoreNodeAffinity(pod, [a, b]), 'rule 14: sums of 80 and 20').toEqual([100, 25]);
-    expect(scoreNodeAffinity(pod, [b, a]), 'rule 14: the order of the nodes').toEqual([25, 100]);
+    expect(
+      scoreNodeAffinity(pod, [a, b]),
+      'Rules 14 and 13: Node a matches the weights 30 and 50, and b matches 20, so the sums are 80 and 20',
+    ).toEqual([100, 25]);
+    expect(
+      scoreNodeAffinity(pod, [b, a]),
+      "Rule 14: The first node's sum is 20, and the second's is 80",
+    ).toEqual([25, 100]);
   });
 
   it('scores every node 0 if the Pod has no preferences or none match', () => {
@@ -45,38 +51,55 @@ export function testScore(): void {
     const noNodeAffinity = { spec: { containers: [], affinity: {} } };
     const elsewhere = podPreferring(prefer(50, inZone('ap-1')));
     for (const pod of [{}, podRequiring(), noNodeAffinity, podPreferring(), requiring, elsewhere])
-      expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 14: all sums are 0').toEqual([0, 0]);
+      expect(
+        scoreNodeAffinity(pod, [eu1, us1]),
+        'Rules 14 and 13: Neither node matches a preference, so both sums are 0',
+      ).toEqual([0, 0]);
   });
 
   it("ignores the Pod's requirements, even on a node that the filter would reject", () => {
     const pod = podRequiring({ zone: 'eu-1' });
     pod.spec!.affinity = podPreferring(prefer(10, inZone('us-1'))).spec!.affinity;
-    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: only preferences count').toEqual([0, 100]);
+    expect(
+      scoreNodeAffinity(pod, [eu1, us1]),
+      'Rule 13: The first node matches only the nodeSelector, and the second only the preference',
+    ).toEqual([0, 100]);
   });
 
   it('scales the scores to the best of the nodes passed in', () => {
     const pod = podPreferring(prefer(80, inZone('eu-1')), prefer(20, inZone('eu-2')));
-    expect(scoreNodeAffinity(pod, [us1, eu2, eu1]), 'rule 14: all nodes').toEqual([0, 25, 100]);
-    expect(scoreNodeAffinity(pod, [us1, eu2]), 'rule 14: eu-1 is gone').toEqual([0, 100]);
-    expect(scoreNodeAffinity(pod, [us1]), 'rule 14: eu-2 is gone too').toEqual([0]);
-    expect(scoreNodeAffinity(pod, []), 'rule 14: no node is left').toEqual([]);
+    expect(scoreNodeAffinity(pod, [us1, eu2, eu1]), 'Rule 14: The sums are 0, 20 and 80').toEqual([
+      0, 25, 100,
+    ]);
+    expect(
+      scoreNodeAffinity(pod, [us1, eu2]),
+      'Rule 14: The sums are 0 and 20. No node matches the preference with weight 80',
+    ).toEqual([0, 100]);
+    expect(scoreNodeAffinity(pod, [us1]), "Rule 14: The only node's sum is 0").toEqual([0]);
+    expect(scoreNodeAffinity(pod, []), 'Rule 14: There are no nodes').toEqual([]);
     const copyOfEu2 = (i: number): Node => ({
       ...eu2,
       metadata: { ...eu2.metadata, name: `eu-2-${i}` },
     });
     const many = [...Array.from({ length: 11 }, (_, i) => copyOfEu2(i)), eu1];
-    expect(scoreNodeAffinity(pod, many), 'rule 14: the last of 12 nodes is the best').toEqual([
-      ...Array(11).fill(25),
-      100,
-    ]);
+    expect(
+      scoreNodeAffinity(pod, many),
+      'Rule 14: The first 11 nodes have a sum of 20, and the last has 80',
+    ).toEqual([...Array(11).fill(25), 100]);
   });
 
   it('uses the new preferences of a Pod recreated with the same name', () => {
     const [first, second] = ['eu-1', 'eu-2'].map((zone) =>
       withReusedName(podPreferring(prefer(10, inZone(zone)))),
     );
-    expect(scoreNodeAffinity(first!, [eu1, eu2]), 'rule 13: it prefers eu-1').toEqual([100, 0]);
-    expect(scoreNodeAffinity(second!, [eu1, eu2]), 'rule 13: now eu-2').toEqual([0, 100]);
+    expect(
+      scoreNodeAffinity(first!, [eu1, eu2]),
+      "Rule 13: The Pod prefers only the first node's zone",
+    ).toEqual([100, 0]);
+    expect(
+      scoreNodeAffinity(second!, [eu1, eu2]),
+      "Rule 13: The new web-0 prefers only the second node's zone",
+    ).toEqual([0, 100]);
   });
 
   it('rounds down only once, at the end', () => {
@@ -84,9 +107,18 @@ export function testScore(): void {
       const pod = podPreferring(prefer(best, inZone('eu-1')), prefer(other, inZone('eu-2')));
       return scoreNodeAffinity(pod, [eu1, eu2]);
     };
-    expect(scoresForWeights(9, 8), 'rule 14: 800/9 is 88.89').toEqual([100, 88]);
-    expect(scoresForWeights(11, 4), 'rule 14: 400/11 is 36.36').toEqual([100, 36]);
-    expect(scoresForWeights(100, 29), 'rule 14: 2900/100 is 29').toEqual([100, 29]);
+    expect(
+      scoresForWeights(9, 8),
+      'Rule 14: The sums are 9 and 8, and 100 · 8 / 9 is about 88.9',
+    ).toEqual([100, 88]);
+    expect(
+      scoresForWeights(11, 4),
+      'Rule 14: The sums are 11 and 4, and 100 · 4 / 11 is about 36.4',
+    ).toEqual([100, 36]);
+    expect(
+      scoresForWeights(100, 29),
+      'Rule 14: The sums are 100 and 29, and 100 · 29 / 100 is exactly 29. In floating point, 0.29 · 100 is slightly less',
+    ).toEqual([100, 29]);
   });
 
   it('counts every preference that matches in full, and no partial matches', () => {
@@ -94,33 +126,48 @@ export function testScore(): void {
     const twice = [prefer(2, inZone('eu-1')), prefer(2, inZone('eu-1'))];
     const byName = prefer(1, { matchFields: [nodeName('In', 'us-1')] });
     const pod = podPreferring(...twice, prefer(90, term(...euWithDisk)), byName);
-    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: sums of 4 and 1').toEqual([100, 25]);
+    expect(
+      scoreNodeAffinity(pod, [eu1, us1]),
+      'Rule 13: The first node matches two preferences of weight 2, and only half of a third. The second matches one of weight 1 by name. The sums are 4 and 1',
+    ).toEqual([100, 25]);
   });
 
   it('adds up all the weights, even past 100', () => {
     const all = [60, 50, 40, 30, 20].map((weight) => prefer(weight, inZone('eu-1')));
     const pod = podPreferring(...all, prefer(100, inZone('us-1')));
-    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: sums of 200 and 100').toEqual([100, 50]);
+    expect(
+      scoreNodeAffinity(pod, [eu1, us1]),
+      'Rule 13: The sums are 60 + 50 + 40 + 30 + 20 = 200, and 100',
+    ).toEqual([100, 50]);
   });
 
   it('scores equal sums the same, and can round a small sum down to 0', () => {
     const any = prefer(1, term(expression('zone', 'Exists')));
-    expect(scoreNodeAffinity(podPreferring(any), [eu1, us1]), 'rule 14: sums of 1 and 1').toEqual([
+    expect(scoreNodeAffinity(podPreferring(any), [eu1, us1]), 'Rule 14: Both sums are 1').toEqual([
       100, 100,
     ]);
     const pod = podPreferring(any, prefer(100, inZone('eu-1')));
-    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 14: sums of 101 and 1').toEqual([100, 0]);
+    expect(
+      scoreNodeAffinity(pod, [eu1, us1]),
+      'Rule 14: The sums are 101 and 1, and 100 · 1 / 101 is less than 1',
+    ).toEqual([100, 0]);
   });
 
   it('adds nothing for an empty preference', () => {
     const pod = podPreferring(prefer(50, {}), prefer(10, inZone('eu-1')));
-    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 6: an empty term').toEqual([100, 0]);
+    expect(
+      scoreNodeAffinity(pod, [eu1, us1]),
+      'Rules 6 and 13: The preference with weight 50 has an empty term, so the sums are 10 and 0',
+    ).toEqual([100, 0]);
   });
 
   it('skips a preference with weight 0, even a malformed one', () => {
     const malformed = prefer(0, term(expression('zone', 'Equals', 'eu-1')));
     const pod = podPreferring(malformed, prefer(10, inZone('us-1')));
-    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 15: weight 0').toEqual([0, 100]);
+    expectResult(
+      () => scoreNodeAffinity(pod, [eu1, us1]),
+      'Rule 15: The malformed preference has weight 0. The sums are 0 and 10',
+    ).toEqual([0, 100]);
   });
 
   it('throws an error listing every malformed preference, even if others match', () => {
@@ -137,24 +184,26 @@ export function testScore(): void {
       ),
       prefer(5, { matchFields: [nodeName('In', 'a', 'b')] }),
     );
-    const expected = invalidSelectorOutcome(
+    const expected = [
       '[2].matchExpressions[1].values',
       '[2].matchExpressions[2].values',
       '[3].matchFields[0].values',
-    );
+    ];
     for (const nodes of [[eu1, us1], []])
-      expect(
-        captureOutcome(() => scoreNodeAffinity(pod, nodes)),
-        `rule 15: errors, with ${nodes.length} nodes`,
-      ).toEqual(expected);
+      expectInvalidSelector(
+        () => scoreNodeAffinity(pod, nodes),
+        expected,
+        `Rule 15: The preference at index 2 has two errors, and the one at 3 has one. The one at 1 is malformed too, but has weight 0. There are ${nodes.length} nodes`,
+      );
   });
 
   it("doesn't modify the Pod or the nodes", () => {
     const pod = podPreferring(prefer(1, inZone('us-1')), prefer(9, inZone('eu-1')));
     const input = [pod, [us1, eu1, eu2]];
-    expect(copyBack(scoreNodeAffinity, ...input).args, 'rule 14: the arguments').toEqual(
-      structuredClone(input),
-    );
+    expect(
+      copyBack(scoreNodeAffinity, ...input).args,
+      'Rule 14. Compared: the arguments before and after the call',
+    ).toEqual(structuredClone(input));
   });
 
   it('scores random preferences by their total weight', () => {
@@ -163,10 +212,12 @@ export function testScore(): void {
         scoreNodeAffinity,
         cases.map(([all, preferred]) => [podPreferring(...preferred), all] as const),
       );
-      for (const [i, [all, preferred]] of cases.entries())
-        expect(outcomes[i], JSON.stringify({ preferences: preferred, nodes: all })).toEqual({
-          value: expectedScores(all, preferred),
-        });
+      for (const [i, outcome] of outcomes.entries()) {
+        if ('error' in outcome) throw outcome.error;
+        expect(outcome.value, 'Compared: the result of scoreNodeAffinity').toEqual(
+          expectedScores(...cases[i]!),
+        );
+      }
     });
     fc.assert(property, { numRuns: 1 });
   });

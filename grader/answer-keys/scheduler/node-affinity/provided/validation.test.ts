@@ -2,7 +2,7 @@ import type { FieldError, NodeSelector } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { allOf, anyOf, expression, node, nodeName } from '../objects.ts';
 import { matchNodeSelector } from '../reference.ts';
-import { captureOutcome, invalidSelectorOutcome } from '../selector-errors.ts';
+import { getErrorFields } from '../selector-errors.ts';
 
 // Tests the selector validation that the kit provides. The hidden suite covers only what learners
 // write.
@@ -107,4 +107,18 @@ function captureErrors(call: () => unknown): readonly FieldError[] {
   } catch (error) {
     return (error as { errors: readonly FieldError[] }).errors;
   }
+}
+
+/** Runs `call` and returns either its result or the fields named by its InvalidSelectorError. */
+function captureOutcome(call: () => unknown): unknown {
+  try {
+    return { returned: call() };
+  } catch (error) {
+    return invalidSelectorOutcome(...getErrorFields(error));
+  }
+}
+
+/** Returns the expected outcome of a call that throws an InvalidSelectorError for these fields. */
+function invalidSelectorOutcome(...fields: string[]): unknown {
+  return { thrown: 'InvalidSelectorError', fields };
 }
