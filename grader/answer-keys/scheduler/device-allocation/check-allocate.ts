@@ -47,7 +47,7 @@ function findMistake([claims, inventory]: Case, value: unknown): string | undefi
   const isWellFormed = isAllocation(value) && value.length === claims.length;
   const violation = isWellFormed
     ? findViolation(claims, inventory, value)
-    : 'Rule 8: return one list per claim, of { request, driver, pool, device }, which are all strings.';
+    : 'Rule 8: The result must have one list per claim, of { request, driver, pool, device }, which are all strings.';
   if (!violation) return undefined;
   const returned = `allocate returned ${isWellFormed ? formatAllocation(value) : JSON.stringify(value)}`;
   if (findAllocation(claims, inventory)) return `${violation} ${returned}.`;

@@ -80,9 +80,9 @@ function checkResult(
 ): string | undefined {
   const request = requests.find(({ name }) => name === result.request);
   if (!request)
-    return `Rule 8: the list for claims[${claimIndex}] has a device for "${result.request}", which isn't one of that claim's requests.`;
+    return `Rule 8: The list for claims[${claimIndex}] has a device for "${result.request}", which isn't one of that claim's requests.`;
   const found = findDevice(result, inventory);
-  if (!found) return `Rule 9: no slice has the device ${formatId(result)}.`;
+  if (!found) return `Rule 9: No slice has the device ${formatId(result)}.`;
   if (inventory.allocated.some((id) => isSame(id, result)))
     return `Rule 9: ${formatId(result)} isn't free. It's in inventory.allocated.`;
   const { deviceClassName, selectors = [] } = request.exactly;

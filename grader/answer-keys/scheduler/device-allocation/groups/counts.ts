@@ -88,12 +88,18 @@ export function testCounts(): void {
     const claims = [wantsModel('a100')];
     const evaluate = runBeside(allocate, createEvaluate);
     attachCalls(() => [formatCall(claims, threeGpus)]);
-    expect(() => allocate(claims, threeGpus, evaluate)).toThrow('no such key');
+    expect(
+      () => allocate(claims, threeGpus, evaluate),
+      'The selector reads the attribute model, which no GPU has, so evaluate throws "no such key"',
+    ).toThrow('no such key');
   });
 
   it("doesn't modify the claims or the inventory", () => {
     const args = [[wantsTwo, wantsOne], threeGpus] as const;
     attachCalls(() => [formatCall(...args)]);
-    expect(copyBack(allocate, ...args, createEvaluate()).args.slice(0, 2)).toEqual(args);
+    expect(
+      copyBack(allocate, ...args, createEvaluate()).args.slice(0, 2),
+      'Compared: the arguments before and after the call',
+    ).toEqual(args);
   });
 }

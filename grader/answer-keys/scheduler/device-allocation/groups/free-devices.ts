@@ -64,5 +64,11 @@ function expectFree(slices: ResourceSlice[], allocated: DeviceId[], expected: Ca
   const found = listFreeDevices({ slices, classes: [], allocated });
   const byName = (a?: Candidate, b?: Candidate): number =>
     String(a?.device?.name).localeCompare(String(b?.device?.name));
-  expect(Array.isArray(found) ? found.toSorted(byName) : found).toEqual(expected);
+  const taken = allocated.map((id) => `${id.device} (driver ${id.driver}, pool ${id.pool})`);
+  const note =
+    taken.length > 0 ? `Other claims have taken ${taken.join(', ')}` : 'No device is taken';
+  expect(
+    Array.isArray(found) ? found.toSorted(byName) : found,
+    `${note}. Compared: the returned candidates, sorted by device name`,
+  ).toEqual(expected);
 }

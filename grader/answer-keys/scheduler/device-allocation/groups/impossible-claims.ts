@@ -110,7 +110,7 @@ function expectGivesUp(
     throw new BrokenRule(
       `allocate was still searching after it had read the devices' attributes ${limit} times. ${advice}`,
     );
-  expect(result, 'No valid allocation exists').toBeUndefined();
+  expect(result, 'No valid allocation exists. Compared: the result of allocate').toBeUndefined();
 }
 
 /** Returns the result of `allocate`, or 'stopped' if it reads attributes over `limit` times. */
