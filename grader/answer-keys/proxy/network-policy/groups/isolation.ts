@@ -16,23 +16,25 @@ export function testIsolation(): void {
 
   it('isolates the Pods that the policy selects, and no others (rule 1)', () => {
     for (const direction of ['Ingress', 'Egress'] as const) {
-      expect(isolates(forDb, db.pod, direction)).toBe(true);
-      expect(isolates(forDb, web.pod, direction)).toBe(false);
+      expect(
+        isolates(forDb, db.pod, direction),
+        "The policy selects app=db in the Pod's namespace, and its policyTypes lists both directions",
+      ).toBe(true);
+      expect(
+        isolates(forDb, web.pod, direction),
+        'The policy selects app=db, but the Pod has app=web',
+      ).toBe(false);
     }
-  });
-
-  it("doesn't isolate Pods in other namespaces (rule 1)", () => {
-    expect(isolates(forDb, testDb.pod, 'Ingress')).toBe(false);
-    expect(isolates(forAll, testDb.pod, 'Egress')).toBe(false);
-    expect(isolates(policy('all', {}, 'shop-test'), db.pod, 'Ingress')).toBe(false);
-    expect(isolates(policy('all', {}, 'shop-test'), testDb.pod, 'Ingress')).toBe(true);
   });
 
   it('selects all Pods with an empty podSelector, even those without labels (rule 1)', () => {
     const unlabeled = { metadata: { name: 'plain', namespace: 'shop' } };
     expect(isolates(forAll, web.pod, 'Ingress')).toBe(true);
     expect(isolates(forAll, unlabeled, 'Ingress')).toBe(true);
-    expect(isolates(forDb, unlabeled, 'Ingress')).toBe(false);
+    expect(
+      isolates(forDb, unlabeled, 'Ingress'),
+      'The policy selects app=db, but the Pod has no labels',
+    ).toBe(false);
   });
 
   it('supports expressions in podSelector (rule 1)', () => {
@@ -63,5 +65,24 @@ export function testIsolation(): void {
     expectDirections({ egress: [] }, 'Ingress');
     expectDirections({ policyTypes: [] }, 'Ingress');
     expectDirections({ policyTypes: [], egress: [{}] }, 'Ingress', 'Egress');
+  });
+
+  it("doesn't isolate Pods in other namespaces (rule 1)", () => {
+    expect(
+      isolates(forDb, testDb.pod, 'Ingress'),
+      'The policy is in shop, and the Pod is in shop-test',
+    ).toBe(false);
+    expect(
+      isolates(forAll, testDb.pod, 'Egress'),
+      'The policy is in shop, and the Pod is in shop-test',
+    ).toBe(false);
+    expect(
+      isolates(policy('all', {}, 'shop-test'), db.pod, 'Ingress'),
+      'The policy is in shop-test, and the Pod is in shop',
+    ).toBe(false);
+    expect(
+      isolates(policy('all', {}, 'shop-test'), testDb.pod, 'Ingress'),
+      'Rules 1 and 3: The policy and the Pod are both in shop-test, and policyTypes is missing',
+    ).toBe(true);
   });
 }

@@ -1,11 +1,34 @@
-import type { NetworkPolicyPeer } from 'course/kit';
+import { isInNetwork, type NetworkPolicyPeer } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type End, matchesPeer } from '#exercise/proxy/network-policy';
 import { app, db, outside, team, testDb, testWeb, web } from '../objects.ts';
 
 function expectPeer(peer: NetworkPolicyPeer, matched: End[], others: End[], namespace = 'shop') {
-  for (const end of matched) expect(matchesPeer(peer, end, namespace)).toBe(true);
-  for (const end of others) expect(matchesPeer(peer, end, namespace)).toBe(false);
+  for (const end of [...matched, ...others]) {
+    expect(matchesPeer(peer, end, namespace), describeEnd(peer, end, namespace)).toBe(
+      matched.includes(end),
+    );
+  }
+}
+
+/** Names the rule for this kind of peer, and the facts about the end that it depends on. */
+function describeEnd(
+  { ipBlock, namespaceSelector }: NetworkPolicyPeer,
+  { ip, pod, namespaceLabels }: End,
+  policyNamespace: string,
+): string {
+  if (ipBlock) {
+    const ranges = [ipBlock.cidr, ...(ipBlock.except ?? [])].filter((each) =>
+      isInNetwork(ip, each),
+    );
+    return `Rule 7: The address ${ip} is ${ranges.length > 0 ? 'in' : 'outside'} ${ranges.join(', but also in ') || ipBlock.cidr}`;
+  }
+  if (!pod) return 'Rule 6: The end is only an address';
+  const { labels, namespace } = pod.metadata!;
+  const podLabels = labels ? `app=${labels.app}` : 'no labels';
+  return namespaceSelector
+    ? `Rule 5: The Pod has ${podLabels}, and its namespace has ${namespaceLabels ? `team=${namespaceLabels.team}` : 'no labels'}`
+    : `Rule 4: The Pod has ${podLabels} and is in ${namespace}. The policy is in ${policyNamespace}`;
 }
 
 const addresses = (...ips: string[]): End[] => ips.map((ip) => ({ ip }));
@@ -29,14 +52,14 @@ export function testPeers(): void {
     expectPeer({ namespaceSelector: team('sales') }, [web], [testWeb]);
   });
 
-  it('matches every namespace with an empty namespaceSelector (rule 5)', () => {
-    expectPeer({ namespaceSelector: {} }, [web, testDb, unlabeled], []);
-    expectPeer({ namespaceSelector: {}, podSelector: app('web') }, [web, testWeb], [db, testDb]);
-  });
-
   it('requires both selectors of a peer to match (rule 5)', () => {
     const peer = { namespaceSelector: team('qa'), podSelector: app('web') };
     expectPeer(peer, [testWeb], [testDb, web, db]);
+  });
+
+  it('matches every namespace with an empty namespaceSelector (rule 5)', () => {
+    expectPeer({ namespaceSelector: {} }, [web, testDb, unlabeled], []);
+    expectPeer({ namespaceSelector: {}, podSelector: app('web') }, [web, testWeb], [db, testDb]);
   });
 
   it("keeps a Pod's labels separate from its namespace's labels (rules 4 and 5)", () => {

@@ -11,8 +11,24 @@ function expectPorts(item: NetworkPolicyPort, matched: string[], others: string[
   for (const text of [...matched, ...others]) {
     const [protocol, port] = text.split(' ');
     const attempt = connection(outside, to, Number(port), protocol);
-    expect(matchesPort(item, attempt)).toBe(matched.includes(text));
+    const rule = protocol === (item.protocol ?? 'TCP') ? '' : 'Rule 8: ';
+    const named =
+      typeof item.port === 'string' ? `. The destination's containers list ${formatPorts(to)}` : '';
+    expect(
+      matchesPort(item, attempt),
+      `${rule}The connection is to ${protocol} port ${port}${named}`,
+    ).toBe(matched.includes(text));
   }
+}
+
+function formatPorts({ pod }: End): string {
+  return pod!
+    .spec!.containers.flatMap(({ ports = [] }) => ports)
+    .map(
+      ({ name = 'an unnamed port', containerPort, protocol }) =>
+        `${name} (${containerPort}${protocol ? `/${protocol}` : ''})`,
+    )
+    .join(', ');
 }
 
 /** Tests which connections a single `ports` item matches. */
@@ -64,8 +80,14 @@ export function testPorts(): void {
   it('resolves a name using only the destination Pod (rule 10)', () => {
     const from = withPorts(web, [http(80)]);
     const to = withPorts(db, [http(8080)]);
-    expect(matchesPort({ port: 'http' }, connection(from, to, 8080))).toBe(true);
+    expect(
+      matchesPort({ port: 'http' }, connection(from, to, 8080)),
+      'The connection is to port 8080. The name http means 8080 on the destination, and 80 on the source',
+    ).toBe(true);
     for (const end of [to, db, outside])
-      expect(matchesPort({ port: 'http' }, connection(from, end, 80))).toBe(false);
+      expect(
+        matchesPort({ port: 'http' }, connection(from, end, 80)),
+        'The connection is to port 80, which only the source Pod calls http',
+      ).toBe(false);
   });
 }
