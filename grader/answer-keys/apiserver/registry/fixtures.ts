@@ -166,6 +166,9 @@ function fieldHolds(object: KubernetesObject, term: string): boolean {
   return (String(actual ?? '') === value) === (not === '');
 }
 
+const noError = 'returns without an error';
+const outcomeCaption = 'Compared: the outcome of the last call';
+
 /** Returns the ApiError that a call throws. Any other outcome fails the test. */
 export function catchApiError(call: () => unknown, message: string): ApiError {
   try {
@@ -174,7 +177,7 @@ export function catchApiError(call: () => unknown, message: string): ApiError {
     if (error instanceof ApiError) return error;
     throw error;
   }
-  expect('the call succeeded', message).toBe('an ApiError is thrown');
+  expect(noError, `${message}. ${outcomeCaption}`).toBe('throws an ApiError');
   throw new Error('never reached');
 }
 
@@ -188,17 +191,27 @@ export function ignoreApiError<T>(call: () => T): T | undefined {
   }
 }
 
-/** Expects a call to throw an ApiError with this reason, such as `Conflict` or `NotFound`. */
-export function expectApiError(call: () => unknown, reason: string, message: string): void {
-  expect(reasonOf(call), message).toBe(reason);
-}
-
-function reasonOf(call: () => unknown): string {
+/** Expects a call to throw an ApiError with this reason, such as `Conflict`, and returns it. */
+export function expectApiError(call: () => unknown, reason: string, message: string): ApiError {
+  let thrown: ApiError | undefined;
   try {
     call();
   } catch (error) {
-    if (error instanceof ApiError) return error.reason;
-    throw error;
+    if (!(error instanceof ApiError)) throw error;
+    thrown = error;
   }
-  return 'no error: the call succeeded';
+  const outcome = thrown ? `throws ${thrown.reason || thrown}` : noError;
+  expect(outcome, `${message}. ${outcomeCaption}`).toBe(`throws ${reason}`);
+  return thrown!;
+}
+
+/** Returns a call's result. If it throws an ApiError, the note explains why it shouldn't have. */
+export function expectSuccess<T>(call: () => T, note: string): T {
+  try {
+    return call();
+  } catch (cause) {
+    if (!(cause instanceof ApiError)) throw cause;
+    const message = `${note}. The call must succeed, but it threw ${cause.code} ${cause.reason}.`;
+    throw Object.assign(new Error(message, { cause }), { name: 'AssertionError' });
+  }
 }

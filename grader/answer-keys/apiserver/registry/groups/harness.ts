@@ -9,8 +9,9 @@ import {
   seededRandom,
   type Unstructured,
 } from 'course/kit';
+import { expect } from 'vitest';
 import { Registry } from '#exercise/apiserver/registry';
-import { callAll, runBeside, shown } from '#suite';
+import { callAll, quiet, runBeside, shown } from '#suite';
 import { deployments, matchesSelectors, TestEtcd, web } from '../fixtures.ts';
 
 /**
@@ -22,7 +23,7 @@ export let etcd: TestEtcd;
 export let clock = manualClock();
 /** The number of UIDs issued so far. */
 let uidCount = 0;
-const newUid = () => `u${++uidCount}`;
+const newUid = quiet(() => `u${++uidCount}`);
 
 interface RegistryOverrides {
   readonly random?: Random;
@@ -47,10 +48,10 @@ export function createRegistry(
 export function createRegistryOn(store: TestEtcd, strategy: ResourceStrategy, random?: Random) {
   return new Registry(strategy, {
     store,
-    clock,
+    clock: quiet(clock),
     newUid,
-    matches: matchesSelectors,
-    random: random ?? seededRandom(1),
+    matches: quiet(matchesSelectors),
+    random: quiet(random ?? seededRandom(1)),
   });
 }
 
@@ -104,8 +105,13 @@ export function createRegistryWithWeb(): { registry: Registry; first: Stored<Uns
 
 /** Reads the object at `key` directly from etcd. */
 export function storedAt(key: string): Unstructured {
-  const [kv] = etcd.range(key).kvs;
+  const [kv] = rawEtcd.range(key).kvs;
   return kv ? JSON.parse(kv.value) : { nothing: `at ${key}` };
+}
+
+/** Expects etcd, which starts at revision 1, to have received this many writes. */
+export function expectWrites(count: number, note: string): void {
+  expect(etcd.revision - 1, `${note}. Compared: the number of writes to etcd so far`).toBe(count);
 }
 
 /** Returns a callback that modifies the object at `key`, as another client would. */

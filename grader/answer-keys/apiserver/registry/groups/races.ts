@@ -1,12 +1,13 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
-import { catchApiError, expectApiError, named, web, webKey } from '../fixtures.ts';
+import { catchApiError, expectApiError, expectSuccess, named, web, webKey } from '../fixtures.ts';
 import {
   concurrentWrite,
   createAll,
   createRegistry,
   createRegistryWithWeb,
   etcd,
+  expectWrites,
   rawEtcd,
   relabel,
   seed,
@@ -29,37 +30,44 @@ export function testRaces(): void {
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     expectApiError(
       () => registry.update({ ...first, spec: { replicas: 2 } }),
-      ...(['Conflict', 'web changed between the read and the write'] as const),
+      'Conflict',
+      'The update is for resourceVersion 2, but another client writes version 3 just before your transaction',
     );
-    expect(storedAt(webKey), 'What the other client stored').toMatchObject({
+    expect(
+      storedAt(webKey),
+      'The update was rejected, so it must not change web. Compared: the object in etcd',
+    ).toMatchObject({
       spec: { replicas: 1 },
     });
   });
 
   it('retries an unconditional update on the new state if it loses a race (rule 6)', () => {
     const { registry } = createRegistryWithWeb();
+    const note = 'Another client writes the status just before each of your first two transactions';
     rawEtcd.beforeNextTxn(
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 2 } })),
     );
-    const updated = registry.update(web(2));
-    expect(updated).toMatchObject({
+    const updated = expectSuccess(() => registry.update(web(2)), note);
+    expect(updated, note).toMatchObject({
       spec: { replicas: 2 },
       status: { ready: 2 },
       metadata: { generation: 2, resourceVersion: '5' },
     });
-    expect(registry.get('default', 'web')).toEqual(updated);
+    expect(registry.get('default', 'web'), 'get must return what update returned').toEqual(updated);
   });
 
   it('retries an update as many times as it loses a race (rule 6)', () => {
     const { registry } = createRegistryWithWeb();
+    const note =
+      'Another client writes just before each of your first 12 transactions, and counts that in status.writes';
     const countWrite = (object: Unstructured) => ({
       ...object,
       status: { writes: ((object.status as { writes: number })?.writes ?? 0) + 1 },
     });
     rawEtcd.beforeNextTxn(...Array.from({ length: 12 }, () => concurrentWrite(webKey, countWrite)));
-    const updated = registry.update(web(2));
-    expect(updated, 'After 12 writes by another client').toMatchObject({
+    const updated = expectSuccess(() => registry.update(web(2)), note);
+    expect(updated, note).toMatchObject({
       spec: { replicas: 2 },
       status: { writes: 12 },
     });
@@ -67,12 +75,13 @@ export function testRaces(): void {
 
   it("doesn't lose a change made right after the read (rule 6)", () => {
     const { registry } = createRegistryWithWeb();
+    const note = 'Another client writes the status right after etcd responds to your first request';
     rawEtcd.afterNextResponse(
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
     );
     expect(
-      registry.update(web(2)),
-      'Another client writes the status right after etcd responds to your first request',
+      expectSuccess(() => registry.update(web(2)), note),
+      note,
     ).toMatchObject({ spec: { replicas: 2 }, status: { ready: 1 } });
   });
 
@@ -85,17 +94,22 @@ export function testRaces(): void {
     const { uid } = first.metadata;
     expectApiError(
       () => registry.update(web(2, { uid })),
-      ...(['Conflict', 'web was deleted and recreated in the meantime'] as const),
+      'Conflict',
+      'The update is for the uid u1, but another client recreates web as u2 just before your transaction',
     );
   });
 
   it("applies an update without a uid to the new object if it's recreated during it (rule 6)", () => {
     const { registry } = createRegistryWithWeb();
+    const note = 'Another client recreates web, with the uid u2, just before your transaction';
     rawEtcd.beforeNextTxn(() => {
       etcd.deleteRange(webKey);
       seed(web());
     });
-    expect(registry.update(web(2))).toMatchObject({
+    expect(
+      expectSuccess(() => registry.update(web(2)), note),
+      note,
+    ).toMatchObject({
       metadata: { uid: 'u2' },
       spec: { replicas: 2 },
     });
@@ -106,14 +120,24 @@ export function testRaces(): void {
     seed(web());
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('both')));
     const { metadata } = registry.update(web(1, { labels: { by: 'both' } }));
-    expect(metadata.resourceVersion, 'The version that the other client wrote').toBe('3');
+    expect(
+      metadata.resourceVersion,
+      'Rules 5 and 6: Another client makes the same change, at revision 3, just before your transaction. Compared: the resourceVersion that update returned',
+    ).toBe('3');
   });
 
   it('throws 404 if another client deletes the object during an update (rule 6)', () => {
     const { registry } = createRegistryWithWeb();
     rawEtcd.beforeNextTxn(() => etcd.deleteRange(webKey));
-    expectApiError(() => registry.update(web(2)), 'NotFound', 'web was deleted in the meantime');
-    expect(storedAt(webKey), "What's stored").toEqual({ nothing: `at ${webKey}` });
+    expectApiError(
+      () => registry.update(web(2)),
+      'NotFound',
+      'Another client deletes web just before your transaction',
+    );
+    expect(
+      storedAt(webKey),
+      'Another client deleted web, so it must stay deleted. Compared: the object in etcd',
+    ).toEqual({ nothing: `at ${webKey}` });
   });
 
   it('retries a delete that loses a race (rule 6)', () => {
@@ -121,20 +145,22 @@ export function testRaces(): void {
     createAll(registry, web(), named('b'), named('c'));
     const keyOf = (name: string) => `/registry/deployments/default/${name}`;
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
-    expect(registry.delete('default', 'web'), 'Without preconditions').toBeUndefined();
+    expect(
+      registry.delete('default', 'web'),
+      'Another client changes web just before your transaction. The delete has no preconditions',
+    ).toBeUndefined();
     rawEtcd.beforeNextTxn(concurrentWrite(keyOf('b'), relabel('others')));
     expectApiError(
       () => registry.delete('default', 'b', { preconditions: { resourceVersion: '3' } }),
-      ...([
-        'Conflict',
-        'b changed in the meantime, and the precondition has its old version',
-      ] as const),
+
+      'Conflict',
+      'The delete is for resourceVersion 3, but another client changes b just before your transaction',
     );
     rawEtcd.beforeNextTxn(() => etcd.deleteRange(keyOf('c')));
     expectApiError(
       () => registry.delete('default', 'c'),
       'NotFound',
-      'c was deleted in the meantime',
+      'Another client deletes c just before your transaction',
     );
   });
 
@@ -142,8 +168,11 @@ export function testRaces(): void {
     const { registry } = createRegistryWithWeb();
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, addFinalizer));
     const marked = registry.delete('default', 'web');
-    expect(marked?.metadata).toMatchObject({ finalizers: ['x/y'], resourceVersion: '4' });
-    expect(registry.get('default', 'web')).toEqual(marked);
+    expect(
+      marked?.metadata,
+      'Another client adds a finalizer just before your transaction, so web is only marked for deletion. Compared: the metadata that delete returned',
+    ).toMatchObject({ finalizers: ['x/y'], resourceVersion: '4' });
+    expect(registry.get('default', 'web'), 'get must return what delete returned').toEqual(marked);
   });
 
   it('deletes the object when an update removes its last finalizer (rules 2 and 6)', () => {
@@ -152,13 +181,16 @@ export function testRaces(): void {
     registry.delete('default', 'web');
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     const last = registry.update({ ...web(), data: { last: 'words' } });
-    expect(last, 'What would have been written').toMatchObject({ data: { last: 'words' } });
+    expect(
+      last,
+      'Rules 3 and 6: The update deletes the key, but still returns the new object',
+    ).toMatchObject({ data: { last: 'words' } });
     expectApiError(
       () => registry.get('default', 'web'),
       'NotFound',
-      'get after removing the last finalizer',
+      'Rule 2: The update removed the last finalizer, so operationFor deletes the key',
     );
-    expect(etcd.revision, "etcd's revision: the last write is a delete, not a put").toBe(6);
+    expectWrites(5, 'Rule 2: Other clients write 3 times, and your delete and update once each');
   });
 
   it('loses no increments when two controllers update one counter', () => {
@@ -176,12 +208,18 @@ export function testRaces(): void {
       increment(one);
       const error = catchApiError(
         () => increment(two),
-        'The second client to write the same version',
+        'Rule 4: Two clients read the same version, and the first has already updated it',
       );
       if (error.reason === 'Conflict') conflicts += 1;
       increment(read());
     }
-    expect(read()).toMatchObject({ data: { count: 6 }, metadata: { generation: 7 } });
-    expect(conflicts, 'Conflicts').toBe(3);
+    expect(read(), 'Rule 6: Six updates succeeded, and each added 1').toMatchObject({
+      data: { count: 6 },
+      metadata: { generation: 7 },
+    });
+    expect(
+      conflicts,
+      'Rule 4: Three updates had a stale resourceVersion. Compared: the number of Conflict errors',
+    ).toBe(3);
   });
 }

@@ -1,10 +1,9 @@
 import type { Stored, Unstructured, WatchEvent } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { batchAll } from '#suite';
+import { attachCalls, batchAll } from '#suite';
 import { pods, TestEtcd } from '../fixtures.ts';
 import {
-  type Action,
   anyHistory,
   anyView,
   formatAction,
@@ -39,36 +38,31 @@ export function testRandomHistories(): void {
       outcomes.splice(watchIndex, 1);
       const model = new RegistryModel();
       for (const [i, action] of history.entries()) {
+        attachCalls(() => history.slice(0, i + 1).map(formatAction));
         const expected = model.run(action);
         const actual = formatOutcome(outcomes[i]);
         expect(
           expected.includes('any resourceVersion') ? maskVersion(actual) : actual,
-          `${formatHistory(history, i)}\nThe last one returns`,
+          "Rules 2 to 7. Compared: the last request's result, or its error's reason",
         ).toBe(expected);
       }
       const [list, events] = outcomes.slice(-2).map((each) => {
         if ('error' in each) throw each.error;
         return each.value;
       }) as [{ items: Stored<Unstructured>[] }, WatchEvent<Unstructured>[]];
-      const historyText = formatHistory(history, history.length);
+
       const visible = model.list(view);
       expect(
         summarize(list.items),
-        `${historyText}\nThen list(${formatArgs(args.list)}) returns`,
+        `Rules 2 to 7. Compared: the items of list(${formatArgs(args.list)}) afterward`,
       ).toEqual(visible);
       expect(
         summarize(replayEvents(events)),
-        `${historyText}\nThe events from watch(${formatArgs(args.watch)}), opened after ${watchIndex} of these requests, add up to`,
+        `Rules 8 to 12: A client calls watch(${formatArgs(args.watch)}) after ${watchIndex} of these requests. Compared: the client's objects after it applies every event`,
       ).toEqual(visible);
     });
     fc.assert(property, { numRuns: 10 });
   });
-
-  const formatHistory = (history: readonly Action[], last: number) =>
-    history
-      .slice(0, last + 1)
-      .map(formatAction)
-      .join('\n');
 
   const formatArgs = (args: readonly unknown[]) =>
     args.map((each) => JSON.stringify(each)).join(', ');

@@ -37,9 +37,10 @@ export function testStatus(): void {
       data: {},
     });
     const written = etcd.revision === 2 ? 'nothing' : 'the status';
-    const why = 'What was written. If you modify `stored` itself, deepEqual finds no difference';
+    const why =
+      "The status is new, but #change only writes if next's result differs from `stored`, so next must not modify `stored`. Compared: what was written to etcd";
     expect(written, why).toBe('the status');
-    expect(updated).toEqual({
+    expect(updated, 'The sent object also differs from the stored one outside its status').toEqual({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
       spec: { replicas: 1 },
@@ -54,47 +55,65 @@ export function testStatus(): void {
       },
       status: { ready: 1 },
     });
-    expect(registry.get('default', 'web')).toEqual(updated);
+    expect(registry.get('default', 'web'), 'get must return what updateStatus returned').toEqual(
+      updated,
+    );
   });
 
   it('keeps all other fields, even those outside metadata and spec (rule 7)', () => {
     seed({ ...named('kept', {}, 'dev'), data: { key: 'stored' } });
     const updated = registry.updateStatus({ ...named('kept', {}, 'dev'), status: { ready: 1 } });
-    expect(updated).toMatchObject({ data: { key: 'stored' }, status: { ready: 1 } });
+    expect(updated, "The stored object has data, but the sent one doesn't").toMatchObject({
+      data: { key: 'stored' },
+      status: { ready: 1 },
+    });
   });
 
   it("keeps an object's pending deletion and its finalizers (rule 7)", () => {
     const terminating = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
     seed({ metadata: { name: 'old', ...terminating } });
     const updated = registry.updateStatus({ ...named('old'), status: { ready: 0 } });
-    expect(updated).toMatchObject({ metadata: terminating, status: { ready: 0 } });
+    expect(updated, 'Only the stored object has a deletionTimestamp and a finalizer').toMatchObject(
+      { metadata: terminating, status: { ready: 0 } },
+    );
   });
 
   it('replaces the old status completely (rule 7)', () => {
     registry.updateStatus({ ...web(), status: { ready: 1, message: 'starting' } });
     const updated = registry.updateStatus({ ...web(), status: { ready: 2 } });
-    expect(updated.status, 'status, which had a message').toEqual({ ready: 2 });
+    expect(
+      updated.status,
+      "The old status had a message, but the sent one doesn't. Compared: the status that updateStatus returned",
+    ).toEqual({ ready: 2 });
   });
 
   it('clears the status if the sent object has none (rule 7)', () => {
     registry.updateStatus({ ...web(), status: { ready: 1 } });
-    expect(registry.updateStatus(web()).status, 'status, which was { ready: 1 }').toBeUndefined();
+    expect(
+      registry.updateStatus(web()).status,
+      'The sent object has no status. Compared: the status that updateStatus returned',
+    ).toBeUndefined();
   });
 
   it('throws 404 and 409 just as update does (rules 4 and 7)', () => {
     registry.update(web(2));
     const updateStatusWith = (metadata: object) => () =>
       registry.updateStatus({ ...web(2, metadata), status: { ready: 1 } });
-    expectApiError(updateStatusWith({ name: 'b' }), 'NotFound', 'Status of b');
+    expectApiError(updateStatusWith({ name: 'b' }), 'NotFound', 'Rule 4: Nothing is named b');
     expectApiError(
       updateStatusWith({ resourceVersion: '2' }),
       'Conflict',
-      'Status with a stale version',
+      'Rule 4: The sent object has the resourceVersion 2, but web is at 3',
     );
-    expectApiError(updateStatusWith({ uid: 'u9' }), 'Conflict', 'Status with a different uid');
-    expect(updateStatusWith({ resourceVersion: '3', uid: 'u1' })().metadata.resourceVersion).toBe(
-      '4',
+    expectApiError(
+      updateStatusWith({ uid: 'u9' }),
+      'Conflict',
+      'Rule 4: The sent object has the uid u9, but web has u1',
     );
+    expect(
+      updateStatusWith({ resourceVersion: '3', uid: 'u1' })().metadata.resourceVersion,
+      'Both preconditions hold. Compared: the resourceVersion that updateStatus returned',
+    ).toBe('4');
   });
 
   it('validates a status update like any other change (rule 7)', () => {
@@ -107,9 +126,12 @@ export function testStatus(): void {
     const sent = { ...web(5), status: { ready: -1 } };
     const error = catchApiError(
       () => registry.updateStatus(sent),
-      'updateStatus of an invalid object',
+      'The sent status is invalid, so prepareObject(strategy, object, stored) throws',
     );
-    expect(error.status.details?.causes).toMatchObject([
+    expect(
+      error.status.details?.causes,
+      "prepareObject must get the sent status and the stored spec. The test's validator reports them as field and message. Compared: the causes of the Invalid error",
+    ).toMatchObject([
       {
         field: '{"ready":-1}',
         message: 'Invalid value: {"replicas":1}: must be positive',
@@ -122,12 +144,18 @@ export function testStatus(): void {
     const updated = callAll(
       calls.map((object) => ({ on: registry, method: 'updateStatus', args: [object] })),
     ) as Stored<Unstructured>[];
-    expect(updated.map(({ metadata }) => metadata.resourceVersion)).toEqual(['3', '3']);
+    expect(
+      updated.map(({ metadata }) => metadata.resourceVersion),
+      'Rule 5: Both calls send the same status. Compared: the resourceVersion that each call returned',
+    ).toEqual(['3', '3']);
   });
 
   it('applies the status to the new state if it loses a race (rules 6 and 7)', () => {
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
-    expect(registry.updateStatus({ ...web(), status: { ready: 1 } })).toMatchObject({
+    expect(
+      registry.updateStatus({ ...web(), status: { ready: 1 } }),
+      'Another client changes the labels just before your transaction',
+    ).toMatchObject({
       status: { ready: 1 },
       metadata: { labels: { by: 'others' } },
     });
@@ -135,6 +163,9 @@ export function testStatus(): void {
 
   it("doesn't modify the object that was sent (rule 7)", () => {
     const sent = { ...web(9), status: { ready: 1 } };
-    expect(copyBack([registry, 'updateStatus'], sent).args).toEqual([sent]);
+    expect(
+      copyBack([registry, 'updateStatus'], sent).args,
+      'Compared: the arguments after the call',
+    ).toEqual([sent]);
   });
 }

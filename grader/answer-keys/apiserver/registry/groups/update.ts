@@ -2,9 +2,9 @@ import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, callAll, countLeft } from '#suite';
 import {
-  catchApiError,
   deployments,
   expectApiError,
+  expectSuccess,
   named,
   nodes,
   pods,
@@ -18,6 +18,7 @@ import {
   createRegistryOn,
   createRegistryWithWeb,
   etcd,
+  expectWrites,
   seed,
 } from './harness.ts';
 
@@ -29,8 +30,14 @@ import {
 export function testUpdate(): void {
   it('writes an update once, and returns it from get (rules 5 and 6)', () => {
     const { registry } = createRegistryWithWeb();
-    const updated = registry.update(web(1, { labels: { c: '3' } }));
-    expect(updated.metadata).toEqual({
+    const updated = expectSuccess(
+      () => registry.update(web(1, { labels: { c: '3' } })),
+      'Rules 4 and 6: web exists, and the update has no uid or resourceVersion',
+    );
+    expect(
+      updated.metadata,
+      'Rules 6, 5 and 3: The update replaces the labels and annotations of web, which was at version 2. Compared: the metadata that update returned',
+    ).toEqual({
       name: 'web',
       namespace: 'default',
       uid: 'u1',
@@ -39,42 +46,39 @@ export function testUpdate(): void {
       creationTimestamp: '2025-01-01T00:00:00Z',
       labels: { c: '3' },
     });
-    expect(registry.get('default', 'web')).toEqual(updated);
-    expect(etcd.revision, "etcd's revision after one update").toBe(3);
+    expect(registry.get('default', 'web'), 'Rule 6: get must return what update returned').toEqual(
+      updated,
+    );
+    expectWrites(2, 'Rule 6: The test stored web, and the update takes one more write');
   });
 
   it("throws 404 when updating an object that doesn't exist (rule 4)", () => {
     const { registry } = createRegistryWithWeb();
-    expectApiError(() => registry.update(named('b')), 'NotFound', 'update of b');
-    expectApiError(() => registry.update(web(2, { namespace: 'x' })), 'NotFound', 'web in x');
-    expect(etcd.revision, "etcd's revision").toBe(2);
+    expectApiError(() => registry.update(named('b')), 'NotFound', 'Nothing is named b');
+    expectApiError(
+      () => registry.update(web(2, { namespace: 'x' })),
+      'NotFound',
+      'web exists only in the namespace default',
+    );
+    expectWrites(1, 'The test stored web, and both updates were rejected');
   });
 
   it('identifies the object by its namespace and name (rule 4)', () => {
     const { registry, first } = createRegistryWithWeb();
     seed(named('web', {}, 'x'), named('b'));
     registry.update({ ...web(7), metadata: { name: 'web', namespace: 'x' } });
-    expect(registry.get('x', 'web').spec, 'web in x').toEqual({ replicas: 7 });
-    expect(registry.get('default', 'web'), 'web in default').toEqual(first);
+    expect(
+      registry.get('x', 'web').spec,
+      'The test updated x/web. Compared: the spec that get returned',
+    ).toEqual({ replicas: 7 });
+    expect(registry.get('default', 'web'), 'The test updated x/web, but not default/web').toEqual(
+      first,
+    );
     registry.update(web(8, { namespace: '' }));
-    expect(registry.get('default', 'web').spec, 'web in default').toEqual({ replicas: 8 });
-  });
-
-  it('updates and deletes an object that has no namespace (rules 4 and 6)', () => {
-    const registry = createRegistry(nodes);
-    registry.create(named('n1'));
-    registry.update(named('n1', { zone: 'a' }));
-    expect(registry.get('', 'n1').metadata.labels, "n1's labels").toEqual({ zone: 'a' });
-    registry.delete('', 'n1');
-    expectApiError(() => registry.get('', 'n1'), 'NotFound', 'get after the delete');
-  });
-
-  it("uses the object's own resourceVersion, whatever else etcd has written (rules 4 to 6)", () => {
-    const { registry, first } = createRegistryWithWeb();
-    seed(named('b'));
-    expect(registry.update(first), 'An update that changes nothing').toEqual(first);
-    const { metadata } = registry.update({ ...first, spec: { replicas: 2 } });
-    expect(metadata.resourceVersion, 'web was at 2, and etcd at 3').toBe('4');
+    expect(
+      registry.get('default', 'web').spec,
+      "An update with the namespace '' is for default/web. Compared: the spec that get returned",
+    ).toEqual({ replicas: 8 });
   });
 
   it("throws 409 for a resourceVersion that's too new (rule 4)", () => {
@@ -83,28 +87,34 @@ export function testUpdate(): void {
     expectApiError(
       () => registry.update(web(2, { resourceVersion: '3' })),
       'Conflict',
-      'update from version 3, while web is at 2',
+      'The update is for resourceVersion 3, but web is at 2',
     );
   });
 
   it('throws 409 Conflict for a stale resourceVersion and writes nothing (rule 4)', () => {
     const { registry, first } = createRegistryWithWeb();
     const second = registry.update({ ...first, spec: { replicas: 2 } });
-    const error = catchApiError(
+    const error = expectApiError(
       () => registry.update({ ...first, spec: {} }),
-      'update from version 2',
-    );
-    expect([error.reason, error.message]).toEqual([
       'Conflict',
+      'The update is for resourceVersion 2, but web is at 3',
+    );
+    expect(error.message, "Compared: the error's message").toBe(
       'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again',
-    ]);
-    expect(registry.get('default', 'web')).toEqual(second);
+    );
+    expect(
+      registry.get('default', 'web'),
+      'The second update was rejected, so it must not change web',
+    ).toEqual(second);
   });
 
   it('checks no preconditions if an update has no resourceVersion or uid (rule 4)', () => {
     const { registry, first } = createRegistryWithWeb();
     registry.update({ ...first, spec: { replicas: 2 } });
-    const updated = registry.update(web(3, { resourceVersion: '', uid: '' }));
+    const updated = expectSuccess(
+      () => registry.update(web(3, { resourceVersion: '', uid: '' })),
+      "The update's uid and resourceVersion are both empty",
+    );
     expect(updated).toMatchObject({ spec: { replicas: 3 }, metadata: { resourceVersion: '4' } });
   });
 
@@ -114,10 +124,14 @@ export function testUpdate(): void {
     const [second] = seed(web());
     expectApiError(
       () => registry.update(web(5, { uid: 'u1' })),
-      ...(['Conflict', "update with the previous web's uid"] as const),
+      'Conflict',
+      'The update is for the uid u1, but web was recreated as u2',
     );
-    expect(registry.update(web(5, { uid: 'u2' })).metadata.uid).toBe('u2');
-    expect(second?.metadata.uid).toBe('u2');
+    expect(
+      registry.update(web(5, { uid: 'u2' })).metadata.uid,
+      'Compared: the uid that update returned',
+    ).toBe('u2');
+    expect(second?.metadata.uid, 'Compared: the uid of the recreated web').toBe('u2');
   });
 
   it("throws 409 for a stale object even if it's unchanged or invalid (rule 4)", () => {
@@ -125,7 +139,11 @@ export function testUpdate(): void {
     registry.update({ ...first, spec: { replicas: 2 } });
     const stale = { ...registry.get('default', 'web') };
     stale.metadata = { ...stale.metadata, resourceVersion: '2' };
-    expectApiError(() => registry.update(stale), 'Conflict', 'Stale and unchanged');
+    expectApiError(
+      () => registry.update(stale),
+      'Conflict',
+      "The update changes nothing, but it's for resourceVersion 2, and web is at 3",
+    );
     const strict = createRegistry({
       ...deployments,
       validate: (_object, old) =>
@@ -134,23 +152,40 @@ export function testUpdate(): void {
     strict.create(web());
     expectApiError(
       () => strict.update(web(2, { resourceVersion: '1' })),
-      ...(['Conflict', 'Stale and invalid'] as const),
+      'Conflict',
+      'The update is for resourceVersion 1, but web is at 2. Calling next throws Invalid',
     );
   });
 
   it('skips the write if an update changes nothing (rule 5)', () => {
     const { registry, first } = createRegistryWithWeb();
     registry.update(first);
-    const why = "An update that changes nothing isn't written. etcd's revision";
-    expect(etcd.revision, why).toBe(2);
+    expectWrites(1, 'The test stored web, and the update changes nothing');
     const same = [
       { ...first, metadata: { ...first.metadata, resourceVersion: '' } },
       { spec: { replicas: 1 }, metadata: { ...first.metadata, finalizers: [] } },
     ];
     const calls = same.map((object) => ({ on: registry, method: 'update', args: [object] }));
     for (const result of callAll(calls))
-      expect(result, 'An update that changes nothing returns the stored object').toEqual(first);
-    expect(etcd.revision, "etcd's revision").toBe(2);
+      expect(
+        result,
+        'The new object equals the stored one according to deepEqual, so the stored one is returned',
+      ).toEqual(first);
+    expectWrites(1, 'The test stored web, and no update changes anything according to deepEqual');
+  });
+
+  it("uses the object's own resourceVersion, whatever else etcd has written (rules 4 to 6)", () => {
+    const { registry, first } = createRegistryWithWeb();
+    seed(named('b'));
+    expect(
+      registry.update(first),
+      'Rule 5: The update changes nothing, so web stays at version 2',
+    ).toEqual(first);
+    const { metadata } = registry.update({ ...first, spec: { replicas: 2 } });
+    expect(
+      metadata.resourceVersion,
+      'Rule 6: web was at version 2, and etcd at revision 3. Compared: the resourceVersion that update returned',
+    ).toBe('4');
   });
 
   it('writes a change to any part of the object (rule 5)', () => {
@@ -171,32 +206,46 @@ export function testUpdate(): void {
     const results = callAll(
       updates.map((object) => ({ on: registry, method: 'update', args: [object] })),
     ) as Stored<Unstructured>[];
-    const names = Object.keys(changes);
-    const versions = results.map(({ metadata }, i) => [names[i], metadata.resourceVersion]);
-    expect(Object.fromEntries(versions), 'The version after changing each part').toEqual({
-      labels: '3',
-      annotations: '4',
-      ownerReferences: '5',
-      finalizers: '6',
-    });
+    for (const [i, field] of Object.keys(changes).entries())
+      expect(
+        results[i]!.metadata.resourceVersion,
+        `The update changes only metadata.${field}. Compared: the resourceVersion that update returned`,
+      ).toBe(String(3 + i));
+  });
+
+  it('updates and deletes an object that has no namespace (rules 4 and 6)', () => {
+    const registry = createRegistry(nodes);
+    registry.create(named('n1'));
+    registry.update(named('n1', { zone: 'a' }));
+    expect(
+      registry.get('', 'n1').metadata.labels,
+      'The update added a label. Compared: the labels that get returned',
+    ).toEqual({ zone: 'a' });
+    registry.delete('', 'n1');
+    expectApiError(
+      () => registry.get('', 'n1'),
+      'NotFound',
+      'Rules 2 and 6: The test deleted n1, so operationFor removes its key',
+    );
   });
 
   it('writes a second delete only if it shortens the grace period (rules 5 and 6)', () => {
     const registry = createRegistry(pods);
     registry.create(named('p'));
     const remove = (options = {}) => registry.delete('default', 'p', options)?.metadata;
+    const compared = 'Compared: the metadata that the last call returned';
+    const unchanged = `Rule 5: The Pod is already being deleted, so next changes nothing. ${compared}`;
     const first = { deletionGracePeriodSeconds: 20, generation: 2, resourceVersion: '3' };
-    expect(remove({ gracePeriodSeconds: 20 }), 'The first delete').toMatchObject(first);
-    expect(remove(), 'A delete with no grace period').toMatchObject(first);
-    expect(remove({ gracePeriodSeconds: 30 }), 'A delete with a longer grace period').toMatchObject(
-      first,
-    );
-    expect(registry.update(named('p')).metadata, 'An update that changes nothing').toMatchObject(
-      first,
-    );
+    expect(
+      remove({ gracePeriodSeconds: 20 }),
+      `Rules 6 and 5: next marks the Pod for deletion. ${compared}`,
+    ).toMatchObject(first);
+    expect(remove(), unchanged).toMatchObject(first);
+    expect(remove({ gracePeriodSeconds: 30 }), unchanged).toMatchObject(first);
+    expect(registry.update(named('p')).metadata, unchanged).toMatchObject(first);
     expect(
       remove({ gracePeriodSeconds: 10 }),
-      'A delete with a shorter grace period',
+      `Rules 5 and 6: next shortens the grace period. ${compared}`,
     ).toMatchObject({
       deletionGracePeriodSeconds: 10,
       generation: 2,
@@ -207,22 +256,21 @@ export function testUpdate(): void {
   it("checks a delete's uid and resourceVersion preconditions (rule 4)", () => {
     const registry = createRegistry();
     const [created] = createAll(registry, web(), named('b'));
+    const note = 'The stored web has the uid u1 and the resourceVersion 2';
     const deleteWith = (preconditions: object) => () =>
       registry.delete('default', 'web', { preconditions });
-    expectApiError(deleteWith({ uid: 'u2' }), 'Conflict', "Another object's uid");
-    expectApiError(deleteWith({ resourceVersion: '3' }), 'Conflict', 'A different resourceVersion');
-    expectApiError(
-      deleteWith({ uid: 'u1', resourceVersion: '1' }),
-      'Conflict',
-      'One of the two is wrong',
-    );
-    expectApiError(
-      deleteWith({ uid: 'u2', resourceVersion: '2' }),
-      'Conflict',
-      'The other one is wrong',
-    );
-    expect(registry.get('default', 'web')).toEqual(created);
-    expect(deleteWith({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
+    expectApiError(deleteWith({ uid: 'u2' }), 'Conflict', note);
+    expectApiError(deleteWith({ resourceVersion: '3' }), 'Conflict', note);
+    expectApiError(deleteWith({ uid: 'u1', resourceVersion: '1' }), 'Conflict', note);
+    expectApiError(deleteWith({ uid: 'u2', resourceVersion: '2' }), 'Conflict', note);
+    expect(
+      registry.get('default', 'web'),
+      'All four deletes were rejected, so web must be unchanged',
+    ).toEqual(created);
+    expect(
+      deleteWith({ uid: 'u1', resourceVersion: '2' })(),
+      'Both preconditions hold, so web is deleted',
+    ).toBeUndefined();
   });
 }
 
@@ -241,8 +289,9 @@ export function testNoLeak(): void {
   registry.delete('default', 'web-' + i);
 }`,
     ]);
-    const retained =
-      retainedCount < times ? 'little' : `a map, a set or an array of ${retainedCount}`;
-    expect(retained, 'What the registry still holds').toBe('little');
+    expect(
+      retainedCount,
+      `All ${times} objects were deleted. Compared: the size of your largest map, set or array`,
+    ).toBeLessThan(times);
   });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { named, web, webKey } from '../fixtures.ts';
-import { formatEvents } from './format-events.ts';
+import { expectEvents } from './expect-events.ts';
 import { createRegistry, etcd, seed } from './harness.ts';
 
 /**
@@ -23,7 +23,10 @@ export function testWatchEvents(): void {
     ])
       registry.update(object);
     registry.delete('default', 'a');
-    expect(formatEvents(watch.drain())).toEqual([
+    expectEvents(
+      watch.drain(),
+      "The watch selects app=x. At versions 2 to 7, a's app label is y, x, x, y, y, x. At 8, a is deleted",
+    ).toEqual([
       'ADDED a, resourceVersion 3',
       'MODIFIED a, resourceVersion 4',
       'DELETED a, resourceVersion 5',
@@ -37,7 +40,10 @@ export function testWatchEvents(): void {
     seed({ ...named('a', { app: 'x' }), data: { was: 'here' } });
     const watch = registry.watch('', { resourceVersion: '2', fieldSelector: 'data.was=here' });
     registry.update({ ...named('a'), data: { was: 'there' } });
-    expect(watch.drain()).toMatchObject([
+    expect(
+      watch.drain(),
+      'The watch selects data.was=here, and the update at version 3 changes that field to there',
+    ).toMatchObject([
       {
         type: 'DELETED',
         object: {
@@ -53,14 +59,23 @@ export function testWatchEvents(): void {
     seed(named('a', { app: 'x' }), named('b', { app: 'y' }));
     const watch = registry.watch('', { labelSelector: 'app=x' });
     registry.delete('default', 'b');
-    expect(formatEvents(watch.drain())).toEqual(['ADDED a, resourceVersion 2']);
+    const events = watch.drain();
+    const rule = events.some(({ type }) => type === 'DELETED') ? 'Rule 11' : 'Rules 10 and 11';
+    expectEvents(
+      events,
+      `${rule}: The watch selects app=x. When it starts, a has app=x and b has app=y. Then b is deleted`,
+    ).toEqual(['ADDED a, resourceVersion 2']);
     registry.delete('default', 'a');
-    expect(formatEvents(watch.drain())).toEqual(['DELETED a, resourceVersion 5']);
+    expectEvents(
+      watch.drain(),
+      'Rules 11 and 12: a, which matches the selector, is deleted at version 5',
+    ).toEqual(['DELETED a, resourceVersion 5']);
     seed(named('c'), named('d'));
     const byName = registry.watch('', { fieldSelector: 'metadata.name=d' });
-    expect(formatEvents(byName.drain()), 'With a fieldSelector').toEqual([
-      'ADDED d, resourceVersion 7',
-    ]);
+    expectEvents(
+      byName.drain(),
+      'Rule 10: c and d exist, and the watch selects metadata.name=d',
+    ).toEqual(['ADDED d, resourceVersion 7']);
   });
 
   it('reports an update that removes the object once, as DELETED (rule 11)', () => {
@@ -69,10 +84,10 @@ export function testWatchEvents(): void {
     const watch = registry.watch('', { resourceVersion: '2' });
     registry.delete('default', 'a');
     registry.update(named('a'));
-    expect(formatEvents(watch.drain())).toEqual([
-      'MODIFIED a, resourceVersion 3',
-      'DELETED a, resourceVersion 4',
-    ]);
+    expectEvents(
+      watch.drain(),
+      'At version 3, a is only marked for deletion. At 4, it loses its finalizer and etcd deletes the key',
+    ).toEqual(['MODIFIED a, resourceVersion 3', 'DELETED a, resourceVersion 4']);
   });
 
   it('reports a recreated object as ADDED again (rule 11)', () => {
@@ -80,10 +95,10 @@ export function testWatchEvents(): void {
     seed(web());
     etcd.deleteRange(webKey);
     seed(web());
-    expect(formatEvents(registry.watch('', { resourceVersion: '2' }).drain())).toEqual([
-      'DELETED web, resourceVersion 3',
-      'ADDED web, resourceVersion 4',
-    ]);
+    expectEvents(
+      registry.watch('', { resourceVersion: '2' }).drain(),
+      'The watch starts from version 2. web is deleted at 3 and created again at 4',
+    ).toEqual(['DELETED web, resourceVersion 3', 'ADDED web, resourceVersion 4']);
   });
 
   it('reports same-named objects in two namespaces separately (rule 11)', () => {
@@ -91,10 +106,10 @@ export function testWatchEvents(): void {
     seed(named('web', {}, 'dev'));
     const watch = registry.watch();
     seed(named('web', {}, 'prod'));
-    expect(formatEvents(watch.drain()), 'web in dev, and then web in prod').toEqual([
-      'ADDED web, resourceVersion 2',
-      'ADDED web, resourceVersion 3',
-    ]);
+    expectEvents(
+      watch.drain(),
+      'The watch covers all namespaces. dev/web exists when it starts, and prod/web is created later',
+    ).toEqual(['ADDED web, resourceVersion 2', 'ADDED web, resourceVersion 3']);
   });
 
   it('filters by both namespace and selector (rules 8, 10 and 11)', () => {
@@ -108,10 +123,10 @@ export function testWatchEvents(): void {
     seedThree('a');
     const watch = registry.watch('dev', { labelSelector: 'app=x' });
     seedThree('b');
-    expect(formatEvents(watch.drain())).toEqual([
-      'ADDED a, resourceVersion 2',
-      'ADDED b, resourceVersion 5',
-    ]);
+    expectEvents(
+      watch.drain(),
+      'The watch selects app=x in dev. Versions 2 to 4 are older than the watch, and 5 to 7 are newer. 3 and 6 are in prod, and 4 and 7 have app=y',
+    ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 5']);
   });
 
   it('reports every name, from the first key to the last (rule 8)', () => {
@@ -119,13 +134,14 @@ export function testWatchEvents(): void {
     const all = registry.watch('', { resourceVersion: '1' });
     const byName = registry.watch('', { resourceVersion: '1', fieldSelector: 'metadata.name=zoo' });
     seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
-    expect(formatEvents(all.drain()), 'The watch on all objects').toEqual([
-      'ADDED 0, resourceVersion 2',
-      'ADDED zoo, resourceVersion 3',
-    ]);
-    expect(formatEvents(byName.drain()), 'The watch on the name zoo').toEqual([
-      'ADDED zoo, resourceVersion 3',
-    ]);
+    expectEvents(
+      all.drain(),
+      'The first of two watches has no namespace or selector. The test creates zoo/0 and 0/zoo',
+    ).toEqual(['ADDED 0, resourceVersion 2', 'ADDED zoo, resourceVersion 3']);
+    expectEvents(
+      byName.drain(),
+      'The watch selects metadata.name=zoo. The test creates zoo/0 and 0/zoo',
+    ).toEqual(['ADDED zoo, resourceVersion 3']);
   });
 
   it('reports every change after the version, whichever part changed (rules 9 and 11)', () => {
@@ -138,7 +154,10 @@ export function testWatchEvents(): void {
     ];
     for (const metadata of [{}, ...parts]) etcd.put(webKey, JSON.stringify(web(1, metadata)));
     const events = registry.watch('', { resourceVersion: '1' }).drain();
-    expect(formatEvents(events)).toEqual([
+    expectEvents(
+      events,
+      'Rules 9 and 11: The watch starts from version 1. web is created at 2, and only its metadata changes at 3, 4 and 5',
+    ).toEqual([
       'ADDED web, resourceVersion 2',
       'MODIFIED web, resourceVersion 3',
       'MODIFIED web, resourceVersion 4',
@@ -152,19 +171,23 @@ export function testWatchEvents(): void {
     seed(web(1, terminating));
     const [all, byLabel] = [registry.watch(), registry.watch('', { labelSelector: 'app=x' })];
     registry.update(web(1, { ...terminating, labels: { app: 'x' } }));
-    expect(formatEvents(all.drain()), 'The watch without a selector').toEqual([
-      'ADDED web, resourceVersion 2',
-      'MODIFIED web, resourceVersion 3',
-    ]);
-    expect(formatEvents(byLabel.drain()), 'The watch on app=x').toEqual([
-      'ADDED web, resourceVersion 3',
-    ]);
+    expectEvents(
+      all.drain(),
+      'web has a deletionTimestamp, but still exists. It gets a label after the watch starts',
+    ).toEqual(['ADDED web, resourceVersion 2', 'MODIFIED web, resourceVersion 3']);
+    expectEvents(
+      byLabel.drain(),
+      'Rule 11: The watch selects app=x. web has a deletionTimestamp, and gets that label at version 3',
+    ).toEqual(['ADDED web, resourceVersion 3']);
   });
 
   it('applies a fieldSelector to the object before the change too (rule 11)', () => {
     const registry = createRegistry();
     const watch = registry.watch('', { resourceVersion: '1', fieldSelector: 'spec.replicas=2' });
     for (const replicas of [0, 1, 2]) etcd.put(webKey, JSON.stringify(web(replicas)));
-    expect(formatEvents(watch.drain())).toEqual(['ADDED web, resourceVersion 4']);
+    expectEvents(
+      watch.drain(),
+      'The watch selects spec.replicas=2. At versions 2, 3 and 4, web has 0, 1 and 2 replicas',
+    ).toEqual(['ADDED web, resourceVersion 4']);
   });
 }

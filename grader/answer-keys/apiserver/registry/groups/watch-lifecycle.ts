@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { expectApiError, named, pods } from '../fixtures.ts';
-import { formatEvents } from './format-events.ts';
+import { expectEvents } from './expect-events.ts';
 import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from './harness.ts';
 
 /**
@@ -15,15 +15,16 @@ export function testWatchLifecycle(): void {
     etcd.compact(4);
     const watch = registry.watch('', { resourceVersion: '2' });
     const [event, ...more] = watch.drain();
-    expect(event).toMatchObject({
+    expect(
+      event,
+      'The watch needs revision 3, which etcd has compacted. Compared: the first event that drain returned',
+    ).toMatchObject({
       type: 'ERROR',
       object: { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired' },
     });
-    expect([more, watch.ended(), watch.drain()], 'More events, ended(), drain()').toEqual([
-      [],
-      true,
-      [],
-    ]);
+    expect(more, 'Compared: the events after the ERROR').toEqual([]);
+    expect(watch.ended(), 'An ERROR ends the watch').toBe(true);
+    expect(watch.drain(), 'An ERROR ends the watch').toEqual([]);
   });
 
   it('cancels the etcd watcher on stop (rule 8)', () => {
@@ -31,21 +32,27 @@ export function testWatchLifecycle(): void {
     seed(named('a'));
     const watch = registry.watch();
     seed(named('b'));
-    watch.stop();
-    expect([watch.drain(), watch.ended()], 'drain() and ended()').toEqual([[], true]);
-    expect(rawEtcd.cancelled, 'Cancellations in etcd after stop').toBe(1);
-    watch.stop();
-    expect([watch.drain(), watch.ended()], 'After a second stop').toEqual([[], true]);
-    expect(rawEtcd.cancelled, 'Cancellations in etcd after two stops').toBe(1);
+    for (const note of ['The watch was stopped', 'The watch was stopped twice']) {
+      watch.stop();
+      expect(watch.drain(), note).toEqual([]);
+      expect(watch.ended(), note).toBe(true);
+      expect(rawEtcd.cancelled, `${note}. Compared: the number of calls to store.cancel`).toBe(1);
+    }
   });
 
   it("sends bookmarks that show a quiet watch's progress (rule 8)", () => {
     const registry = createRegistry();
     const watchOptions = { resourceVersion: '1', allowWatchBookmarks: true };
     const watch = registry.watch('', watchOptions);
-    expect(watch.drain(), 'Nothing has happened').toEqual([]);
+    expect(
+      watch.drain(),
+      'The watch starts from version 1 (`since`), and nothing has been written after that',
+    ).toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
-    expect(watch.drain()).toEqual([
+    expect(
+      watch.drain(),
+      "allowWatchBookmarks is true, and a Pod, which isn't watched, is written at revision 2",
+    ).toEqual([
       {
         type: 'BOOKMARK',
         object: {
@@ -55,21 +62,27 @@ export function testWatchLifecycle(): void {
         },
       },
     ]);
-    expect(watch.drain(), 'The same revision again').toEqual([]);
+    expect(watch.drain(), 'Nothing has been written since the last drain').toEqual([]);
     seed(named('a'));
-    expect(formatEvents(watch.drain()), 'An event also carries the revision').toEqual([
-      'ADDED a, resourceVersion 3',
-    ]);
-    expect(watch.drain(), 'Nothing has happened since').toEqual([]);
+    expectEvents(
+      watch.drain(),
+      'The event for a already has the latest version, so no bookmark is needed',
+    ).toEqual(['ADDED a, resourceVersion 3']);
+    expect(watch.drain(), 'Nothing has been written since the last drain').toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
-    expect(formatEvents(watch.drain())).toEqual(['BOOKMARK, resourceVersion 4']);
+    expectEvents(watch.drain(), "A Pod, which isn't watched, is written at revision 4").toEqual([
+      'BOOKMARK, resourceVersion 4',
+    ]);
   });
 
   it('sends bookmarks on a watch that started with a list (rules 8 and 10)', () => {
     const registry = createRegistry();
     const watch = registry.watch('', { allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
-    expect(formatEvents(watch.drain())).toEqual(['BOOKMARK, resourceVersion 2']);
+    expectEvents(
+      watch.drain(),
+      "Rule 8: allowWatchBookmarks is true, and a Pod, which isn't watched, is written at revision 2",
+    ).toEqual(['BOOKMARK, resourceVersion 2']);
   });
 
   it("sends no bookmarks unless they're requested (rule 8)", () => {
@@ -78,7 +91,11 @@ export function testWatchLifecycle(): void {
       registry.watch('', { resourceVersion: '1', ...options }),
     );
     etcd.put('/registry/pods/default/p', '{}');
-    for (const watch of watches) expect(watch.drain()).toEqual([]);
+    for (const watch of watches)
+      expect(
+        watch.drain(),
+        'allowWatchBookmarks is missing or false, and no Deployment has changed',
+      ).toEqual([]);
   });
 
   it('supports an informer that lists, watches, falls behind and relists', () => {
@@ -87,16 +104,28 @@ export function testWatchLifecycle(): void {
     const { metadata } = registry.list();
     registry.create(named('c'));
     const watch = registry.watch('', { resourceVersion: metadata.resourceVersion });
-    expect(watch.drain()).toMatchObject([{ type: 'ADDED', object: { metadata: { name: 'c' } } }]);
+    expect(
+      watch.drain(),
+      'Rule 9: The watch starts from version 3, and c was created at 4',
+    ).toMatchObject([{ type: 'ADDED', object: { metadata: { name: 'c' } } }]);
     createAll(registry, named('d'), named('e'));
     registry.delete('default', 'a');
     etcd.compact(7);
-    expect(watch.drain()).toMatchObject([{ type: 'ERROR', object: { code: 410 } }]);
+    expect(
+      watch.drain(),
+      "Rule 9: etcd has compacted changes that the watch hadn't read yet",
+    ).toMatchObject([{ type: 'ERROR', object: { code: 410 } }]);
     const relisted = registry.list();
-    expect(itemNames(relisted)).toEqual(['b', 'c', 'd', 'e']);
+    expect(
+      itemNames(relisted),
+      'Rule 2: The test created a to e, and deleted a. Compared: the names that list returned',
+    ).toEqual(['b', 'c', 'd', 'e']);
     const next = registry.watch('', { resourceVersion: relisted.metadata.resourceVersion });
     registry.delete('default', 'b');
-    expect(next.drain()).toMatchObject([{ type: 'DELETED', object: { metadata: { name: 'b' } } }]);
+    expect(
+      next.drain(),
+      'Rule 9: The watch starts from version 7, and b is deleted at 8',
+    ).toMatchObject([{ type: 'DELETED', object: { metadata: { name: 'b' } } }]);
   });
 
   it("frees a deleted Pod's name once its kubelet and a controller are done with it", () => {
@@ -105,19 +134,25 @@ export function testWatchLifecycle(): void {
     const watch = registry.watch();
     registry.delete('default', 'p');
     registry.updateStatus({ ...named('p'), status: { phase: 'Succeeded' } });
-    expect(registry.delete('default', 'p', { gracePeriodSeconds: 0 })).toMatchObject({
+    expect(
+      registry.delete('default', 'p', { gracePeriodSeconds: 0 }),
+      "Rule 7: The Pod's status was updated while it was being deleted",
+    ).toMatchObject({
       status: { phase: 'Succeeded' },
     });
-    expectApiError(() => registry.create(named('p')), 'AlreadyExists', 'p is still held back');
+    expectApiError(
+      () => registry.create(named('p')),
+      'AlreadyExists',
+      'Rule 2: p still exists, because it has a finalizer',
+    );
     registry.update(named('p'));
-    expect(registry.create(named('p')).metadata).toMatchObject({ generation: 1 });
-    expect(watch.drain().map(({ type }) => type)).toEqual([
-      'ADDED',
-      'MODIFIED',
-      'MODIFIED',
-      'MODIFIED',
-      'DELETED',
-      'ADDED',
-    ]);
+    expect(
+      registry.create(named('p')).metadata,
+      'Rule 3: This is a new Pod with the old name. Compared: the metadata that create returned',
+    ).toMatchObject({ generation: 1 });
+    expect(
+      watch.drain().map(({ type }) => type),
+      "Rule 11: p exists when the watch starts. It's changed 3 times, removed and created again. Compared: the types of the events that drain returned",
+    ).toEqual(['ADDED', 'MODIFIED', 'MODIFIED', 'MODIFIED', 'DELETED', 'ADDED']);
   });
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
 import { deployments, expectApiError, named, TestEtcd, web } from '../fixtures.ts';
 import { HighRevisionEtcd } from '../high-revision-etcd.ts';
-import { formatEvents } from './format-events.ts';
+import { expectEvents } from './expect-events.ts';
 import {
   createFastRegistry,
   createRegistry,
@@ -25,10 +25,18 @@ export function testWatchStart(): void {
     const updated = registry.update(web(2));
     registry.delete('default', 'web');
     const last = { ...updated, metadata: { ...updated.metadata, resourceVersion: '4' } };
+    const events = watch.drain();
+    const note =
+      'The watch starts from version 1. web is created at 2, updated at 3 and deleted at 4';
+    const rules = events.length === 3 ? 'Rule 11' : 'Rules 11, 9 and 8';
     const why = rawEtcd.givesPrevKv
-      ? 'The test creates, updates and deletes web'
-      : "Rule 8: your watcher doesn't request prevKv";
-    expect(watch.drain(), why).toEqual([
+      ? `${rules}: ${note}`
+      : "Rule 8: Your watcher doesn't request prevKv";
+    expect(
+      events.map(({ type }) => type),
+      `${why}. Compared: the types of the events that drain returned`,
+    ).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
+    expect(events, `Rule 12: ${note}. Compared: the events that drain returned`).toEqual([
       { type: 'ADDED', object: created },
       { type: 'MODIFIED', object: updated },
       { type: 'DELETED', object: last },
@@ -40,12 +48,14 @@ export function testWatchStart(): void {
     seed(named('a'), named('b'));
     registry.delete('default', 'a');
     const watch = registry.watch('', { resourceVersion: '2' });
-    expect(
-      formatEvents(watch.drain()),
+    expectEvents(
+      watch.drain(),
       'The watch starts from resourceVersion 2, so its first change is at 3',
     ).toEqual(['ADDED b, resourceVersion 3', 'DELETED a, resourceVersion 4']);
     seed(named('c'));
-    expect(formatEvents(watch.drain())).toEqual(['ADDED c, resourceVersion 5']);
+    expectEvents(watch.drain(), 'Since the last drain, c was created at version 5').toEqual([
+      'ADDED c, resourceVersion 5',
+    ]);
   });
 
   it("starts with the existing objects if there's no resourceVersion (rule 10)", () => {
@@ -55,10 +65,13 @@ export function testWatchStart(): void {
     for (const options of [{}, { resourceVersion: '' }, { resourceVersion: '0' }]) {
       const watch = registry.watch('default', options);
       registry.updateStatus({ ...named('b'), status: { options } });
-      const events = formatEvents(watch.drain());
+      const events = watch.drain();
       const now = registry.get('default', 'b').metadata.resourceVersion;
       const before = Number(now) === 5 ? 3 : Number(now) - 1;
-      expect(events, `watch with ${JSON.stringify(options)}`).toEqual([
+      expectEvents(
+        events,
+        `a and b exist when the watch starts, with the options ${JSON.stringify(options)}. Then b is updated`,
+      ).toEqual([
         'ADDED a, resourceVersion 4',
         `ADDED b, resourceVersion ${before}`,
         `MODIFIED b, resourceVersion ${now}`,
@@ -71,8 +84,8 @@ export function testWatchStart(): void {
     seed(named('a'));
     rawEtcd.afterNextResponse(() => seed(named('b')));
     const watch = registry.watch();
-    expect(
-      formatEvents(watch.drain()),
+    expectEvents(
+      watch.drain(),
       'Another client creates b, at revision 3, right after etcd responds to your first request',
     ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 3']);
   });
@@ -82,15 +95,21 @@ export function testWatchStart(): void {
     const { metadata } = registry.list();
     const [one, two] = [1, 2].map(() => registry.watch('', { ...metadata }));
     seed(named('a'));
-    expect(formatEvents(one?.drain() ?? [])).toEqual(['ADDED a, resourceVersion 2']);
-    expect(formatEvents(one?.drain() ?? []), 'A second drain').toEqual([]);
+    expectEvents(
+      one?.drain() ?? [],
+      'The watch starts from version 1, and a is created at 2',
+    ).toEqual(['ADDED a, resourceVersion 2']);
+    expectEvents(one?.drain() ?? [], 'Nothing has been written since the last drain').toEqual([]);
     seed(named('b'));
-    expect(formatEvents(two?.drain() ?? []), 'Another watch').toEqual([
-      'ADDED a, resourceVersion 2',
-      'ADDED b, resourceVersion 3',
-    ]);
-    expect(formatEvents(one?.drain() ?? [])).toEqual(['ADDED b, resourceVersion 3']);
-    expect(one?.ended(), 'ended()').toBe(false);
+    expectEvents(
+      two?.drain() ?? [],
+      'This is the first drain of a second watch, which also starts from version 1',
+    ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 3']);
+    expectEvents(
+      one?.drain() ?? [],
+      'Since this watch was last drained, b was created at version 3',
+    ).toEqual(['ADDED b, resourceVersion 3']);
+    expect(one?.ended(), 'Nobody has stopped the watch').toBe(false);
   });
 
   it("doesn't report x-y or x2 to a watch on the namespace x (rule 8)", () => {
@@ -103,9 +122,10 @@ export function testWatchStart(): void {
     for (const other of ['pods', 'deploymentconfigs', 'deploymentsets', 'my-deployments'])
       etcd.put(`/registry/${other}/x/p`, '{"metadata":{"name":"p"}}');
     for (const [i, [x, all]] of watches.entries()) {
-      const message = `watch with ${JSON.stringify(optionSets[i])}`;
-      expect(formatEvents(x?.drain() ?? []), message).toEqual(['ADDED a, resourceVersion 2']);
-      expect(formatEvents(all?.drain() ?? []), message).toEqual([
+      const message = (namespace: string) =>
+        `After watch('${namespace}', ${JSON.stringify(optionSets[i])}), the test creates the Deployments x/a, x-y/b and x2/c, and x/p of other resources`;
+      expectEvents(x?.drain() ?? [], message('x')).toEqual(['ADDED a, resourceVersion 2']);
+      expectEvents(all?.drain() ?? [], message('')).toEqual([
         'ADDED a, resourceVersion 2',
         'ADDED b, resourceVersion 3',
         'ADDED c, resourceVersion 4',
@@ -119,7 +139,10 @@ export function testWatchStart(): void {
     seed(...many, named('old'));
     etcd.deleteRange('/registry/deployments/default/old');
     const events = registry.watch().drain();
-    expect(events.map(({ type }) => type)).toEqual(many.map(() => 'ADDED'));
+    expect(
+      events.map(({ type }) => type),
+      '12 objects exist when the watch starts. A 13th was created after them, and is already deleted. Compared: the types of the events that drain returned',
+    ).toEqual(many.map(() => 'ADDED'));
   });
 
   it('starts with all existing objects, even if they fill more than one page (rule 10)', () => {
@@ -129,7 +152,7 @@ export function testWatchStart(): void {
     const watch = createFastRegistry(store).watch();
     expect(
       runBeside(watch, (open) => open.drain().length, watch),
-      'The number of events',
+      'Compared: the number of events that drain returned',
     ).toBe(501);
   });
 
@@ -140,9 +163,12 @@ export function testWatchStart(): void {
     expectApiError(
       () => registry.update(created),
       'Conflict',
-      'A second write from the same version',
+      'Rule 4: The update is for resourceVersion 4294967298, but web is at 4294967299',
     );
     const watch = registry.watch('', { resourceVersion: created.metadata.resourceVersion });
-    expect(formatEvents(watch.drain())).toEqual(['MODIFIED web, resourceVersion 4294967299']);
+    expectEvents(
+      watch.drain(),
+      'Rule 9: The watch starts from version 4294967298, and web is updated once after that',
+    ).toEqual(['MODIFIED web, resourceVersion 4294967299']);
   });
 }

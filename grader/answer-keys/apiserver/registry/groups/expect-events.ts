@@ -1,7 +1,8 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
+import { type Assertion, expect } from 'vitest';
 
 /** Formats events the way the exercise's brief writes them: `ADDED web, resourceVersion 2`. */
-export const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
+const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
   events.map(({ type, object }) => {
     if (type === 'ERROR') return `ERROR ${object.code} ${object.reason}`;
     const { name, resourceVersion } = object.metadata as {
@@ -10,3 +11,11 @@ export const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
     };
     return `${name ? `${type} ${name}` : type}, resourceVersion ${resourceVersion}`;
   });
+
+/** Returns an `expect` for the formatted result of `drain`. */
+export function expectEvents(
+  events: readonly WatchEvent<Unstructured>[],
+  note: string,
+): Assertion<string[]> {
+  return expect(formatEvents(events), `${note}. Compared: the events that drain returned`);
+}
