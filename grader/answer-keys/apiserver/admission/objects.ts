@@ -5,6 +5,7 @@ import {
   NoAnswerError,
   type Unstructured,
 } from 'course/kit';
+import { type Assertion, expect } from 'vitest';
 import type { ObjectRequest } from '#exercise/apiserver/admission';
 
 type Labels = Readonly<Record<string, string>>;
@@ -23,6 +24,19 @@ export function createRequest(
 
 export function labelsOf({ metadata }: Unstructured): Labels {
   return metadata?.labels ?? {};
+}
+
+/** Returns an `expect` for the labels of an object that `changeObject` returned. */
+export function expectLabels(object: Unstructured, note: string): Assertion<Labels> {
+  return expect(labelsOf(object), `${note}. Compared: the labels of the returned object`);
+}
+
+/** Returns an `expect` for the calls to the plugins' `change` and `check` methods. */
+export function expectCalls({ calls }: FakePlugins, note: string): Assertion<string[]> {
+  return expect(
+    calls,
+    `${note}. Compared: the plugins that you called, and the labels each one saw`,
+  );
 }
 
 type PluginOverrides = Partial<AdmissionPlugin>;

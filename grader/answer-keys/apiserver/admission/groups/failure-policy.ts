@@ -1,7 +1,7 @@
 import { type AdmissionPlugin, ApiError, NoAnswerError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { changeObject, checkObject } from '#exercise/apiserver/admission';
-import { createRequest, FakePlugins, labelsOf } from '../objects.ts';
+import { createRequest, expectCalls, expectLabels, FakePlugins } from '../objects.ts';
 
 /**
  * Tests admission plugins that don't respond, and those that must not be called in a dry run.
@@ -13,27 +13,35 @@ export function testFailurePolicy(): void {
   it("rejects the request if a required plugin doesn't respond (rule 9)", () => {
     const plugins = new FakePlugins();
     const chain = [plugins.unreachable('team.example.com'), plugins.adding('b')];
+    const note = 'The first plugin throws a NoAnswerError, and has no failurePolicy';
     const message =
       'Internal error occurred: failed calling webhook "team.example.com": connection refused';
-    expect(catchApiError(() => changeObject(chain, createRequest()))).toEqual([500, message]);
-    expect(catchApiError(() => checkObject(chain, createRequest()))).toEqual([500, message]);
+    expectApiError(() => changeObject(chain, createRequest()), note, 500, message);
+    expectApiError(() => checkObject(chain, createRequest()), note, 500, message);
     const strict = plugins.unreachable('strict', { failurePolicy: 'Fail' });
-    expect(catchApiError(() => checkObject([strict], createRequest()))?.[0]).toBe(500);
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'team.example.com is called',
-      'team.example.com is called',
-      'strict is called',
-    ]);
+    expectApiError(
+      () => checkObject([strict], createRequest()),
+      'The plugin throws a NoAnswerError, and its failurePolicy is Fail',
+      500,
+    );
+    expectCalls(
+      plugins,
+      'In each of the three requests, the first plugin throws a NoAnswerError, which stops the chain',
+    ).toEqual(['team.example.com is called', 'team.example.com is called', 'strict is called']);
   });
 
   it("continues if a plugin with failurePolicy Ignore doesn't respond (rule 9)", () => {
     const plugins = new FakePlugins();
     const down = plugins.unreachable('down', { failurePolicy: 'Ignore' });
     const object = changeObject([plugins.adding('a'), down, plugins.adding('b')], createRequest());
-    expect(labelsOf(object)).toEqual({ a: 'yes', b: 'yes' });
-    expect(() => checkObject([down, plugins.rejecting('a')], createRequest({ a: 'x' }))).toThrow(
-      'no a',
-    );
+    expectLabels(
+      object,
+      'a and b each add a label. Between them, down (Ignore) throws a NoAnswerError',
+    ).toEqual({ a: 'yes', b: 'yes' });
+    expect(
+      () => checkObject([down, plugins.rejecting('a')], createRequest({ a: 'x' })),
+      'down (Ignore) throws a NoAnswerError, and the next plugin rejects the object',
+    ).toThrow('no a');
   });
 
   it('counts an unresponsive plugin as called, so it can be reinvoked (rules 4 and 9)', () => {
@@ -43,11 +51,10 @@ export function testFailurePolicy(): void {
       reinvocationPolicy: 'IfNeeded',
     });
     changeObject([down, plugins.adding('b')], createRequest());
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'down is called',
-      'b sees no labels',
-      'down is called',
-    ]);
+    expectCalls(
+      plugins,
+      'Rules 9 and 4: down (Ignore, IfNeeded) throws a NoAnswerError, and then b adds a label',
+    ).toEqual(['down is called', 'b sees no labels', 'down is called']);
   });
 
   it("leaves the object alone if a plugin doesn't respond in the second round (rule 9)", () => {
@@ -61,12 +68,14 @@ export function testFailurePolicy(): void {
       { failurePolicy: 'Ignore', reinvocationPolicy: 'IfNeeded' },
     );
     const object = changeObject([slow, plugins.adding('b')], createRequest());
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'slow sees no labels',
-      'b sees slow',
-      'slow sees slow and b',
-    ]);
-    expect(labelsOf(object)).toEqual({ slow: 'yes', b: 'yes' });
+    expectCalls(
+      plugins,
+      'slow (Ignore, IfNeeded) throws a NoAnswerError on its second call',
+    ).toEqual(['slow sees no labels', 'b sees slow', 'slow sees slow and b']);
+    expectLabels(
+      object,
+      'slow and b each add a label. Then slow (Ignore) throws a NoAnswerError',
+    ).toEqual({ slow: 'yes', b: 'yes' });
   });
 
   it("rejects the request if a required plugin doesn't respond in the second round (rule 9)", () => {
@@ -79,10 +88,11 @@ export function testFailurePolicy(): void {
       },
       { reinvocationPolicy: 'IfNeeded' },
     );
-    expect(
-      catchApiError(() => changeObject([slow, plugins.adding('b')], createRequest()))?.[0],
-      'The error code',
-    ).toBe(500);
+    expectApiError(
+      () => changeObject([slow, plugins.adding('b')], createRequest()),
+      'slow throws a NoAnswerError on its second call, and has no failurePolicy',
+      500,
+    );
   });
 
   it("doesn't reinvoke an unresponsive plugin if the object is unchanged (rules 4 and 9)", () => {
@@ -92,17 +102,22 @@ export function testFailurePolicy(): void {
       reinvocationPolicy: 'IfNeeded',
     });
     changeObject([plugins.adding('a'), down], createRequest());
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'a sees no labels',
-      'down is called',
-    ]);
+    expectCalls(
+      plugins,
+      'down (Ignore, IfNeeded) throws a NoAnswerError, and nothing changes the object after that',
+    ).toEqual(['a sees no labels', 'down is called']);
   });
 
   it('propagates rejections and other errors, even with failurePolicy Ignore (rules 7, 9 and 10)', () => {
     const plugins = new FakePlugins();
     const failOpen = { failurePolicy: 'Ignore' } as const;
     const check = () => checkObject([plugins.rejecting('a', failOpen)], createRequest({ a: 'x' }));
-    expect(catchApiError(check)).toEqual([403, 'no a']);
+    expectApiError(
+      check,
+      "Rules 10 and 7: The plugin throws an ApiError 403, which isn't a NoAnswerError",
+      403,
+      'no a',
+    );
     const broken = plugins.mutating(
       'broken',
       () => {
@@ -110,7 +125,10 @@ export function testFailurePolicy(): void {
       },
       failOpen,
     );
-    expect(() => changeObject([broken], createRequest())).toThrow('a bug in the plugin');
+    expect(
+      () => changeObject([broken], createRequest()),
+      "Rule 10: The plugin throws a TypeError, which isn't a NoAnswerError",
+    ).toThrow('a bug in the plugin');
   });
 
   it("doesn't call a plugin with side effects in a dry run (rule 8)", () => {
@@ -119,42 +137,51 @@ export function testFailurePolicy(): void {
     const message = 'admission webhook "a" does not support dry run';
     for (const sideEffects of ['Some', 'Unknown'] as const) {
       const chain = [plugins.adding('a', { sideEffects, failurePolicy: 'Ignore' })];
-      expect(catchApiError(() => changeObject(chain, dry))).toEqual([400, message]);
-      expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([]);
+      expectApiError(
+        () => changeObject(chain, dry),
+        `This is a dry run, and the plugin's sideEffects is ${sideEffects}`,
+        400,
+        message,
+      );
+      expectCalls(
+        plugins,
+        `This is a dry run, and the plugin's sideEffects is ${sideEffects}`,
+      ).toEqual([]);
     }
     const chain = [plugins.rejecting('a', { name: 'a', sideEffects: 'Some' })];
-    expect(catchApiError(() => checkObject(chain, dry))).toEqual([400, message]);
+    expectApiError(
+      () => checkObject(chain, dry),
+      "This is a dry run, and the validating plugin's sideEffects is Some",
+      400,
+      message,
+    );
   });
 
   it('still calls the plugins in order in a dry run (rules 7 and 8)', () => {
     const plugins = new FakePlugins();
     const chain = [plugins.rejecting('a'), plugins.rejecting('b', { sideEffects: 'Some' })];
     const dry = createRequest({ a: 'x' }, { dryRun: true });
-    expect(catchApiError(() => checkObject(chain, dry))).toEqual([403, 'no a']);
+    expectApiError(
+      () => checkObject(chain, dry),
+      'Rules 8 and 7: no-a rejects the object, so the chain never reaches no-b, which has side effects',
+      403,
+      'no a',
+    );
   });
 
   it('calls plugins without side effects in a dry run, and all plugins otherwise (rule 8)', () => {
-    const countCalls = (chain: (plugins: FakePlugins) => AdmissionPlugin, dryRun: boolean) => {
+    const cases: [Partial<AdmissionPlugin>, dryRun: boolean][] = [
+      [{}, true],
+      [{ sideEffects: 'None' }, true],
+      [{ sideEffects: 'NoneOnDryRun' }, true],
+      [{ sideEffects: 'Some' }, false],
+    ];
+    for (const [overrides, dryRun] of cases) {
       const plugins = new FakePlugins();
-      changeObject([chain(plugins)], createRequest({}, { dryRun }));
-      return plugins.calls.length;
-    };
-    expect(
-      countCalls((plugins) => plugins.adding('a'), true),
-      'How many times the plugin was called',
-    ).toBe(1);
-    expect(
-      countCalls((plugins) => plugins.adding('a', { sideEffects: 'None' }), true),
-      'How many times the plugin was called',
-    ).toBe(1);
-    expect(
-      countCalls((plugins) => plugins.adding('a', { sideEffects: 'NoneOnDryRun' }), true),
-      'How many times the plugin was called',
-    ).toBe(1);
-    expect(
-      countCalls((plugins) => plugins.adding('a', { sideEffects: 'Some' }), false),
-      'How many times the plugin was called',
-    ).toBe(1);
+      changeObject([plugins.adding('a', overrides)], createRequest({}, { dryRun }));
+      const note = `dryRun is ${dryRun}, and sideEffects is ${overrides.sideEffects ?? 'missing'}`;
+      expect(plugins.calls.length, `${note}. Compared: the number of calls to change`).toBe(1);
+    }
   });
 
   it('allows a dry run if the plugin with side effects lacks the method (rule 8)', () => {
@@ -175,16 +202,20 @@ export function testFailurePolicy(): void {
   });
 }
 
-/**
- * Runs an action and returns the code and message of the ApiError it throws, or undefined if it
- * succeeds.
- */
-function catchApiError(action: () => unknown): [code: number, message: string] | undefined {
+/** Expects an action to throw an ApiError with this code and, if one is specified, this message. */
+function expectApiError(action: () => unknown, note: string, code: number, message?: string): void {
+  let thrown: ApiError | undefined;
   try {
     action();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    return [error.code, error.message];
+    thrown = error;
   }
-  return undefined;
+  const outcome = thrown
+    ? `throws ApiError ${JSON.stringify(thrown.code)}`
+    : 'returns without an error';
+  expect(outcome, `${note}. Compared: the outcome of the last call`).toBe(
+    `throws ApiError ${code}`,
+  );
+  if (message) expect(thrown?.message, `${note}. Compared: the error's message`).toBe(message);
 }

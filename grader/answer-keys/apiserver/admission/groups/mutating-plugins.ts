@@ -1,18 +1,19 @@
 import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { changeObject } from '#exercise/apiserver/admission';
-import { createRequest, FakePlugins, labelsOf } from '../objects.ts';
+import { createRequest, expectCalls, expectLabels, FakePlugins, labelsOf } from '../objects.ts';
 
 /** Tests that mutating plugins change an object one after another. */
 export function testMutatingPlugins(): void {
   it("passes each plugin the previous plugin's object (rules 1 and 3)", () => {
     const plugins = new FakePlugins();
     const object = changeObject([plugins.adding('team'), plugins.adding('cost')], createRequest());
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'team sees no labels',
-      'cost sees team',
-    ]);
-    expect(labelsOf(object)).toEqual({ team: 'yes', cost: 'yes' });
+    const rule = plugins.calls.length > 2 ? 'Rules 4 and 1' : 'Rule 1';
+    expectCalls(
+      plugins,
+      `${rule}: The plugins team and cost each add a label, and have no reinvocationPolicy`,
+    ).toEqual(['team sees no labels', 'cost sees team']);
+    expectLabels(object, 'Rule 3').toEqual({ team: 'yes', cost: 'yes' });
   });
 
   it('lets a plugin remove something from the object (rule 3)', () => {
@@ -22,7 +23,10 @@ export function testMutatingPlugins(): void {
       change: () => ({ metadata: metadata! }),
     });
     const object = { metadata: metadata!, status: { replicas: 3 } };
-    expect(changeObject([clean], { ...request, object })).toEqual({ metadata });
+    expect(
+      changeObject([clean], { ...request, object }),
+      'The plugin returns the object without its status',
+    ).toEqual({ metadata });
   });
 
   it('returns the object unchanged if there are no plugins (rule 3)', () => {
@@ -34,10 +38,11 @@ export function testMutatingPlugins(): void {
     const plugins = new FakePlugins();
     const other = plugins.adding('other', { handles: () => false });
     const object = changeObject([other, plugins.adding('team')], createRequest());
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'team sees no labels',
-    ]);
-    expect(labelsOf(object)).toEqual({ team: 'yes' });
+    expectCalls(
+      plugins,
+      'handles returns false for the plugin named other, and true for team',
+    ).toEqual(['team sees no labels']);
+    expectLabels(object, 'Rule 3').toEqual({ team: 'yes' });
   });
 
   it('passes the current object to handles (rule 2)', () => {
@@ -49,16 +54,18 @@ export function testMutatingPlugins(): void {
       handles: ({ object = {} }) => !('new' in labelsOf(object)),
     });
     changeObject([plugins.adding('new'), onlyNew, onlyPlain], createRequest());
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
-      'new sees no labels',
-      'late sees new',
-    ]);
+    expectCalls(
+      plugins,
+      'The first plugin adds the label new. late handles only objects with that label, and plain only those without it',
+    ).toEqual(['new sees no labels', 'late sees new']);
   });
 
   it('skips a plugin that only validates (rule 2)', () => {
     const plugins = new FakePlugins();
     changeObject([plugins.rejecting('team'), plugins.adding('team')], createRequest({ team: 'x' }));
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual(['team sees team']);
+    expectCalls(plugins, 'no-team has a check method, but no change method').toEqual([
+      'team sees team',
+    ]);
   });
 
   it('passes each plugin the user and the rest of the request (rule 1)', () => {
@@ -75,7 +82,7 @@ export function testMutatingPlugins(): void {
       },
     });
     changeObject([spy], request);
-    expect(seen[0]).toEqual(request);
+    expect(seen[0], 'Compared: the request that you passed to handles').toEqual(request);
   });
 
   it('stops the chain when a plugin rejects the request (rule 10)', () => {
@@ -84,8 +91,8 @@ export function testMutatingPlugins(): void {
       throw new ApiError({ code: 403, reason: 'Forbidden', message: 'not on Sundays' });
     });
     const change = () => changeObject([strict, plugins.adding('team')], createRequest());
-    expect(change).toThrow('not on Sundays');
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
+    expect(change, 'The plugin strict throws an ApiError').toThrow('not on Sundays');
+    expectCalls(plugins, 'strict throws an ApiError, so the chain stops there').toEqual([
       'strict sees no labels',
     ]);
   });

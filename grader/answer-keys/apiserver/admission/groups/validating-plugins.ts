@@ -1,15 +1,22 @@
+import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { checkObject } from '#exercise/apiserver/admission';
-import { createRequest, FakePlugins } from '../objects.ts';
+import { createRequest, expectCalls, FakePlugins } from '../objects.ts';
 
 /** Tests that validating plugins can reject a request. */
 export function testValidatingPlugins(): void {
   it('throws when a plugin rejects the request (rules 6 and 7)', () => {
     const plugins = new FakePlugins();
     const chain = [plugins.rejecting('secret')];
-    expect(() => checkObject(chain, createRequest({ secret: 'x' }))).toThrow('no secret');
-    expect(checkObject(chain, createRequest({ team: 'x' }))).toBeUndefined();
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
+    expect(
+      () => checkObject(chain, createRequest({ secret: 'x' })),
+      'The check method of no-secret throws for an object with the label secret',
+    ).toThrow('no secret');
+    expect(
+      checkObject(chain, createRequest({ team: 'x' })),
+      'Rule 6: No plugin rejects this object',
+    ).toBeUndefined();
+    expectCalls(plugins, 'Rule 6: The test calls checkObject twice, with one plugin').toEqual([
       'no-secret sees secret',
       'no-secret sees team',
     ]);
@@ -18,8 +25,11 @@ export function testValidatingPlugins(): void {
   it('calls no more plugins after a rejection (rule 7)', () => {
     const plugins = new FakePlugins();
     const chain = [plugins.rejecting('a'), plugins.rejecting('b'), plugins.rejecting('c')];
-    expect(() => checkObject(chain, createRequest({ b: 'x', c: 'x' }))).toThrow('no b');
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
+    expect(
+      () => checkObject(chain, createRequest({ b: 'x', c: 'x' })),
+      'Rules 6 and 7: no-a accepts the object, and no-b is the first plugin that rejects it',
+    ).toThrow('no b');
+    expectCalls(plugins, 'Rules 7 and 6: no-a accepts the object, and no-b rejects it').toEqual([
       'no-a sees b and c',
       'no-b sees b and c',
     ]);
@@ -30,22 +40,39 @@ export function testValidatingPlugins(): void {
     const other = plugins.rejecting('team', { handles: () => false });
     const both = plugins.unreachable('both', { handles: () => false });
     const chain = [other, both, plugins.adding('x'), plugins.rejecting('y')];
-    checkObject(chain, createRequest({ team: 'x' }));
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual(['no-y sees team']);
+    const note =
+      'handles returns false for the plugins no-team and both, and x has no check method';
+    try {
+      checkObject(chain, createRequest({ team: 'x' }));
+    } catch (error) {
+      // The plugins that must be skipped throw, so report the wrong call rather than its error.
+      if (error instanceof ApiError) expectCalls(plugins, note).toEqual(['no-y sees team']);
+      throw error;
+    }
+    expectCalls(plugins, note).toEqual(['no-y sees team']);
   });
 
   it('calls every plugin, even if some share a name (rule 6)', () => {
     const plugins = new FakePlugins();
     const name = 'team.example.com';
     const chain = [plugins.rejecting('a', { name }), plugins.rejecting('b', { name })];
-    expect(() => checkObject(chain, createRequest({ a: 'x' }))).toThrow('no a');
-    expect(() => checkObject(chain, createRequest({ b: 'x' }))).toThrow('no b');
+    expect(
+      () => checkObject(chain, createRequest({ a: 'x' })),
+      'The first plugin rejects the label a',
+    ).toThrow('no a');
+    expect(
+      () => checkObject(chain, createRequest({ b: 'x' })),
+      'The second plugin rejects the label b',
+    ).toThrow('no b');
   });
 
   it('validates an update that changes nothing (rule 6)', () => {
     const request = createRequest({ a: 'x' }, { operation: 'UPDATE' });
     const update = { ...request, oldObject: request.object as never };
-    expect(() => checkObject([new FakePlugins().rejecting('a')], update)).toThrow('no a');
+    expect(
+      () => checkObject([new FakePlugins().rejecting('a')], update),
+      'no-a handles this request, and rejects the label a',
+    ).toThrow('no a');
   });
 
   it('validates a request that has no object (rule 6)', () => {
@@ -54,7 +81,7 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('team')];
     checkObject(chain, { ...request, operation: 'DELETE' });
     checkObject(chain, { ...request, operation: 'CONNECT' });
-    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
+    expectCalls(plugins, 'no-team handles both the DELETE and the CONNECT request').toEqual([
       'no-team sees no labels',
       'no-team sees no labels',
     ]);
