@@ -7,6 +7,7 @@ import {
   type Stored,
   type User,
 } from 'course/kit';
+import { type Assertion, expect } from 'vitest';
 import type {
   Claims,
   GetSecret,
@@ -40,6 +41,11 @@ export function outcomeOf(call: () => unknown): unknown {
 /** Like `outcomeOf`, but for one result of a batch. */
 export function batchOutcomeOf(outcome: { value: unknown } | { error: Error }): unknown {
   return 'error' in outcome ? describeError(outcome.error) : outcome.value;
+}
+
+/** Returns an `expect` for a result of `outcomeOf`. */
+export function expectOutcome(outcome: unknown, note = ''): Assertion<unknown> {
+  return expect(outcome, `${note} Compared: what the call returns or throws`);
 }
 
 function describeError(error: Error): string {

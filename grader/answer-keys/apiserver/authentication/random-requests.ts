@@ -34,9 +34,9 @@ const certificateOptions: CredentialOption[] = [
 
 const authorizationOptions: CredentialOption[] = [
   ['no header', undefined, undefined],
-  ['Basic YTpi', 'Basic YTpi', undefined],
+  ['a Basic header', 'Basic YTpi', undefined],
   ['an empty token', 'Bearer ', undefined],
-  ['Bearer nonsense', 'Bearer nonsense', 'wrong'],
+  ['an unknown token', 'Bearer nonsense', 'wrong'],
   ['a valid service account token', `Bearer ${signToken(claims())}`, webUser.name],
   ['an expired service account token', `bearer ${signToken(claims({ exp: 1 }))}`, 'wrong'],
   ['a token from an unknown issuer', `Bearer ${signToken(claims({ iss: 'x' }))}`, 'wrong'],
@@ -62,9 +62,7 @@ export const anyRequest: fc.Arbitrary<RandomRequest> = fc
       },
       anonymous,
       worth: [certificateOutcome, tokenOutcome],
-      ...printedAs(
-        `${certificateLabel}, ${headerLabel}, anonymous ${anonymous ? 'allowed' : 'not allowed'}`,
-      ),
+      ...printedAs(`${certificateLabel} and ${headerLabel}, and anonymous is ${anonymous}`),
     }),
   );
 

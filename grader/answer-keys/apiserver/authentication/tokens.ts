@@ -77,18 +77,13 @@ function toBytes(value: bigint): Uint8Array {
   return Uint8Array.from(digits.match(/../g)!, (pair) => Number.parseInt(pair, 16));
 }
 
-/**
- * Decodes a token's header and claims for a failure message. Anything that isn't a JWT is just
- * quoted.
- */
+/** Describes a token's issuer, times and audience for a failure message. */
 export function describeToken(text: string): string {
   try {
-    const [header, claims] = text
-      .split('.')
-      .slice(0, 2)
-      .map((part) => utf8(fromBase64url(part)));
-    return `header ${JSON.stringify(JSON.parse(header!))}, claims ${JSON.stringify(JSON.parse(claims!))}`;
+    const { 'kubernetes.io': _, ...claims } = JSON.parse(utf8(fromBase64url(text.split('.')[1]!)));
+    const fields = Object.entries(claims).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+    return `The token has ${fields.join(', ') || 'no iss'}.`;
   } catch {
-    return JSON.stringify(text);
+    return 'readToken returns undefined for this string.';
   }
 }

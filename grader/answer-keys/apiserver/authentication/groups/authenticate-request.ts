@@ -12,6 +12,7 @@ import {
   createSecretGetter,
   createTokenConfig,
   createTokenSecret,
+  expectOutcome,
   now,
   outcomeOf,
   user,
@@ -22,6 +23,8 @@ import { signToken } from '../tokens.ts';
 import { nameOf, noCredentials } from './fake-authenticators.ts';
 
 const unauthorized = 'throws ApiError 401 Unauthorized';
+
+const userName = "Compared: the user's name, or what the call throws";
 
 /** Tests `authenticateRequest`, which combines all the authenticators (rule 16). */
 export function testAuthenticateRequest(): void {
@@ -47,7 +50,10 @@ export function testAuthenticateRequest(): void {
   }
 
   it('authenticates a client certificate (rule 16)', () => {
-    expect(authenticateWith({ headers: {}, clientCertificate: ann })).toMatchObject({
+    expectOutcome(
+      authenticateWith({ headers: {}, clientCertificate: ann }),
+      "The request has ann's valid certificate and no token.",
+    ).toMatchObject({
       name: 'ann',
       groups: ['dev', 'ops', 'system:authenticated'],
     });
@@ -58,39 +64,59 @@ export function testAuthenticateRequest(): void {
       { headers: {}, clientCertificate: ann },
       { authorities: [formerAuthority, authority] },
     );
-    expect(nameOf(outcome), 'the first of two authorities has expired').toBe('ann');
+    expect(
+      nameOf(outcome),
+      `ann's certificate is from the second of two authorities. ${userName}`,
+    ).toBe('ann');
   });
 
   it('authenticates a service account token (rule 16)', () => {
-    expect(authenticateWith({ headers: bearer(signToken(claims())) })).toEqual({
+    expectOutcome(
+      authenticateWith({ headers: bearer(signToken(claims())) }),
+      'The request has a valid service account token and no certificate.',
+    ).toEqual({
       ...webUser,
       groups: [...webUser.groups, 'system:authenticated'],
     });
   });
 
   it('authenticates a bootstrap token (rule 16)', () => {
-    expect(authenticateWith({ headers: bearer(bootstrapToken) })).toEqual(
-      user('system:bootstrap:abcdef', 'system:bootstrappers', 'system:authenticated'),
-    );
+    expectOutcome(
+      authenticateWith({ headers: bearer(bootstrapToken) }),
+      'The request has a valid bootstrap token, and bootstrapSecrets is set.',
+    ).toEqual(user('system:bootstrap:abcdef', 'system:bootstrappers', 'system:authenticated'));
   });
 
   it("treats a request with no credentials as anonymous, if that's allowed (rules 6 and 16)", () => {
-    expect(authenticateWith(noCredentials)).toEqual(
-      user('system:anonymous', 'system:unauthenticated'),
-    );
-    expect(authenticateWith(noCredentials, { anonymous: false })).toBe(unauthorized);
+    expectOutcome(
+      authenticateWith(noCredentials),
+      'The request has no credentials, and anonymous is true.',
+    ).toEqual(user('system:anonymous', 'system:unauthenticated'));
+    expectOutcome(
+      authenticateWith(noCredentials, { anonymous: false }),
+      'The request has no credentials, and anonymous is false.',
+    ).toBe(unauthorized);
   });
 
   it('prefers a certificate to a token (rule 16)', () => {
     const both = { headers: bearer(bootstrapToken), clientCertificate: ann };
-    expect(authenticateWith(both)).toMatchObject({ name: 'ann' });
+    expectOutcome(
+      authenticateWith(both),
+      "The request has ann's certificate and a bootstrap token. Both are valid.",
+    ).toMatchObject({ name: 'ann' });
   });
 
   it('accepts a request if only one of its two credentials is valid (rules 2 and 16)', () => {
     const badToken = { headers: bearer('nonsense'), clientCertificate: ann };
-    expect(authenticateWith(badToken)).toMatchObject({ name: 'ann' });
+    expectOutcome(
+      authenticateWith(badToken),
+      "Rules 16 and 2: The request has ann's valid certificate and an invalid token.",
+    ).toMatchObject({ name: 'ann' });
     const badCertificate = { headers: bearer(bootstrapToken), clientCertificate: forged };
-    expect(authenticateWith(badCertificate)).toMatchObject({ name: 'system:bootstrap:abcdef' });
+    expectOutcome(
+      authenticateWith(badCertificate),
+      'Rules 16 and 2: The request has a forged certificate and a valid bootstrap token.',
+    ).toMatchObject({ name: 'system:bootstrap:abcdef' });
   });
 
   it('responds with 401 to a lone invalid credential, even if anonymous is allowed (rules 7 and 16)', () => {
@@ -103,45 +129,59 @@ export function testAuthenticateRequest(): void {
       'an invalid bootstrap token': { headers: bearer(bootstrapToken.replace('0', 'x')) },
     };
     for (const [description, credentials] of Object.entries(invalidCredentials))
-      expect(authenticateWith(credentials), description).toBe(unauthorized);
+      expectOutcome(
+        authenticateWith(credentials),
+        `The request's only credential is ${description}.`,
+      ).toBe(unauthorized);
   });
 
   it("doesn't treat a header without a bearer token as a credential (rules 9 and 16)", () => {
     for (const header of ['Basic YTpi', 'Bearer ']) {
       const headers = { authorization: [header] };
-      expect(nameOf(authenticateWith({ headers })), JSON.stringify(header)).toBe(
-        'system:anonymous',
-      );
       expect(
+        nameOf(authenticateWith({ headers })),
+        `The request has only the authorization header "${header}", and anonymous is true. ${userName}`,
+      ).toBe('system:anonymous');
+      expectOutcome(
         authenticateWith({ headers, clientCertificate: forged }),
-        'with a forged certificate',
+        'Rules 7 and 16: The request has a forged certificate and no bearer token.',
       ).toBe(unauthorized);
     }
   });
 
   it('accepts a valid credential with anonymous access and bootstrap tokens disabled (rule 16)', () => {
     const strict = { anonymous: false, bootstrapSecrets: undefined };
-    expect(nameOf(authenticateWith({ headers: {}, clientCertificate: ann }, strict))).toBe('ann');
-    expect(nameOf(authenticateWith({ headers: bearer(signToken(claims())) }, strict))).toBe(
-      webUser.name,
-    );
+    expect(
+      nameOf(authenticateWith({ headers: {}, clientCertificate: ann }, strict)),
+      `The request has ann's valid certificate. ${userName}`,
+    ).toBe('ann');
+    expect(
+      nameOf(authenticateWith({ headers: bearer(signToken(claims())) }, strict)),
+      `The request has a valid service account token, and bootstrapSecrets isn't set. ${userName}`,
+    ).toBe(webUser.name);
   });
 
   it('prefers a certificate to a service account token (rule 16)', () => {
     const headers = bearer(signToken(claims()));
-    expect(nameOf(authenticateWith({ headers, clientCertificate: ann }))).toBe('ann');
+    expect(
+      nameOf(authenticateWith({ headers, clientCertificate: ann })),
+      `The request has ann's certificate and a service account token. Both are valid. ${userName}`,
+    ).toBe('ann');
     expect(
       nameOf(authenticateWith({ headers, clientCertificate: forged })),
-      'the certificate is forged',
+      `The request has a forged certificate and a valid service account token. ${userName}`,
     ).toBe(webUser.name);
   });
 
   it("rejects a bootstrap token if it has expired or they're disabled (rules 10 and 16)", () => {
     const joiningNode = { headers: bearer(bootstrapToken) };
-    expect(authenticateWith(joiningNode, {}, now + 60_000), 'it has expired').toBe(unauthorized);
-    expect(
+    expectOutcome(
+      authenticateWith(joiningNode, {}, now + 60_000),
+      "Rules 16 and 10: The request's bootstrap token expires exactly now, so authenticateBootstrapToken rejects it.",
+    ).toBe(unauthorized);
+    expectOutcome(
       authenticateWith(joiningNode, { bootstrapSecrets: undefined }),
-      'bootstrap tokens are disabled',
+      "Rules 16 and 10: The request has a bootstrap token, but bootstrapSecrets isn't set.",
     ).toBe(unauthorized);
   });
 
@@ -154,7 +194,9 @@ export function testAuthenticateRequest(): void {
       ]);
       const outcomes = batch(authenticateRequest, calls).map(batchOutcomeOf);
       for (const [i, request] of requests.entries())
-        expect(nameOf(outcomes[i]), String(request)).toBe(expectedOutcome(request));
+        expect(nameOf(outcomes[i]), `Rule 16: The request has ${request}. ${userName}`).toBe(
+          expectedOutcome(request),
+        );
     });
     fc.assert(property, { numRuns: 1 });
   });

@@ -1,7 +1,7 @@
 import type { User } from 'course/kit';
 import { expect, it } from 'vitest';
 import { union } from '#exercise/apiserver/authentication';
-import { now, outcomeOf, user } from '../fixtures.ts';
+import { expectOutcome, now, outcomeOf, user } from '../fixtures.ts';
 import {
   errorMessageOf,
   fails,
@@ -9,6 +9,7 @@ import {
   rejected,
   rejects,
   silent,
+  thrownMessage,
   unavailable,
 } from './fake-authenticators.ts';
 
@@ -21,8 +22,14 @@ export function testChain(): void {
       return result;
     };
     const chain = [noted('a'), noted('b', user('bob')), noted('c', user('carl'))];
-    expect(union(chain, 'x', now)).toEqual(user('bob'));
-    expect(calls, 'which authenticators were called').toEqual(['a', 'b']);
+    expect(
+      union(chain, 'x', now),
+      'Rules 1 and 2: The three authenticators return undefined, bob and carl',
+    ).toEqual(user('bob'));
+    expect(
+      calls,
+      'The chain is a, b, c, and b returns a user. Compared: the authenticators that you called',
+    ).toEqual(['a', 'b']);
   });
 
   it('moves on when an authenticator returns undefined (rule 2)', () => {
@@ -43,7 +50,7 @@ export function testChain(): void {
       return undefined;
     };
     union([noted, noted], 'x', 5);
-    expect(calls).toEqual([
+    expect(calls, 'Compared: the arguments that each authenticator received').toEqual([
       ['x', 5],
       ['x', 5],
     ]);
@@ -51,44 +58,55 @@ export function testChain(): void {
 
   it('returns undefined if every authenticator does (rule 3)', () => {
     expect(union([silent, silent], 'x', now)).toBeUndefined();
-    expect(union([], 'x', now), 'no authenticators').toBeUndefined();
+    expect(union([], 'x', now), 'There are no authenticators').toBeUndefined();
   });
 
   it('throws a CredentialError if one authenticator does and none recognizes the user (rule 3)', () => {
-    expect(outcomeOf(() => union([rejects('forged'), silent], 'x', now))).toBe(rejected);
-    expect(outcomeOf(() => union([silent, rejects('forged')], 'x', now))).toBe(rejected);
+    expectOutcome(
+      outcomeOf(() => union([rejects('forged'), silent], 'x', now)),
+      'One authenticator throws a CredentialError, and the other returns undefined.',
+    ).toBe(rejected);
+    expectOutcome(
+      outcomeOf(() => union([silent, rejects('forged')], 'x', now)),
+      'One authenticator throws a CredentialError, and the other returns undefined.',
+    ).toBe(rejected);
     const outcome = outcomeOf(() => union([rejects(''), silent], 'x', now));
-    expect(String(outcome), 'an authenticator threw a CredentialError without a message').toMatch(
-      /^throws CredentialError/,
-    );
+    expectOutcome(
+      String(outcome),
+      'An authenticator throws a CredentialError whose message is empty.',
+    ).toMatch(/^throws CredentialError/);
   });
 
   it("includes every authenticator's message in the CredentialError (rule 3)", () => {
     const message = errorMessageOf(() =>
       union([rejects('is forged'), silent, rejects('is old'), rejects('is odd')], 'x', now),
     );
-    expect(message).toContain('is forged');
-    expect(message).toContain('is old');
-    expect(message).toContain('is odd');
+    expect(message, thrownMessage).toContain('is forged');
+    expect(message, thrownMessage).toContain('is old');
+    expect(message, thrownMessage).toContain('is odd');
   });
 
   it("immediately propagates an error that isn't a CredentialError (rule 4)", () => {
     const calls: string[] = [];
     const late = () => {
-      calls.push('the next');
+      calls.push('late');
       return user('ann');
     };
-    expect(errorMessageOf(() => union([silent, fails, late], 'x', now))).toBe(
-      "the database isn't responding",
-    );
-    expect(calls, 'called after the error').toEqual([]);
     expect(
-      errorMessageOf(() => union([rejects('forged'), fails, late], 'x', now)),
-      'an invalid credential, then an unresponsive database',
+      errorMessageOf(() => union([silent, fails, late], 'x', now)),
+      `The second authenticator throws a RangeError. ${thrownMessage}`,
     ).toBe("the database isn't responding");
     expect(
+      calls,
+      'The second authenticator throws a RangeError. Compared: the authenticators that you called after it',
+    ).toEqual([]);
+    expect(
+      errorMessageOf(() => union([rejects('forged'), fails, late], 'x', now)),
+      `The first authenticator throws a CredentialError, and the second a RangeError. ${thrownMessage}`,
+    ).toBe("the database isn't responding");
+    expectOutcome(
       outcomeOf(() => union([unavailable], 'x', now)),
-      "an ApiError isn't a CredentialError",
+      "The authenticator throws an ApiError, which isn't a CredentialError.",
     ).toBe('throws ApiError 503 ServiceUnavailable');
   });
 }

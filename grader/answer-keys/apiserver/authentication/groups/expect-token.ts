@@ -1,7 +1,7 @@
-import { expect } from 'vitest';
+import type { Assertion } from 'vitest';
 import { authenticateServiceAccount } from '#exercise/apiserver/authentication';
 import { batch } from '#suite';
-import { batchOutcomeOf, createTokenConfig, now, outcomeOf } from '../fixtures.ts';
+import { batchOutcomeOf, createTokenConfig, expectOutcome, now, outcomeOf } from '../fixtures.ts';
 import { describeToken } from '../tokens.ts';
 
 /**
@@ -10,22 +10,19 @@ import { describeToken } from '../tokens.ts';
  */
 export function expectToken(
   text: string,
-  { why = 'a token', config = createTokenConfig(), at = now } = {},
-) {
+  { why = '', config = createTokenConfig(), at = now } = {},
+): Assertion<unknown> {
   const outcome = outcomeOf(() => authenticateServiceAccount(config, text, at));
-  return expect(outcome, `${why}: ${describeToken(text)}`);
+  return expectOutcome(outcome, `${why} ${describeToken(text)}`);
 }
 
 /** Expects the same outcome for all of these tokens, using a single round trip to the sandbox. */
-export function expectAllTokens(
-  outcome: unknown,
-  tokens: readonly (readonly [text: string, why: string])[],
-): void {
+export function expectAllTokens(outcome: unknown, tokens: readonly string[], why = ''): void {
   const config = createTokenConfig();
   const outcomes = batch(
     authenticateServiceAccount,
-    tokens.map(([text]) => [config, text, now]),
+    tokens.map((text) => [config, text, now]),
   );
-  for (const [i, [text, why]] of tokens.entries())
-    expect(batchOutcomeOf(outcomes[i]!), `${why}: ${describeToken(text)}`).toBe(outcome);
+  for (const [i, text] of tokens.entries())
+    expectOutcome(batchOutcomeOf(outcomes[i]!), `${why} ${describeToken(text)}`).toBe(outcome);
 }

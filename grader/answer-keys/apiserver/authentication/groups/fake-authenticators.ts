@@ -16,8 +16,8 @@ export const noCredentials: Credentials = { headers: {} };
 
 /** Creates an authenticator that recognizes this user. */
 export function recognizes(name: string, ...groups: string[]): () => User {
-  const known = () => user(name, ...groups);
-  return known;
+  const knowsUser = () => user(name, ...groups);
+  return knowsUser;
 }
 
 /** An authenticator that doesn't recognize the credential. */
@@ -25,10 +25,10 @@ export const silent = () => undefined;
 
 /** Creates an authenticator that rejects the credential. */
 export function rejects(message: string): () => never {
-  const refusing = () => {
+  const wrong = () => {
     throw new CredentialError(message);
   };
-  return refusing;
+  return wrong;
 }
 
 /** An authenticator whose backend is down. */
@@ -52,10 +52,14 @@ export function nameOf(outcome: unknown): unknown {
   return (outcome as User | undefined)?.name ?? outcome;
 }
 
+/** Tells the learner that an assertion is about a result of `errorMessageOf`. */
+export const thrownMessage = 'Compared: the message of the error that the call throws';
+
 /** Returns the message of the error that a call throws. */
 export function errorMessageOf(call: () => unknown): string {
   try {
-    return `nothing thrown, but returned: ${JSON.stringify(call())}`;
+    call();
+    return '(no error was thrown)';
   } catch (error) {
     if ((error as Error).name === 'NotImplemented') throw error;
     return (error as Error).message;
