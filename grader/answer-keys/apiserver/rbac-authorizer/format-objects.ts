@@ -2,28 +2,27 @@ import type { PolicyRule, RequestAttributes, RoleBinding } from 'course/kit';
 import { formatRuleSet } from './model.ts';
 import type { RbacObjects } from './objects.ts';
 
-/** Formats a cluster with one line per object, for the failure message of a random test. */
+/** Formats a cluster with one line per object, for failure messages. */
 export function formatCluster(cluster: RbacObjects): string {
   const { roles = [], clusterRoles = [], roleBindings = [], clusterRoleBindings = [] } = cluster;
   return [
+    ...roleBindings.map((each) => formatBinding('RoleBinding', each)),
+    ...clusterRoleBindings.map((each) => formatBinding('ClusterRoleBinding', each)),
     ...roles.map(({ metadata, rules }) => formatRole(`Role ${formatKey(metadata)}`, rules)),
     ...clusterRoles.map(({ metadata, rules }) =>
       formatRole(`ClusterRole ${formatKey(metadata)}`, rules),
     ),
-    ...roleBindings.map((each) => formatBinding('RoleBinding', each)),
-    ...clusterRoleBindings.map((each) => formatBinding('ClusterRoleBinding', each)),
   ].join('\n');
 }
 
-/**
- * Formats a request as `ann (devs): get jobs/scale named 'web', group 'batch', namespace 'dev'`.
- */
+/** Formats a request as `ann (in devs): get jobs/scale, apiGroup 'batch', namespace 'dev'`. */
 export function formatRequest(attributes: RequestAttributes): string {
   const { user, verb, path, apiGroup, resource, subresource, name, namespace } = attributes;
-  const caller = `${user.name} (${user.groups.join(', ')})`;
+  const caller = user.groups.length > 0 ? `${user.name} (in ${user.groups.join(', ')})` : user.name;
   if (!attributes.isResourceRequest) return `${caller}: ${verb} ${path}`;
   const fullResource = subresource ? `${resource}/${subresource}` : resource;
-  return `${caller}: ${verb} ${fullResource} named '${name}', group '${apiGroup}', namespace '${namespace}'`;
+  const details = `${name && ` named '${name}'`}${apiGroup && `, apiGroup '${apiGroup}'`}`;
+  return `${caller}: ${verb} ${fullResource}${details}, namespace '${namespace}'`;
 }
 
 export function formatRules(rules: readonly PolicyRule[]): string {
@@ -36,7 +35,7 @@ function formatKey(metadata: { namespace?: string; name?: string } = {}): string
 }
 
 function formatRole(title: string, rules: readonly PolicyRule[] = []): string {
-  return `${title}: ${formatRules(rules)}`;
+  return `${title}: ${formatRules(rules) || 'no rules'}`;
 }
 
 function formatBinding(

@@ -28,14 +28,14 @@ function wildcardLookalikes(word: string): [entry: string, word: string][] {
 }
 
 const verbCases = pairs(verbs).map(([entry, verb]) => ({
-  why: `rule 1: the verb ${entry} isn't ${verb}`,
+  why: `Rule 1: The verb ${entry} isn't ${verb}`,
   rule: allow(entry, 'pods'),
   requestInfo: request(verb, 'pods'),
 }));
 
 const groupCases = [...pairs(groups), ...wildcardLookalikes('apps.example.com')].map(
   ([entry, apiGroup]) => ({
-    why: `rule 1: the group '${entry}' isn't '${apiGroup}'`,
+    why: `Rule 1: The group '${entry}' isn't '${apiGroup}'`,
     rule: allow('get', 'pods', { apiGroups: [entry] }),
     requestInfo: request('get', 'pods', { apiGroup }),
   }),
@@ -47,14 +47,14 @@ const patterns = [
 ];
 
 const resourceCases = [...pairs(resources), ...patterns].map(([entry = '', resource = '']) => ({
-  why: `rules 3 and 4: ${entry} doesn't match ${resource}`,
+  why: `${`${entry}${resource}`.includes('/') ? 'Rules 3 and 4' : 'Rule 1'}: The entry ${entry} doesn't match ${resource}`,
   rule: allow('get', entry),
   requestInfo: request('get', resource),
 }));
 
 const nameCases = [...pairs(names), ...wildcardLookalikes('web-0.example.com')].map(
   ([entry, name]) => ({
-    why: `rule 5: the name '${entry}' isn't '${name}'`,
+    why: `Rule 5: The name '${entry}' isn't '${name}'`,
     rule: allow('get', 'pods', { resourceNames: [entry] }),
     requestInfo: request('get', 'pods', { name }),
   }),

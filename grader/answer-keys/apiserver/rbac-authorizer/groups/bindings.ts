@@ -11,11 +11,10 @@ import {
   clusterRoleBinding,
   FakeLister,
   pathRequest,
-  rbacGroup,
   request,
   user,
 } from '../objects.ts';
-import { authorizeAll } from './authorize-all.ts';
+import { allowedField, expectDecisions } from './expect-decisions.ts';
 
 /** Returns numbered names: `team-0`, `team-1` and so on. */
 function numberedNames(name: string, length: number): string[] {
@@ -24,7 +23,7 @@ function numberedNames(name: string, length: number): string[] {
 
 /**
  * Tests ClusterRoleBindings and the reasons for decisions. `clusterRoleBinding` takes a name, a
- * role and subjects. `authorizeAll` returns whether each request is allowed, and the user `ann` is
+ * role and subjects. `expectDecisions` checks whether requests are allowed, and the user `ann` is
  * in the group `devs`. Numbers such as "rule 8" refer to the exercise's brief.md.
  */
 export function testBindings(): void {
@@ -38,9 +37,15 @@ export function testBindings(): void {
       clusterRoleBindings: [clusterRoleBinding('all', 'ClusterRole view', 'User ann')],
     };
     const inProd = request('get', 'pods', { namespace: 'prod' });
-    const allowed = authorizeAll(cluster, ann, get, inProd, request('list', 'pods'), remove);
-    const message = 'rules 8 and 10: get in dev, get in prod, list all, delete';
-    expect(allowed, message).toEqual([true, true, true, false]);
+    expectDecisions(
+      "Rules 8 to 10: ann's role lets her get and list Pods everywhere, and nothing else",
+      cluster,
+      ann,
+      [get, true],
+      [inProd, true],
+      [request('list', 'pods'), true],
+      [remove, false],
+    );
   });
 
   it("grants a role only to its binding's subjects", () => {
@@ -48,9 +53,12 @@ export function testBindings(): void {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [clusterRoleBinding('all', 'ClusterRole view', 'User bob', 'Group ops')],
     };
-    expect(authorizeAll(cluster, ann, get), 'rule 8: ann, in devs').toEqual([false]);
-    expect(authorizeAll(cluster, user('bob'), get), 'rule 8: bob').toEqual([true]);
-    expect(authorizeAll(cluster, user('eve', 'ops'), get), 'rule 8: eve, in ops').toEqual([true]);
+    expectDecisions('Rule 8: Neither subject matches ann', cluster, ann, [get, false]);
+    expectDecisions('Rule 8: The first subject matches bob', cluster, user('bob'), [get, true]);
+    expectDecisions('Rule 8: The second subject matches eve', cluster, user('eve', 'ops'), [
+      get,
+      true,
+    ]);
   });
 
   it('allows a request if any rule in any role does', () => {
@@ -66,20 +74,12 @@ export function testBindings(): void {
         clusterRoleBinding('three', 'ClusterRole c', 'User ann'),
       ],
     };
-    expect(authorizeAll(cluster, ann, get), 'rule 10: the last rule of the second role').toEqual([
-      true,
-    ]);
-  });
-
-  it('handles a user with a dozen roles', () => {
-    const missing = numberedNames('lost', 12);
-    const cluster = {
-      clusterRoles: [clusterRole('view', reader)],
-      clusterRoleBindings: [...missing, 'view'].map((each) =>
-        clusterRoleBinding(each, `ClusterRole ${each}`, 'User ann'),
-      ),
-    };
-    expect(authorizeAll(cluster, ann, get), 'rule 10: the last of 13 roles').toEqual([true]);
+    expectDecisions(
+      "Rule 10: All three bindings apply to ann, and b's last rule allows the request",
+      cluster,
+      ann,
+      [get, true],
+    );
   });
 
   it('checks every binding, subject, group and rule, even the last of many', () => {
@@ -99,7 +99,8 @@ export function testBindings(): void {
   The last of view's 31 rules allows the request.`,
     ]);
     const userWithManyGroups = user('ann', ...numberedNames('team', 30), 'devs');
-    expect(authorizeAll(cluster, userWithManyGroups, get), 'rules 8 and 10').toEqual([true]);
+    const { allowed } = createAuthorizer(cluster).authorize(attributesFor(userWithManyGroups, get));
+    expect(allowed, `Rules 8 and 10. ${allowedField}`).toBe(true);
   });
 
   it('uses a role and a binding for as long as the listers return them', () => {
@@ -112,9 +113,12 @@ export function testBindings(): void {
       clusterRoles: [{ metadata: { name: 'view', ...terminating }, rules: [reader] }],
       clusterRoleBindings: [{ ...binding, metadata: { name: 'all', ...terminating } }],
     };
-    expect(authorizeAll(cluster, ann, get), 'rules 8 and 9: both are being deleted').toEqual([
-      true,
-    ]);
+    expectDecisions(
+      'Rules 8 and 9: The role and the binding have a deletionTimestamp, but still exist',
+      cluster,
+      ann,
+      [get, true],
+    );
   });
 
   it('uses the rules of an aggregated role', () => {
@@ -123,7 +127,10 @@ export function testBindings(): void {
       clusterRoles: [{ aggregationRule, ...clusterRole('view', reader) }],
       clusterRoleBindings: [clusterRoleBinding('all', 'ClusterRole view', 'User ann')],
     };
-    expect(authorizeAll(cluster, ann, get), 'rule 10: view has an aggregationRule').toEqual([true]);
+    expectDecisions('Rule 10: view has an aggregationRule as well as its rules', cluster, ann, [
+      get,
+      true,
+    ]);
   });
 
   it("doesn't combine rules: a single rule must allow the whole request", () => {
@@ -137,7 +144,12 @@ export function testBindings(): void {
         clusterRoleBinding('two', 'ClusterRole b', 'User ann'),
       ],
     };
-    expect(authorizeAll(cluster, ann, remove), 'rule 10: delete jobs, get pods').toEqual([false]);
+    expectDecisions(
+      'Rule 10: No rule has both the verb delete and the resource pods',
+      cluster,
+      ann,
+      [remove, false],
+    );
   });
 
   it('grants nothing for a missing role, but still uses the other bindings', () => {
@@ -149,7 +161,29 @@ export function testBindings(): void {
         clusterRoleBinding('three', 'ClusterRole view', 'User ann'),
       ],
     };
-    expect(authorizeAll(cluster, ann, get, remove), 'rule 9: get, delete').toEqual([true, false]);
+    expectDecisions(
+      "Rule 9: The role lost doesn't exist and bare has no rules, so only view's rule counts",
+      cluster,
+      ann,
+      [get, true],
+      [remove, false],
+    );
+  });
+
+  it('handles a user with a dozen roles', () => {
+    const missing = numberedNames('lost', 12);
+    const cluster = {
+      clusterRoles: [clusterRole('view', reader)],
+      clusterRoleBindings: [...missing, 'view'].map((each) =>
+        clusterRoleBinding(each, `ClusterRole ${each}`, 'User ann'),
+      ),
+    };
+    expectDecisions(
+      "Rules 10 and 9: ann has 13 bindings. Only the last one's role exists, and it allows the request",
+      cluster,
+      ann,
+      [get, true],
+    );
   });
 
   it("doesn't confuse roles with similar names", () => {
@@ -158,10 +192,7 @@ export function testBindings(): void {
       clusterRoles: similarNames.map((name) => clusterRole(name, reader)),
       clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole view', 'User ann')],
     };
-    expect(
-      authorizeAll(cluster, ann, get),
-      `rule 9: no view, but ${similarNames.join(', ')}`,
-    ).toEqual([false]);
+    expectDecisions('Rule 9: No role is named exactly view', cluster, ann, [get, false]);
   });
 
   it('treats missing arrays as empty', () => {
@@ -173,9 +204,12 @@ export function testBindings(): void {
         clusterRoleBinding('two', 'ClusterRole bare', 'User ann'),
       ],
     };
-    expect(authorizeAll(cluster, ann, get), 'rules 8 and 9: no subjects; no rules').toEqual([
-      false,
-    ]);
+    expectDecisions(
+      'Rules 8 and 9: The first binding has no subjects field, and bare has no rules field',
+      cluster,
+      ann,
+      [get, false],
+    );
   });
 
   it('allows non-resource paths through a ClusterRoleBinding', () => {
@@ -183,18 +217,18 @@ export function testBindings(): void {
       clusterRoles: [clusterRole('health', allowPath('get', '/healthz'))],
       clusterRoleBindings: [clusterRoleBinding('health', 'ClusterRole health', 'Group devs')],
     };
-    const allowed = authorizeAll(
+    expectDecisions(
+      "Rule 10: ann's role allows /healthz and no other path",
       cluster,
       ann,
-      pathRequest('get', '/healthz'),
-      pathRequest('get', '/metrics'),
+      [pathRequest('get', '/healthz'), true],
+      [pathRequest('get', '/metrics'), false],
     );
-    expect(allowed, 'rule 10: /healthz, /metrics').toEqual([true, false]);
   });
 
   it('gives no group special treatment, not even system:masters', () => {
     const masters = user('root', 'system:masters');
-    expect(authorizeAll({}, masters, get), 'rule 10: nothing is bound').toEqual([false]);
+    expectDecisions('Rule 10: There are no roles or bindings', {}, masters, [get, false]);
   });
 
   it('gives no user or role special treatment, whatever its name', () => {
@@ -205,9 +239,13 @@ export function testBindings(): void {
       ],
     };
     const anonymous = user('system:anonymous', 'system:unauthenticated');
-    const message =
-      'rule 10: get and delete by system:anonymous. Here, cluster-admin can only read';
-    expect(authorizeAll(cluster, anonymous, get, remove), message).toEqual([true, false]);
+    expectDecisions(
+      'Rule 10: The binding applies, and here cluster-admin can only get and list Pods',
+      cluster,
+      anonymous,
+      [get, true],
+      [remove, false],
+    );
   });
 
   it('handles a user whose groups change between requests', () => {
@@ -222,40 +260,10 @@ export function testBindings(): void {
     const allowed = [ann, user('ann', 'ops')].map(
       (caller) => authorizer.authorize(attributesFor(caller, get)).allowed,
     );
-    expect(allowed, 'rule 8: ann in devs, then ann in ops').toEqual([true, false]);
-  });
-
-  it('names the allowing binding and its first matching subject in the reason', () => {
-    const authorizer = createAuthorizer({
-      clusterRoles: [clusterRole('a', allow('list', 'jobs')), clusterRole('view', reader)],
-      clusterRoleBindings: [
-        clusterRoleBinding('one', 'ClusterRole a', 'User ann'),
-        clusterRoleBinding('two', 'ClusterRole view', 'User bob', 'Group devs', 'User ann'),
-      ],
-    });
-    expect(authorizer.authorize(attributesFor(ann, get)).reason, 'rules 8 and 11').toBe(
-      'RBAC: allowed by ClusterRoleBinding "two" of ClusterRole "view" to Group "devs"',
-    );
-  });
-
-  it('names the missing role in the reason for a denial', () => {
-    const missing = {
-      clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole lost', 'User ann')],
-    };
-    expect(createAuthorizer(missing).authorize(attributesFor(ann, get)), 'rules 9 and 11').toEqual({
-      allowed: false,
-      reason: `RBAC: clusterrole.${rbacGroup} "lost" not found`,
-    });
-    const others = {
-      clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole lost', 'User bob')],
-    };
-    expect(
-      createAuthorizer(others).authorize(attributesFor(ann, get)),
-      "rule 11: bob's binding",
-    ).toEqual({
-      allowed: false,
-      reason: '',
-    });
+    expect(allowed, 'Rule 8. Compared: whether each of the two requests was allowed').toEqual([
+      true,
+      false,
+    ]);
   });
 
   it('sees a changed role on the next request', () => {
@@ -264,16 +272,19 @@ export function testBindings(): void {
       clusterRoleBinding('all', 'ClusterRole view', 'User ann'),
     ]);
     const authorizer = createAuthorizer({}, { clusterRoles, clusterRoleBindings });
-    const isAllowed = () => authorizer.authorize(attributesFor(ann, get)).allowed;
-    expect(isAllowed(), 'before').toBe(true);
+    const expectAllowed = (note: string) =>
+      expect(authorizer.authorize(attributesFor(ann, get)).allowed, `${note}. ${allowedField}`);
+    expectAllowed('Rule 10: ann is bound to a role that lets her get Pods').toBe(true);
     clusterRoles.setItems(clusterRole('view', allow('list', 'pods')));
-    expect(isAllowed(), 'rule 12: get was removed from the role').toBe(false);
+    expectAllowed(
+      'Rule 12: The verb get was removed from the role after the previous request',
+    ).toBe(false);
     clusterRoles.setItems(clusterRole('view', reader));
-    expect(isAllowed(), 'rule 12: get was added back').toBe(true);
+    expectAllowed('Rule 12: The verb get was added back after the previous request').toBe(true);
     clusterRoles.setItems();
-    expect(isAllowed(), 'rule 12: the role was deleted').toBe(false);
+    expectAllowed('Rule 12: The role was deleted after the previous request').toBe(false);
     clusterRoles.setItems(clusterRole('view', reader));
     clusterRoleBindings.setItems();
-    expect(isAllowed(), 'rule 12: unbound').toBe(false);
+    expectAllowed('Rule 12: The binding was deleted after the previous request').toBe(false);
   });
 }

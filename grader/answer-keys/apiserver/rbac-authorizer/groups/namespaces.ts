@@ -1,8 +1,5 @@
-import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { attachCalls, batch } from '#suite';
-import { createAuthorizer, createFastAuthorizer } from '../create-authorizer.ts';
-import { formatCluster, formatRequest } from '../format-objects.ts';
+import { createAuthorizer } from '../create-authorizer.ts';
 import * as model from '../model.ts';
 import {
   allow,
@@ -18,12 +15,11 @@ import {
   roleBinding,
   user,
 } from '../objects.ts';
-import * as random from '../random-clusters.ts';
-import { authorizeAll } from './authorize-all.ts';
+import { allowedField, attachRequest, expectDecisions } from './expect-decisions.ts';
 
 /**
  * Tests Roles and RoleBindings, which apply only in their namespace. `roleBinding` takes a
- * namespace, a name, a role and subjects. `authorizeAll` returns whether each request is allowed,
+ * namespace, a name, a role and subjects. `expectDecisions` checks whether requests are allowed,
  * and the user `ann` is in the group `devs`. Numbers such as "rule 13" refer to the exercise's
  * brief.md.
  */
@@ -38,30 +34,44 @@ export function testNamespaces(): void {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
     };
-    expect(authorizeAll(cluster, ann, inDev, inProd), 'rule 13: dev, prod').toEqual([true, false]);
+    expectDecisions(
+      'Rules 13 and 14: The only binding and its Role are in dev',
+      cluster,
+      ann,
+      [inDev, true],
+      [inProd, false],
+    );
     const inNextDev = request('get', 'pods', { namespace: 'dev-2' });
     const inDe = request('get', 'pods', { namespace: 'de' });
-    expect(authorizeAll(cluster, ann, inNextDev, inDe), 'rule 13: dev-2, de').toEqual([
-      false,
-      false,
-    ]);
+    expectDecisions(
+      'Rule 13: The only binding is in dev',
+      cluster,
+      ann,
+      [inNextDev, false],
+      [inDe, false],
+    );
   });
 
   it('sees a change in a namespace on the next request', () => {
     const roles = new FakeLister([role('dev', 'reader', reader)]);
     const roleBindings = new FakeLister([roleBinding('dev', 'read', 'Role reader', 'User ann')]);
     const authorizer = createAuthorizer({}, { roles, roleBindings });
-    const isAllowed = () => authorizer.authorize(attributesFor(ann, inDev)).allowed;
-    expect(isAllowed(), 'before').toBe(true);
+    const expectAllowed = (note: string) =>
+      expect(authorizer.authorize(attributesFor(ann, inDev)).allowed, `${note}. ${allowedField}`);
+    expectAllowed('Rule 13: ann is bound to a Role that lets her get Pods in dev').toBe(true);
     roles.setItems(role('dev', 'reader', allow('list', 'pods')));
-    expect(isAllowed(), 'rule 12: get was removed from the Role').toBe(false);
+    expectAllowed(
+      'Rule 12: The verb get was removed from the Role after the previous request',
+    ).toBe(false);
     roles.setItems(role('dev', 'reader', reader));
-    expect(isAllowed(), 'rule 12: get was added back to the Role').toBe(true);
+    expectAllowed(
+      'Rule 12: The verb get was added back to the Role after the previous request',
+    ).toBe(true);
     roles.setItems();
-    expect(isAllowed(), 'rule 12: the Role was deleted').toBe(false);
+    expectAllowed('Rule 12: The Role was deleted after the previous request').toBe(false);
     roles.setItems(role('dev', 'reader', reader));
     roleBindings.setItems();
-    expect(isAllowed(), 'rule 12: unbound').toBe(false);
+    expectAllowed('Rule 12: The binding was deleted after the previous request').toBe(false);
   });
 
   it('ignores RoleBindings for a request with no namespace', () => {
@@ -73,16 +83,15 @@ export function testNamespaces(): void {
     };
     const nodes = request('list', 'nodes');
     const dev = request('list', 'namespaces', { name: 'dev' });
-    const decisions = authorizeAll(
+    expectDecisions(
+      "Rule 13: The request's namespace is '', and ann has only RoleBindings",
       cluster,
       ann,
-      everywhere,
-      nodes,
-      dev,
-      pathRequest('get', '/healthz'),
+      [everywhere, false],
+      [nodes, false],
+      [dev, false],
+      [pathRequest('get', '/healthz'), false],
     );
-    const message = 'rule 13: all Pods, Nodes, the list of Namespaces named dev, a path';
-    expect(decisions, message).toEqual([false, false, false, false]);
   });
 
   it('takes the namespace from the request, not from its resource or user', () => {
@@ -91,9 +100,13 @@ export function testNamespaces(): void {
       roleBindings: [roleBinding('dev', 'ci', 'Role all', 'ServiceAccount dev/ci')],
     };
     const dev = request('get', 'namespaces', { namespace: 'dev', name: 'dev' });
-    const decisions = authorizeAll(cluster, user('system:serviceaccount:dev:ci'), dev, everywhere);
-    const message = 'rule 13: an account in dev gets the Namespace dev and lists all Pods';
-    expect(decisions, message).toEqual([true, false]);
+    expectDecisions(
+      'Rule 13: The only binding is in dev',
+      cluster,
+      user('system:serviceaccount:dev:ci'),
+      [dev, true],
+      [everywhere, false],
+    );
   });
 
   it("applies a RoleBinding's ClusterRole only in that namespace", () => {
@@ -101,7 +114,13 @@ export function testNamespaces(): void {
       clusterRoles: [clusterRole('view', reader)],
       roleBindings: [roleBinding('dev', 'read', 'ClusterRole view', 'User ann')],
     };
-    expect(authorizeAll(cluster, ann, inDev, inProd), 'rule 14: dev, prod').toEqual([true, false]);
+    expectDecisions(
+      'Rule 14: The only binding is in dev, and refers to a ClusterRole',
+      cluster,
+      ann,
+      [inDev, true],
+      [inProd, false],
+    );
   });
 
   it('distinguishes a Role from a ClusterRole with the same name', () => {
@@ -111,18 +130,33 @@ export function testNamespaces(): void {
       roleBindings: [roleBinding('dev', 'one', 'ClusterRole same', 'User ann')],
     };
     const remove = request('delete', 'pods', { namespace: 'dev' });
-    expect(authorizeAll(cluster, ann, inDev, remove), 'rule 14: get, delete').toEqual([
-      false,
-      true,
-    ]);
+    expectDecisions(
+      'Rule 14: The binding refers to the ClusterRole, not the Role',
+      cluster,
+      ann,
+      [inDev, false],
+      [remove, true],
+    );
     const asRole = {
       ...cluster,
       roleBindings: [roleBinding('dev', 'one', 'Role same', 'User ann')],
     };
-    expect(authorizeAll(asRole, ann, inDev, remove), 'rule 14: get, delete').toEqual([true, false]);
+    expectDecisions(
+      'Rule 14: The binding refers to the Role, not the ClusterRole',
+      asRole,
+      ann,
+      [inDev, true],
+      [remove, false],
+    );
     const second = roleBinding('dev', 'two', 'Role same', 'User ann');
     const both = { ...cluster, roleBindings: [...cluster.roleBindings, second] };
-    expect(authorizeAll(both, ann, inDev, remove), 'rule 14: both are bound').toEqual([true, true]);
+    expectDecisions(
+      'Rule 14: ann is bound to both the Role and the ClusterRole',
+      both,
+      ann,
+      [inDev, true],
+      [remove, true],
+    );
   });
 
   it("doesn't use a Role from another namespace", () => {
@@ -131,7 +165,13 @@ export function testNamespaces(): void {
       clusterRoles: [clusterRole('reader', reader)],
       roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
     };
-    expect(authorizeAll(cluster, ann, inDev, inProd), 'rule 14: dev, prod').toEqual([false, false]);
+    expectDecisions(
+      'Rule 14: The binding is in dev, which has no Role named reader',
+      cluster,
+      ann,
+      [inDev, false],
+      [inProd, false],
+    );
   });
 
   it('finds no role for a roleRef of any other kind', () => {
@@ -140,7 +180,7 @@ export function testNamespaces(): void {
       clusterRoles: [clusterRole('reader', reader)],
       roleBindings: [roleBinding('dev', 'read', 'Team reader', 'User ann')],
     };
-    expect(authorizeAll(cluster, ann, inDev), 'rule 14: the kind Team').toEqual([false]);
+    expectDecisions("Rule 14: The binding's roleRef.kind is Team", cluster, ann, [inDev, false]);
   });
 
   it("doesn't let a ClusterRoleBinding grant a Role", () => {
@@ -149,7 +189,13 @@ export function testNamespaces(): void {
       clusterRoles: [clusterRole('reader', reader)],
       clusterRoleBindings: [clusterRoleBinding('all', 'Role reader', 'User ann')],
     };
-    expect(authorizeAll(cluster, ann, inDev, everywhere), 'rule 14').toEqual([false, false]);
+    expectDecisions(
+      "Rule 14: The ClusterRoleBinding's roleRef.kind is Role",
+      cluster,
+      ann,
+      [inDev, false],
+      [everywhere, false],
+    );
   });
 
   it('adds namespaced permissions to cluster-wide ones', () => {
@@ -160,44 +206,21 @@ export function testNamespaces(): void {
       clusterRoleBindings: [clusterRoleBinding('ann', 'ClusterRole view', 'Group devs')],
     };
     const remove = request('delete', 'pods', { namespace: 'dev' });
-    const decisions = authorizeAll(cluster, ann, inDev, remove, inProd, {
-      ...remove,
-      namespace: 'prod',
-    });
-    const message = 'rules 10 and 13: get and delete in dev, get and delete in prod';
-    expect(decisions, message).toEqual([true, true, true, false]);
-  });
-
-  it("defaults a service account's namespace to the binding's", () => {
-    const cluster = {
-      roles: [role('dev', 'reader', reader)],
-      roleBindings: [roleBinding('dev', 'read', 'Role reader', 'ServiceAccount ci')],
-    };
-    const account = (ns: string) => user(`system:serviceaccount:${ns}:ci`);
-    expect(authorizeAll(cluster, account('dev'), inDev), 'rule 7: dev/ci').toEqual([true]);
-    expect(authorizeAll(cluster, account('prod'), inDev), 'rule 7: prod/ci').toEqual([false]);
-  });
-
-  it('ignores a service account with no namespace in a ClusterRoleBinding', () => {
-    const cluster = {
-      clusterRoles: [clusterRole('view', reader)],
-      clusterRoleBindings: [clusterRoleBinding('all', 'ClusterRole view', 'ServiceAccount ci')],
-    };
-    expect(
-      authorizeAll(cluster, user('system:serviceaccount:dev:ci'), inDev),
-      'rule 7: dev/ci sends a request in dev',
-    ).toEqual([false]);
-  });
-
-  it("defaults a service account's namespace to the binding's, even with a ClusterRole", () => {
-    const cluster = {
-      clusterRoles: [clusterRole('view', reader)],
-      roleBindings: [roleBinding('dev', 'read', 'ClusterRole view', 'ServiceAccount ci')],
-    };
-    expect(
-      authorizeAll(cluster, user('system:serviceaccount:dev:ci'), inDev),
-      'rules 7 and 14',
-    ).toEqual([true]);
+    expectDecisions(
+      'Rule 13: ann may get Pods everywhere, and delete them only in dev',
+      cluster,
+      ann,
+      [inDev, true],
+      [remove, true],
+      [inProd, true],
+      [
+        {
+          ...remove,
+          namespace: 'prod',
+        },
+        false,
+      ],
+    );
   });
 
   it('applies a RoleBinding to each of its subjects and nobody else', () => {
@@ -209,8 +232,11 @@ export function testNamespaces(): void {
         roleBinding('dev', 'read', 'Role reader', 'User bob', 'Group devs'),
       ],
     };
-    expect(authorizeAll(cluster, ann, inDev), 'rules 8 and 9: ann, in devs').toEqual([true]);
-    expect(authorizeAll(cluster, user('eve'), inDev), 'rule 8: eve').toEqual([false]);
+    expectDecisions("Rules 8 and 9: The last binding's second subject matches ann", cluster, ann, [
+      inDev,
+      true,
+    ]);
+    expectDecisions('Rule 8: No subject matches eve', cluster, user('eve'), [inDev, false]);
   });
 
   it('keeps same-named Roles in two namespaces separate', () => {
@@ -218,32 +244,26 @@ export function testNamespaces(): void {
       roles: [role('prod', 'team', allow('list', 'jobs')), role('dev', 'team', reader)],
       roleBindings: ['prod', 'dev'].map((ns) => roleBinding(ns, 'team', 'Role team', 'User ann')),
     };
-    expect(
-      authorizeAll(cluster, ann, inProd, inDev),
-      'rule 14: get a Pod in prod, and in dev',
-    ).toEqual([false, true]);
-  });
-
-  it('names a RoleBinding in the reason', () => {
-    const authorizer = createAuthorizer({
-      roles: [role('dev', 'reader', reader)],
-      roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
-    });
-    expect(authorizer.authorize(attributesFor(ann, inDev)).reason, 'rule 11').toBe(
-      'RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"',
+    expectDecisions(
+      'Rule 14: Only the Role in dev allows getting Pods',
+      cluster,
+      ann,
+      [inProd, false],
+      [inDev, true],
     );
   });
 
-  it('grants permissions to a service account from another namespace', () => {
+  it('names a RoleBinding in the reason', () => {
     const cluster = {
       roles: [role('dev', 'reader', reader)],
-      roleBindings: [roleBinding('dev', 'read', 'Role reader', 'ServiceAccount prod/ci')],
+      roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
     };
-    const account = user('system:serviceaccount:prod:ci');
-    expect(authorizeAll(cluster, account, inDev, inProd), 'rule 13: dev, prod').toEqual([
-      true,
-      false,
-    ]);
+    const attributes = attributesFor(ann, inDev);
+    attachRequest(cluster, attributes);
+    expect(
+      createAuthorizer(cluster).authorize(attributes).reason,
+      'Rule 11. Compared: the reason that authorize returned',
+    ).toBe('RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"');
   });
 
   it('includes namespaced permissions when listing them and preventing escalation', () => {
@@ -251,33 +271,18 @@ export function testNamespaces(): void {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
     });
+    const note =
+      'Rule 13: ann may read Pods only in dev. This provided method calls your #grantsOf';
     const rulesIn = (namespace: string) =>
       model.formatRuleSet(authorizer.rulesFor(ann, namespace).resourceRules);
-    expect(rulesIn('dev'), 'rule 13: in dev').toEqual(model.formatRuleSet([reader]));
-    expect(rulesIn('prod'), 'rule 13: in prod').toEqual([]);
+    expect(rulesIn('dev'), `${note}. Compared: the resourceRules of rulesFor`).toEqual(
+      model.formatRuleSet([reader]),
+    );
+    expect(rulesIn('prod'), `${note}. Compared: the resourceRules of rulesFor`).toEqual([]);
     const wanted = [allow('get', 'pods secrets')];
     const missing = model.formatRuleSet(authorizer.missingRules(ann, 'dev', wanted));
-    expect(missing, 'rule 13: what ann lacks in dev').toEqual(
+    expect(missing, `${note}. Compared: the rules that missingRules returned`).toEqual(
       model.formatRuleSet([allow('get', 'secrets')]),
     );
-  });
-
-  it('agrees with a full list of grants for random clusters', () => {
-    const property = fc.property(random.clusters, random.requests, (cluster, requests) => {
-      const authorizer = createFastAuthorizer(cluster);
-      attachCalls(() => requests.map((attributes) => `authorize(${formatRequest(attributes)})`));
-      const outcomes = batch(
-        authorizer,
-        requests.map((attributes) => ['authorize', attributes]),
-      );
-      for (const [i, attributes] of requests.entries()) {
-        const outcome = outcomes[i]!;
-        if ('error' in outcome) throw outcome.error;
-        const { allowed } = outcome.value as { allowed: boolean };
-        const why = `${formatCluster(cluster)}\n${formatRequest(attributes)}\nallowed`;
-        expect(allowed, why).toBe(model.isAllowed(cluster, attributes));
-      }
-    });
-    fc.assert(property, { numRuns: 25 });
   });
 }

@@ -21,7 +21,9 @@ function expectMismatches(bindingNamespace: string, mismatches: readonly Mismatc
     const outcome = outcomes[i]!;
     if ('value' in outcome && outcome.value === false) continue;
     expect(subjectMatches(candidate, caller, bindingNamespace), why).toBe(false);
-    expect(outcome, why).toEqual({ value: false });
+    expect(outcome, `${why}. Compared: the outcome of an earlier, identical call`).toEqual({
+      value: false,
+    });
   }
 }
 
@@ -33,19 +35,23 @@ function expectMismatches(bindingNamespace: string, mismatches: readonly Mismatc
 export function testSubjects(): void {
   it('matches a User by name', () => {
     const matches = (text: string) => subjectMatches(subject(text), ann, '');
-    expect(matches('User ann'), 'rule 6: User ann').toBe(true);
-    expect(matches('User bob'), 'rule 6: User bob').toBe(false);
-    expect(matches('User devs'), 'rule 6: User devs, which is a group').toBe(false);
-    expect(matches('User Ann'), 'rule 6: names are case-sensitive').toBe(false);
+    expect(matches('User ann'), 'Rule 6').toBe(true);
+    expect(matches('User bob'), 'Rule 6').toBe(false);
+    expect(matches('User devs'), "Rule 6: The subject is a User, but devs is ann's group").toBe(
+      false,
+    );
+    expect(matches('User Ann'), 'Rule 6: Names are case-sensitive').toBe(false);
   });
 
   it('matches a Group if the user is in it', () => {
     const caller = user('ann', 'devs', 'ops');
     const matches = (text: string) => subjectMatches(subject(text), caller, '');
-    expect(matches('Group ops'), 'rule 6: Group ops').toBe(true);
-    expect(matches('Group qa'), 'rule 6: Group qa').toBe(false);
-    expect(matches('Group ann'), 'rule 6: Group ann, which is a user').toBe(false);
-    expect(subjectMatches(subject('Group ops'), user('bob'), ''), 'rule 6: no groups').toBe(false);
+    expect(matches('Group ops'), 'Rule 6').toBe(true);
+    expect(matches('Group qa'), 'Rule 6').toBe(false);
+    expect(matches('Group ann'), "Rule 6: The subject is a Group, but ann is the user's name").toBe(
+      false,
+    );
+    expect(subjectMatches(subject('Group ops'), user('bob'), ''), 'Rule 6').toBe(false);
   });
 
   it("doesn't confuse similar names", () => {
@@ -61,8 +67,8 @@ export function testSubjects(): void {
     expectMismatches(
       '',
       names.flatMap((name): Mismatch[] => [
-        [`rule 6: Group ops, for a user in ${name}`, subject('Group ops'), user('bob', name)],
-        [`rule 6: User ops, for the user ${name}`, subject('User ops'), user(name, 'ops')],
+        [`Rule 6: The group ${name} isn't ops`, subject('Group ops'), user('bob', name)],
+        [`Rule 6: The username ${name} isn't ops`, subject('User ops'), user(name, 'ops')],
       ]),
     );
   });
@@ -74,39 +80,49 @@ export function testSubjects(): void {
     const texts = [...groups.map((name) => `Group ${name}`), 'User builder', 'User 1000'];
     expectMismatches(
       'ci',
-      texts.map((text) => [`rule 6: ${text}`, subject(text), builder]),
+      texts.map((text) => ['Rule 6', subject(text), builder]),
     );
   });
 
   it('matches a User on its name alone', () => {
     const name = 'system:serviceaccount:ci:builder';
     const isMatch = subjectMatches(subject(`User ${name}`), user(name), 'dev');
-    expect(isMatch, "rule 6: a service account's full username").toBe(true);
+    expect(isMatch, 'Rule 6').toBe(true);
     const withNamespace = { ...subject('User ann'), namespace: 'prod' };
-    expect(subjectMatches(withNamespace, ann, 'dev'), 'rule 6: a User with a namespace').toBe(true);
+    expect(
+      subjectMatches(withNamespace, ann, 'dev'),
+      "Rule 6: A User's namespace doesn't matter",
+    ).toBe(true);
   });
 
   it('treats * as an ordinary name', () => {
-    expect(subjectMatches(subject('User *'), ann, ''), 'rule 6: User *').toBe(false);
-    expect(subjectMatches(subject('Group *'), ann, ''), 'rule 6: Group *').toBe(false);
-    expect(subjectMatches(subject('User *'), user('*'), ''), 'rule 6: a user named *').toBe(true);
+    expect(subjectMatches(subject('User *'), ann, ''), 'Rule 6').toBe(false);
+    expect(subjectMatches(subject('Group *'), ann, ''), 'Rule 6').toBe(false);
+    expect(subjectMatches(subject('User *'), user('*'), ''), 'Rule 6').toBe(true);
   });
 
   it("ignores a subject's API group", () => {
     const candidate = { kind: 'User', name: 'ann', apiGroup: 'example.com' };
-    expect(subjectMatches(candidate, ann, ''), 'rule 6: apiGroup').toBe(true);
+    expect(subjectMatches(candidate, ann, ''), 'Rule 6').toBe(true);
   });
 
   it('matches a ServiceAccount to its username', () => {
     const builder = user('system:serviceaccount:ci:builder', 'system:serviceaccounts:ci');
     const matches = (text: string) => subjectMatches(subject(text), builder, 'dev');
-    expect(matches('ServiceAccount ci/builder'), 'rule 7: ci/builder').toBe(true);
-    expect(matches('ServiceAccount qa/builder'), 'rule 7: qa/builder').toBe(false);
-    expect(matches('ServiceAccount ci/default'), 'rule 7: ci/default').toBe(false);
+    expect(
+      matches('ServiceAccount ci/builder'),
+      'Rule 7: The subject is system:serviceaccount:ci:builder',
+    ).toBe(true);
+    expect(
+      matches('ServiceAccount qa/builder'),
+      'Rule 7: The subject is system:serviceaccount:qa:builder',
+    ).toBe(false);
+    expect(
+      matches('ServiceAccount ci/default'),
+      'Rule 7: The subject is system:serviceaccount:ci:default',
+    ).toBe(false);
     const matchesPlainUser = subjectMatches(subject('ServiceAccount ci/ann'), ann, 'dev');
-    expect(matchesPlainUser, "rule 7: a user named ann isn't the service account ci/ann").toBe(
-      false,
-    );
+    expect(matchesPlainUser, 'Rule 7: The subject is system:serviceaccount:ci:ann').toBe(false);
   });
 
   it("compares a service account's whole username", () => {
@@ -115,10 +131,14 @@ export function testSubjects(): void {
     const builder = subject('ServiceAccount ci/builder');
     expectMismatches('ci', [
       ...names.map(
-        (name): Mismatch => [`rule 7: ci/builder, for the user ${name}`, builder, user(name)],
+        (name): Mismatch => [
+          'Rule 7: The subject is system:serviceaccount:ci:builder',
+          builder,
+          user(name),
+        ],
       ),
       [
-        "rule 7: a dot isn't a wildcard",
+        "Rule 7: web.app isn't web-app",
         subject('ServiceAccount ci/web.app'),
         user('system:serviceaccount:ci:web-app'),
       ],
@@ -128,39 +148,52 @@ export function testSubjects(): void {
   it("uses the binding's namespace for a ServiceAccount that has none", () => {
     const builder = user('system:serviceaccount:ci:builder');
     const local = subject('ServiceAccount builder');
-    expect(subjectMatches(local, builder, 'ci'), 'rule 7: binding in ci').toBe(true);
-    expect(subjectMatches(local, builder, 'dev'), 'rule 7: binding in dev').toBe(false);
+    expect(subjectMatches(local, builder, 'ci'), 'Rule 7: The binding is in ci').toBe(true);
+    expect(subjectMatches(local, builder, 'dev'), 'Rule 7: The binding is in dev').toBe(false);
     const empty = { ...local, namespace: '' };
-    expect(subjectMatches(empty, builder, 'ci'), "rule 7: namespace ''").toBe(true);
+    expect(
+      subjectMatches(empty, builder, 'ci'),
+      "Rule 7: The subject's namespace is empty, and the binding is in ci",
+    ).toBe(true);
     const input = subject('ServiceAccount ci/builder');
-    expect(subjectMatches(input, builder, ''), 'rule 7: its own namespace').toBe(true);
+    expect(subjectMatches(input, builder, ''), 'Rule 7: The subject has its own namespace').toBe(
+      true,
+    );
   });
 
   it('matches nobody for a ServiceAccount if neither namespace is set', () => {
     const local = subject('ServiceAccount builder');
     for (const name of ['system:serviceaccount::builder', 'system:serviceaccount:default:builder'])
-      expect(subjectMatches(local, user(name), ''), `rule 7: no namespace, ${name}`).toBe(false);
+      expect(subjectMatches(local, user(name), ''), 'Rule 7').toBe(false);
   });
 
   it("treats a service account's groups as ordinary groups", () => {
     const builder = user('system:serviceaccount:ci:builder', 'system:serviceaccounts:ci');
     const group = subject('Group system:serviceaccounts:ci');
-    expect(subjectMatches(group, builder, ''), 'rule 6: a Group').toBe(true);
+    expect(subjectMatches(group, builder, ''), 'Rule 6').toBe(true);
     const asAccount = subject('ServiceAccount ci/system:serviceaccounts:ci');
-    expect(subjectMatches(asAccount, builder, ''), 'rule 7: not by its groups').toBe(false);
+    expect(
+      subjectMatches(asAccount, builder, ''),
+      'Rule 7: Only the username counts, not the groups',
+    ).toBe(false);
   });
 
   it("doesn't modify the subject or the user", () => {
     const input = [subject('ServiceAccount builder'), user('ann', 'b', 'a'), 'ci'];
-    expect(copyBack(subjectMatches, ...input).args, 'rule 7').toEqual(structuredClone(input));
+    expect(
+      copyBack(subjectMatches, ...input).args,
+      'Compared: the arguments after the call',
+    ).toEqual(structuredClone(input));
   });
 
   it('matches nobody for any other kind of subject', () => {
-    expect(subjectMatches(subject('user ann'), ann, ''), 'rule 6: user').toBe(false);
-    expect(subjectMatches(subject('Robot ann'), ann, ''), 'rule 6: Robot').toBe(false);
-    expect(subjectMatches(subject('Robot ann'), ann, 'dev'), 'rule 6: Robot, in dev').toBe(false);
+    expect(subjectMatches(subject('user ann'), ann, ''), "Rule 6: The kind user isn't User").toBe(
+      false,
+    );
+    expect(subjectMatches(subject('Robot ann'), ann, ''), 'Rule 6').toBe(false);
+    expect(subjectMatches(subject('Robot ann'), ann, 'dev'), 'Rule 6').toBe(false);
     const builder = user('system:serviceaccount:ci:builder');
     const robot = subjectMatches(subject('Robot builder'), builder, 'ci');
-    expect(robot, 'rule 6: Robot builder, for a service account').toBe(false);
+    expect(robot, 'Rule 6').toBe(false);
   });
 }
