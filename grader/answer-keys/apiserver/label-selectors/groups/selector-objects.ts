@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { fromLabelSelector, matchesSelector } from '#exercise/apiserver/label-selectors';
-import { batch, copyBack } from '#suite';
+import { callAll, copyBack } from '#suite';
 import { selectBySelector } from '../model.ts';
 import { anySelectorObject } from '../random-selectors.ts';
 import { requirement } from '../requirement.ts';
@@ -20,7 +20,7 @@ const expressions = (...list: [key: string, operator: string, ...values: string[
 export function testSelectorObjects(): void {
   it('converts each matchLabels entry to an = requirement', () => {
     const selector = { matchLabels: { tier: '', app: 'web' } };
-    expect(fromLabelSelector(selector), 'rule 14: matchLabels').toEqual([
+    expect(fromLabelSelector(selector), 'Rule 14').toEqual([
       requirement('app', '=', 'web'),
       requirement('tier', '=', ''),
     ]);
@@ -30,7 +30,7 @@ export function testSelectorObjects(): void {
     const keys = 'abcdefghijkl'.split('');
     const matchLabels = Object.fromEntries(keys.map((key) => [key, '1']));
     const actual = fromLabelSelector({ matchLabels });
-    expect(actual, 'rule 14: all entries').toEqual(keys.map((key) => requirement(key, '=', '1')));
+    expect(actual, 'Rule 14').toEqual(keys.map((key) => requirement(key, '=', '1')));
   });
 
   it('converts the four operators to in, notin, exists and !', () => {
@@ -40,27 +40,28 @@ export function testSelectorObjects(): void {
       ['b', 'Exists'],
       ['a', 'DoesNotExist'],
     );
-    expect(fromLabelSelector(selector), 'rule 14: matchExpressions').toEqual([
+    expect(fromLabelSelector(selector), 'Rule 14').toEqual([
       requirement('a', '!'),
       requirement('b', 'exists'),
       requirement('c', 'notin', 'x'),
       requirement('d', 'in', 'y', 'x', 'y'),
     ]);
     const withoutValues = { matchExpressions: [{ key: 'b', operator: 'Exists' }] };
-    expect(fromLabelSelector(withoutValues), 'rule 14: no values').toEqual([
-      requirement('b', 'exists'),
-    ]);
+    expect(fromLabelSelector(withoutValues), 'Rule 14').toEqual([requirement('b', 'exists')]);
   });
 
   it('uses both parts, with matchLabels first for the same key', () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['app', 'NotIn', 'db']) };
-    expect(fromLabelSelector(selector), 'rule 14: both parts').toEqual([
+    expect(fromLabelSelector(selector), 'Rule 14').toEqual([
       requirement('app', '=', 'web'),
       requirement('app', 'notin', 'db'),
     ]);
     const contradictory = { matchLabels: { app: 'web' }, ...expressions(['app', 'NotIn', 'web']) };
-    expect(matchesSelector(selector, { app: 'web' }), 'rule 14: both hold').toBe(true);
-    expect(matchesSelector(contradictory, { app: 'web' }), 'rule 14: only one holds').toBe(false);
+    expect(matchesSelector(selector, { app: 'web' }), 'Rule 14').toBe(true);
+    expect(
+      matchesSelector(contradictory, { app: 'web' }),
+      "Rule 14: matchLabels holds, but matchExpressions doesn't",
+    ).toBe(false);
   });
 
   it('sorts like sortRequirements: uppercase first, and stable for the same key', () => {
@@ -68,7 +69,12 @@ export function testSelectorObjects(): void {
       matchLabels: { b: '1', B: '2', a: '3' },
       ...expressions(['a', 'NotIn', 'x'], ['a', 'In', '3'], ['a', 'NotIn', 'y']),
     };
-    expect(fromLabelSelector(selector), 'rule 14: the order').toEqual([
+    const requirements = fromLabelSelector(selector);
+    expect(
+      requirements?.map(({ key, operator }) => `${key} ${operator}`),
+      "Rule 14. Compared: each returned requirement's key and operator",
+    ).toEqual(['B =', 'a =', 'a notin', 'a in', 'a notin', 'b =']);
+    expect(requirements, 'Rule 14').toEqual([
       requirement('B', '=', '2'),
       requirement('a', '=', '3'),
       requirement('a', 'notin', 'x'),
@@ -79,65 +85,59 @@ export function testSelectorObjects(): void {
   });
 
   it('matches nothing if the selector is missing', () => {
-    expect(fromLabelSelector(undefined), 'rule 15: no selector').toBeUndefined();
-    expect(matchesSelector(undefined, { app: 'web' }), 'rule 15: no selector').toBe(false);
-    expect(matchesSelector(undefined, undefined), 'rule 15: no selector, no labels').toBe(false);
+    expect(fromLabelSelector(undefined), 'Rule 15').toBeUndefined();
+    expect(matchesSelector(undefined, { app: 'web' }), 'Rule 15').toBe(false);
+    expect(matchesSelector(undefined, undefined), 'Rule 15').toBe(false);
   });
 
   it('matches everything if the selector is empty', () => {
     for (const empty of [{}, { matchLabels: {} }, { matchLabels: {}, matchExpressions: [] }]) {
-      const why = `rule 15: ${JSON.stringify(empty)}`;
-      expect(fromLabelSelector(empty), why).toEqual([]);
-      expect(matchesSelector(empty, { app: 'web' }), why).toBe(true);
-      expect(matchesSelector(empty, undefined), `${why}, no labels`).toBe(true);
+      expect(fromLabelSelector(empty), 'Rule 15').toEqual([]);
+      expect(matchesSelector(empty, { app: 'web' }), 'Rule 15').toBe(true);
+      expect(matchesSelector(empty, undefined), 'Rule 15').toBe(true);
     }
   });
 
   it('throws for a malformed selector, whatever the labels are', () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['tier', 'In']) };
-    const expectedFields = ['matchExpressions[0].values'];
-    expect(
-      invalidFields(() => fromLabelSelector(selector)),
-      'rule 16: fromLabelSelector',
-    ).toEqual(expectedFields);
+    const expectedField = 'matchExpressions[0].values';
+    expectInvalid(() => fromLabelSelector(selector), expectedField);
     for (const labels of [{ app: 'web' }, { app: 'db' }, undefined])
-      expect(
-        invalidFields(() => matchesSelector(selector, labels)),
-        `rule 16: matchesSelector with the labels ${JSON.stringify(labels)}`,
-      ).toEqual(expectedFields);
+      expectInvalid(() => matchesSelector(selector, labels), expectedField);
     const invalidValue = { matchLabels: { app: 'no blanks' } };
-    expect(
-      invalidFields(() => fromLabelSelector(invalidValue)),
-      'rule 16: an invalid label value in matchLabels',
-    ).toEqual(['matchLabels']);
-    expect(
-      invalidFields(() => matchesSelector(invalidValue, { app: 'web' })),
-      'rule 16: matchesSelector with an invalid label value',
-    ).toEqual(['matchLabels']);
+    expectInvalid(() => fromLabelSelector(invalidValue), 'matchLabels');
+    expectInvalid(() => matchesSelector(invalidValue, { app: 'web' }), 'matchLabels');
   });
 
   it('throws for an unknown operator instead of returning false', () => {
     for (const operator of ['Gt', 'in', '', 'constructor'])
-      expect(
-        invalidFields(() => fromLabelSelector(expressions(['app', operator, '1']))),
-        `rule 16: the operator "${operator}"`,
-      ).toEqual(['matchExpressions[0].operator']);
+      expectInvalid(
+        () => fromLabelSelector(expressions(['app', operator, '1'])),
+        'matchExpressions[0].operator',
+      );
   });
 
   it("matches a Deployment's own Pods and no others", () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['canary', 'DoesNotExist']) };
     const selects = (labels: Record<string, string>) => matchesSelector(selector, labels);
-    expect(selects({ app: 'web', 'pod-template-hash': '5d4' }), 'its own Pod').toBe(true);
-    expect(selects({ app: 'web', canary: '' }), 'a Pod with the canary label').toBe(false);
-    expect(selects({ app: 'api' }), "another app's Pod").toBe(false);
+    expect(
+      selects({ app: 'web', 'pod-template-hash': '5d4' }),
+      'Rule 14: Both requirements hold',
+    ).toBe(true);
+    expect(
+      selects({ app: 'web', canary: '' }),
+      "Rules 14 and 3: The canary label exists, though it's empty",
+    ).toBe(false);
+    expect(selects({ app: 'api' }), "Rule 14: The app label isn't web").toBe(false);
   });
 
   it('requires the label to exist when selecting an empty value', () => {
     for (const selector of [{ matchLabels: { app: '' } }, expressions(['app', 'In', '', 'web'])]) {
-      const why = `rule 2: ${JSON.stringify(selector)}`;
-      expect(matchesSelector(selector, { app: '' }), why).toBe(true);
+      expect(matchesSelector(selector, { app: '' }), 'Rule 2: The label exists, but is empty').toBe(
+        true,
+      );
       for (const labels of [{ tier: 'db' }, undefined])
-        expect(matchesSelector(selector, labels), `${why}, no app label`).toBe(false);
+        expect(matchesSelector(selector, labels), "Rule 2: There's no app label").toBe(false);
     }
   });
 
@@ -155,26 +155,25 @@ export function testSelectorObjects(): void {
       [{ matchLabels: { app: 'db' }, ...expressions(['app', 'In', 'web']) }, false],
     ];
     for (const [selector, expected] of cases)
-      expect(matchesSelector(selector, { app: 'web', tier: '' }), 'rules 1 to 3 and 14').toBe(
+      expect(matchesSelector(selector, { app: 'web', tier: '' }), 'Rules 14, 2 and 3').toBe(
         expected,
       );
   });
 
   it('matches an object with no labels if the selector only excludes', () => {
     const selector = expressions(['tier', 'NotIn', 'test'], ['canary', 'DoesNotExist']);
-    expect(matchesSelector(selector, undefined), 'rules 1 to 3: there are no labels').toBe(true);
+    expect(matchesSelector(selector, undefined), 'Rules 1 to 3: There are no labels').toBe(true);
   });
 
   it('matches random selector objects against labels that satisfy every entry', () => {
     const property = fc.property(casesOf(anySelectorObject, 800), (cases) => {
-      const results = batch(
-        matchesSelector,
-        cases.map(([labels, selector]) => [selector, labels]),
+      const results = callAll(
+        cases.map(([labels, selector]) => ({ on: matchesSelector, args: [selector, labels] })),
       );
       for (const [i, [labels, selector]] of cases.entries())
-        expect(results[i], 'rules 2 and 14: each entry must hold').toEqual({
-          value: selectBySelector([labels], selector).length === 1,
-        });
+        expect(results[i], 'Rules 14 and 2').toBe(
+          selectBySelector([labels], selector).length === 1,
+        );
     });
     fc.assert(property, { numRuns: 1 });
   });
@@ -187,21 +186,25 @@ export function testSelectorObjects(): void {
     for (const selector of [both, { matchLabels: both.matchLabels }]) {
       const input: [LabelSelector, Record<string, string>] = [selector, { b: '1' }];
       const { args } = copyBack(matchesSelector, ...input);
-      expect(args, 'rule 14: the arguments').toEqual(structuredClone(input));
+      expect(args, 'Rule 14. Compared: the arguments after the call').toEqual(
+        structuredClone(input),
+      );
     }
   });
 }
 
-/**
- * Returns the invalid fields from the InvalidSelectorError that a call throws, or the call's result
- * if it doesn't throw.
- */
-function invalidFields(call: () => unknown): unknown {
+/** Expects a call to throw an InvalidSelectorError about this field alone. */
+function expectInvalid(call: () => unknown, field: string): void {
+  let outcome = 'returns without an error';
   try {
-    return { returned: call() };
+    call();
   } catch (error) {
     const { name, errors } = error as Error & { errors?: FieldError[] };
     if (name !== 'InvalidSelectorError' || !Array.isArray(errors)) throw error;
-    return errors.map(({ field }) => field);
+    outcome = `throws an InvalidSelectorError for ${errors.map((each) => each.field).join(', ')}`;
   }
+  const note = 'Rule 16: checkLabelSelector rejects this selector';
+  expect(outcome, `${note}. Compared: the outcome of the last call`).toBe(
+    `throws an InvalidSelectorError for ${field}`,
+  );
 }

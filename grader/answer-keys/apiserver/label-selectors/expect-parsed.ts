@@ -1,6 +1,17 @@
-import { expect } from 'vitest';
+import { type Assertion, expect } from 'vitest';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
 import { batch } from '#suite';
+
+const outcomeCaption = 'Compared: what parseSelector returns or throws';
+
+/** Returns an `expect` for a valid string's requirements. A rejection cites the rule too. */
+export function expectParsed(rule: string, text: string): Assertion<unknown> {
+  try {
+    return expect<unknown>(parseSelector(text), rule);
+  } catch (error) {
+    return expect(describeOutcome({ error: error as Error }), `${rule}. ${outcomeCaption}`);
+  }
+}
 
 /** Expects each string to be rejected with a SelectorSyntaxError that quotes it. */
 export function expectSyntaxErrors(rule: string, ...texts: string[]): void {
@@ -9,7 +20,7 @@ export function expectSyntaxErrors(rule: string, ...texts: string[]): void {
     texts.map((text) => [text]),
   );
   for (const [i, text] of texts.entries())
-    expect(describeOutcome(outcomes[i]!), `${rule}: the string ${JSON.stringify(text)}`).toEqual(
+    expect(describeOutcome(outcomes[i]!), `${rule}. ${outcomeCaption}`).toEqual(
       describeSyntaxError(text),
     );
 }
@@ -26,5 +37,5 @@ function describeOutcome(outcome: ReturnType<typeof batch>[number]): unknown {
 }
 
 function describeSyntaxError(text: string | undefined): string {
-  return `a SelectorSyntaxError for: ${text}`;
+  return `throws a SelectorSyntaxError for '${text}'`;
 }
