@@ -12,15 +12,19 @@ export function testDeletingEntries(): void {
   it('removes one container with $patch: delete and keeps the other', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
-    expect(after, 'rule 11: delete log').toEqual({ containers: [web] });
+    expect(after, 'Rules 11 and 12: The patch deletes log').toEqual({ containers: [web] });
   });
 
   it('removes every entry with the key of a $patch: delete, if there are any', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const twice = strategicMergePatch({ containers: [log, web, { name: 'log' }] }, patch, schema);
-    expect(twice, 'rule 11: log appears twice').toEqual({ containers: [web] });
+    expect(twice, 'Rule 11: The patch deletes log, and two old entries have that name').toEqual({
+      containers: [web],
+    });
     const missing = strategicMergePatch({ containers: [web] }, patch, schema);
-    expect(missing, "rule 11: there's no log").toEqual({ containers: [web] });
+    expect(missing, "Rule 11: The patch deletes log, which isn't in the old list").toEqual({
+      containers: [web],
+    });
   });
 
   it('deletes several entries and keeps those with similar keys', () => {
@@ -28,7 +32,7 @@ export function testDeletingEntries(): void {
     const others = [{ name: 'log2' }, { name: 'my-log' }, { name: 'we' }];
     const object = { containers: [log, ...others, web] };
     const after = strategicMergePatch(object, { containers: deleted }, schema);
-    expect(after, 'rule 11: delete log and web').toEqual({ containers: others });
+    expect(after, 'Rule 11: The patch deletes log and web').toEqual({ containers: others });
   });
 
   it("deletes by the list's merge key, even if it's a number", () => {
@@ -37,7 +41,7 @@ export function testDeletingEntries(): void {
     const admin = { containerPort: 8080, name: 'admin' };
     const patch = { ports: [{ containerPort: 8080, $patch: 'delete' }] };
     const after = strategicMergePatch({ ports: [http, admin] }, patch, ports);
-    expect(after, 'rule 11: delete port 8080').toEqual({ ports: [http] });
+    expect(after, 'Rule 11: The patch deletes port 8080').toEqual({ ports: [http] });
   });
 
   it('deletes, changes and adds entries in one patch', () => {
@@ -49,7 +53,7 @@ export function testDeletingEntries(): void {
       ],
     };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
-    expect(after, 'rule 11: delete log, change web, add new').toEqual({
+    expect(after, 'Rule 11: The patch deletes log, changes web and adds new').toEqual({
       containers: [
         { name: 'web', image: 'web:2' },
         { name: 'new', image: 'new:1' },
@@ -60,12 +64,12 @@ export function testDeletingEntries(): void {
   it('deletes adjacent entries and the last entry', () => {
     const patch = { containers: ['web', 'log'].map((name) => ({ name, $patch: 'delete' })) };
     const after = strategicMergePatch({ containers: [web, web, log] }, patch, schema);
-    expect(after, 'rule 11: delete web and log').toEqual({ containers: [] });
+    expect(after, 'Rule 11: The patch deletes web and log').toEqual({ containers: [] });
   });
 
   it("doesn't add an entry with $patch to an empty list", () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }, web] };
-    expect(strategicMergePatch({ containers: [] }, patch, schema), 'rule 12').toEqual({
+    expect(strategicMergePatch({ containers: [] }, patch, schema), 'Rule 12').toEqual({
       containers: [web],
     });
   });
@@ -78,7 +82,7 @@ export function testDeletingEntries(): void {
       ],
     };
     const after = strategicMergePatch({ containers: [web, log, { name: 'mesh' }] }, patch, schema);
-    expect(after, 'rule 11: delete web, change log').toEqual({
+    expect(after, 'Rules 11 and 9: The patch deletes web and changes log').toEqual({
       containers: [{ ...log, tty: true }, { name: 'mesh' }],
     });
   });
@@ -91,7 +95,10 @@ export function testDeletingEntries(): void {
       [added, deleted],
     ]) {
       const after = strategicMergePatch({ containers: [web, log] }, { containers }, schema);
-      expect(after, 'rule 11: first delete web, then add a new one').toEqual({
+      expect(
+        after,
+        'Rule 11: The patch both deletes and adds web. The deletion happens first',
+      ).toEqual({
         containers: [added, log],
       });
     }
@@ -104,22 +111,32 @@ export function testDeletingEntries(): void {
       [{ name: 'web', tty: true }, replace],
     ]) {
       const after = strategicMergePatch({ containers: [web, log] }, { containers }, schema);
-      expect(after, 'rule 12: only the new web').toEqual({
+      expect(
+        after,
+        'Rule 12: The patch has $patch: replace, so only its ordinary entries remain',
+      ).toEqual({
         containers: [{ name: 'web', tty: true }],
       });
     }
     const after = strategicMergePatch({ containers: [web] }, { containers: [replace] }, schema);
-    expect(after, 'rule 12: replaced with an empty list').toEqual({ containers: [] });
+    expect(after, 'Rule 12: The patch has $patch: replace and no other entries').toEqual({
+      containers: [],
+    });
     const named = { containers: [{ name: 'new', $patch: 'replace' }, log] };
     const other = strategicMergePatch({ containers: [web] }, named, schema);
-    expect(other, 'rule 12: the entry with $patch has a key').toEqual({ containers: [log] });
+    expect(other, 'Rule 12: The entry with $patch: replace also has a name').toEqual({
+      containers: [log],
+    });
   });
 
   it('handles $patch: replace and $patch: delete in the same patch', () => {
     const deleted = { name: 'log', $patch: 'delete' };
     const patch = { containers: [{ $patch: 'replace' }, deleted, { name: 'new' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
-    expect(after, 'rule 12: only new').toEqual({ containers: [{ name: 'new' }] });
+    expect(
+      after,
+      'Rule 12: The patch has $patch: replace, so only its ordinary entries remain',
+    ).toEqual({ containers: [{ name: 'new' }] });
   });
 
   it("doesn't modify the old list", () => {
@@ -133,7 +150,9 @@ export function testDeletingEntries(): void {
       },
     ];
     const { args } = copyBack(strategicMergePatch, ...input, schema);
-    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(input);
+    expect(args.slice(0, 2), 'Rule 10. Compared: the object and the patch after the call').toEqual(
+      input,
+    );
   });
 
   it('applies a kubectl apply patch that adds a variable and removes a container', () => {
@@ -159,7 +178,10 @@ export function testDeletingEntries(): void {
         ],
       },
     };
-    expect(strategicMergePatch(object, patch, pod), 'rules 9 to 11: combined').toEqual({
+    expect(
+      strategicMergePatch(object, patch, pod),
+      "Rules 9 to 11: The patch adds B to web's env, and deletes log",
+    ).toEqual({
       metadata: { name: 'shop' },
       spec: {
         containers: [

@@ -13,12 +13,15 @@ export function testFields(): void {
   it('replaces old values with new ones, and removes null fields', () => {
     const object = { replicas: 1, paused: true, note: 'x' };
     const patch = { replicas: 0, paused: null, none: null };
-    expect(strategicMergePatch(object, patch), 'rule 5').toEqual({ replicas: 0, note: 'x' });
+    expect(strategicMergePatch(object, patch), 'Rule 5').toEqual({ replicas: 0, note: 'x' });
   });
 
   it('keeps a null that was already in the object', () => {
     const object = { created: null, replicas: 1 };
-    expect(strategicMergePatch(object, { replicas: 2 }), 'rule 5: the old null').toEqual({
+    expect(
+      strategicMergePatch(object, { replicas: 2 }),
+      'Rule 5: The null is in the object, not the patch',
+    ).toEqual({
       created: null,
       replicas: 2,
     });
@@ -28,7 +31,7 @@ export function testFields(): void {
     const schema = createSchema({ spec: objectOf({ template: objectOf({}) }) });
     const object = { spec: { paused: true, template: { app: 'web', tier: 'test' } } };
     const patch = { spec: { template: { tier: null, team: 'a' } } };
-    expect(strategicMergePatch(object, patch, schema), 'rule 6: objects').toEqual({
+    expect(strategicMergePatch(object, patch, schema), 'Rule 6').toEqual({
       spec: { paused: true, template: { app: 'web', team: 'a' } },
     });
   });
@@ -36,7 +39,7 @@ export function testFields(): void {
   it("merges objects that aren't in the schema", () => {
     const object = { labels: { app: 'web' } };
     const patch = { labels: { team: 'a' } };
-    expect(strategicMergePatch(object, patch, createSchema({})), 'rule 6: no schema').toEqual({
+    expect(strategicMergePatch(object, patch, createSchema({})), 'Rule 6').toEqual({
       labels: { app: 'web', team: 'a' },
     });
     const inside = strategicMergePatch(
@@ -44,30 +47,33 @@ export function testFields(): void {
       { other: { finalizers: ['b'] } },
       createSchema({ finalizers: primitiveList }),
     );
-    expect(inside, 'rule 6: the schema has finalizers, but not other.finalizers').toEqual({
+    expect(inside, 'Rule 6: The schema has finalizers, but not other.finalizers').toEqual({
       other: { finalizers: ['b'] },
     });
-  });
-
-  it('adds an empty list or object like any other value', () => {
-    const schema = createSchema({ args: replacedList });
-    const patch = { args: [], emptyDir: {} };
-    expect(strategicMergePatch({ args: ['a'] }, patch, schema), 'rule 8').toEqual(patch);
-    expect(strategicMergePatch({}, patch, schema), 'rule 8: both are new').toEqual(patch);
   });
 
   it("replaces a list if its strategy is replace or it isn't in the schema", () => {
     const schema = createSchema({ args: replacedList });
     const object = { args: ['a', 'b'], other: ['x', 'y'] };
     const patch = { args: ['c'], other: ['y', 'z'] };
-    expect(strategicMergePatch(object, patch, schema), 'rule 8: lists').toEqual(patch);
+    expect(
+      strategicMergePatch(object, patch, schema),
+      'Rules 8 and 7: Neither list has the strategy merge',
+    ).toEqual(patch);
   });
 
   it('follows the strategy even if the list has a merge key', () => {
     const schema = createSchema({ containers: { strategy: 'replace', mergeKey: 'name' } });
     const patch = { containers: [{ name: 'web' }] };
     const after = strategicMergePatch({ containers: [{ name: 'log' }] }, patch, schema);
-    expect(after, 'rule 8: the replace strategy').toEqual(patch);
+    expect(after, "Rules 8 and 7: The list's strategy is replace").toEqual(patch);
+  });
+
+  it('adds an empty list or object like any other value', () => {
+    const schema = createSchema({ args: replacedList });
+    const patch = { args: [], emptyDir: {} };
+    expect(strategicMergePatch({ args: ['a'] }, patch, schema), 'Rule 8').toEqual(patch);
+    expect(strategicMergePatch({}, patch, schema), 'Rule 8').toEqual(patch);
   });
 
   it('merges lists of primitive values without duplicates', () => {
@@ -77,16 +83,21 @@ export function testFields(): void {
       { finalizers: ['b', 'c', 'c'] },
       schema,
     );
-    expect(after, 'rule 7: primitive values').toEqual({ finalizers: ['a', 'b', 'c'] });
+    expect(after, 'Rule 7: The list has no mergeKey. The provided code orders the result').toEqual({
+      finalizers: ['a', 'b', 'c'],
+    });
     const twice = strategicMergePatch({ finalizers: ['a', 'a'] }, { finalizers: ['b'] }, schema);
-    expect(twice, 'rule 7: the old list was a, a').toEqual({ finalizers: ['b', 'a'] });
+    expect(
+      twice,
+      'Rule 7: The old list has a duplicate. The provided code orders the result',
+    ).toEqual({ finalizers: ['b', 'a'] });
   });
 
   it('removes nothing from a merged list when the patch has an empty one', () => {
     const object = { finalizers: ['a'] };
     const schema = createSchema({ finalizers: primitiveList });
     const after = strategicMergePatch(object, { finalizers: [] }, schema);
-    expect(after, 'rule 7: an empty list in the patch').toEqual(object);
+    expect(after, 'Rule 7').toEqual(object);
   });
 
   it('merges each object using its own part of the schema', () => {
@@ -97,8 +108,11 @@ export function testFields(): void {
     const object = { list: ['a'], inner: { list: ['a'], inner: { list: ['a'] } } };
     const patch = { list: ['b'], inner: { list: ['b'], inner: { list: ['b'] } } };
     const after = strategicMergePatch(object, patch, schema) as { inner: { list: string[] } };
-    expect(after.inner.list.toSorted(), 'rule 6: inner.list is merged').toEqual(['a', 'b']);
-    expect(after, 'rule 6: the other lists are replaced').toMatchObject({
+    expect(
+      after.inner.list.toSorted(),
+      "Rule 6: In the schema's fields for inner, list has the strategy merge. Compared: inner.list in the result, sorted",
+    ).toEqual(['a', 'b']);
+    expect(after, 'Rule 6: list and inner.inner.list have the strategy replace').toMatchObject({
       list: ['b'],
       inner: { inner: { list: ['b'] } },
     });
@@ -117,15 +131,20 @@ export function testFields(): void {
       rules: [{ host: 'a' }],
       finalizers: ['a'],
     };
-    expect(strategicMergePatch({}, patch, schema), 'rule 8: no old value').toEqual(expected);
-    expect(strategicMergePatch(old, patch, schema), 'rule 8: replaced').toEqual(expected);
+    expect(strategicMergePatch({}, patch, schema), 'Rule 8: All three fields are new').toEqual(
+      expected,
+    );
+    expect(
+      strategicMergePatch(old, patch, schema),
+      'Rule 8: None of the new values can be merged with an old one',
+    ).toEqual(expected);
   });
 
   it('replaces an object with a primitive, and removes an object or list with null', () => {
     const schema = createSchema({ c: primitiveList });
     const object = { a: { x: 1 }, b: { x: 1 }, c: ['x'], d: 0, e: '', f: true };
     const patch = { a: '', b: null, c: null, d: null, e: {}, f: false };
-    expect(strategicMergePatch(object, patch, schema), 'rules 5 and 8').toEqual({
+    expect(strategicMergePatch(object, patch, schema), 'Rules 5 and 8').toEqual({
       a: '',
       e: {},
       f: false,
@@ -134,7 +153,7 @@ export function testFields(): void {
 
   it('keeps an object when its last field is removed or the patch is empty', () => {
     const object = { labels: { app: 'web' }, spec: { paused: true } };
-    expect(strategicMergePatch(object, { labels: { app: null }, spec: {} }), 'rule 6').toEqual({
+    expect(strategicMergePatch(object, { labels: { app: null }, spec: {} }), 'Rule 6').toEqual({
       labels: {},
       spec: { paused: true },
     });
@@ -142,10 +161,10 @@ export function testFields(): void {
 
   it("doesn't merge a list with an object", () => {
     const schema = createSchema({ a: primitiveList });
-    expect(strategicMergePatch({ a: { b: 1 } }, { a: ['x'] }, schema), 'rule 8').toEqual({
+    expect(strategicMergePatch({ a: { b: 1 } }, { a: ['x'] }, schema), 'Rule 8').toEqual({
       a: ['x'],
     });
-    expect(strategicMergePatch({ a: ['x'] }, { a: { b: 1 } }, schema), 'rule 8').toEqual({
+    expect(strategicMergePatch({ a: ['x'] }, { a: { b: 1 } }, schema), 'Rule 8').toEqual({
       a: { b: 1 },
     });
   });
@@ -155,7 +174,10 @@ export function testFields(): void {
     const object = { finalizers: ['a'], inner: { a: 1, b: 2 }, c: 3 };
     const patch = { finalizers: ['b'], inner: { a: null }, c: null };
     const { args } = copyBack(strategicMergePatch, object, patch, schema);
-    expect(args.slice(0, 2), 'rules 4 and 5: the arguments').toEqual([object, patch]);
+    expect(args.slice(0, 2), 'Rule 4. Compared: the object and the patch after the call').toEqual([
+      object,
+      patch,
+    ]);
   });
 
   it('allows any field name, even constructor and __proto__', () => {
@@ -167,6 +189,9 @@ export function testFields(): void {
       ['__proto__', { a: 1 }],
       ['constructor', 'b'],
     ]);
-    expect(new Map(Object.entries(result)), 'rules 4 and 5: the names').toEqual(fields);
+    expect(
+      new Map(Object.entries(result)),
+      "Rule 4. Compared: the result's own fields, as a Map",
+    ).toEqual(fields);
   });
 }

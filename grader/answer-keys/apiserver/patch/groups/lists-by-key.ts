@@ -16,7 +16,10 @@ export function testListsByKey(): void {
   it('changes one container and keeps the other', () => {
     const patch = { containers: [{ name: 'log', image: 'log:2' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, containersSchema);
-    expect(after, "rule 9: log's image").toEqual({
+    expect(
+      after,
+      "Rules 9 and 7: The patch changes only log's image, and web is unchanged",
+    ).toEqual({
       containers: [web, { name: 'log', image: 'log:2' }],
     });
   });
@@ -25,7 +28,7 @@ export function testListsByKey(): void {
     const old = [{ name: 'web2' }, { name: 'my-web' }, web];
     const patch = { containers: [{ name: 'web', image: 'web:2' }] };
     const after = strategicMergePatch({ containers: old }, patch, containersSchema);
-    expect(after, "rule 9: web's image").toEqual({
+    expect(after, 'Rule 9: Only the last old entry is named exactly web').toEqual({
       containers: [...old.slice(0, 2), { name: 'web', image: 'web:2' }],
     });
   });
@@ -34,7 +37,7 @@ export function testListsByKey(): void {
     const old = { ...web, tty: true, stdin: true };
     const patch = { containers: [{ name: 'web', tty: null, workingDir: '/' }] };
     const after = strategicMergePatch({ containers: [log, old] }, patch, containersSchema);
-    expect(after, "rule 9: web's fields").toEqual({
+    expect(after, "Rule 9: The patch removes web's tty and adds a workingDir").toEqual({
       containers: [log, { ...web, stdin: true, workingDir: '/' }],
     });
   });
@@ -47,12 +50,26 @@ export function testListsByKey(): void {
       ],
     };
     const after = strategicMergePatch({ containers: [web, log] }, patch, containersSchema);
-    expect(after, 'rule 9: both, in patch order').toEqual({
+    expect(
+      after,
+      'Rule 9: The patch adds tty to both entries. The provided code orders the list',
+    ).toEqual({
       containers: [
         { ...log, tty: true },
         { ...web, tty: true },
       ],
     });
+  });
+
+  it("doesn't modify the old list", () => {
+    const input = [
+      { containers: [web, log] },
+      { containers: [{ name: 'new' }, { name: 'web', image: 'web:2' }] },
+    ];
+    const { args } = copyBack(strategicMergePatch, ...input, containersSchema);
+    expect(args.slice(0, 2), 'Rule 10. Compared: the object and the patch after the call').toEqual(
+      input,
+    );
   });
 
   it('adds an entry with a new key, without its null fields', () => {
@@ -62,16 +79,16 @@ export function testListsByKey(): void {
       patch,
       containersSchema,
     );
-    expect(after, 'rule 10: the container named new').toEqual([
-      { name: 'new', image: 'new:1' },
-      web,
-    ]);
+    expect(
+      after,
+      'Rule 10: No old entry is named new. The provided code orders the list. Compared: the containers in the result',
+    ).toEqual([{ name: 'new', image: 'new:1' }, web]);
   });
 
   it('merges later entries correctly after adding one', () => {
     const patch = { containers: [{ name: 'a' }, { name: 'b' }, { name: 'log', tty: true }] };
     const after = strategicMergePatch({ containers: [log] }, patch, containersSchema);
-    expect(after, 'rules 9 and 10: add a and b, change log').toEqual({
+    expect(after, 'Rules 9 and 10: The patch adds a and b, and then changes log').toEqual({
       containers: [{ name: 'a' }, { name: 'b' }, { ...log, tty: true }],
     });
   });
@@ -81,7 +98,7 @@ export function testListsByKey(): void {
     for (const entries of [[], [{ name: 'web' }]])
       expect(
         strategicMergePatch(object, { containers: entries }, containersSchema),
-        'rule 9',
+        'Rule 9',
       ).toEqual(object);
   });
 
@@ -90,7 +107,10 @@ export function testListsByKey(): void {
     const http = { containerPort: 80, name: 'http' };
     const admin = { containerPort: 8080, name: 'admin' };
     const patch = { ports: [{ containerPort: 8080, name: 'http' }] };
-    expect(strategicMergePatch({ ports: [http, admin] }, patch, schema), 'rule 9').toEqual({
+    expect(
+      strategicMergePatch({ ports: [http, admin] }, patch, schema),
+      'Rule 9: The merge key is containerPort',
+    ).toEqual({
       ports: [http, { containerPort: 8080, name: 'http' }],
     });
   });
@@ -105,7 +125,9 @@ export function testListsByKey(): void {
       { containers: added },
       containersSchema,
     );
-    expect(after, 'rule 10: two new entries').toEqual({ containers: [...added, web] });
+    expect(after, 'Rule 10: Neither key matches an old entry').toEqual({
+      containers: [...added, web],
+    });
   });
 
   it('merges into the first of two old entries with the same key', () => {
@@ -113,7 +135,10 @@ export function testListsByKey(): void {
     const udp = { port: 53, protocol: 'UDP' };
     const tcp = { port: 53, protocol: 'TCP' };
     const patch = { ports: [{ port: 53, name: 'dns' }] };
-    expect(strategicMergePatch({ ports: [udp, tcp] }, patch, schema), 'rule 9: port 53').toEqual({
+    expect(
+      strategicMergePatch({ ports: [udp, tcp] }, patch, schema),
+      'Rule 9: Both old entries have the port 53',
+    ).toEqual({
       ports: [{ ...udp, name: 'dns' }, tcp],
     });
   });
@@ -126,7 +151,10 @@ export function testListsByKey(): void {
     const change = { name: 'web', args: ['b'], env: [{ name: 'A', value: '2' }] };
     const patch = { spec: { containers: [change] } };
     const after = strategicMergePatch({ spec: { containers: [old, log] } }, patch, schema);
-    expect(after, "rule 9: web's env and args").toEqual({
+    expect(
+      after,
+      "Rule 9: In the entries' schema, env is merged by name and args is replaced",
+    ).toEqual({
       spec: {
         containers: [{ ...web, args: ['b'], env: [{ name: 'A', value: '2' }, { name: 'B' }] }, log],
       },
@@ -137,7 +165,7 @@ export function testListsByKey(): void {
     const resources = { limits: null, requests: {} };
     const patch = { containers: [{ name: 'new', resources }] };
     const after = strategicMergePatch({ containers: [] }, patch, containersSchema);
-    expect(after, "rule 10: the new entry's resources").toEqual({
+    expect(after, 'Rule 10').toEqual({
       containers: [{ name: 'new', resources: { requests: {} } }],
     });
   });
@@ -146,17 +174,10 @@ export function testListsByKey(): void {
     const schema = createSchema({ containers: keyedList('name'), args: keyedList('name') });
     const [old, change] = ['a', 'b'].map((name) => ({ name: 'web', args: [{ name }] }));
     const after = strategicMergePatch({ containers: [old] }, { containers: [change] }, schema);
-    expect(after, "rule 9: the schema has args, but not web's args").toEqual({
-      containers: [change],
-    });
-  });
-
-  it("doesn't modify the old list", () => {
-    const input = [
-      { containers: [web, log] },
-      { containers: [{ name: 'new' }, { name: 'web', image: 'web:2' }] },
-    ];
-    const { args } = copyBack(strategicMergePatch, ...input, containersSchema);
-    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(input);
+    expect(after, 'Rule 9: The schema has a top-level args, but no fields for a container').toEqual(
+      {
+        containers: [change],
+      },
+    );
   });
 }

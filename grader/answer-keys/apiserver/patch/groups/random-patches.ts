@@ -5,7 +5,7 @@ import { casesOf } from '#cases';
 import { mergePatch, strategicMergePatch } from '#exercise/apiserver/patch';
 import { namesLike, oneOf, withGaps } from '#lifelike';
 import * as reference from '#reference/apiserver/patch';
-import { batch } from '#suite';
+import { callAll } from '#suite';
 import { createSchema, keyedList, objectOf, primitiveList, replacedList } from '../schemas.ts';
 
 const schema = createSchema({
@@ -54,11 +54,13 @@ const anyOriginal = anyObject([], []);
 
 /** Expects each result to equal the reference solution's. */
 function expectResults(
-  results: readonly unknown[],
+  apply: object,
+  calls: readonly (readonly unknown[])[],
   expected: readonly unknown[],
   rules: string,
 ): void {
-  for (const [i, value] of expected.entries()) expect(results[i], rules).toEqual({ value });
+  const results = callAll(calls.map((args) => ({ on: apply, args })));
+  for (const [i, value] of expected.entries()) expect(results[i], rules).toEqual(value);
 }
 
 /** Tests JSON merge patch with random objects (rules 1 to 4). */
@@ -68,7 +70,7 @@ export function testRandomMergePatches(): void {
       casesOf(fc.tuple(anyOriginal, anyObject([removed], [])), 30),
       (cases) => {
         const expected = cases.map(([object, patch]) => reference.mergePatch(object, patch));
-        expectResults(batch(mergePatch, cases), expected, 'rules 1 to 4');
+        expectResults(mergePatch, cases, expected, 'Rules 1 to 4');
       },
     );
     fc.assert(property, { numRuns: 1 });
@@ -85,7 +87,7 @@ export function testRandomStrategicPatches(): void {
       (cases) => {
         const calls = cases.map(([object, patch]) => [object, patch, schema] as const);
         const expected = calls.map((each) => reference.strategicMergePatch(...each));
-        expectResults(batch(strategicMergePatch, calls), expected, 'rules 5 to 12');
+        expectResults(strategicMergePatch, calls, expected, 'Rules 5 to 12');
       },
     );
     fc.assert(property, { numRuns: 1 });
