@@ -7,7 +7,7 @@ type Lists = readonly APIResourceList[];
 /** Calls the learner's `findRow` and attaches a summary of the discovery table to any failure. */
 export function callFindRow(lists: Lists, info: RequestInfo): APIResource | undefined {
   const { verb, apiGroup, apiVersion, resource, subresource } = info;
-  const parts = JSON.stringify({ verb, apiGroup, apiVersion, resource, subresource });
+  const parts = `{ verb: "${verb}", apiGroup: "${apiGroup}", apiVersion: "${apiVersion}", resource: "${resource}", subresource: "${subresource}" }`;
   return withCallSummary(`findRow(lists, ${parts})`, lists, () => findRow(lists, info));
 }
 
@@ -24,11 +24,9 @@ export function callFindPath(
 }
 
 function withCallSummary<T>(call: string, lists: Lists, run: () => T): T {
-  const table = ['  lists:', ...lists.map(formatResourceList)].join('\n');
-  attachCalls(() => [`${call}\n${table}`]);
-  const result = run();
-  attachCalls(() => [`${call} -> ${JSON.stringify(result)}\n${table}`]);
-  return result;
+  const legend = '  lists, with each row as name (kind, short names):';
+  attachCalls(() => [[call, legend, ...lists.map(formatResourceList)].join('\n')]);
+  return run();
 }
 
 /** Formats a resource list as `v1: namespaces (Namespace, ns), pods/log (Pod)`. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readNames } from '#exercise/apiserver/request-info';
 import * as reference from '#reference/apiserver/request-info';
-import { batch, copyBack } from '#suite';
+import { callAll, copyBack } from '#suite';
 
 /**
  * Expects a path such as `nodes/n1/status` to parse as this namespace, resource, name and
@@ -9,7 +9,7 @@ import { batch, copyBack } from '#suite';
  */
 function expectNames(rule: string, path: string, ...expected: [string, string, string, string]) {
   const [namespace, resource, name, subresource] = expected;
-  expect(readNames(path.split('/')), `${rule}: ${path}`).toEqual({
+  expect(readNames(path.split('/')), rule).toEqual({
     namespace,
     resource,
     name,
@@ -20,25 +20,35 @@ function expectNames(rule: string, path: string, ...expected: [string, string, s
 /** Tests splitting a path into namespace, resource, name and subresource (rules 1 to 3). */
 export function testNames(): void {
   it("reads the resource, the object's name and the subresource", () => {
-    expectNames('rule 1', 'nodes/n1/status', '', 'nodes', 'n1', 'status');
+    expectNames('Rule 1', 'nodes/n1/status', '', 'nodes', 'n1', 'status');
   });
 
   it("returns an empty string for anything that's missing", () => {
-    expectNames('rule 1', 'nodes/n1', '', 'nodes', 'n1', '');
-    expectNames('rule 1', 'nodes', '', 'nodes', '', '');
+    expectNames('Rule 1', 'nodes/n1', '', 'nodes', 'n1', '');
+    expectNames('Rule 1', 'nodes', '', 'nodes', '', '');
   });
 
   it('reads the resource after the namespace', () => {
-    expectNames('rule 2', 'namespaces/shop/pods/web/log', 'shop', 'pods', 'web', 'log');
-    expectNames('rule 2', 'namespaces/shop/pods/web', 'shop', 'pods', 'web', '');
-    expectNames('rule 2', 'namespaces/shop/pods', 'shop', 'pods', '', '');
+    expectNames('Rule 2', 'namespaces/shop/pods/web/log', 'shop', 'pods', 'web', 'log');
+    expectNames('Rule 2', 'namespaces/shop/pods/web', 'shop', 'pods', 'web', '');
+    expectNames('Rule 2', 'namespaces/shop/pods', 'shop', 'pods', '', '');
+  });
+
+  it('treats a namespace as an object too', () => {
+    expectNames('Rule 3', 'namespaces', '', 'namespaces', '', '');
+    expectNames('Rule 3', 'namespaces/shop', 'shop', 'namespaces', 'shop', '');
+  });
+
+  it('treats status and finalize as subresources of the namespace', () => {
+    expectNames('Rule 3', 'namespaces/shop/status', 'shop', 'namespaces', 'shop', 'status');
+    expectNames('Rule 3', 'namespaces/shop/finalize', 'shop', 'namespaces', 'shop', 'finalize');
   });
 
   it('ignores names after the subresource', () => {
-    expectNames('rule 1', 'nodes/n1/proxy/a/b', '', 'nodes', 'n1', 'proxy');
-    expectNames('rule 1', 'namespaces/shop/pods/web/proxy/a', 'shop', 'pods', 'web', 'proxy');
+    expectNames('Rule 1', 'nodes/n1/proxy/a/b', '', 'nodes', 'n1', 'proxy');
+    expectNames('Rule 1', 'namespaces/shop/pods/web/proxy/a', 'shop', 'pods', 'web', 'proxy');
     expectNames(
-      'rules 1 and 3',
+      'Rules 1 and 3',
       'namespaces/shop/status/a',
       'shop',
       'namespaces',
@@ -47,25 +57,15 @@ export function testNames(): void {
     );
   });
 
-  it('treats a namespace as an object too', () => {
-    expectNames('rule 3', 'namespaces', '', 'namespaces', '', '');
-    expectNames('rule 3', 'namespaces/shop', 'shop', 'namespaces', 'shop', '');
-  });
-
-  it('treats status and finalize as subresources of the namespace', () => {
-    expectNames('rule 3', 'namespaces/shop/status', 'shop', 'namespaces', 'shop', 'status');
-    expectNames('rule 3', 'namespaces/shop/finalize', 'shop', 'namespaces', 'shop', 'finalize');
-  });
-
   it('matches special words only in full and in position, since objects can have any name', () => {
-    expectNames('rule 2', 'namespaces/shop/pods/status', 'shop', 'pods', 'status', '');
-    expectNames('rule 2', 'namespaces/status/pods', 'status', 'pods', '', '');
-    expectNames('rule 3', 'namespaces/finalize', 'finalize', 'namespaces', 'finalize', '');
-    expectNames('rule 3', 'namespaces/shop/statuses/a', 'shop', 'statuses', 'a', '');
-    expectNames('rule 3', 'namespaces/shop/scale/a', 'shop', 'scale', 'a', '');
-    expectNames('rule 2', 'namespacequotas/shop/status', '', 'namespacequotas', 'shop', 'status');
-    expectNames('rule 2', 'namespaces/namespaces/pods', 'namespaces', 'pods', '', '');
-    expectNames('rule 1', 'nodes/namespaces/status', '', 'nodes', 'namespaces', 'status');
+    expectNames('Rule 2', 'namespaces/shop/pods/status', 'shop', 'pods', 'status', '');
+    expectNames('Rule 2', 'namespaces/status/pods', 'status', 'pods', '', '');
+    expectNames('Rule 3', 'namespaces/finalize', 'finalize', 'namespaces', 'finalize', '');
+    expectNames('Rule 3', 'namespaces/shop/statuses/a', 'shop', 'statuses', 'a', '');
+    expectNames('Rule 3', 'namespaces/shop/scale/a', 'shop', 'scale', 'a', '');
+    expectNames('Rule 2', 'namespacequotas/shop/status', '', 'namespacequotas', 'shop', 'status');
+    expectNames('Rule 2', 'namespaces/namespaces/pods', 'namespaces', 'pods', '', '');
+    expectNames('Rule 1', 'nodes/namespaces/status', '', 'nodes', 'namespaces', 'status');
   });
 
   it('follows rules 1 to 3 for every ordering of the special words', () => {
@@ -74,18 +74,13 @@ export function testNames(): void {
       lists.flatMap((list) => words.map((word) => [...list, word]));
     const one = extend([[]]);
     const all = [one, extend(one), extend(extend(one)), extend(extend(extend(one)))].flat();
-    const results = batch(
-      readNames,
-      all.map((names) => [names]),
-    );
+    const results = callAll(all.map((names) => ({ on: readNames, args: [names] })));
     for (const [i, names] of all.entries())
-      expect(results[i], `rules 1 to 3: ${names.join('/')}`).toEqual({
-        value: reference.readNames(names),
-      });
+      expect(results[i], 'Rules 1 to 3').toEqual(reference.readNames(names));
   });
 
   it("doesn't modify the array of names", () => {
     const names = ['namespaces', 'shop', 'pods', 'web'];
-    expect(copyBack(readNames, names).args[0], 'the input array').toEqual(names);
+    expect(copyBack(readNames, names).args[0], 'Compared: the names after the call').toEqual(names);
   });
 }

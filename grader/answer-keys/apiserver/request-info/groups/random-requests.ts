@@ -4,7 +4,7 @@ import { casesOf } from '#cases';
 import { parseRequestInfo } from '#exercise/apiserver/request-info';
 import { namespaces, objectNames, oneOf } from '#lifelike';
 import * as reference from '#reference/apiserver/request-info';
-import { batch } from '#suite';
+import { callAll } from '#suite';
 
 const names = oneOf([...objectNames, 'status', 'watch', 'namespaces', 'system:node', 'Admin']);
 const resources = oneOf(['pods', 'namespaces', 'nodes', 'namespacequotas', 'watches']);
@@ -48,11 +48,9 @@ const request = fc
 export function testRandomRequests(): void {
   it('follows rules 1 to 9 for random requests', () => {
     const property = fc.property(casesOf(request, 60), (requests) => {
-      const results = batch(parseRequestInfo, requests);
+      const results = callAll(requests.map((args) => ({ on: parseRequestInfo, args })));
       for (const [i, [method, url]] of requests.entries())
-        expect(results[i], `rules 1 to 9: ${method} ${url}`).toEqual({
-          value: reference.parseRequestInfo(method, url),
-        });
+        expect(results[i], 'Rules 1 to 9').toEqual(reference.parseRequestInfo(method, url));
     });
     fc.assert(property, { numRuns: 1 });
   });

@@ -28,7 +28,9 @@ function requestFor(text: string): RequestInfo {
  */
 function expectRow(text: string, listIndex?: number, rowIndex?: number): void {
   const expected = listIndex === undefined ? undefined : lists[listIndex]!.resources[rowIndex!];
-  expect(callFindRow(lists, requestFor(text)), `rule 10: ${text}`).toEqual(expected);
+  const [groupVersion, name] = text.split(' ');
+  const note = `Rule 10: The table has ${expected ? 'a' : 'no'} row named ${name} under ${groupVersion}`;
+  expect(callFindRow(lists, requestFor(text)), note).toEqual(expected);
 }
 
 /** Tests looking up a request's resource in the discovery table (rule 10). */
@@ -47,7 +49,9 @@ export function testRowLookup(): void {
     expectRow('metrics.k8s.io/v1beta1 pods', 2, 0);
     expectRow('v1.example/v1 pods', 3, 0);
     const row = callFindRow(lists.toReversed(), requestFor('v1 pods'));
-    expect(row, 'rule 10: v1 pods, with the lists reordered').toEqual(lists[0]!.resources[5]);
+    expect(row, 'Rule 10: The request is for v1, whose list comes last').toEqual(
+      lists[0]!.resources[5],
+    );
   });
 
   it("returns undefined for a resource that isn't in the group or version", () => {
@@ -59,10 +63,16 @@ export function testRowLookup(): void {
     const things = Array.from({ length: 12 }, (_, i) => createRow(`things${i}`, `Thing${i}`));
     const table = (resources: APIResource[]) => [{ groupVersion: 'acme.com/v1', resources }];
     const last = requestFor('acme.com/v1 things11');
-    expect(callFindRow(table(things), last), 'rule 10: row 12').toEqual(things[11]);
-    expect(callFindRow(table([]), last), 'rule 10: the row was removed').toBeUndefined();
+    expect(callFindRow(table(things), last), 'Rule 10').toEqual(things[11]);
+    expect(
+      callFindRow(table([]), last),
+      'Rule 10: The row was removed after the previous call',
+    ).toBeUndefined();
     const other = createRow('things11', 'Other');
-    expect(callFindRow(table([other]), last), 'rule 10: a new row was added').toEqual(other);
+    expect(
+      callFindRow(table([other]), last),
+      'Rule 10: The row was added after the previous call',
+    ).toEqual(other);
   });
 
   it('returns undefined for an unknown subresource', () => {
@@ -76,6 +86,9 @@ export function testRowLookup(): void {
 
   it('ignores the verb', () => {
     const request = { ...requestFor('v1 pods/log'), verb: 'delete' };
-    expect(callFindRow(lists, request), 'rule 10: delete pods/log').toEqual(lists[0]!.resources[4]);
+    expect(
+      callFindRow(lists, request),
+      "Rule 10: The row pods/log exists, though delete isn't in its verbs",
+    ).toEqual(lists[0]!.resources[4]);
   });
 }
