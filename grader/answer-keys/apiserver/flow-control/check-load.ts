@@ -79,7 +79,7 @@ function describeRun(
 }
 
 function describeLevel({ name, shares, maxWaiting, maxWaitingPerFlow }: PriorityLevel): string {
-  return `Level ${name} has ${pluralize(shares, 'share')} and room for ${maxWaiting} (${maxWaitingPerFlow} per flow).`;
+  return `Level ${name} has ${pluralize(shares, 'share')} and room for ${maxWaiting} to wait (${maxWaitingPerFlow} per flow).`;
 }
 
 function describePhase(phase: Phase | undefined, index: number): string[] {

@@ -282,7 +282,7 @@ function checkNoLeak(description: string, callsFor: (id: number) => Call[]): voi
   if (size >= 500)
     throw new RuleViolation(
       12,
-      `The line below fills a map, set or array that still has ${size} entries.`,
+      `At most 5 requests are still open, but one of your maps, sets or arrays has ${size} entries.`,
       { cause },
     );
 }
