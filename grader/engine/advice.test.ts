@@ -40,10 +40,22 @@ it('a previously accepted flow-control solution that starves a long queue passes
   expect(listAdvice(record)).toEqual([expect.stringMatching(/Rule 9: crawler was always busy/)]);
 });
 
-it.each(['garbage-collector', 'informer-workqueue'])(
-  'the reference solution of %s gets no advice',
-  async (id) => {
-    const { record } = await gradeFile(`controllers/${id}`, 'reference.ts');
-    expect([record.status, listAdvice(record)]).toEqual(['passed', []]);
-  },
-);
+it('a released heartbeat that only rereads the Lease after some rejections passes with advice', async () => {
+  const file = 'released/reference-ee9ba68.ts';
+  const { record } = await gradeFile('kubelet/node-registration-heartbeat', file);
+  expect([record.status, record.points]).toEqual(['passed', 100]);
+  expect(listAdvice(record)).toEqual([
+    expect.stringMatching(/update is rejected with InternalError.*rule 14/),
+    expect.stringMatching(/rejects the create.*rule 14/),
+    expect.stringMatching(/rejects a read.*rule 14/),
+  ]);
+});
+
+it.each([
+  'controllers/garbage-collector',
+  'controllers/informer-workqueue',
+  'kubelet/node-registration-heartbeat',
+])('the reference solution of %s gets no advice', async (id) => {
+  const { record } = await gradeFile(id, 'reference.ts');
+  expect([record.status, listAdvice(record)]).toEqual(['passed', []]);
+});

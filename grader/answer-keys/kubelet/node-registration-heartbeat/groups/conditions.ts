@@ -13,6 +13,7 @@ export function testConditions(): void {
 function defineTests(): void {
   const early = formatTime(start - 10 * minute);
   const now = formatTime(start);
+  const times = `It is now ${now}. Compared: the timestamps of the returned condition`;
   const oldCondition = (status = 'True', type = 'Ready'): NodeCondition => ({
     type,
     status,
@@ -39,16 +40,25 @@ function defineTests(): void {
   it('appends a new condition (rules 1 and 2)', () => {
     const fresh = newCondition('True');
     const after = { ...fresh, lastHeartbeatTime: now, lastTransitionTime: now };
-    expect(withCondition([], fresh, start)).toEqual([after]);
+    expect(
+      withCondition([], fresh, start),
+      `The list is empty, so Ready is new. It is now ${now}.`,
+    ).toEqual([after]);
     const other = oldCondition('False', 'DiskPressure');
-    expect(withCondition([other], fresh, start)).toEqual([other, after]);
+    expect(
+      withCondition([other], fresh, start),
+      'Rule 1: The list has only DiskPressure, so Ready is new.',
+    ).toEqual([other, after]);
     const similarType = oldCondition('True', 'ReadyForDisks');
-    const message = 'ReadyForDisks is a different type from Ready';
+    const message = 'Rule 1: ReadyForDisks is a different type from Ready.';
     expect(withCondition([similarType], fresh, start), message).toEqual([similarType, after]);
   });
 
   it('updates only the heartbeat time when the status is unchanged (rule 2)', () => {
-    expect(getTimesAfterUpdate(oldCondition(), 'True')).toEqual({
+    expect(
+      getTimesAfterUpdate(oldCondition(), 'True'),
+      `The status stays True, but the reason and message change. ${times}`,
+    ).toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: early,
     });
@@ -62,7 +72,7 @@ function defineTests(): void {
     ] as const)
       expect(
         getTimesAfterUpdate(oldCondition(before), after),
-        `${before} becomes ${after}`,
+        `The status changes from ${before} to ${after}. ${times}`,
       ).toEqual({
         lastHeartbeatTime: now,
         lastTransitionTime: now,
@@ -71,11 +81,17 @@ function defineTests(): void {
 
   it('leaves a missing transition time unset while the status is unchanged (rule 2)', () => {
     const { lastTransitionTime: _, ...withoutTransitionTime } = oldCondition();
-    expect(getTimesAfterUpdate(withoutTransitionTime, 'True'), 'The same status').toEqual({
+    expect(
+      getTimesAfterUpdate(withoutTransitionTime, 'True'),
+      `The old condition has no lastTransitionTime, and its status stays True. ${times}`,
+    ).toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: undefined,
     });
-    expect(getTimesAfterUpdate(withoutTransitionTime, 'False'), 'A different status').toEqual({
+    expect(
+      getTimesAfterUpdate(withoutTransitionTime, 'False'),
+      `The status changes from True to False. ${times}`,
+    ).toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: now,
     });
@@ -84,9 +100,18 @@ function defineTests(): void {
   it('keeps the condition in its position and leaves the others alone (rule 1)', () => {
     const [first, last] = [oldCondition('True', 'A'), oldCondition('False', 'Z')];
     const after = withCondition([first, oldCondition(), last], newCondition('False'), start + 999);
-    expect(after.map(({ type }) => type)).toEqual(['A', 'Ready', 'Z']);
-    expect([after[0], after[2]], 'The other conditions').toEqual([first, last]);
-    expect(after[1]).toEqual({
+    expect(
+      after.map(({ type }) => type),
+      'Ready was the second of three conditions. Compared: the types of the returned conditions',
+    ).toEqual(['A', 'Ready', 'Z']);
+    expect(
+      [after[0], after[2]],
+      'Only Ready is updated. Compared: the returned conditions A and Z',
+    ).toEqual([first, last]);
+    expect(
+      after[1],
+      `Rules 1 and 2: Ready changes from True to False at ${now}. Compared: the returned Ready condition`,
+    ).toEqual({
       ...newCondition('False'),
       lastHeartbeatTime: now,
       lastTransitionTime: now,
@@ -97,7 +122,7 @@ function defineTests(): void {
     for (const status of ['True', 'False']) {
       const before = [oldCondition('False', 'DiskPressure'), oldCondition()];
       const { args } = copyBack(withCondition, before, newCondition(status), start);
-      expect(args[0], 'The input conditions after the call').toEqual(before);
+      expect(args[0], 'Compared: the conditions argument after the call').toEqual(before);
     }
   });
 }

@@ -18,3 +18,16 @@ export const etcdDownError = new ApiError({
 export function createWorld(overrides?: Partial<NodeHeartbeatParts>): World {
   return new World(NodeHeartbeat, overrides);
 }
+
+/** The endings of failure messages, which say what the expected and received values are. */
+export const compared = {
+  writes: 'Compared: the write requests that your code sent',
+  requests: 'Compared: the requests that your code sent',
+  node: 'Compared: the Node in the apiserver',
+  labels: "Compared: the Node's labels in the apiserver",
+  conditions: "Compared: the status of each of the stored Node's conditions",
+  measurements: 'Compared: the number of calls to machine',
+  lease: 'Compared: the Lease in the apiserver',
+  renewTime: "Compared: the Lease's renewTime in the apiserver",
+  renewal: "Compared: renewLease's result, and whether the Lease exists",
+};

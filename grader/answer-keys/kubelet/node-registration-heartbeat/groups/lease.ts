@@ -1,8 +1,8 @@
-import { apiResources, conflict, formatMicroTime } from 'course/kit';
+import { type ApiError, apiResources, conflict, formatMicroTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { advise } from '#suite';
 import { start, type World } from '../world.ts';
-import { createWorld, etcdDownError } from './harness.ts';
+import { compared, createWorld, etcdDownError } from './harness.ts';
 
 /**
  * Tests `renewLease`, the kubelet's heartbeat: it creates or updates the node's Lease and returns
@@ -22,10 +22,10 @@ const getRenewTime = (world: World) => world.lease().spec?.renewTime;
 function testRenewal(): void {
   it('creates the Lease if there is none (rule 12)', () => {
     const world = createWorld().placeNode();
-    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(world.writes()).toEqual(['create leases']);
+    expect(world.heartbeat.renewLease(), 'The Node exists, but has no Lease yet.').toBe(true);
+    expect(world.writes(), `The Node had no Lease. ${compared.writes}`).toEqual(['create leases']);
     const { uid } = world.node().metadata;
-    expect(world.lease()).toMatchObject({
+    expect(world.lease(), `The Node had no Lease. ${compared.lease}`).toMatchObject({
       metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'n1', uid }] },
       spec: {
         holderIdentity: 'n1',
@@ -41,12 +41,26 @@ function testRenewal(): void {
     world.requests();
     for (const seconds of [10, 10]) {
       world.wait(seconds);
-      expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+      expect(
+        world.heartbeat.renewLease(),
+        'The Lease exists, and no other client has changed it.',
+      ).toBe(true);
     }
-    expect(world.requests()).toEqual({ reads: [], writes: ['update leases', 'update leases'] });
-    expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start + 20_000));
-    expect(world.lease().spec).toMatchObject({ holderIdentity: 'n1', leaseDurationSeconds: 40 });
-    expect(world.lease().metadata.ownerReferences).toHaveLength(1);
+    expect(
+      world.requests(),
+      'No other client touches the Lease that the first call created. Compared: the requests of the second and third calls',
+    ).toEqual({ reads: [], writes: ['update leases', 'update leases'] });
+    expect(getRenewTime(world), `The last call was at 00:00:20. ${compared.renewTime}`).toBe(
+      formatMicroTime(start + 20_000),
+    );
+    expect(
+      world.lease().spec,
+      "A renewal changes only renewTime. Compared: the stored Lease's spec",
+    ).toMatchObject({ holderIdentity: 'n1', leaseDurationSeconds: 40 });
+    expect(
+      world.lease().metadata.ownerReferences,
+      "A renewal changes only renewTime. Compared: the number of the stored Lease's ownerReferences",
+    ).toHaveLength(1);
   });
 
   it('updates an existing Lease, changing only renewTime (rules 12 and 13)', () => {
@@ -54,10 +68,18 @@ function testRenewal(): void {
     const labels = { a: 'b' };
     const spec = { holderIdentity: 'n1-old', leaseDurationSeconds: 25 };
     world.cluster.server.place('leases', { metadata: { ...metadata, labels }, spec });
-    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(world.requests()).toEqual({ reads: ['get leases'], writes: ['update leases'] });
-    expect(world.lease()).toMatchObject({ metadata: { labels }, spec });
-    expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start));
+    expect(world.heartbeat.renewLease(), 'The Lease existed before the first call.').toBe(true);
+    expect(
+      world.requests(),
+      `The Lease existed before the first call. ${compared.requests}`,
+    ).toEqual({ reads: ['get leases'], writes: ['update leases'] });
+    expect(
+      world.lease(),
+      `Rule 13: The Lease existed before the first call. ${compared.lease}`,
+    ).toMatchObject({ metadata: { labels }, spec });
+    expect(getRenewTime(world), `Rule 13: The call was at 00:00:00. ${compared.renewTime}`).toBe(
+      formatMicroTime(start),
+    );
   });
 
   it('writes 90 Leases and 3 statuses in 15 quiet minutes (rules 10 and 13)', () => {
@@ -76,7 +98,10 @@ function testRenewal(): void {
       'update leases': 89,
     };
     const counted = Object.fromEntries(Object.keys(expected).map((verb) => [verb, count(verb)]));
-    expect(counted, 'The number of requests of each kind').toEqual(expected);
+    expect(
+      counted,
+      'Both methods are called every 10 s for 15 minutes, and nothing changes. Compared: the number of successful writes of each kind',
+    ).toEqual(expected);
   });
 }
 
@@ -87,14 +112,22 @@ function testRejectedRequests(): void {
     world.requests();
     const theirs = { ...world.lease(), metadata: { ...metadata, labels: { a: 'b' } } };
     world.cluster.server.update('leases', theirs);
+    const note = 'Another client added a label to the Lease between the two calls.';
     world.wait(10);
-    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(world.requests()).toEqual({
+    expect(
+      world.heartbeat.renewLease(),
+      `${note} The remembered Lease is stale, but an update after a new read would succeed.`,
+    ).toBe(true);
+    expect(world.requests(), `${note} ${compared.requests} in the second call`).toEqual({
       reads: ['get leases'],
       writes: ['update leases, rejected with 409', 'update leases'],
     });
-    expect(world.lease().metadata.labels, 'What the other client wrote').toEqual({ a: 'b' });
-    expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start + 10_000));
+    expect(world.lease().metadata.labels, `${note} Compared: the stored Lease's labels`).toEqual({
+      a: 'b',
+    });
+    expect(getRenewTime(world), `The second call was at 00:00:10. ${compared.renewTime}`).toBe(
+      formatMicroTime(start + 10_000),
+    );
   });
 
   it('recreates the Lease if another client deleted it (rule 14)', () => {
@@ -102,8 +135,14 @@ function testRejectedRequests(): void {
     world.heartbeat.renewLease();
     world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
     world.writes();
-    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(world.writes()).toEqual(['update leases, rejected with 404', 'create leases']);
+    expect(
+      world.heartbeat.renewLease(),
+      'Another client deleted the Lease between the two calls.',
+    ).toBe(true);
+    expect(
+      world.writes(),
+      'Another client deleted the Lease between the two calls. Compared: the write requests of the second call',
+    ).toEqual(['update leases, rejected with 404', 'create leases']);
   });
 
   it('makes the current Node the owner, even if it was recreated (rule 12)', () => {
@@ -113,27 +152,43 @@ function testRejectedRequests(): void {
     world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
     world.cluster.server.delete('nodes', '', 'n1');
     world.placeNode();
-    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+    expect(world.heartbeat.renewLease(), 'The Lease was deleted, and the Node was recreated.').toBe(
+      true,
+    );
     const owners = world.lease().metadata.ownerReferences?.map(({ uid }) => uid);
-    const message = "The owner's uid after the Node was deleted and recreated";
-    expect(owners, message).toEqual([world.node().metadata.uid]);
+
+    expect(
+      owners,
+      "The Lease was deleted, and the Node was recreated with a new uid. Compared: the uids in the new Lease's ownerReferences",
+    ).toEqual([world.node().metadata.uid]);
   });
 
   it('gives up after five rejected updates, whatever the reason (rule 14)', () => {
     for (const error of [etcdDownError, conflict(apiResources.leases, 'n1')]) {
       const world = createWorld().placeNode();
       world.heartbeat.renewLease();
-      world.writes();
+      world.requests();
       world.cluster.fail({ verb: 'update', resource: 'leases', error });
-      expect(world.heartbeat.renewLease(), `Every update is rejected: ${error.reason}`).toBe(false);
-      expect(world.writes()).toEqual(Array(5).fill(`update leases, rejected with ${error.code}`));
+      const note = `The apiserver rejects every update with ${error.reason}.`;
+      expect(world.heartbeat.renewLease(), `Rules 14 and 11: ${note}`).toBe(false);
+      expect(
+        world.writes(),
+        `Rules 14 and 11: ${note} ${compared.writes} in the last call`,
+      ).toEqual(Array(5).fill(`update leases, rejected with ${error.code}`));
       world.cluster.heal();
       for (const nth of [1, 2, 3, 4])
         world.cluster.fail({ verb: 'update', resource: 'leases', nth, error });
-      expect(world.heartbeat.renewLease(), 'The fifth update succeeds').toBe(true);
+      expect(
+        world.heartbeat.renewLease(),
+        'Rules 14 and 11: In this call, the apiserver would accept the fifth update, but none before it.',
+      ).toBe(true);
+      adviseOnRejectedUpdates(world, 5 + 4, error);
       world.wait(10);
-      expect(world.heartbeat.renewLease(), 'The next call').toBe(true);
-      expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start + 10_000));
+      expect(world.heartbeat.renewLease(), 'The apiserver has recovered.').toBe(true);
+      expect(
+        getRenewTime(world),
+        `Rule 13: The last call was at 00:00:10. ${compared.renewTime}`,
+      ).toBe(formatMicroTime(start + 10_000));
     }
   });
 
@@ -145,10 +200,14 @@ function testRejectedRequests(): void {
     world.heartbeat.renewLease();
     world.heartbeat.renewLease();
     const creates = world.writes().filter((write) => write.startsWith('create'));
-    expect(creates, 'Another client created it after the first read').toEqual([
-      'create leases, rejected with 409',
-    ]);
-    expect(getRenewTime(world), 'After two calls').toBe(formatMicroTime(start));
+    expect(
+      creates,
+      'Another client creates the Lease right after your first read. Compared: the create requests of two calls',
+    ).toEqual(['create leases, rejected with 409']);
+    expect(
+      getRenewTime(world),
+      `Another client created the Lease, and both calls were at 00:00:00. ${compared.renewTime}`,
+    ).toBe(formatMicroTime(start));
   });
 
   it('retries a rejected create (rule 14)', () => {
@@ -159,7 +218,10 @@ function testRejectedRequests(): void {
     advise(
       'Your renewLease gives up as soon as the apiserver rejects the create. Retry, starting with the read, for up to five attempts (rule 14).',
     );
-    expect(world.heartbeat.renewLease(), 'What the next call returns').toBe(true);
+    expect(
+      world.heartbeat.renewLease(),
+      'The apiserver rejects only the first create, and this is the second call.',
+    ).toBe(true);
   });
 
   it('returns false while the apiserver is failing, and recovers afterward (rules 12 and 14)', () => {
@@ -167,32 +229,57 @@ function testRejectedRequests(): void {
     world.readErrors.set('leases', etcdDownError);
     expect(
       { renewLease: world.heartbeat.renewLease(), writes: world.writes() },
-      'Reading the Lease fails',
+      "Rule 12: Reading the Lease fails with InternalError, not NotFound. Compared: renewLease's result, and its write requests",
     ).toEqual({ renewLease: false, writes: [] });
+    adviseOnRejectedReads(world, 'leases');
     world.readErrors.clear();
     world.cluster.fail({ verb: 'create', resource: 'leases', error: etcdDownError });
     expect(
       { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      'Creating the Lease fails',
+      `Rules 14 and 11: There is no Lease, and the apiserver rejects every create. ${compared.renewal}`,
     ).toEqual({ renewLease: false, leaseExists: false });
     world.cluster.heal();
+    world.reads();
     world.readErrors.set('nodes', etcdDownError);
     expect(
       { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      'Reading the Node fails',
+      `There is no Lease, and the apiserver rejects every read of the Node. ${compared.renewal}`,
     ).toEqual({ renewLease: false, leaseExists: false });
+    adviseOnRejectedReads(world, 'nodes');
     world.readErrors.clear();
     expect(
       { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      'The apiserver has recovered',
+      `Three calls failed, but the apiserver has recovered. ${compared.renewal}`,
     ).toEqual({ renewLease: true, leaseExists: true });
   });
 
   it("creates no Lease if the Node doesn't exist (rule 12)", () => {
     const world = createWorld();
-    expect({ renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() }).toEqual({
+    expect(
+      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
+      `Neither the Lease nor the Node exists. ${compared.renewal}`,
+    ).toEqual({
       renewLease: false,
       leaseExists: false,
     });
   });
+}
+
+const countReads = (world: World, resource: string): number =>
+  world.reads().filter((read) => read === `get ${resource}`).length;
+
+/** A released solution only rereads after Conflict and NotFound, so that passes with advice. */
+function adviseOnRejectedUpdates(world: World, rejections: number, error: ApiError): void {
+  if (countReads(world, 'leases') >= rejections) return;
+  advise(
+    `After an update is rejected with ${error.reason}, your renewLease can send another without reading the Lease. Discard the remembered Lease after every rejection, whatever the reason (rule 14).`,
+  );
+}
+
+/** A released solution doesn't retry a rejected read, so that passes with advice. */
+function adviseOnRejectedReads(world: World, resource: string): void {
+  if (countReads(world, resource) >= 5) return;
+  advise(
+    'Your renewLease gives up early when the apiserver rejects a read with InternalError. Retry after every rejection, for up to five attempts (rule 14).',
+  );
 }

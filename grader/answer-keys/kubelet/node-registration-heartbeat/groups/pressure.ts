@@ -16,30 +16,34 @@ export function testPressure(): void {
   describe('Pressure', defineTests);
 }
 
-/**
- * Applies each observation (the pressures seen, and the milliseconds since the start) and returns
- * the pressures reported after each.
- */
-function reportAll(...observations: [PressureType[], number][]): string[][] {
+/** The pressures that are seen, the milliseconds since the start, and those to be reported. */
+type Observation = [seen: PressureType[], ms: number, reported: PressureType[]];
+
+/** Applies each observation in turn, and checks the pressures reported after it. */
+function expectReported(...observations: Observation[]): void {
   let memory: PressureMemory = {};
-  return observations.map(([seen, ms]) => {
+  const lastSeen = new Map<PressureType, number>();
+  for (const [seen, ms, reported] of observations) {
     const after = observePressures(memory, seen, start + ms);
     memory = after.memory;
-    return after.pressures.toSorted();
-  });
+    for (const type of seen) lastSeen.set(type, ms);
+    const history = [...lastSeen].map(([type, at]) =>
+      at === ms ? `${type} is seen now.` : `${type} was last seen ${(ms - at) / 1000} s ago.`,
+    );
+    const note = history.join(' ') || 'No pressure has been seen.';
+    expect(
+      after.pressures.toSorted(),
+      `${note} pressureTransitionMs is 300 s. Compared: the returned pressures, sorted`,
+    ).toEqual(reported);
+  }
 }
 
 function defineTests(): void {
   const memory: PressureType[] = ['MemoryPressure'];
 
   it('reports a pressure immediately, and clears it five minutes after it was last seen (rule 3)', () => {
-    expect(reportAll([[], 0], [memory, 1000], [[], 2000])).toEqual([[], memory, memory]);
-    const ends = reportAll([memory, 0], [[], 5 * minute - 1], [[], 5 * minute]);
-    expect(ends, 'At the start, 1 ms before 5 minutes, after 5 minutes').toEqual([
-      memory,
-      memory,
-      [],
-    ]);
+    expectReported([[], 0, []], [memory, 1000, memory], [[], 2000, memory]);
+    expectReported([memory, 0, memory], [[], 5 * minute - 1, memory], [[], 5 * minute, []]);
   });
 
   it('clears a pressure on any day of the year (rule 3)', () => {
@@ -47,60 +51,48 @@ function defineTests(): void {
     // signed integer.
     for (const timestamp of [415 * 2 ** 32, 415 * 2 ** 32 + 2 ** 31]) {
       const { memory: before } = observePressures({}, memory, timestamp - minute);
-      const message = `Seen a minute before ${timestamp} ms, checked 5 minutes after it`;
+      const message =
+        'MemoryPressure was last seen 6 minutes ago. Timestamps need more than 32 bits. Compared: the returned pressures';
       expect(observePressures(before, [], timestamp + 5 * minute).pressures, message).toEqual([]);
     }
   });
 
   it('counts from when a pressure was last seen, not first seen (rule 3)', () => {
-    const seenTwice = reportAll(
-      ...([
-        [memory, 0],
-        [memory, 4 * minute],
-        [[], 6 * minute],
-        [[], 9 * minute],
-      ] as [PressureType[], number][]),
+    expectReported(
+      [memory, 0, memory],
+      [memory, 4 * minute, memory],
+      [[], 6 * minute, memory],
+      [[], 9 * minute, []],
     );
-    expect(seenTwice, 'Seen at minutes 0 and 4; reported at 0, 4, 6 and 9').toEqual([
-      memory,
-      memory,
-      memory,
-      [],
-    ]);
   });
 
   it('tracks each pressure separately (rule 3)', () => {
-    const reported = reportAll(
-      ...([
-        [['DiskPressure'], 0],
-        [['PIDPressure'], 3 * minute],
-        [[], 6 * minute],
-        [[], 9 * minute],
-      ] as [PressureType[], number][]),
+    expectReported(
+      [['DiskPressure'], 0, ['DiskPressure']],
+      [['PIDPressure'], 3 * minute, ['DiskPressure', 'PIDPressure']],
+      [[], 6 * minute, ['PIDPressure']],
+      [[], 9 * minute, []],
     );
-    expect(reported).toEqual([
-      ['DiskPressure'],
-      ['DiskPressure', 'PIDPressure'],
-      ['PIDPressure'],
-      [],
-    ]);
   });
 
   it('handles several pressures at once, and one that returns after clearing (rule 3)', () => {
     const both: PressureType[] = ['DiskPressure', 'MemoryPressure'];
-    const reported = reportAll(
-      [both, 0],
-      [both, 1000],
-      [[], 6 * minute],
-      [memory, 7 * minute],
-      [[], 8 * minute],
+    expectReported(
+      [both, 0, both],
+      [both, 1000, both],
+      [[], 6 * minute, []],
+      [memory, 7 * minute, memory],
+      [[], 8 * minute, memory],
     );
-    expect(reported).toEqual([both, both, [], memory, memory]);
   });
 
   it("doesn't modify its arguments (rule 4)", () => {
     const before = { ...observePressures({}, memory, start).memory };
     const { args } = copyBack(observePressures, before, ['DiskPressure'], start + 1);
-    expect(args).toEqual([before, ['DiskPressure'], start + 1]);
+    expect(args, 'Compared: the arguments (memory, seen, now) after the call').toEqual([
+      before,
+      ['DiskPressure'],
+      start + 1,
+    ]);
   });
 }

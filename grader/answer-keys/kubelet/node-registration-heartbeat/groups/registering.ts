@@ -1,6 +1,6 @@
 import { apiResources, conflict, forbidden } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { createWorld, etcdDownError } from './harness.ts';
+import { compared, createWorld, etcdDownError } from './harness.ts';
 
 /** Tests `register`. */
 export function testRegistering(): void {
@@ -10,9 +10,11 @@ export function testRegistering(): void {
 function defineTests(): void {
   it('creates the Node from parts.node (rule 6)', () => {
     const world = createWorld();
-    expect(world.heartbeat.register(), 'What register returns').toBe(true);
-    expect(world.writes()).toEqual(['create nodes']);
-    expect(world.node()).toMatchObject({
+    expect(world.heartbeat.register(), 'The apiserver has no Node n1 yet.').toBe(true);
+    expect(world.writes(), `The apiserver had no Node n1. ${compared.writes}`).toEqual([
+      'create nodes',
+    ]);
+    expect(world.node(), compared.node).toMatchObject({
       metadata: { labels: { 'kubernetes.io/os': 'linux' } },
       spec: { taints: [{ key: 'new' }] },
     });
@@ -20,8 +22,12 @@ function defineTests(): void {
 
   it('does nothing more once the node is registered (rule 8)', () => {
     const world = createWorld();
-    expect([world.heartbeat.register(), world.heartbeat.register()]).toEqual([true, true]);
-    expect(world.requests()).toEqual({ reads: [], writes: ['create nodes'] });
+    expect(world.heartbeat.register(), 'Rule 6: The apiserver has no Node n1 yet.').toBe(true);
+    expect(world.heartbeat.register(), 'The first call registered the node.').toBe(true);
+    expect(
+      world.requests(),
+      `The first of two calls registered the node. ${compared.requests}`,
+    ).toEqual({ reads: [], writes: ['create nodes'] });
   });
 
   it('corrects an existing Node and keeps what others wrote (rule 6)', () => {
@@ -30,9 +36,17 @@ function defineTests(): void {
       metadata,
       spec: { taints: [{ key: 'old', effect: 'NoExecute' }] },
     });
-    expect(world.heartbeat.register(), 'What register returns').toBe(true);
-    expect(world.writes()).toEqual(['create nodes, rejected with 409', 'update nodes']);
-    expect(world.node()).toMatchObject({
+    expect(world.heartbeat.register(), 'Node n1 already exists, with the wrong os label.').toBe(
+      true,
+    );
+    expect(
+      world.writes(),
+      `Node n1 already existed, with the wrong os label. ${compared.writes}`,
+    ).toEqual(['create nodes, rejected with 409', 'update nodes']);
+    expect(
+      world.node(),
+      `The existing Node had the wrong os label, and another client's label and taint. ${compared.node}`,
+    ).toMatchObject({
       metadata: { labels: { 'kubernetes.io/os': 'linux', team: 'a' } },
       spec: { taints: [{ key: 'old', effect: 'NoExecute' }] },
     });
@@ -42,8 +56,14 @@ function defineTests(): void {
     const world = createWorld().placeNode({
       metadata: { name: 'n1', labels: { 'kubernetes.io/os': 'linux' } },
     });
-    expect(world.heartbeat.register(), 'What register returns').toBe(true);
-    expect(world.writes()).toEqual(['create nodes, rejected with 409']);
+    expect(
+      world.heartbeat.register(),
+      'Node n1 already exists, and reconciled returns no Node for it.',
+    ).toBe(true);
+    expect(
+      world.writes(),
+      `Node n1 already exists, and reconciled returns no Node for it. ${compared.writes}`,
+    ).toEqual(['create nodes, rejected with 409']);
   });
 
   it('returns false if the create is rejected, and starts over on the next call (rule 7)', () => {
@@ -51,36 +71,68 @@ function defineTests(): void {
       const world = createWorld();
       const error = createError(apiResources.nodes, 'n1', 'no');
       world.cluster.fail({ verb: 'create', resource: 'nodes', nth: 1, error });
-      const first = { register: world.heartbeat.register(), reads: world.reads() };
-      expect(first, `create is rejected: ${error.reason}`).toEqual({ register: false, reads: [] });
-      expect(world.heartbeat.register(), 'The next call').toBe(true);
-      expect(world.writes()).toEqual([`create nodes, rejected with ${error.code}`, 'create nodes']);
+      const note = `The apiserver rejects the first create with ${error.reason}, not AlreadyExists.`;
+      expect(world.heartbeat.register(), note).toBe(false);
+      expect(world.reads(), `${note} Compared: the read requests that your code sent`).toEqual([]);
+      expect(
+        world.heartbeat.register(),
+        'The first call failed, but the apiserver now accepts a create.',
+      ).toBe(true);
+      expect(world.writes(), `${note} ${compared.writes} in two calls`).toEqual([
+        `create nodes, rejected with ${error.code}`,
+        'create nodes',
+      ]);
     }
   });
 
   it("returns false if the existing Node can't be read or updated (rule 7)", () => {
     const world = createWorld().placeNode();
     world.cluster.fail({ verb: 'update', resource: 'nodes', nth: 1, error: etcdDownError });
-    expect(world.heartbeat.register(), 'update is rejected').toBe(false);
+    expect(
+      world.heartbeat.register(),
+      'Node n1 exists with the wrong labels, and the apiserver rejects the first update.',
+    ).toBe(false);
     world.readErrors.set('nodes', etcdDownError);
-    expect(world.heartbeat.register(), 'get is rejected').toBe(false);
+    expect(
+      world.heartbeat.register(),
+      'The previous call failed, and the apiserver now rejects reads of the Node.',
+    ).toBe(false);
     world.readErrors.clear();
-    expect(world.heartbeat.register(), 'Nothing is rejected').toBe(true);
-    expect(world.node().metadata.labels).toEqual({ 'kubernetes.io/os': 'linux' });
+    expect(
+      world.heartbeat.register(),
+      'Two calls failed, but the apiserver now accepts reads and updates.',
+    ).toBe(true);
+    expect(
+      world.node().metadata.labels,
+      `Two calls failed, so the third has to correct the Node. ${compared.labels}`,
+    ).toEqual({ 'kubernetes.io/os': 'linux' });
   });
 
   it("doesn't overwrite another client's concurrent change (rule 7)", () => {
     const world = createWorld().placeNode();
     const metadata = { name: 'n1', labels: { team: 'a' } };
     world.afterRead.set('nodes', () => world.cluster.server.update('nodes', { metadata }));
-    expect([world.heartbeat.register(), world.heartbeat.register()]).toEqual([false, true]);
-    expect(world.node().metadata.labels).toEqual({ team: 'a', 'kubernetes.io/os': 'linux' });
+    expect(
+      world.heartbeat.register(),
+      'Another client changes the Node right after your read, so an update of the Node that you read is rejected with Conflict.',
+    ).toBe(false);
+    expect(
+      world.heartbeat.register(),
+      'The first call failed, but the apiserver now accepts an update.',
+    ).toBe(true);
+    expect(
+      world.node().metadata.labels,
+      `Another client added the label team during the first of two calls. ${compared.labels}`,
+    ).toEqual({ team: 'a', 'kubernetes.io/os': 'linux' });
   });
 
   it('sends no request with --register-node=false (rule 8)', () => {
     const world = createWorld({ registerNode: false });
-    expect(world.heartbeat.register(), 'What register returns').toBe(true);
-    expect(world.requests()).toEqual({ reads: [], writes: [] });
+    expect(world.heartbeat.register(), 'parts.registerNode is false.').toBe(true);
+    expect(world.requests(), `parts.registerNode is false. ${compared.requests}`).toEqual({
+      reads: [],
+      writes: [],
+    });
   });
 
   it("doesn't recreate a Node that is deleted later (rule 8)", () => {
@@ -88,7 +140,12 @@ function defineTests(): void {
     world.heartbeat.register();
     world.cluster.server.delete('nodes', '', 'n1');
     world.requests();
-    expect([world.heartbeat.register(), world.heartbeat.register()]).toEqual([true, true]);
-    expect(world.requests()).toEqual({ reads: [], writes: [] });
+    const note = 'The Node was deleted after the first call to register.';
+    expect(world.heartbeat.register(), note).toBe(true);
+    expect(world.heartbeat.register(), note).toBe(true);
+    expect(world.requests(), `${note} ${compared.requests} since then`).toEqual({
+      reads: [],
+      writes: [],
+    });
   });
 }

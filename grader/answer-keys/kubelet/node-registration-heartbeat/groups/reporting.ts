@@ -1,7 +1,8 @@
 import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { start, type World } from '../world.ts';
-import { createWorld, etcdDownError } from './harness.ts';
+import { start } from '../world.ts';
+import { compared, createWorld, etcdDownError } from './harness.ts';
+import { testWriteTiming } from './write-timing.ts';
 
 /**
  * Tests `syncStatus`, with which the kubelet reports its Node's status: what it writes, when it
@@ -20,14 +21,20 @@ export function testReporting(): void {
 function testStatusContent(): void {
   it('registers, inspects the machine and writes the status (rules 9 and 10)', () => {
     const world = createWorld();
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(true);
-    expect(world.writes()).toEqual(['create nodes', 'updateStatus nodes']);
-    expect(world.machineCallCount, 'The number of calls to machine').toBe(1);
-    expect(world.status()).toMatchObject({
+    expect(world.heartbeat.syncStatus(), 'The apiserver is healthy.').toBe(true);
+    expect(
+      world.writes(),
+      `This is the first call, and the Node didn't exist. ${compared.writes}`,
+    ).toEqual(['create nodes', 'updateStatus nodes']);
+    expect(
+      world.machineCallCount,
+      `Rule 9: syncStatus was called once. ${compared.measurements}`,
+    ).toBe(1);
+    expect(world.status(), "Rule 10. Compared: the Node's status in the apiserver").toMatchObject({
       capacity: { cpu: '4', memory: '8Gi' },
       addresses: [{ type: 'InternalIP', address: '10.0.0.1' }],
     });
-    expect(world.conditions()).toEqual({
+    expect(world.conditions(), `The machine is healthy. ${compared.conditions}`).toEqual({
       MemoryPressure: 'False',
       DiskPressure: 'False',
       PIDPressure: 'False',
@@ -45,30 +52,39 @@ function testStatusContent(): void {
       },
     });
     world.machine = { ...world.machine, addresses: [] };
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(true);
-    expect(world.status().phase, 'status.phase').toBe('Running');
-    expect(world.status().addresses ?? [], 'The machine has no address now').toEqual([]);
-    expect(world.conditions()).toMatchObject({ NetworkUnavailable: 'False', Ready: 'True' });
+    expect(world.heartbeat.syncStatus(), 'The apiserver is healthy.').toBe(true);
+    expect(
+      world.status().phase,
+      "Another client had set the phase. Compared: the stored Node's status.phase",
+    ).toBe('Running');
+    expect(
+      world.status().addresses ?? [],
+      "The Node had an address, but the machine now has none. Compared: the stored Node's status.addresses",
+    ).toEqual([]);
+    expect(
+      world.conditions(),
+      `Another client had set NetworkUnavailable. ${compared.conditions}`,
+    ).toMatchObject({ NetworkUnavailable: 'False', Ready: 'True' });
   });
 
   it('remembers a pressure between calls (rules 3 and 9)', () => {
     const world = createWorld();
     const healthy = world.machine;
     const lowOnMemory = { ...healthy, available: { 'memory.available': '50Mi' } };
-    const underPressure = [0, 10, 20, 309, 310].filter((seconds) => {
+    for (const seconds of [0, 10, 20, 309, 310]) {
       world.waitUntil(seconds);
       world.machine = seconds === 10 ? lowOnMemory : healthy;
       world.heartbeat.syncStatus();
-      return world.conditions().MemoryPressure === 'True';
-    });
-    expect(
-      underPressure,
-      'The seconds at which MemoryPressure is True; memory is low at second 10',
-    ).toEqual([10, 20, 309]);
+      expect(
+        world.conditions().MemoryPressure === 'True',
+        `Rules 9 and 3: Available memory is below evictionHard only at 10 s. The last call was at ${seconds} s. Compared: whether the stored Node's MemoryPressure is True`,
+      ).toBe([10, 20, 309].includes(seconds));
+    }
     const condition = world.status().conditions?.find(({ type }) => type === 'MemoryPressure');
-    expect(condition?.lastTransitionTime, 'lastTransitionTime of MemoryPressure').toBe(
-      formatTime(start + 310_000),
-    );
+    expect(
+      condition?.lastTransitionTime,
+      'Rules 10 and 2: MemoryPressure cleared at 310 s. Compared: its lastTransitionTime in the apiserver',
+    ).toBe(formatTime(start + 310_000));
   });
 
   it('remembers a pressure even if reporting it failed (rule 9)', () => {
@@ -76,101 +92,31 @@ function testStatusContent(): void {
     const healthy = world.machine;
     world.machine = { ...healthy, available: { 'memory.available': '50Mi' } };
     world.readErrors.set('nodes', etcdDownError);
-    expect(world.heartbeat.syncStatus(), 'Memory is low, and every read fails').toBe(false);
+    expect(
+      world.heartbeat.syncStatus(),
+      'Rule 11: The apiserver rejects every read of the Node.',
+    ).toBe(false);
     world.readErrors.clear();
     world.machine = healthy;
     world.wait(10);
-    expect(world.heartbeat.syncStatus(), '10 s later, everything has recovered').toBe(true);
-    expect(world.conditions().MemoryPressure, 'The status of MemoryPressure').toBe('True');
+    expect(
+      world.heartbeat.syncStatus(),
+      'Rule 11: The previous call failed, but the apiserver has recovered.',
+    ).toBe(true);
+    expect(
+      world.conditions().MemoryPressure,
+      "Memory was low 10 s ago, during a call that couldn't read the Node. Compared: the status of the stored Node's MemoryPressure",
+    ).toBe('True');
   });
 
   it('reports no pressure when there are no thresholds (rule 9)', () => {
     const world = createWorld({ reservations: {} });
     world.machine = { ...world.machine, available: { 'memory.available': '0' } };
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(true);
-    expect(world.conditions().MemoryPressure, 'The status of MemoryPressure').toBe('False');
-  });
-}
-
-/** Calls `syncStatus` at each of these seconds, and returns those at which it wrote the status. */
-function getWriteTimes(
-  world: World,
-  seconds: readonly number[],
-  before?: (second: number) => void,
-) {
-  return seconds.filter((second) => {
-    world.waitUntil(second);
-    before?.(second);
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(true);
-    return world.writes().includes('updateStatus nodes');
-  });
-}
-
-function testWriteTiming(): void {
-  it('writes nothing for five minutes if nothing changes (rule 10)', () => {
-    const written = getWriteTimes(createWorld(), [0, 10, 299, 300, 310, 600]);
-    expect(written, 'The seconds at which the status was written').toEqual([0, 300, 600]);
-  });
-
-  it('writes on the first call after a restart, even if nothing changed (rule 10)', () => {
-    const before = createWorld();
-    before.heartbeat.syncStatus();
-    const world = createWorld({ registerNode: false });
-    world.placeNode({ metadata: { name: 'n1' }, status: before.status() });
-    const written = getWriteTimes(world, [10, 20, 309, 310]);
-    expect(written, 'The seconds at which the status was written; restarted at 10').toEqual([
-      10, 310,
-    ]);
-  });
-
-  it('writes a change immediately and restarts the five minutes (rule 10)', () => {
-    const world = createWorld();
-    const written = getWriteTimes(world, [0, 190, 200, 400, 699, 700], (second) => {
-      if (second === 200) world.machine = { ...world.machine, errors: ['no runtime'] };
-      if (second === 400) world.machine = { ...world.machine, errors: ['no network'] };
-    });
-    const message =
-      'The seconds at which the status was written; an error at 200, a different one at 400';
-    expect(written, message).toEqual([0, 200, 400, 700]);
-  });
-
-  it('corrects a status that another client changed (rule 10)', () => {
-    const world = createWorld();
-    const written = getWriteTimes(world, [0, 10, 20, 30], (second) => {
-      if (second !== 20) return;
-      const conditions = world
-        .status()
-        .conditions?.map((each) => (each.type === 'Ready' ? { ...each, status: 'Unknown' } : each));
-      const status = { ...world.status(), conditions: conditions ?? [] };
-      world.cluster.server.updateStatus('nodes', { metadata: { name: 'n1' }, status });
-    });
-    expect(written, 'The seconds at which the status was written; changed at 20').toEqual([0, 20]);
-    expect(world.conditions().Ready, 'The status of Ready').toBe('True');
-  });
-
-  it('corrects addresses that another client changed (rule 10)', () => {
-    const world = createWorld();
-    const written = getWriteTimes(world, [0, 10, 20], (second) => {
-      if (second !== 10) return;
-      const addresses = [{ type: 'InternalIP', address: '10.9.9.9' }];
-      const status = { ...world.status(), addresses };
-      world.cluster.server.updateStatus('nodes', { metadata: { name: 'n1' }, status });
-    });
-    expect(written, 'The seconds at which the status was written; changed at 10').toEqual([0, 10]);
-    expect(world.status().addresses).toEqual([{ type: 'InternalIP', address: '10.0.0.1' }]);
-  });
-
-  it("doesn't count a rejected write as the last write (rule 10)", () => {
-    const world = createWorld({ registerNode: false }).placeNode();
-    world.heartbeat.syncStatus();
-    world.wait(300);
-    world.cluster.fail({ verb: 'updateStatus', resource: 'nodes', error: etcdDownError });
-    world.heartbeat.syncStatus();
-    world.cluster.heal();
-    world.writes();
-    world.wait(10);
-    world.heartbeat.syncStatus();
-    expect(world.writes(), '10 s after five rejected writes').toEqual(['updateStatus nodes']);
+    expect(world.heartbeat.syncStatus(), 'parts.reservations has no evictionHard.').toBe(true);
+    expect(
+      world.conditions().MemoryPressure,
+      "No memory is available, but there is no evictionHard. Compared: the status of the stored Node's MemoryPressure",
+    ).toBe('False');
   });
 }
 
@@ -179,31 +125,55 @@ function testRejectedRequests(): void {
     const world = createWorld({ registerNode: false }).placeNode();
     const theirs = { metadata: { name: 'n1' }, status: { phase: 'Theirs' } };
     world.afterRead.set('nodes', () => world.cluster.server.updateStatus('nodes', theirs));
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(true);
-    expect(world.writes()).toEqual(['updateStatus nodes, rejected with 409', 'updateStatus nodes']);
-    expect(world.status().phase, 'status.phase').toBe('Theirs');
-    expect(world.machineCallCount, 'The number of calls to machine').toBe(1);
+    const note = "Another client sets the Node's phase right after your first read.";
+    expect(
+      world.heartbeat.syncStatus(),
+      `Rule 11: ${note} A second attempt, with a new read, would succeed.`,
+    ).toBe(true);
+    expect(
+      world.writes(),
+      `Rules 10 and 11: ${note} That makes the resourceVersion that you read stale. ${compared.writes}`,
+    ).toEqual(['updateStatus nodes, rejected with 409', 'updateStatus nodes']);
+    expect(
+      world.status().phase,
+      `Rules 11 and 10: ${note} Compared: the stored Node's status.phase`,
+    ).toBe('Theirs');
+    expect(
+      world.machineCallCount,
+      `Rule 9: One call to syncStatus needed two attempts. ${compared.measurements}`,
+    ).toBe(1);
   });
 
   it('gives up after five rejected writes (rule 11)', () => {
     const world = createWorld({ registerNode: false }).placeNode();
     world.cluster.fail({ verb: 'updateStatus', resource: 'nodes', error: etcdDownError });
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(false);
-    expect(world.requests()).toEqual({
+    expect(world.heartbeat.syncStatus(), 'The apiserver rejects every status write.').toBe(false);
+    expect(
+      world.requests(),
+      `The apiserver rejects every status write. ${compared.requests}`,
+    ).toEqual({
       reads: Array(5).fill('get nodes'),
       writes: Array(5).fill('updateStatus nodes, rejected with 500'),
     });
     world.cluster.heal();
     for (const nth of [1, 2, 3, 4])
       world.cluster.fail({ verb: 'updateStatus', resource: 'nodes', nth, error: etcdDownError });
-    expect(world.heartbeat.syncStatus(), 'The fifth attempt succeeds').toBe(true);
+    expect(
+      world.heartbeat.syncStatus(),
+      'In this call, the apiserver would accept the fifth write, but none before it.',
+    ).toBe(true);
   });
 
   it('gives up after five rejected reads (rule 11)', () => {
     const world = createWorld({ registerNode: false }).placeNode();
     world.readErrors.set('nodes', etcdDownError);
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(false);
-    expect(world.requests()).toEqual({ reads: Array(5).fill('get nodes'), writes: [] });
+    expect(world.heartbeat.syncStatus(), 'The apiserver rejects every read of the Node.').toBe(
+      false,
+    );
+    expect(
+      world.requests(),
+      `The apiserver rejects every read of the Node. ${compared.requests}`,
+    ).toEqual({ reads: Array(5).fill('get nodes'), writes: [] });
   });
 
   it('tries five times to read a deleted Node, and never recreates it (rules 8 and 11)', () => {
@@ -211,19 +181,32 @@ function testRejectedRequests(): void {
     world.heartbeat.syncStatus();
     world.cluster.server.delete('nodes', '', 'n1');
     world.requests();
-    for (const call of ['The first call', 'The second call']) {
-      expect(world.heartbeat.syncStatus(), call).toBe(false);
-      expect(world.requests(), call).toEqual({ reads: Array(5).fill('get nodes'), writes: [] });
+    const note = 'The Node was registered and then deleted, so reads fail with NotFound.';
+    for (let i = 0; i < 2; i++) {
+      expect(world.heartbeat.syncStatus(), `Rules 11 and 8: ${note}`).toBe(false);
+      expect(
+        world.requests(),
+        `Rules 11 and 8: ${note} ${compared.requests} in the last call`,
+      ).toEqual({ reads: Array(5).fill('get nodes'), writes: [] });
     }
   });
 
   it('sends nothing more if registration fails (rule 9)', () => {
     const world = createWorld();
     world.cluster.fail({ verb: 'create', resource: 'nodes', error: etcdDownError });
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(false);
-    expect(world.requests()).toEqual({ reads: [], writes: ['create nodes, rejected with 500'] });
-    expect(world.machineCallCount, 'The number of calls to machine').toBe(0);
+    expect(world.heartbeat.syncStatus(), 'The apiserver rejects creating the Node.').toBe(false);
+    expect(
+      world.requests(),
+      `The apiserver rejects creating the Node. ${compared.requests}`,
+    ).toEqual({ reads: [], writes: ['create nodes, rejected with 500'] });
+    expect(
+      world.machineCallCount,
+      `The apiserver rejects creating the Node. ${compared.measurements}`,
+    ).toBe(0);
     world.cluster.heal();
-    expect(world.heartbeat.syncStatus(), 'What syncStatus returns').toBe(true);
+    expect(
+      world.heartbeat.syncStatus(),
+      'Registration failed in the first call, but the apiserver has recovered.',
+    ).toBe(true);
   });
 }
