@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
 import { attachCalls, batch } from '#suite';
+import { decidePhase } from './model.ts';
 import { createPod, describeScenario, type Scenario } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
@@ -15,15 +16,46 @@ export function expectPhases(cases: readonly Case[], ended = false): void {
     podPhase,
     cases.map(([scenario]) => [createPod(scenario), ended]),
   );
-  for (const [i, [scenario, phase]] of cases.entries()) {
-    const outcome = outcomes[i]!;
-    const call = `podPhase(pod, ${ended})`;
-    attachCalls(() => ['error' in outcome ? `${call}\n  ${describeScenario(scenario)}` : call]);
-    if ('error' in outcome) throw outcome.error;
-    expect(outcome.value, `${describeScenario(scenario)}${ended ? '; ended is true' : ''}`).toBe(
-      phase,
-    );
+  for (const [i, each] of cases.entries()) expectPhase(outcomes[i]!, each, ended);
+}
+
+/** Checks the outcome of one call to `podPhase`. */
+export function expectPhase(
+  outcome: ReturnType<typeof batch>[number],
+  [scenario, phase]: Case,
+  ended: boolean,
+): void {
+  const call = `podPhase(pod, ${ended})`;
+  if ('error' in outcome) {
+    attachCalls(() => [`${call}\n  ${describeScenario(scenario)}`]);
+    throw outcome.error;
   }
+  if (outcome.value === phase) return;
+  attachCalls(() => [`${call} -> ${JSON.stringify(outcome.value)}`]);
+  const rules = findRules(scenario, ended, outcome.value);
+  const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.join(', ')}`;
+  expect(
+    outcome.value,
+    `${label}: ${describeScenario(scenario)} Compared: the result of podPhase, with ended ${ended}`,
+  ).toBe(phase);
+}
+
+/**
+ * Returns the rules behind a wrong phase: those that decide it, and those that could have been
+ * misapplied to an init container, a sidecar or a container's status.
+ */
+function findRules(scenario: Scenario, ended: boolean, received: unknown): number[] {
+  const { rules } = decidePhase(scenario, ended);
+  const { init = {}, main = {}, app } = scenario;
+  const inits = Object.keys(init);
+  const isDecidedByInit = rules[0]! >= 7;
+  if (isDecidedByInit) return rules;
+  if (inits.some((name) => name.startsWith('side')))
+    return received === 'Pending' ? [9, 10, ...rules] : [10, ...rules];
+  if (inits.length > 0) return [received === 'Failed' ? 7 : 8, ...rules];
+  const hasUnusualStatus =
+    app || Object.values(main).some((state) => state === null || /after|nothing/.test(state));
+  return hasUnusualStatus ? [1, ...rules] : [...rules, 1];
 }
 
 /** Returns one case per restart policy, all with the same containers and expected phase. */

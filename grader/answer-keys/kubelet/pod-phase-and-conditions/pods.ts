@@ -107,33 +107,41 @@ function createStatusField(
 
 /** Describes a scenario for a failure message. */
 export function describeScenario(scenario: Scenario): string {
-  const { policy = 'Always', init = {}, main = { app: null }, isBeingDeleted, app } = scenario;
-  const describeContainers = (containers: Readonly<Record<string, StateShorthand>>) =>
-    Object.entries(containers)
-      .map(
-        ([name, state]) =>
-          `${name}${name.startsWith('side') ? ' (a sidecar)' : ''} ${describeState(state)}`,
-      )
-      .join(', ');
-  const inits = describeContainers(init);
+  const { policy, init = {}, main = { app: null }, phase, isBeingDeleted, app } = scenario;
   return [
-    `restartPolicy ${policy}`,
-    inits && `init: ${inits}`,
-    describeContainers(main),
-    app && `the status of app has ${JSON.stringify(app)}`,
-    isBeingDeleted && 'the Pod has a deletionTimestamp',
+    `The restartPolicy is ${policy ?? 'not set, which means Always'}.`,
+    ...Object.entries(init).map(([name, state]) =>
+      name.startsWith('side')
+        ? `Sidecar ${name} ${describeState(state)}${state === 'runs' ? ' (started: not set)' : ''}.`
+        : `Init container ${name} ${describeState(state)}.`,
+    ),
+    ...[...new Set(Object.values(main))].map((state) => {
+      const names = Object.keys(main).filter((name) => main[name] === state);
+      return `${names.length > 1 ? 'Each of the containers' : 'Container'} ${names.join(', ')} ${describeState(state)}.`;
+    }),
+    app && `The status of app has ${JSON.stringify(app)}.`,
+    phase && `The Pod's previous phase is ${phase}.`,
+    isBeingDeleted && 'The Pod has a deletionTimestamp.',
   ]
     .filter(Boolean)
-    .join('; ');
+    .join(' ');
 }
 
-/**
- * Spells out a shorthand state: `ended 1` becomes `terminated with exit code 1`, and
- * `waits after 1` becomes `waits after exit code 1`.
- */
+const stateDescriptions: Record<Exclude<StateShorthand, null>, string> = {
+  runs: 'is running',
+  'runs, started': 'is running (started: true)',
+  ready: 'is running and ready',
+  waits: 'is waiting and has no lastState',
+  ended: 'has exited',
+  'ended 0': 'has exited with 0',
+  'ended 1': 'has exited with 1',
+  'ended 137': 'has exited with 137',
+  'waits after 0': 'is waiting (lastState: exited with 0)',
+  'waits after 1': 'is waiting (lastState: exited with 1)',
+  'says nothing': 'has a status without a state',
+  'says nothing after 1': 'has no state (lastState: exited with 1)',
+};
+
 function describeState(state: StateShorthand): string {
-  if (state === null) return 'has no status';
-  if (state === 'says nothing') return 'has a status without a state';
-  if (state === 'says nothing after 1') return 'has no state, only a lastState with exit code 1';
-  return state.replace('ended ', 'terminated with ').replace(/(?=\d)/, 'exit code ');
+  return state === null ? 'has no status' : stateDescriptions[state];
 }

@@ -8,6 +8,15 @@ const earlier = '2025-01-01T00:00:00Z';
 const now = 1735689660000;
 const nowTimestamp = formatTime(now);
 
+const compared = {
+  phase: 'Compared: the returned phase',
+  qosClass: 'Compared: the returned qosClass',
+  conditions: 'Compared: the returned conditions, by type',
+  types: 'Compared: the types of the returned conditions, sorted',
+  ready: 'Compared: the returned Ready condition',
+  reason: 'Compared: the reason of the returned Ready condition',
+};
+
 const conditionsByType = ({ conditions = [] }: PodStatus) =>
   Object.fromEntries(conditions.map(({ type, ...rest }) => [type, rest]));
 const conditionTypes = ({ conditions = [] }: PodStatus) =>
@@ -39,15 +48,27 @@ export function testNextStatus(): void {
   describe('Status updates', () => {
     it("includes the phase, the QoS class and the kubelet's four conditions (rules 13 to 16)", () => {
       const actual = nextStatus(createPod({ main: { app: 'ready' } }), now, false);
-      expect([actual.phase, actual.qosClass]).toEqual(['Running', 'BestEffort']);
+      expect(actual.phase, `Rule 13: The only container is running. ${compared.phase}`).toBe(
+        'Running',
+      );
+      expect(
+        actual.qosClass,
+        `Rule 16: The Pod has no qosClass yet, and requests no resources. ${compared.qosClass}`,
+      ).toBe('BestEffort');
       const trueSinceNow = { status: 'True', lastTransitionTime: nowTimestamp };
-      expect(conditionsByType(actual)).toEqual({
+      expect(
+        conditionsByType(actual),
+        `Rules 14 and 15: The Pod is ready and had no conditions. It is now ${nowTimestamp}. ${compared.conditions}`,
+      ).toEqual({
         Initialized: trueSinceNow,
         Ready: trueSinceNow,
         ContainersReady: trueSinceNow,
         PodScheduled: trueSinceNow,
       });
-      expect(actual.conditions, 'One condition of each type').toHaveLength(4);
+      expect(
+        actual.conditions,
+        'Rule 14: Each type appears once. Compared: the number of returned conditions',
+      ).toHaveLength(4);
     });
 
     it("keeps the rest of the status and other components' conditions (rules 14, 16)", () => {
@@ -56,10 +77,19 @@ export function testNextStatus(): void {
       Object.assign(pod.status!, { podIP: '10.0.0.7', reason: 'NodeLost', message: 'n1' });
       const actual = nextStatus(pod, now, false);
       const { conditions: _, ...others } = pod.status!;
-      expect(actual, "The Pod's existing fields").toMatchObject(others);
+      expect(
+        actual,
+        'Rule 16. Compared: the fields of pod.status in the returned status',
+      ).toMatchObject(others);
       const { type, ...rest } = lb;
-      expect(conditionsByType(actual)[type], "Another component's condition").toEqual(rest);
-      expect(conditionsByType(actual).Ready).toMatchObject({ reason: 'ReadinessGatesNotReady' });
+      expect(
+        conditionsByType(actual)[type],
+        "Rule 14: The Pod had the condition lb, which isn't the kubelet's. Compared: the returned lb condition",
+      ).toEqual(rest);
+      expect(
+        conditionsByType(actual).Ready,
+        `Rules 14 and 12: The condition for the gate lb is False. ${compared.ready}`,
+      ).toMatchObject({ reason: 'ReadinessGatesNotReady' });
     });
 
     it("keeps other components' conditions, whatever their names (rule 14)", () => {
@@ -67,31 +97,20 @@ export function testNextStatus(): void {
       const conditions = types.map((type) => earlierCondition(type, 'True'));
       const actual = nextStatus(createPod({ main: { app: 'ready' }, conditions }), now, false);
       const kubeletTypes = ['ContainersReady', 'Initialized', 'PodScheduled', 'Ready'];
-      expect(conditionTypes(actual)).toEqual([...types, ...kubeletTypes].sort());
-    });
-
-    it('treats a new Pod that reuses a name as a different Pod (rules 13 to 16)', () => {
-      const createDbPod = (uid: string, cpu?: string) => {
-        const pod = createPod({ main: { app: 'ready' } });
-        pod.metadata = { namespace: 'shop', name: 'db-0', uid };
-        if (cpu) pod.spec!.containers[0]!.resources = { requests: { cpu } };
-        return pod;
-      };
-      const old = nextStatus(createDbPod('1'), now - 60_000, false);
-      nextStatus({ ...createDbPod('1'), status: { ...old, phase: 'Failed' } }, now, false);
-      const actual = nextStatus(createDbPod('2', '1'), now, false);
-      expect(actual.phase, 'The old Pod has failed').toBe('Running');
-      expect(actual.qosClass, 'The old Pod was BestEffort').toBe('Burstable');
-      expect(conditionsByType(actual).Ready?.lastTransitionTime, 'The Pod is new').toBe(
-        nowTimestamp,
-      );
+      expect(
+        conditionTypes(actual),
+        `The Pod had the conditions ${types.join(', ')}. None is the kubelet's. ${compared.types}`,
+      ).toEqual([...types, ...kubeletTypes].sort());
     });
 
     it('never changes the QoS class (rule 16)', () => {
       const pod = createPod({ main: { app: 'ready' } });
       pod.status!.qosClass = 'Guaranteed';
       const actual = nextStatus(pod, now, false);
-      expect(actual.qosClass, 'It was Guaranteed when the Pod was created').toBe('Guaranteed');
+      expect(
+        actual.qosClass,
+        `The Pod's status already has the qosClass Guaranteed. ${compared.qosClass}`,
+      ).toBe('Guaranteed');
     });
 
     it('updates lastTransitionTime only when the status changes (rule 15)', () => {
@@ -100,7 +119,10 @@ export function testNextStatus(): void {
         earlierCondition('ContainersReady', 'True'),
       ];
       const actual = nextStatus(createPod({ main: { app: 'ready' }, conditions }), now, false);
-      expect(conditionsByType(actual), 'Before: Ready False, ContainersReady True').toMatchObject({
+      expect(
+        conditionsByType(actual),
+        `Since 00:00, Ready was False and ContainersReady was True. Now, at 00:01, both are True. ${compared.conditions}`,
+      ).toMatchObject({
         Ready: { status: 'True', lastTransitionTime: nowTimestamp },
         ContainersReady: { status: 'True', lastTransitionTime: earlier },
       });
@@ -113,7 +135,10 @@ export function testNextStatus(): void {
         message: 'x',
       };
       const pod = createPod({ policy: 'Never', main: { app: 'ended 1' }, conditions: [before] });
-      expect(conditionsByType(nextStatus(pod, now, false)).Ready).toEqual({
+      expect(
+        conditionsByType(nextStatus(pod, now, false)).Ready,
+        `Rules 15 and 14: Ready has been False since 00:00. Now, at 00:01, only its reason and message change. ${compared.ready}`,
+      ).toEqual({
         status: 'False',
         reason: 'PodFailed',
         lastTransitionTime: earlier,
@@ -131,7 +156,10 @@ export function testNextStatus(): void {
       const { Ready } = getNextConditions(
         createPod({ main: { app: 'runs', log: 'ready' }, conditions }),
       );
-      expect(Ready, "log has become ready, but app hasn't").toEqual(unready('app'));
+      expect(
+        Ready,
+        `Ready has been False since 00:00. Now, at 00:01, log is ready, but app still isn't. ${compared.ready}`,
+      ).toEqual(unready('app'));
     });
 
     it('treats the first status, and a change from Unknown, as a transition (rule 15)', () => {
@@ -141,7 +169,10 @@ export function testNextStatus(): void {
       ] as const)
         for (const conditions of [[], [earlierCondition('Ready', 'Unknown')]]) {
           const { Ready } = getNextConditions(createPod({ main: { app }, conditions }));
-          expect(Ready, 'It is now 00:01').toMatchObject({
+          expect(
+            Ready,
+            `Ready was ${conditions[0]?.status ?? 'missing'}. Now, at 00:01, it is ${status}. ${compared.ready}`,
+          ).toMatchObject({
             status,
             lastTransitionTime: nowTimestamp,
           });
@@ -159,21 +190,34 @@ export function testNextStatus(): void {
         );
         const pod = createPod({ phase, main: { app: 'runs' }, conditions });
         const actual = nextStatus(pod, now, false);
-        expect(actual.phase, `It was ${phase}, and a container is running`).toBe(phase);
-        expect(conditionsByType(actual).Ready?.reason, `The reason on Ready (${phase})`).toBe(
-          reason,
-        );
+        expect(
+          actual.phase,
+          `Rule 13: The Pod's phase is already ${phase}, though app is running. ${compared.phase}`,
+        ).toBe(phase);
+        expect(
+          conditionsByType(actual).Ready?.reason,
+          `Rule 14: The phase stays ${phase}, and the conditions follow from it. ${compared.reason}`,
+        ).toBe(reason);
       }
       for (const phase of ['Pending', 'Running']) {
         const actual = nextStatus(createPod({ phase, main: { app: 'waits' } }), now, false);
-        expect(actual.phase, `It was ${phase}, and a container is waiting`).toBe('Pending');
+        expect(
+          actual.phase,
+          `Rule 13: The Pod was ${phase}, which isn't terminal, and app hasn't started. ${compared.phase}`,
+        ).toBe('Pending');
       }
     });
 
     it('takes ended into account (rules 6, 13)', () => {
       const pod = createPod({ main: { app: 'ended 0' } });
-      expect(nextStatus(pod, now, false).phase, 'ended: false').toBe('Running');
-      expect(nextStatus(pod, now, true).phase, 'ended: true').toBe('Succeeded');
+      expect(
+        nextStatus(pod, now, false).phase,
+        `Rule 13: The policy is Always, app has exited with 0, and ended is false. ${compared.phase}`,
+      ).toBe('Running');
+      expect(
+        nextStatus(pod, now, true).phase,
+        `Rule 13: The policy is Always, app has exited with 0, and ended is true. ${compared.phase}`,
+      ).toBe('Succeeded');
     });
 
     it("doesn't modify the Pod (rule 16)", () => {
@@ -182,27 +226,64 @@ export function testNextStatus(): void {
         conditions: [earlierCondition('Ready', 'False')],
       });
       const after = copyBack(nextStatus, input, now, false).args[0];
-      expect(after, 'The Pod after the call').toEqual(input);
+      expect(after, 'Compared: the pod argument after the call').toEqual(input);
     });
 
     it('computes the conditions from the new phase (rule 14)', () => {
       const pod = createPod({ policy: 'Never', phase: 'Running', main: { app: 'ended 0' } });
       const actual = nextStatus(pod, now, false);
-      expect(actual.phase, 'It was Running, and app has exited with 0').toBe('Succeeded');
-      expect(conditionsByType(actual).Ready?.reason, 'The reason on Ready').toBe('PodCompleted');
+      expect(
+        actual.phase,
+        `Rule 13: The policy is Never, and app has exited with 0. ${compared.phase}`,
+      ).toBe('Succeeded');
+      expect(
+        conditionsByType(actual).Ready?.reason,
+        `The phase changes from Running to Succeeded. ${compared.reason}`,
+      ).toBe('PodCompleted');
+    });
+
+    it('treats a new Pod that reuses a name as a different Pod (rules 13 to 16)', () => {
+      const createDbPod = (uid: string, cpu?: string) => {
+        const pod = createPod({ main: { app: 'ready' } });
+        pod.metadata = { namespace: 'shop', name: 'db-0', uid };
+        if (cpu) pod.spec!.containers[0]!.resources = { requests: { cpu } };
+        return pod;
+      };
+      const old = nextStatus(createDbPod('1'), now - 60_000, false);
+      nextStatus({ ...createDbPod('1'), status: { ...old, phase: 'Failed' } }, now, false);
+      const actual = nextStatus(createDbPod('2', '1'), now, false);
+      expect(
+        actual.phase,
+        `Rule 13: An earlier Pod with this name failed, but this one is running. ${compared.phase}`,
+      ).toBe('Running');
+      expect(
+        actual.qosClass,
+        `Rule 16: This Pod requests CPU and has no qosClass yet. An earlier one with its name was BestEffort. ${compared.qosClass}`,
+      ).toBe('Burstable');
+      expect(
+        conditionsByType(actual).Ready?.lastTransitionTime,
+        'Rule 15: This Pod had no conditions, unlike an earlier one with its name. Compared: the lastTransitionTime of Ready',
+      ).toBe(nowTimestamp);
     });
 
     it('returns the same status when called again (rules 13 to 16)', () => {
       const pod = createPod({ policy: 'OnFailure', main: { app: 'ended 1', log: 'runs' } });
       const first = nextStatus(pod, now, false);
       const again = nextStatus({ ...pod, status: first }, now + 60_000, false);
-      expect(conditionTypes(again), 'The condition types, a minute later').toEqual(
+      const note = "The second call gets the first call's status, a minute later.";
+      expect(conditionTypes(again), `Rule 14: ${note} ${compared.types}`).toEqual(
         conditionTypes(first),
       );
       for (const [type, condition] of Object.entries(conditionsByType(first)))
-        expect(conditionsByType(again)[type], `${type}, a minute later`).toEqual(condition);
+        expect(
+          conditionsByType(again)[type],
+          `Rule 15: ${note} Compared: the returned ${type} condition`,
+        ).toEqual(condition);
       const rest = (status: PodStatus) => ({ ...status, conditions: [] });
-      expect(rest(again), 'Everything except the conditions, a minute later').toEqual(rest(first));
+      expect(
+        rest(again),
+        `Rules 13 and 16: ${note} Compared: the returned status, without its conditions`,
+      ).toEqual(rest(first));
     });
   });
 }

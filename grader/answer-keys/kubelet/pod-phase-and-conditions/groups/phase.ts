@@ -30,7 +30,7 @@ export function testPhase(): void {
         ...forAllPolicies({ app: 'ended 0', log: null }, 'Pending'),
       ]);
       const pod = { spec: { containers: [{ name: 'app' }] } };
-      expect(podPhase(pod, false), 'A Pod without a status').toBe('Pending');
+      expect(podPhase(pod, false), "The Pod has no status, so app hasn't started.").toBe('Pending');
     });
 
     it('treats a container that is waiting after a crash as started (rules 1, 3)', () => {
@@ -62,9 +62,10 @@ export function testPhase(): void {
       const statuses = pod.status!.containerStatuses!;
       statuses.reverse();
       statuses.unshift({ ...statuses[0]!, name: 'gone', state: { waiting: {} } });
-      expect(podPhase(pod, false), 'With a status for a container that is not in the spec').toBe(
-        'Running',
-      );
+      expect(
+        podPhase(pod, false),
+        "Rule 3: Container app is running, and log has exited. The status named gone doesn't count, because the spec has no such container.",
+      ).toBe('Running');
     });
 
     it("ignores the Pod's previous phase", () => {

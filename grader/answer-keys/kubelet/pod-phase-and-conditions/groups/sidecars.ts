@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
 import { batch } from '#suite';
-import { type Case, expectPhases } from '../expect-phases.ts';
-import { expectedPhase } from '../model.ts';
+import { type Case, expectPhase, expectPhases } from '../expect-phases.ts';
+import { decidePhase } from '../model.ts';
 import {
   allStates,
   createPod,
@@ -72,6 +72,24 @@ export function testSidecars(): void {
       expectPhases([[{ init: { side: 'ended 1' }, main: { app: 'ended 0' } }, 'Succeeded']], true);
     });
 
+    it("identifies a sidecar by its own restartPolicy, not the Pod's", () => {
+      const pod = createPod({
+        policy: 'Always',
+        init: { init: 'runs' },
+        main: { app: 'waits after 1' },
+      });
+      expect(
+        podPhase(pod, false),
+        "Rule 8: The running init container has no restartPolicy of its own, so it isn't a sidecar.",
+      ).toBe('Pending');
+      pod.spec!.initContainers![0]!.restartPolicy = 'Always';
+      pod.status!.initContainerStatuses![0]!.started = true;
+      expect(
+        podPhase(pod, false),
+        "Rule 10: The init container now has its own restartPolicy Always, so it's a sidecar. It's running and has started.",
+      ).toBe('Running');
+    });
+
     it('handles every init container and sidecar state under every policy (rules 7 to 10)', () => {
       const scenarios = (['Always', 'OnFailure', 'Never'] as const).flatMap((policy) =>
         allStates.flatMap((state): Scenario[] => [
@@ -82,21 +100,9 @@ export function testSidecars(): void {
       );
       for (const ended of [false, true])
         expectPhases(
-          scenarios.map((scenario) => [scenario, expectedPhase(scenario, ended)]),
+          scenarios.map((scenario) => [scenario, decidePhase(scenario, ended).phase]),
           ended,
         );
-    });
-
-    it("identifies a sidecar by its own restartPolicy, not the Pod's", () => {
-      const pod = createPod({
-        policy: 'Always',
-        init: { init: 'runs' },
-        main: { app: 'waits after 1' },
-      });
-      expect(podPhase(pod, false), 'A regular init container that is running').toBe('Pending');
-      pod.spec!.initContainers![0]!.restartPolicy = 'Always';
-      pod.status!.initContainerStatuses![0]!.started = true;
-      expect(podPhase(pod, false), 'The same container as a started sidecar').toBe('Running');
     });
 
     it('computes the right phase for random Pods (rules 1 to 10)', () => {
@@ -105,11 +111,8 @@ export function testSidecars(): void {
           podPhase,
           pods.map(({ scene: scenario, ended }) => [createPod(scenario), ended]),
         );
-        for (const [i, pod] of pods.entries()) {
-          const outcome = outcomes[i]!;
-          if ('error' in outcome) throw outcome.error;
-          expect(outcome.value, describePod(pod)).toBe(expectedPhase(pod.scene, pod.ended));
-        }
+        for (const [i, { scene, ended }] of pods.entries())
+          expectPhase(outcomes[i]!, [scene, decidePhase(scene, ended).phase], ended);
       });
       fc.assert(property, { numRuns: 1 });
     });
@@ -142,5 +145,5 @@ const anyPod: fc.Arbitrary<PhaseInput> = fc
   });
 
 function describePod({ scene: scenario, ended }: PhaseInput): string {
-  return `${describeScenario(scenario)}${ended ? '; ended is true' : ''}`;
+  return `podPhase(pod, ${ended})\n  ${describeScenario(scenario)}`;
 }
