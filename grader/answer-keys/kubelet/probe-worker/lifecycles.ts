@@ -61,10 +61,31 @@ export function createLifecycle(spec: Omit<Lifecycle, 'rounds'>): Lifecycle {
   );
 }
 
+const eventDescriptions: Record<LifecycleEvent, string> = {
+  answers: 'ask would succeed',
+  fails: 'ask would fail',
+  breaks: 'ask would throw',
+  'starts up': 'started becomes true, and ask would succeed',
+  crashes: 'the container is terminated, for this tick only',
+  'is replaced': 'a new container appears (started: false), and ask would succeed',
+  'is deleted': 'the Pod gets a deletionTimestamp, and ask would succeed',
+  ends: "the Pod's phase becomes Failed",
+  'runs for a month': 'a month has passed, and ask would succeed',
+};
+
+/** Describes what happens on one tick, counted from 0. */
+export function describeTick({ events }: Pick<Lifecycle, 'events'>, index: number): string {
+  return `On tick ${index + 1}, ${eventDescriptions[events[index]!]}.`;
+}
+
 export function describeLifecycle(spec: Omit<Lifecycle, 'rounds'>): string {
   const { type, success, failure, delay, never, isSidecar, events } = spec;
   const policy = never ? ', restartPolicy Never' : '';
-  return `a ${type} worker (successThreshold ${success}, failureThreshold ${failure}, initialDelaySeconds ${delay}${policy}) whose ${isSidecar ? 'sidecar' : 'container'}, initially not started, goes through these events: ${events.join(', ')}`;
+  return [
+    `A ${type} worker: successThreshold ${success}, failureThreshold ${failure}, initialDelaySeconds ${delay}${policy}`,
+    `It ticks every 10 s, and its ${isSidecar ? 'sidecar' : 'container'} begins with started: false.`,
+    ...events.map((_, i) => describeTick(spec, i)),
+  ].join('\n  ');
 }
 
 /** Converts the events to rounds, normally ten seconds apart. */

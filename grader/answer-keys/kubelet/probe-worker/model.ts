@@ -55,7 +55,7 @@ export function expectedObservations(
   let probeResults: string[] = [];
   for (const { pod, status, now, answer } of ticks) {
     if (pod.status!.phase === 'Failed' || pod.status!.phase === 'Succeeded') {
-      observations.push({ goesOn: false, asked: false, result, rule: 'rule 6' });
+      observations.push({ goesOn: false, asked: false, result, rule: 'Rule 6' });
       break;
     }
     if (status.containerID !== id) {
@@ -66,21 +66,21 @@ export function expectedObservations(
       onHold = false;
       if (resetsStreak) probeResults = [];
     }
-    let [goesOn, asked, rule] = [true, false, 'rules 2 and 3'];
+    let [goesOn, asked, rule] = [true, false, answer ? 'Rules 2 and 11' : 'Rule 3'];
     const { running, terminated } = status.state!;
-    if (onHold) rule = 'rule 11, on hold';
+    if (onHold) rule = 'Rules 11 and 10';
     else if (!running) {
-      rule = 'rules 7 and 8';
+      rule = 'Rules 7 and 8';
       result = 'failure';
       goesOn = !terminated || pod.spec?.restartPolicy !== 'Never' || config.isSidecar;
     } else if (pod.metadata?.deletionTimestamp && config.type !== 'readiness') {
       // A Pod that's being deleted must not be restarted by a probe.
-      rule = 'rule 9';
+      rule = 'Rule 9';
       result = 'success';
       goesOn = false;
-    } else if (now < parseTime(running.startedAt!) + config.delay * 1000) rule = 'rule 4';
+    } else if (now < parseTime(running.startedAt!) + config.delay * 1000) rule = 'Rule 4';
     // A startup probe is skipped once the container has started, and the others until it has.
-    else if (status.started === (config.type === 'startup')) rule = 'rule 5';
+    else if (status.started === (config.type === 'startup')) rule = 'Rule 5';
     else {
       asked = true;
       if (answer) probeResults.push(answer);

@@ -11,7 +11,16 @@ import {
   waiting,
   withOtherContainers,
 } from '../pods.ts';
-import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './harness.ts';
+import {
+  compared,
+  expectResults,
+  F,
+  fakeProbe,
+  probeable,
+  probeTypes,
+  runTicks,
+  S,
+} from './harness.ts';
 
 /**
  * Tests a probe worker whose container has stopped or whose Pod is being deleted.
@@ -31,7 +40,10 @@ function stoppedTests(): void {
     const { ask, asked } = fakeProbe(S);
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     worker.tick(podWith({ state: terminated }), later, ask);
-    expect({ timesAsked: asked.times, result: worker.result }).toEqual({
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      `The container has terminated. ${compared.asksAndResult}`,
+    ).toEqual({
       timesAsked: 0,
       result: F,
     });
@@ -42,14 +54,20 @@ function stoppedTests(): void {
       for (const state of [waiting, terminated, {}])
         for (const started of [true, false]) {
           const { ask, asked } = fakeProbe(S);
-          const what = `${type}, state ${JSON.stringify(state)}, started ${started}`;
+          const what = `The ${type} worker's container has the state ${JSON.stringify(state)}, and started is ${started}.`;
           const [, keepGoing, result] = callAll([
             { new: ProbeWorker, args: [type, containerWith(type)] },
             { on: 0, method: 'tick', args: [podWith({ started, state }), later, ask] },
             { on: 0, get: 'result' },
           ]);
-          expect(keepGoing, what).toBe(true);
-          expect({ timesAsked: asked.times, result }, what).toEqual({ timesAsked: 0, result: F });
+          expect(
+            keepGoing,
+            `Rule 8: ${what} The Pod has no restartPolicy, which means Always. Compared: the result of tick`,
+          ).toBe(true);
+          expect(
+            { timesAsked: asked.times, result },
+            `Rule 7: ${what} ${compared.asksAndResult}`,
+          ).toEqual({ timesAsked: 0, result: F });
         }
   });
 
@@ -57,18 +75,28 @@ function stoppedTests(): void {
     for (const phase of ['Succeeded', 'Failed']) {
       const { ask, asked } = fakeProbe(S);
       const worker = new ProbeWorker('readiness', containerWith('readiness'));
-      expect(worker.tick(podWith({ phase }), later, ask), phase).toBe(false);
+      expect(worker.tick(podWith({ phase }), later, ask), `The Pod's phase is ${phase}.`).toBe(
+        false,
+      );
       expect(
         { timesAsked: asked.times, containerID: worker.containerID, result: worker.result },
-        phase,
+        `The Pod's phase is ${phase} on the first tick. Compared: the number of calls to ask, containerID and result`,
       ).toEqual({ timesAsked: 0, containerID: '', result: undefined });
       const keepGoing = worker.tick({ status: { phase } }, later, ask);
-      expect(keepGoing, `${phase}, and the container has no status`).toBe(false);
+      expect(keepGoing, `The Pod's phase is ${phase}, and the container has no status.`).toBe(
+        false,
+      );
     }
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     for (const phase of ['Pending', 'Running', 'Unknown'])
-      expect(worker.tick(podWith({ phase }), later, fakeProbe(S).ask), phase).toBe(true);
-    expect(worker.tick({}, later, fakeProbe(S).ask), 'A Pod without a status').toBe(true);
+      expect(
+        worker.tick(podWith({ phase }), later, fakeProbe(S).ask),
+        `The Pod's phase is ${phase}, so the work isn't done.`,
+      ).toBe(true);
+    expect(
+      worker.tick({}, later, fakeProbe(S).ask),
+      "The Pod has no status yet, so the work isn't done.",
+    ).toBe(true);
   });
 
   it("stops when the container has terminated and won't restart (rule 8)", () => {
@@ -76,34 +104,64 @@ function stoppedTests(): void {
       const worker = new ProbeWorker('liveness', containerWith('liveness', {}, overrides));
       return worker.tick(podWith({ restartPolicy, state }), later, fakeProbe(S).ask);
     };
-    expect(keepGoing('Never'), 'Never, terminated').toBe(false);
-    expect(keepGoing('Never', waiting), 'Never, but only waiting').toBe(true);
-    expect(keepGoing('OnFailure'), 'OnFailure, terminated').toBe(true);
+    expect(
+      keepGoing('Never'),
+      "The Pod's restartPolicy is Never, and the container has terminated.",
+    ).toBe(false);
+    expect(
+      keepGoing('Never', waiting),
+      "The Pod's restartPolicy is Never, but the container is waiting, not terminated.",
+    ).toBe(true);
+    expect(
+      keepGoing('OnFailure'),
+      "The Pod's restartPolicy is OnFailure, and the container has terminated.",
+    ).toBe(true);
     const done = { terminated: { exitCode: 0 } };
-    expect(keepGoing('OnFailure', done), 'OnFailure, terminated with exit code 0').toBe(true);
-    expect(keepGoing('Always'), 'Always, terminated').toBe(true);
+    expect(
+      keepGoing('OnFailure', done),
+      "The Pod's restartPolicy is OnFailure, not Never. The exit code makes no difference.",
+    ).toBe(true);
+    expect(
+      keepGoing('Always'),
+      "The Pod's restartPolicy is Always, and the container has terminated.",
+    ).toBe(true);
     const sidecar = { restartPolicy: 'Always' };
-    expect(keepGoing('Never', terminated, sidecar), 'Never, but a sidecar').toBe(true);
+    expect(
+      keepGoing('Never', terminated, sidecar),
+      "The Pod's restartPolicy is Never, but the terminated container is a sidecar.",
+    ).toBe(true);
   });
 
   it('also stops when the container terminates before it has started (rule 8)', () => {
     for (const type of probeTypes) {
       const worker = new ProbeWorker(type, containerWith(type));
       const pod = podWith({ started: false, state: terminated, restartPolicy: 'Never' });
-      expect(worker.tick(pod, later, fakeProbe(S).ask), type).toBe(false);
+      expect(
+        worker.tick(pod, later, fakeProbe(S).ask),
+        `The Pod's restartPolicy is Never, and the ${type} worker's container has terminated with started: false.`,
+      ).toBe(false);
     }
   });
 
   it('probes a sidecar like any other container (rules 1 and 2)', () => {
     const sidecar = containerWith('readiness', {}, { restartPolicy: 'Always' });
     const worker = new ProbeWorker('readiness', sidecar);
-    expect(resultsAfter(worker, withOtherContainers(podWith(), true), [S])).toEqual([S]);
+    expectResults(
+      worker,
+      withOtherContainers(podWith(), true),
+      [S],
+      [S],
+      'The container is a running sidecar, so its status is in initContainerStatuses. successThreshold is 1.',
+    );
   });
 
   it('records a new container that has already crashed, and sets failure (rules 1 and 7)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     worker.tick(podWith({ id: 'b', state: waiting }), later, fakeProbe(S).ask);
-    expect({ containerID: worker.containerID, result: worker.result }).toEqual({
+    expect(
+      { containerID: worker.containerID, result: worker.result },
+      `Container b is new to the worker, and is waiting. ${compared.state}`,
+    ).toEqual({
       containerID: 'b',
       result: F,
     });
@@ -117,8 +175,14 @@ function deletedTests(): void {
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 2 }));
       const podOptions = probeable(type);
       worker.tick(podWith(podOptions), later, ask);
-      expect(worker.tick(podWith({ ...podOptions, deleted: true }), later, ask), type).toBe(false);
-      expect({ timesAsked: asked.times, result: worker.result }, type).toEqual({
+      expect(
+        worker.tick(podWith({ ...podOptions, deleted: true }), later, ask),
+        `The Pod has a deletionTimestamp on the ${type} worker's second tick.`,
+      ).toBe(false);
+      expect(
+        { timesAsked: asked.times, result: worker.result },
+        `The Pod has a deletionTimestamp on the ${type} worker's second tick. ${compared.asksAndResult}`,
+      ).toEqual({
         timesAsked: 1,
         result: S,
       });
@@ -128,7 +192,10 @@ function deletedTests(): void {
   it('honors a deletion even after the grace period has expired (rule 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = { ...podWith(), metadata: { deletionTimestamp: formatTime(start) } };
-    expect({ tick: worker.tick(pod, later, fakeProbe(F).ask), result: worker.result }).toEqual({
+    expect(
+      { tick: worker.tick(pod, later, fakeProbe(F).ask), result: worker.result },
+      `This is a liveness worker, and the Pod's deletionTimestamp is an hour ago. ${compared.tickAndResult}`,
+    ).toEqual({
       tick: false,
       result: S,
     });
@@ -136,10 +203,19 @@ function deletedTests(): void {
 
   it('lets a Pod become unready while it is being deleted (rule 9)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
-    resultsAfter(worker, podWith(), Array(10).fill(S));
+    runTicks(worker, podWith(), Array(10).fill(S));
     const pod = podWith({ deleted: true });
-    expect(resultsAfter(worker, pod, [F, F, F]), 'After ten successes').toEqual([S, S, F]);
-    expect(worker.tick(pod, later, fakeProbe(F).ask)).toBe(true);
+    expectResults(
+      worker,
+      pod,
+      [F, F, F],
+      [S, S, F],
+      'The Pod gets a deletionTimestamp after 10 successes. This is a readiness worker with failureThreshold 3.',
+    );
+    expect(
+      worker.tick(pod, later, fakeProbe(F).ask),
+      'The Pod has a deletionTimestamp, but this is a readiness worker.',
+    ).toBe(true);
   });
 
   it('honors a deletion during the initial delay and before the container has started (rule 9)', () => {
@@ -148,13 +224,13 @@ function deletedTests(): void {
       const delayed = podWith({ ...probeable(type), deleted: true });
       expect(
         { tick: worker.tick(delayed, start, fakeProbe(F).ask), result: worker.result },
-        `${type}, 0 of 10 seconds`,
+        `The Pod has a deletionTimestamp during the ${type} worker's initial delay. ${compared.tickAndResult}`,
       ).toEqual({ tick: false, result: S });
       const other = new ProbeWorker(type, containerWith(type));
       const notProbeable = podWith({ started: type === 'startup', deleted: true });
       expect(
         { tick: other.tick(notProbeable, later, fakeProbe(F).ask), result: other.result },
-        `${type}, ${type === 'startup' ? 'started' : 'not started'}`,
+        `The Pod has a deletionTimestamp, and started is ${type === 'startup'}. This is a ${type} worker. ${compared.tickAndResult}`,
       ).toEqual({ tick: false, result: S });
     }
   });
@@ -162,7 +238,10 @@ function deletedTests(): void {
   it('still sets failure for a stopped container while the Pod is being deleted (rules 7 and 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = podWith({ deleted: true, state: terminated });
-    expect({ tick: worker.tick(pod, later, fakeProbe(S).ask), result: worker.result }).toEqual({
+    expect(
+      { tick: worker.tick(pod, later, fakeProbe(S).ask), result: worker.result },
+      `The Pod has a deletionTimestamp, but the container isn't running. ${compared.tickAndResult}`,
+    ).toEqual({
       tick: true,
       result: F,
     });

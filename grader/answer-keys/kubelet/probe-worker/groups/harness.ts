@@ -1,6 +1,7 @@
 import type { Pod, ProbeType } from 'course/kit';
+import { expect } from 'vitest';
 import type { Answer, ProbeWorker } from '#exercise/kubelet/probe-worker';
-import { batchAll } from '#suite';
+import { attachCalls, batchAll } from '#suite';
 import { later } from '../pods.ts';
 
 export const probeTypes = ['startup', 'liveness', 'readiness'] as const;
@@ -22,20 +23,63 @@ export function fakeProbe(...answers: (Answer | Error)[]) {
 }
 
 /**
- * Ticks once per answer, in a single sandbox round trip, and returns the worker's result after each
- * tick.
+ * Ticks once per answer, in a single sandbox round trip. Returns whether each tick probed, and the
+ * worker's result after it.
  */
-export function resultsAfter(
+export function runTicks(
   worker: ProbeWorker,
   pod: Pod,
   answers: readonly (Answer | Error)[],
-): unknown[] {
-  const steps = answers.flatMap((answer) => [
-    { on: worker, method: 'tick', args: [pod, later, fakeProbe(answer).ask] },
+): { probed: boolean; result: unknown }[] {
+  const probes = answers.map((answer) => fakeProbe(answer));
+  const steps = probes.flatMap(({ ask }) => [
+    { on: worker, method: 'tick', args: [pod, later, ask] },
     { on: worker, get: 'result' },
   ]);
-  return unwrapOutcomes(batchAll(steps)).filter((_, i) => i % 2 === 1);
+  const values = unwrapOutcomes(batchAll(steps));
+  return probes.map(({ asked }, i) => ({ probed: asked.times > 0, result: values[2 * i + 1] }));
 }
+
+/**
+ * Ticks once per answer, and checks the worker's result after each of the last `expected.length`
+ * ticks. A failure shows the ticks up to the first wrong one.
+ */
+export function expectResults(
+  worker: ProbeWorker,
+  pod: Pod,
+  answers: readonly (Answer | Error)[],
+  expected: readonly string[],
+  note: string,
+): void {
+  const ticks = runTicks(worker, pod, answers);
+  const skipped = answers.length - expected.length;
+  const wrong = ticks.findIndex(
+    ({ result }, i) => i >= skipped && result !== expected[i - skipped],
+  );
+  if (wrong < 0) return;
+  attachCalls(() =>
+    answers.slice(0, wrong + 1).map((answer, i) => {
+      const { probed, result } = ticks[i]!;
+      const attempt = answer instanceof Error ? `threw ${answer.name}` : `returned ${answer}`;
+      return `tick ${i + 1}: ask ${probed ? attempt : "wasn't called"}, and result is ${result}`;
+    }),
+  );
+  const isOnHold = ticks[0]!.probed && !ticks[wrong]!.probed;
+  const reason = isOnHold
+    ? `Rules 10 and 2: The worker stopped probing, though its result wasn't final. On tick ${wrong + 1}, ask would have produced ${answers[wrong]}.`
+    : note;
+  expect(ticks[wrong]!.result, `${reason} Compared: result after tick ${wrong + 1}`).toBe(
+    expected[wrong - skipped],
+  );
+}
+
+/** The endings of failure messages, which say what the expected and received values are. */
+export const compared = {
+  asks: 'Compared: the number of calls to ask so far',
+  asksAndResult: 'Compared: the number of calls to ask so far, and result',
+  state: "Compared: the worker's containerID and result",
+  tickAndResult: 'Compared: what tick returned, and result afterward',
+};
 
 /** Returns the value of each call in a batch, or rethrows the first error. */
 export function unwrapOutcomes(outcomes: ReturnType<typeof batchAll>): unknown[] {

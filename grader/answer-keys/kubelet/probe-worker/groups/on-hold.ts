@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { callAll } from '#suite';
 import { containerWith, later, podWith, start, terminated } from '../pods.ts';
-import { F, fakeProbe, probeable, resultsAfter, S } from './harness.ts';
+import { compared, expectResults, F, fakeProbe, probeable, S } from './harness.ts';
 import { lifecycleModelTests } from './random-lifecycles.ts';
 
 /**
@@ -28,8 +28,14 @@ function holdingTests(): void {
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
       const pod = podWith(probeable(type));
       for (let i = 0; i < 3; i += 1)
-        expect(worker.tick(pod, later + i * 3_600_000, ask), `tick ${i + 1} of 3`).toBe(true);
-      expect({ timesAsked: asked.times, result: worker.result }, 'After three ticks').toEqual({
+        expect(
+          worker.tick(pod, later + i * 3_600_000, ask),
+          'Rule 11: A worker that goes on hold still has work to do for the next container.',
+        ).toBe(true);
+      expect(
+        { timesAsked: asked.times, result: worker.result },
+        `The first of three ticks fails, and failureThreshold is 1, so the result is final. ${compared.asksAndResult}`,
+      ).toEqual({
         timesAsked: 1,
         result: F,
       });
@@ -40,13 +46,22 @@ function holdingTests(): void {
     const worker = new ProbeWorker('startup', containerWith('startup', { failureThreshold: 1 }));
     const pod = podWith({ started: false });
     for (let i = 0; i < 3; i += 1)
-      expect(worker.tick(pod, later, ask), `tick ${i + 1} of 3`).toBe(true);
-    expect({ timesAsked: asked.times, result: worker.result }, 'After three ticks').toEqual({
+      expect(
+        worker.tick(pod, later, ask),
+        'Rule 11: A worker that goes on hold still has work to do for the next container.',
+      ).toBe(true);
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      `The first of three ticks succeeds, so the result is final. ${compared.asksAndResult}`,
+    ).toEqual({
       timesAsked: 1,
       result: S,
     });
     worker.tick(podWith({ id: 'b', started: false }), later, ask);
-    expect({ timesAsked: asked.times, result: worker.result }, 'The next container').toEqual({
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      `Rule 11: Container a was probed once. Now b replaces it, and one failure is enough. ${compared.asksAndResult}`,
+    ).toEqual({
       timesAsked: 2,
       result: F,
     });
@@ -54,10 +69,22 @@ function holdingTests(): void {
 
   it('keeps probing liveness after a success, and readiness after any answer (rule 10)', () => {
     const liveness = new ProbeWorker('liveness', containerWith('liveness'));
-    expect(resultsAfter(liveness, podWith(), [S, F, F, F]), 'liveness').toEqual([S, S, S, F]);
+    expectResults(
+      liveness,
+      podWith(),
+      [S, F, F, F],
+      [S, S, S, F],
+      'This is a liveness worker with failureThreshold 3.',
+    );
     const container = containerWith('readiness', { failureThreshold: 1 });
     const readiness = new ProbeWorker('readiness', container);
-    expect(resultsAfter(readiness, podWith(), [F, S, F, S]), 'readiness').toEqual([F, S, F, S]);
+    expectResults(
+      readiness,
+      podWith(),
+      [F, S, F, S],
+      [F, S, F, S],
+      'This is a readiness worker, and both thresholds are 1.',
+    );
   });
 
   it('ignores a stopped container or a deleted Pod while on hold (rule 11)', () => {
@@ -65,12 +92,22 @@ function holdingTests(): void {
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), later, fakeProbe(F).ask);
     const never = { restartPolicy: 'Never', state: terminated };
-    expect(worker.tick(podWith(never), later, fakeProbe(S).ask), 'Never, terminated').toBe(true);
-    expect(worker.tick(podWith({ deleted: true }), later, fakeProbe(S).ask), 'Deleted').toBe(true);
-    expect(worker.result).toBe(F);
-    expect(worker.tick(podWith({ phase: 'Failed' }), later, fakeProbe(S).ask), 'Failed').toBe(
-      false,
-    );
+    expect(
+      worker.tick(podWith(never), later, fakeProbe(S).ask),
+      'The first tick put the worker on hold. Now the container has terminated, with restartPolicy Never.',
+    ).toBe(true);
+    expect(
+      worker.tick(podWith({ deleted: true }), later, fakeProbe(S).ask),
+      'The first tick put the worker on hold. Now the Pod has a deletionTimestamp.',
+    ).toBe(true);
+    expect(
+      worker.result,
+      'The first tick put the worker on hold. Then the container stopped, and the Pod got a deletionTimestamp.',
+    ).toBe(F);
+    expect(
+      worker.tick(podWith({ phase: 'Failed' }), later, fakeProbe(S).ask),
+      "Rules 11 and 6: The first tick put the worker on hold. Now the Pod's phase is Failed.",
+    ).toBe(false);
   });
 }
 
@@ -83,12 +120,12 @@ function endOfHoldTests(): void {
     worker.tick(next, later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      'After the next container fails once',
+      `ask always fails, and failureThreshold is 2. Container a goes on hold after two attempts, and then b has one tick. ${compared.asksAndResult}`,
     ).toEqual({ timesAsked: 3, result: S });
     worker.tick(next, later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      'After the next container fails twice',
+      `ask always fails, and failureThreshold is 2. Container a goes on hold after two attempts, and then b has two ticks. ${compared.asksAndResult}`,
     ).toEqual({ timesAsked: 4, result: F });
   });
 
@@ -105,15 +142,24 @@ function endOfHoldTests(): void {
     callAll(times.flatMap((now) => tickBoth(podWith({ started: false }), now)));
     expect(
       { startup: startup.result, liveness: liveness.result, timesAsked: asked.times },
-      'Two minutes without success',
+      "Rules 5 and 2: started is false for 12 ticks, and the startup probe's failureThreshold is 30. Compared: both results, and the liveness worker's calls to ask",
     ).toEqual({ startup: 'unknown', liveness: S, timesAsked: 0 });
     startup.tick(podWith({ started: false }), start + 120_000, fakeProbe(S).ask);
-    expect(startup.result, 'It has started').toBe(S);
-    expect(resultsAfter(liveness, podWith(), [S, F, F, F]), 'It hangs').toEqual([S, S, S, F]);
+    expect(
+      startup.result,
+      'Rules 2 and 10: The startup probe succeeds after 12 failures, and its failureThreshold is 30.',
+    ).toBe(S);
+    expectResults(
+      liveness,
+      podWith(),
+      [S, F, F, F],
+      [S, S, S, F],
+      'Rules 2 and 10: The container has now started. This liveness worker has failureThreshold 3.',
+    );
     callAll(tickBoth(podWith({ id: 'b', started: false }), later));
     expect(
       { startup: startup.result, liveness: liveness.result, timesAsked: asked.times },
-      'The next container starts',
+      "Rules 11 and 1: Both workers were on hold. Container b is new and hasn't started. Compared: both results, and the liveness worker's calls to ask",
     ).toEqual({ startup: 'unknown', liveness: S, timesAsked: 0 });
   });
 }

@@ -3,7 +3,13 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { attachCalls, batchAll } from '#suite';
-import { anyLifecycle, createLifecycle, describeLifecycle, type Lifecycle } from '../lifecycles.ts';
+import {
+  anyLifecycle,
+  createLifecycle,
+  describeLifecycle,
+  describeTick,
+  type Lifecycle,
+} from '../lifecycles.ts';
 import { expectedObservations, type Observation, type TickInput } from '../model.ts';
 import { containerWith } from '../pods.ts';
 import { probeTypes, unwrapOutcomes } from './harness.ts';
@@ -90,7 +96,7 @@ export function lifecycleModelTests(): void {
             isSidecar,
             events,
           });
-          attachCalls(() => [`One tick every 10 seconds for ${describeLifecycle(lifecycle)}`]);
+          attachCalls(() => [describeLifecycle(lifecycle)]);
           checkLifecycle(lifecycle);
         }
     });
@@ -121,7 +127,19 @@ function checkLifecycle(lifecycle: Lifecycle): void {
   if (mismatchIndexes.includes(-1)) return;
   const i = Math.max(...mismatchIndexes);
   const { rule, ...expected } = interpretations[mismatchIndexes.indexOf(i)]![i]!;
-  expect(actual[i], `Round ${i + 1} (${lifecycle.events[i]}), ${rule}`).toEqual(expected);
+  attachCalls(() => [
+    describeLifecycle({ ...lifecycle, events: lifecycle.events.slice(0, i + 1) }),
+  ]);
+  const rules = expected.asked && !actual[i]!.asked ? 'Rules 10 and 11' : rule;
+  const label = ({ goesOn, asked, result }: Observation) => ({
+    tick: goesOn,
+    calledAsk: asked,
+    result,
+  });
+  expect(
+    label(actual[i]!),
+    `${rules}: ${describeTick(lifecycle, i)} The ${lifecycle.type} worker ${expected.asked ? 'has to' : 'must not'} probe. Compared: what tick ${i + 1} returned, whether it called ask, and result`,
+  ).toEqual(label(expected));
 }
 
 /** Returns the index of the first round that differs from the expected one, or -1. */

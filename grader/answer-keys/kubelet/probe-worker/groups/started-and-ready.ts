@@ -26,81 +26,125 @@ function startedAndReadyTests(): void {
     (results: Partial<Record<ProbeType, 'success' | 'failure' | 'unknown'>>) =>
     (type: ProbeType, id: string) =>
       id === containerID ? results[type] : undefined;
-  const flags = (
+
+  const update = (
     types: ProbeType[],
     results: Parameters<typeof createResultLookup>[0],
     state = running,
   ) => {
     const probes = Object.fromEntries(types.map((type) => [`${type}Probe`, {}]));
-    const actual = withProbeResults(
-      { name: 'app', ...probes },
-      status(state),
-      createResultLookup(results),
-    );
-    return { started: actual.started, ready: actual.ready };
+    return withProbeResults({ name: 'app', ...probes }, status(state), createResultLookup(results));
   };
 
   it('marks a running container without probes as started and ready (rules 12 and 13)', () => {
-    expect(flags([], {})).toEqual({ started: true, ready: true });
-    expect(flags([], {}, { running: {} }), 'Without startedAt').toEqual({
-      started: true,
-      ready: true,
-    });
+    expectFlags(
+      update([], {}),
+      { started: true, ready: true },
+      'The container is running and has no probes.',
+    );
+    expectFlags(
+      update([], {}, { running: {} }),
+      { started: true, ready: true },
+      'The container is running, though it has no startedAt.',
+    );
   });
 
   it("marks a container that isn't running as neither started nor ready (rules 12 and 13)", () => {
     const all = { startup: S, readiness: S } as const;
-    expect(flags([], {}, waiting), 'Without probes').toEqual({ started: false, ready: false });
-    expect(flags(['startup', 'readiness'], all, terminated)).toEqual({
-      started: false,
-      ready: false,
-    });
+    expectFlags(
+      update([], {}, waiting),
+      { started: false, ready: false },
+      'The container is waiting and has no probes.',
+    );
+    expectFlags(
+      update(['startup', 'readiness'], all, terminated),
+      { started: false, ready: false },
+      'The container has terminated, though both of its probes last succeeded.',
+    );
     const done = { terminated: { exitCode: 0 } };
-    expect(flags([], {}, done), 'Exit code 0').toEqual({ started: false, ready: false });
+    expectFlags(
+      update([], {}, done),
+      { started: false, ready: false },
+      'The container has terminated with exit code 0.',
+    );
     const { state: _, ...stateless } = status();
     const actual = withProbeResults({ name: 'app' }, stateless, createResultLookup({}));
-    expect({ started: actual.started, ready: actual.ready }, 'No state').toEqual({
-      started: false,
-      ready: false,
-    });
+    expectFlags(actual, { started: false, ready: false }, 'The status has no state.');
   });
 
   it('sets started only once the startup probe succeeds (rule 12)', () => {
-    expect(flags(['startup'], { startup: S }), 'success').toEqual({ started: true, ready: true });
-    expect(flags(['startup'], { startup: 'unknown' }), 'unknown').toEqual({
-      started: false,
-      ready: false,
-    });
-    expect(flags(['startup'], { startup: F }), 'failure').toEqual({ started: false, ready: false });
-    expect(flags(['startup'], {}), 'No result yet').toEqual({ started: false, ready: false });
+    expectFlags(
+      update(['startup'], { startup: S }),
+      { started: true, ready: true },
+      'The only probe is a startupProbe, and its result is success.',
+    );
+    expectFlags(
+      update(['startup'], { startup: 'unknown' }),
+      { started: false, ready: false },
+      'The only probe is a startupProbe, and its result is unknown.',
+    );
+    expectFlags(
+      update(['startup'], { startup: F }),
+      { started: false, ready: false },
+      'The only probe is a startupProbe, and its result is failure.',
+    );
+    expectFlags(
+      update(['startup'], {}),
+      { started: false, ready: false },
+      'The only probe is a startupProbe, and it has no result yet.',
+    );
   });
 
   it('sets ready only once the readiness probe succeeds (rule 13)', () => {
-    expect(flags(['readiness'], { readiness: S }), 'success').toEqual({
-      started: true,
-      ready: true,
-    });
-    expect(flags(['readiness'], { readiness: F }), 'failure').toEqual({
-      started: true,
-      ready: false,
-    });
-    expect(flags(['readiness'], {}), 'No result yet').toEqual({ started: true, ready: false });
+    expectFlags(
+      update(['readiness'], { readiness: S }),
+      { started: true, ready: true },
+      'The only probe is a readinessProbe, and its result is success.',
+    );
+    expectFlags(
+      update(['readiness'], { readiness: F }),
+      { started: true, ready: false },
+      'The only probe is a readinessProbe, and its result is failure.',
+    );
+    expectFlags(
+      update(['readiness'], {}),
+      { started: true, ready: false },
+      'The only probe is a readinessProbe, and it has no result yet.',
+    );
   });
 
   it("isn't ready before it has started, and ignores liveness (rule 13)", () => {
     const unstarted = { startup: 'unknown', readiness: S } as const;
-    expect(flags(['startup', 'readiness'], unstarted)).toEqual({ started: false, ready: false });
-    expect(flags(['liveness'], { liveness: F }), 'A failed liveness probe').toEqual({
-      started: true,
-      ready: true,
-    });
+    expectFlags(
+      update(['startup', 'readiness'], unstarted),
+      { started: false, ready: false },
+      'The readiness result is success, but the startup result is unknown.',
+    );
+    expectFlags(
+      update(['liveness'], { liveness: F }),
+      { started: true, ready: true },
+      'The only probe is a livenessProbe, and its result is failure.',
+    );
   });
 
   it("keeps all other fields and doesn't modify the argument (rule 13)", () => {
     const input = { ...status(), lastState: terminated, started: false, ready: false };
     const actual = withProbeResults({ name: 'app' }, input, createResultLookup({}));
-    expect(actual).toEqual({ ...input, started: true, ready: true });
+    expect(actual, 'The container is running and has no probes.').toEqual({
+      ...input,
+      started: true,
+      ready: true,
+    });
     const { args } = copyBack(withProbeResults, { name: 'app' }, input, createResultLookup({}));
-    expect(args[1], 'The argument after the call').toEqual(input);
+    expect(args[1], 'Compared: the status argument after the call').toEqual(input);
   });
+}
+
+function expectFlags(
+  actual: ContainerStatus,
+  { started, ready }: { started: boolean; ready: boolean },
+  note: string,
+): void {
+  expect(actual.started, `Rule 12: ${note} Compared: started in the returned status`).toBe(started);
+  expect(actual.ready, `Rule 13: ${note} Compared: ready in the returned status`).toBe(ready);
 }

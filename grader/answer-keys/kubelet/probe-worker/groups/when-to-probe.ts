@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { callAll } from '#suite';
 import { containerWith, later, podWith, start } from '../pods.ts';
-import { F, fakeProbe, probeable, probeTypes, S } from './harness.ts';
+import { compared, F, fakeProbe, probeable, probeTypes, S } from './harness.ts';
 
 /**
  * Tests that a probe worker waits for the initial delay and for the container's `started` flag.
@@ -23,13 +23,22 @@ function delayTests(): void {
     const { ask, asked } = fakeProbe(F);
     const container = containerWith('liveness', { initialDelaySeconds: 10, failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
-    expect(worker.tick(podWith(), start + 5_000, ask), 'tick after 5 of 10 seconds').toBe(true);
-    expect({ timesAsked: asked.times, result: worker.result }, 'After 5 of 10 seconds').toEqual({
+    expect(
+      worker.tick(podWith(), start + 5_000, ask),
+      'initialDelaySeconds is 10, and the container has run for 5 s. The worker still has work to do.',
+    ).toBe(true);
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      `initialDelaySeconds is 10, and the container has run for 5 s. ${compared.asksAndResult}`,
+    ).toEqual({
       timesAsked: 0,
       result: S,
     });
     worker.tick(podWith(), start + 15_000, ask);
-    expect({ timesAsked: asked.times, result: worker.result }, 'After 15 seconds').toEqual({
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      `initialDelaySeconds is 10, and the container has run for 15 s. One failure is enough. ${compared.asksAndResult}`,
+    ).toEqual({
       timesAsked: 1,
       result: F,
     });
@@ -40,9 +49,15 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 9_999, ask);
-    expect(asked.times, 'After 9.999 of 10 seconds').toBe(0);
+    expect(
+      asked.times,
+      `initialDelaySeconds is 10, and the container has run for 9.999 s. ${compared.asks}`,
+    ).toBe(0);
     worker.tick(podWith(), start + 10_000, ask);
-    expect(asked.times, 'After 10 seconds').toBe(1);
+    expect(
+      asked.times,
+      `initialDelaySeconds is 10, and the container has run for exactly 10 s. ${compared.asks}`,
+    ).toBe(1);
   });
 
   it('applies the delay to startup and readiness probes too (rule 4)', () => {
@@ -50,7 +65,10 @@ function delayTests(): void {
       const { ask, asked } = fakeProbe(S);
       const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
       worker.tick(podWith(probeable(type)), start + 9_000, ask);
-      expect(asked.times, `Calls to ask by the ${type} worker after 9 of 10 seconds`).toBe(0);
+      expect(
+        asked.times,
+        `The ${type} probe's initialDelaySeconds is 10, and the container has run for 9 s. ${compared.asks}`,
+      ).toBe(0);
     }
   });
 
@@ -59,7 +77,10 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 60_000, ask);
-    expect(asked.times, 'First seen a minute after the start').toBe(1);
+    expect(
+      asked.times,
+      `initialDelaySeconds is 10, and the container has run for 60 s. This is the worker's first tick. ${compared.asks}`,
+    ).toBe(1);
     const restarted = podWith({
       id: 'b',
       state: { running: { startedAt: '2025-01-01T00:01:00Z' } },
@@ -67,7 +88,10 @@ function delayTests(): void {
       statusOverrides: { restartCount: 1 },
     });
     worker.tick(restarted, start + 65_000, ask);
-    expect(asked.times, 'Container b has run for 5 of 10 seconds').toBe(1);
+    expect(
+      asked.times,
+      `Container a was probed once. Its replacement b has run for only 5 of the 10 s. ${compared.asks}`,
+    ).toBe(1);
   });
 
   it('applies the delay even after a startup probe (rule 4)', () => {
@@ -75,9 +99,15 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 120 }, { startupProbe: {} });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 119_000, ask);
-    expect(asked.times, 'Started, after 119 of 120 seconds').toBe(0);
+    expect(
+      asked.times,
+      `initialDelaySeconds is 120, and the container has run for 119 s. ${compared.asks}`,
+    ).toBe(0);
     worker.tick(podWith(), start + 120_000, ask);
-    expect(asked.times, 'After 120 seconds').toBe(1);
+    expect(
+      asked.times,
+      `initialDelaySeconds is 120, and the container has run for 120 s. ${compared.asks}`,
+    ).toBe(1);
   });
 
   it('still probes a container that has been running for a month (rule 4)', () => {
@@ -85,7 +115,10 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 30 * 86_400_000, ask);
-    expect(asked.times, 'The number of calls to ask').toBe(1);
+    expect(
+      asked.times,
+      `initialDelaySeconds is 10, and the container has run for 30 days. ${compared.asks}`,
+    ).toBe(1);
   });
 
   it('skips the delay when there is no startedAt (rule 4)', () => {
@@ -93,7 +126,7 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith({ state: { running: {} }, startTime: formatTime(start) }), start, ask);
-    expect(asked.times, 'The number of calls to ask').toBe(1);
+    expect(asked.times, `state.running has no startedAt. ${compared.asks}`).toBe(1);
   });
 }
 
@@ -103,12 +136,15 @@ function startedTests(): void {
       const { ask, asked } = fakeProbe(F);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
       const pod = podWith({ started: false });
-      expect(worker.tick(pod, later, ask), `${type}: tick`).toBe(true);
+      expect(
+        worker.tick(pod, later, ask),
+        `started is false, but the ${type} worker will have work to do later.`,
+      ).toBe(true);
       delete pod.status!.containerStatuses![0]!.started;
       worker.tick(pod, later, ask);
       expect(
         asked.times,
-        `Calls to ask by the ${type} worker while started is false or missing`,
+        `started is false on the ${type} worker's first tick, and missing on its second. ${compared.asks}`,
       ).toBe(0);
     }
   });
@@ -131,7 +167,10 @@ function startedTests(): void {
           args: [pod, now, ask],
         })),
       );
-      expect(asked.times, `Calls to ask by the ${type} worker in two ticks`).toBe(2);
+      expect(
+        asked.times,
+        `The ${type} worker ticks twice, 9.99 s apart, and started is ${probeable(type).started}. ${compared.asks}`,
+      ).toBe(2);
     }
   });
 
@@ -139,9 +178,15 @@ function startedTests(): void {
     const { ask, asked } = fakeProbe(F);
     const worker = new ProbeWorker('startup', containerWith('startup'));
     worker.tick(podWith({ started: false }), later, ask);
-    expect(asked.times, 'Not started').toBe(1);
-    expect(worker.tick(podWith(), later, ask), 'tick of a started container').toBe(true);
-    expect({ timesAsked: asked.times, result: worker.result }, 'Started').toEqual({
+    expect(asked.times, `This is a startup worker, and started is false. ${compared.asks}`).toBe(1);
+    expect(
+      worker.tick(podWith(), later, ask),
+      'started is true, but the startup worker is needed again if the container restarts.',
+    ).toBe(true);
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      `started is false on the startup worker's first tick, and true on its second. ${compared.asksAndResult}`,
+    ).toEqual({
       timesAsked: 1,
       result: 'unknown',
     });
