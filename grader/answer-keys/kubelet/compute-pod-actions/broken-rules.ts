@@ -2,7 +2,7 @@ import { type ExpectedActions, normalizeActions } from './actions.ts';
 import type { Runs, Scene } from './pods.ts';
 
 /**
- * Returns the rules that a wrong result breaks, since one test's cases can cover several. If the
+ * Returns the rules that a wrong result breaks, with the most likely one first. If the
  * result doesn't reveal them, returns an empty array, and the rules in the test's title apply.
  */
 export function findBrokenRules(
@@ -29,6 +29,8 @@ export function findBrokenRules(
   }
   const differs = (name: string) =>
     formatContainerActions(name, actions) !== formatContainerActions(name, expected);
+  const sidecars = Object.keys(init).filter((name) => name.startsWith('side'));
+  if (sidecars.some(differs)) return [expected.killPod ? 16 : 15];
   if (hasInit) return mustWait && differs(lastInit) ? [13] : [];
   const name = expected.killPod ? undefined : Object.keys(main).find(differs);
   return name ? [findContainerRule(main[name]!, actions)] : [];

@@ -32,21 +32,29 @@ export function expectActions(cases: readonly Case[]): void {
   for (const [i, [scene, expected]] of cases.entries()) {
     const outcome = outcomes[i]!;
     if ('error' in outcome) {
-      attachCalls(() => [[call, ...describeScene(scene).split('\n')].join('\n  ')]);
+      attachCalls(() => [`${call}\n  ${describeScene(scene)}`]);
       throw outcome.error;
     }
     try {
       const actions = outcome.value as PodActions;
       const rules = findBrokenRules(scene, actions, expected);
-      const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.toSorted().join(' and ')}`;
-      const message = rules.length > 0 ? `${label}: ${describeScene(scene)}` : describeScene(scene);
+      const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.join(' and ')}`;
+      const message = `${rules.length > 0 ? `${label}: ` : ''}${describeScene(scene)} Compared: the result of computePodActions`;
       expect(normalizeActions(actions, expected), message).toEqual(
         normalizeActions(expected, actions),
       );
     } catch (failure) {
       if (hasProbes(scene)) computePodActions(...buildArguments(scene));
-      else attachCalls(() => [call]);
+      else attachCalls(() => [`${call}\n  -> ${formatResult(outcome.value)}`]);
       throw failure;
     }
   }
+}
+
+function formatResult(result: unknown): string {
+  const json = String(JSON.stringify(result, null, 1));
+  return json
+    .replace(/"(\w+)":/g, '$1:')
+    .replace(/(?<=\[)\s+|\s+(?=\])/g, '')
+    .replace(/\s+/g, ' ');
 }

@@ -168,25 +168,42 @@ export function hasProbes({ init = {}, main = {} }: Scene): boolean {
 
 /** Describes a scene for a failure message. */
 export function describeScene(scene: Scene): string {
-  const { policy, hostNetwork, sandboxes: labels = ['ready'], init = {}, main = {} } = scene;
-  const attempt = scene.removed ? ` (attempt ${scene.removed + labels.length - 1})` : '';
-  const sandbox = `${labels.join('; before that: ') || 'none'}${attempt}`;
-  const formatSection = (title: string, containers: Readonly<Record<string, Runs>>) => {
-    const list = Object.entries(containers).map(([name, containerRuns]) => {
-      const kind = containers === init && name.startsWith('side') ? ' (a sidecar)' : '';
-      return `${name}${kind} ${describeRuns(containerRuns)}`;
-    });
-    return list.length === 0 ? [] : [`${title}: ${list.join(', ')}`];
-  };
+  const { policy, hostNetwork, init = {}, main = {} } = scene;
   return [
-    `restartPolicy ${policy ?? 'not set'}${hostNetwork ? ', hostNetwork' : ''}, sandbox: ${sandbox}`,
-    ...formatSection('initContainers', init),
-    ...formatSection('containers', main),
-    ...(hasProbes(scene) ? ['results looks up a run by its id, such as "app-new"'] : []),
-  ].join('\n');
+    `The restartPolicy is ${policy ?? 'not set, which means Always'}.`,
+    ...(hostNetwork ? ['The Pod uses hostNetwork.'] : []),
+    ...(scene.sandboxes || scene.removed ? [describeSandboxes(scene)] : []),
+    ...describeContainers('Init containers', init),
+    ...describeContainers('Containers', main),
+  ].join(' ');
 }
 
-function describeRuns(containerRuns: Runs): string {
-  const [newest = 'has no run', ...older] = toRunList(containerRuns);
-  return [newest, ...older.map((run) => `(before that: ${run})`)].join(' ');
+function describeSandboxes(scene: Scene): string {
+  const list = buildSandboxes(scene).map(
+    ({ attempt, state, ip }) => `attempt ${attempt} is ${state}${ip ? '' : ' but has no IP'}`,
+  );
+  return list.length > 0 ? `Sandbox ${list.join(', ')}.` : 'There is no sandbox.';
+}
+
+function describeContainers(title: string, containers: Readonly<Record<string, Runs>>): string[] {
+  const list = Object.entries(containers).map(([name, runs]) => {
+    const [newest, ...older] = toRunList(runs).map(describeRun);
+    const history = older.map((run) => `, and an older run ${run}`).join('');
+    return `${name}${name.startsWith('side') ? ' (a sidecar)' : ''} ${newest ?? 'has no run'}${history}`;
+  });
+  return list.length > 0 ? [`${title}: ${list.join('; ')}.`] : [];
+}
+
+function describeRun(run: Run): string {
+  const { state, exitCode, specHash }: Partial<RuntimeContainer> = runStates[run];
+  const details = [
+    ...(specHash ? ['outdated specHash'] : []),
+    ...['liveness', 'readiness', 'startup'].flatMap((type) => {
+      const result = getProbeResult(type, run);
+      return result ? [`${type} result: ${result}`] : [];
+    }),
+    ...(run.includes('not tried') ? ['no startup result yet'] : []),
+  ];
+  const summary = state === 'Exited' ? `has Exited with ${exitCode}` : `is ${state}`;
+  return details.length > 0 ? `${summary} (${details.join(', ')})` : summary;
 }

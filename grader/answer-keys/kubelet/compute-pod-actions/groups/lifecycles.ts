@@ -2,7 +2,7 @@ import type { Container, Pod } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
-import { attachTrace } from '#suite';
+import { attachCalls, attachTrace } from '#suite';
 import { FakeRuntime } from '../fake-runtime.ts';
 
 /**
@@ -117,8 +117,13 @@ export function testLifecycles(): void {
     runtime.reboot();
     sync(runtime);
     const firstMismatch = runtime.trace.findIndex((line, i) => line !== expectedTrace[i]);
-    const before = runtime.trace[firstMismatch - 1] ?? 'A new Pod.';
-    expect(runtime.trace, `The previous event: ${before}`).toEqual(expectedTrace);
+    if (firstMismatch >= 0) {
+      attachCalls(() => runtime.trace.slice(0, firstMismatch + 1));
+      const message =
+        'The Pod has the init container copy, the sidecar side and the container app. The kubelet carries out your actions. Compared: the last of the events below';
+      expect(runtime.trace[firstMismatch], message).toBe(expectedTrace[firstMismatch]);
+    }
+    expect(runtime.trace, "Compared: the events in the Pod's life").toEqual(expectedTrace);
   });
 
   it('converges on the desired state after any sequence of events (rules 1 to 16)', () => {
@@ -135,9 +140,18 @@ export function testLifecycles(): void {
         }
         const longRunning = [...inits.filter((name) => name.startsWith('side')), ...mains];
         const states = longRunning.map((name) => `${name} ${runtime.describeState(name)}`);
-        expect(runtime.problems, 'Things that must never happen').toEqual([]);
-        expect(states, 'The final state').toEqual(longRunning.map((name) => `${name} Running`));
-        expect(isIdle(), 'The kubelet eventually has nothing left to do').toBe(true);
+        const note = `The Pod's init containers are [${inits.join(', ')}], and its containers are [${mains.join(', ')}]. The kubelet carries out your actions.`;
+        expect(
+          runtime.problems,
+          `${note} Compared: the invalid starts among those actions`,
+        ).toEqual([]);
+        expect(states, `${note} Compared: the final state of each container and sidecar`).toEqual(
+          longRunning.map((name) => `${name} Running`),
+        );
+        expect(
+          runtime.trace.at(-1),
+          `${note} It must settle within 8 syncs. Compared: the last event`,
+        ).toBe('The kubelet does nothing.');
       }),
       { numRuns: 30 },
     );

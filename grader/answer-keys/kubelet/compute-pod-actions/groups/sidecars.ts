@@ -140,13 +140,16 @@ export function testSidecars(): void {
       ];
       for (const scene of scenes) {
         const [pod, status] = buildArguments(scene);
-        attachCalls(() => [
-          'computePodActions(pod, status, results)',
-          ...describeScene(scene).split('\n'),
-        ]);
+        attachCalls(() => [`computePodActions(pod, status, results)\n  ${describeScene(scene)}`]);
         const { args } = copyBack(computePodActions, pod, status, () => undefined);
-        expect(args[0], 'The Pod after the call').toEqual(pod);
-        expect(args[1], 'The status after the call').toEqual(status);
+        expect(
+          args[0],
+          'computePodActions must not modify its arguments. Compared: the pod argument after the call',
+        ).toEqual(pod);
+        expect(
+          args[1],
+          'computePodActions must not modify its arguments. Compared: the status argument after the call',
+        ).toEqual(status);
       }
     });
 
