@@ -1,4 +1,5 @@
 import type { EnsuredImage, ImageManifest, ResolveImage, StoredImage } from 'course/kit';
+import { expect } from 'vitest';
 
 /** The current time in every request. */
 export const now = 900;
@@ -48,7 +49,7 @@ export function sorted<T>(list: readonly T[], key: (item: T) => unknown = String
 }
 
 /** Sorts the arrays in a result, because the brief allows any order. */
-export function normalizeResult(result: EnsuredImage): EnsuredImage {
+function normalizeResult(result: EnsuredImage): EnsuredImage {
   if (!Array.isArray(result?.images)) return result;
   const images = result.images.map((image) => image && { ...image, names: sorted(image.names) });
   return {
@@ -56,4 +57,38 @@ export function normalizeResult(result: EnsuredImage): EnsuredImage {
     downloads: sorted(result.downloads),
     images: sorted(images, (image) => image?.digest),
   };
+}
+
+/**
+ * Checks the result of `ensureImage` one part at a time, so that a failure shows the first wrong
+ * decision rather than its consequences. `rule` is the one that decides the outcome.
+ */
+export function expectEnsured(
+  result: EnsuredImage,
+  wanted: EnsuredImage,
+  rule: number,
+  note: string,
+): void {
+  const [actual, expected] = [normalizeResult(result), normalizeResult(wanted)];
+  // Rules 7 to 9 only apply after a pull.
+  const noPullRule =
+    expected.outcome === 'Pulled' ? undefined : expected.outcome === 'Present' ? 4 : 6;
+  const check = (part: (each: EnsuredImage) => unknown, cited: number, compared: string) =>
+    expect(part(actual), `Rule ${cited}: ${note} Compared: ${compared}`).toEqual(part(expected));
+
+  if (Array.isArray(actual?.images)) {
+    check(({ outcome }) => outcome, rule, 'the returned outcome');
+    check(({ digest }) => digest, noPullRule ?? 6, 'the returned digest');
+    check(({ downloads }) => downloads, noPullRule ?? 9, 'the returned downloads, sorted');
+    check(
+      ({ images }) => images.map((image) => image?.digest),
+      noPullRule ?? 7,
+      'the digests of the returned images, sorted',
+    );
+    for (const [i, { digest }] of expected.images.entries()) {
+      check(({ images }) => images[i]!.lastUsed, noPullRule ?? 7, `the lastUsed of ${digest}`);
+      check(({ images }) => images[i]!.names, noPullRule ?? 8, `the names of ${digest}, sorted`);
+    }
+  }
+  check((all) => all, noPullRule ?? 7, 'the result of ensureImage, with its arrays sorted');
 }

@@ -3,7 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { diskUsage, imagesToRemove } from '#exercise/kubelet/image-store';
-import { imagesToRemove as reference } from '#reference/kubelet/image-store';
+import {
+  imagesToRemove as reference,
+  diskUsage as referenceUsage,
+} from '#reference/kubelet/image-store';
 import { callAll, copyBack } from '#suite';
 import { manifest, sorted } from '../images.ts';
 
@@ -29,7 +32,36 @@ function expectRemoved(
   removed: readonly string[],
   { inUse = [], ...changes }: Partial<ImageDisk> & { inUse?: readonly string[] } = {},
 ): void {
-  expect(imagesToRemove(images, digests(inUse), { ...disk, ...changes })).toEqual(digests(removed));
+  const node: Node = [[...images], digests(inUse), { ...disk, ...changes }];
+  expectRemovals(imagesToRemove(...node), digests(removed), node);
+}
+
+/** On failure, shows the thresholds, and how the expected removals lower the usage. */
+function expectRemovals(
+  actual: unknown,
+  expected: readonly string[],
+  [images, inUse, { capacity, otherBytes, highPercent, lowPercent }]: Node,
+): void {
+  const received: unknown[] = Array.isArray(actual) ? actual : [];
+  if (received === actual && JSON.stringify(actual) === JSON.stringify(expected)) return;
+  const usageAfter = (count: number) =>
+    otherBytes +
+    referenceUsage(images.filter(({ digest }) => !expected.slice(0, count).includes(digest)));
+  const steps = expected.map((digest, i) => `${digest} leaves ${usageAfter(i + 1)}`);
+  const isWrongImage = received.some(
+    (digest, i) =>
+      inUse.includes(digest as string) || (i < expected.length && digest !== expected[i]),
+  );
+  const layers = images.flatMap((each) => each.layers.map(({ digest }) => digest));
+  const countRules = new Set(layers).size < layers.length ? 'Rules 14 and 15' : 'Rule 15';
+  const byAge = images
+    .toSorted((a, b) => a.lastUsed - b.lastUsed)
+    .map(({ digest }) => (inUse.includes(digest) ? `${digest} (in use)` : digest));
+  const note = isWrongImage
+    ? `Rule 16: From the oldest lastUsed to the newest, the images are ${byAge.join(', ')}.`
+    : `${countRules}: The disk holds ${usageAfter(0)} bytes, including ${otherBytes} otherBytes. The high threshold is ${(capacity * highPercent) / 100}, and the low one is ${(capacity * lowPercent) / 100}.`;
+  const removals = steps.length > 0 && !isWrongImage ? ` Removing ${steps.join(', then ')}.` : '';
+  expect(actual, `${note}${removals} Compared: the result of imagesToRemove`).toEqual(expected);
 }
 
 /** Tests disk usage and which images are removed when the disk fills up. */
@@ -45,14 +77,23 @@ export function testGarbageCollection(): void {
 
 function testDiskUsage(): void {
   it('adds up the sizes of the layers (rule 14)', () => {
-    expect(diskUsage([image('a', 1, { one: 5, two: 5 }), image('b', 2, { db: 30 })])).toBe(40);
-    expect(diskUsage([])).toBe(0);
+    expect(
+      diskUsage([image('a', 1, { one: 5, two: 5 }), image('b', 2, { db: 30 })]),
+      'The three layers take 5 + 5 + 30 bytes.',
+    ).toBe(40);
+    expect(diskUsage([]), 'There are no images.').toBe(0);
   });
 
   it('counts a layer once, however often it is listed (rule 14)', () => {
     const a = image('a', 1, { base: 60, one: 5 });
-    expect(diskUsage([a, image('b', 2, { two: 7, base: 60 })])).toBe(72);
-    expect(diskUsage([{ ...a, layers: [...a.layers, ...a.layers] }])).toBe(65);
+    expect(
+      diskUsage([a, image('b', 2, { two: 7, base: 60 })]),
+      'Both images have the layer base, so they take 60 + 5 + 7 bytes.',
+    ).toBe(72);
+    expect(
+      diskUsage([{ ...a, layers: [...a.layers, ...a.layers] }]),
+      'The image lists both of its layers twice. They take 60 + 5 bytes.',
+    ).toBe(65);
   });
 }
 
@@ -99,12 +140,18 @@ function testRemovalOrder(): void {
   it('can remove two images with the same lastUsed (rule 16)', () => {
     const images = [image('a', 1, { one: 5 }), image('b', 1, { two: 5 })];
     const removed = imagesToRemove(images, [], { ...disk, otherBytes: 80 });
-    expect(sorted(removed)).toEqual(digests(['a', 'b']));
+    expect(
+      sorted(removed),
+      'The disk holds 90 bytes, and both images must go to reach 80. Compared: the returned digests, sorted',
+    ).toEqual(digests(['a', 'b']));
   });
 
   it("doesn't modify the input arrays (rule 16)", () => {
     const args = [mixed, digests(['c']), disk];
-    expect(copyBack(imagesToRemove, ...args).args).toEqual(args);
+    expect(
+      copyBack(imagesToRemove, ...args).args,
+      'The arguments must not be modified. Compared: the arguments after the call',
+    ).toEqual(args);
   });
 }
 
@@ -161,7 +208,7 @@ function testRandomDisks(): void {
   it('handles random disks (rules 14 to 16)', () => {
     const expectToMatchReference = (nodes: readonly Node[]) => {
       const actual = callAll(nodes.map((args) => ({ on: imagesToRemove, args })));
-      for (const [i, node] of nodes.entries()) expect(actual[i]).toEqual(reference(...node));
+      for (const [i, node] of nodes.entries()) expectRemovals(actual[i], reference(...node), node);
     };
     fc.assert(fc.property(casesOf(randomNode, 80), expectToMatchReference), { numRuns: 1 });
   });

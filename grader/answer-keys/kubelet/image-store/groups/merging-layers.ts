@@ -87,7 +87,8 @@ const randomLayer = fc
 
 function expectToMatchReference(images: readonly ImageFiles[][]): void {
   const actual = callAll(images.map((layers) => ({ on: mergeLayers, args: [layers] })));
-  for (const [i, layers] of images.entries()) expect(actual[i]).toEqual(reference(layers));
+  for (const [i, layers] of images.entries())
+    expect(actual[i], 'Compared: the result of mergeLayers').toEqual(reference(layers));
 }
 
 /**
@@ -112,7 +113,10 @@ export function testMergingLayers(): void {
         ['/a', '/b'],
         ['/.wh.a', '/c'],
       ]);
-      expect(copyBack(mergeLayers, layers).args).toEqual([layers]);
+      expect(
+        copyBack(mergeLayers, layers).args,
+        'The arguments must not be modified. Compared: the arguments after the call',
+      ).toEqual([layers]);
     });
 
     it('merges random layers (rules 10 to 13)', () => {

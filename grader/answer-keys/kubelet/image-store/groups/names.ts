@@ -51,7 +51,18 @@ export function testNames(): void {
   describe('Names', () => {
     for (const [title, names] of Object.entries(cases))
       it(title, () => {
-        for (const [image, full] of Object.entries(names)) expect(fullName(image)).toBe(full);
+        for (const [image, full] of Object.entries(names)) {
+          const actual = fullName(image);
+          expect(actual, citeRule(String(actual), full)).toBe(full);
+        }
       });
   });
+}
+
+/** Names the rule if only one part of the name is wrong. Otherwise, the test's rules apply. */
+function citeRule(actual: string, expected: string): string | undefined {
+  const differsOnlyIn = (part: RegExp) => actual.replace(part, '') === expected.replace(part, '');
+  if (differsOnlyIn(/library\//g)) return 'Rule 2';
+  if (differsOnlyIn(/[:@][^/]*$/)) return 'Rule 3';
+  return undefined;
 }

@@ -5,8 +5,8 @@ import { copyBack } from '#suite';
 import {
   createRegistry,
   database,
+  expectEnsured,
   newShop,
-  normalizeResult,
   now,
   oldShop,
   shop,
@@ -28,21 +28,35 @@ function expectPresent(present: StoredImage, image: string, policy: ImagePullPol
   const { resolve, requestedNames } = createRegistry(newShop);
   const result = ensureImage([database, present], { image, policy }, resolve, now);
   const images = [database, { ...present, lastUsed: now }];
-  expect(normalizeResult(result)).toEqual(
-    normalizeResult({ outcome: 'Present', digest: present.digest, downloads: [], images }),
+  const note = `At time ${now}, ${image} is requested with ${policy}. The node has an image named ${present.names.join(' and ')}.`;
+  expectEnsured(
+    result,
+    { outcome: 'Present', digest: present.digest, downloads: [], images },
+    4,
+    note,
   );
-  expect(requestedNames, 'The names passed to resolve').toEqual([]);
+  expect(requestedNames, `${note} Compared: the names that your code passed to resolve`).toEqual(
+    [],
+  );
 }
 
 /** Checks only the outcome and digest. What a pull stores is tested in the next group. */
 function expectPulled(images: StoredImage[], image: string, policy: ImagePullPolicy, name = image) {
   const { resolve, requestedNames } = createRegistry(newShop);
   const result = ensureImage(images, { image, policy }, resolve, now);
-  expect({ outcome: result?.outcome, digest: result?.digest }).toEqual({
+  const reason =
+    policy === 'Always' ? 'The policy is Always' : `No image on the node has the name ${name}`;
+  const note = `${reason}, and the registry has ${newShop.digest}.`;
+  expect(
+    { outcome: result?.outcome, digest: result?.digest },
+    `${note} Compared: the returned outcome and digest`,
+  ).toEqual({
     outcome: 'Pulled',
     digest: newShop.digest,
   });
-  expect(requestedNames, 'The names passed to resolve').toEqual([name]);
+  expect(requestedNames, `${note} Compared: the names that your code passed to resolve`).toEqual([
+    name,
+  ]);
 }
 
 function testPresentImages(): void {
@@ -60,7 +74,10 @@ function testPresentImages(): void {
   it("doesn't modify lastUsed on the input image (rule 4)", () => {
     const request = { image: shop, policy: 'IfNotPresent' };
     const { args } = copyBack(ensureImage, [old], request, createRegistry().resolve, now);
-    expect(args[0]).toEqual([old]);
+    expect(
+      args[0],
+      'The arguments must not be modified. Compared: the images argument after the call',
+    ).toEqual([old]);
   });
 }
 
@@ -87,12 +104,16 @@ function testErrors(): void {
   it("doesn't pull a missing image with Never (rules 5 and 6)", () => {
     const { resolve, requestedNames } = createRegistry(newShop);
     const result = ensureImage([database], { image: shop, policy: 'Never' }, resolve, now);
-    expect(normalizeResult(result)).toEqual({
-      outcome: 'ErrImageNeverPull',
-      downloads: [],
-      images: [database],
-    });
-    expect(requestedNames, 'The names passed to resolve').toEqual([]);
+    const note = `The policy is Never, and the node doesn't have ${shop}.`;
+    expectEnsured(
+      result,
+      { outcome: 'ErrImageNeverPull', downloads: [], images: [database] },
+      5,
+      note,
+    );
+    expect(requestedNames, `${note} Compared: the names that your code passed to resolve`).toEqual(
+      [],
+    );
   });
 
   for (const [title, policy, images] of [
@@ -106,7 +127,11 @@ function testErrors(): void {
     it(`${title} (rule 6)`, () => {
       const { resolve, requestedNames } = createRegistry();
       const result = ensureImage(images, { image: shop, policy }, resolve, now);
-      expect(normalizeResult(result)).toEqual({ outcome: 'ErrImagePull', downloads: [], images });
-      expect(requestedNames, 'The names passed to resolve').toEqual([shop]);
+      const note = `The policy is ${policy}, and the registry has no image for ${shop}.`;
+      expectEnsured(result, { outcome: 'ErrImagePull', downloads: [], images }, 6, note);
+      expect(
+        requestedNames,
+        `${note} Compared: the names that your code passed to resolve`,
+      ).toEqual([shop]);
     });
 }

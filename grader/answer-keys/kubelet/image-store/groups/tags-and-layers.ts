@@ -1,13 +1,13 @@
-import type { ImageManifest, StoredImage } from 'course/kit';
+import type { ImageManifest, ImagePullPolicy, StoredImage } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ensureImage } from '#exercise/kubelet/image-store';
 import { copyBack } from '#suite';
 import {
   createRegistry,
   database,
+  expectEnsured,
   manifest,
   newShop,
-  normalizeResult,
   now,
   oldShop,
   shop,
@@ -109,16 +109,23 @@ const pulls: Readonly<Record<string, readonly PullCase[]>> = {
   ],
 };
 
-function expectPull({ before, image = shop, resolvesTo, downloads, after }: PullCase): void {
-  const actual = ensureImage(
-    before,
-    { image, policy: 'Always' },
-    createRegistry(resolvesTo).resolve,
-    now,
+function expectPull(
+  { before, image = shop, resolvesTo, downloads, after }: PullCase,
+  policy: ImagePullPolicy = 'Always',
+): void {
+  const actual = ensureImage(before, { image, policy }, createRegistry(resolvesTo).resolve, now);
+  const stored = before.map((each) => `${describeImage(each)} as ${each.names[0]}`).join(' and ');
+  const note = `The node has ${stored || 'no images'}. At time ${now}, it pulls ${image}, which is ${describeImage(resolvesTo)}.`;
+  expectEnsured(
+    actual,
+    { outcome: 'Pulled', digest: resolvesTo.digest, downloads, images: after },
+    6,
+    note,
   );
-  expect(normalizeResult(actual)).toEqual(
-    normalizeResult({ outcome: 'Pulled', digest: resolvesTo.digest, downloads, images: after }),
-  );
+}
+
+function describeImage({ digest, layers }: ImageManifest): string {
+  return `${digest} (layers ${layers.map((layer) => layer.digest).join(', ')})`;
 }
 
 /**
@@ -128,16 +135,15 @@ function expectPull({ before, image = shop, resolvesTo, downloads, after }: Pull
  */
 export function testTagsAndLayers(): void {
   describe('Tags and layers', () => {
-    for (const [title, cases] of Object.entries(pulls)) it(title, () => cases.forEach(expectPull));
+    for (const [title, cases] of Object.entries(pulls))
+      it(title, () => {
+        for (const each of cases) expectPull(each);
+      });
 
     it('stores a pulled image the same way with IfNotPresent (rules 7 to 9)', () => {
       const before = [storedImage(newShop, otherTag)];
-      const { resolve } = createRegistry(newShop);
-      const actual = ensureImage(before, { image: shop, policy: 'IfNotPresent' }, resolve, now);
-      const images = [{ ...pulled, names: [otherTag, ...pulled.names] }];
-      expect(normalizeResult(actual)).toEqual(
-        normalizeResult({ outcome: 'Pulled', digest: newShop.digest, downloads: [], images }),
-      );
+      const after = [{ ...pulled, names: [otherTag, ...pulled.names] }];
+      expectPull({ before, resolvesTo: newShop, downloads: [], after }, 'IfNotPresent');
     });
 
     it("doesn't modify the input images during a pull (rules 7 and 8)", () => {
@@ -150,7 +156,10 @@ export function testTagsAndLayers(): void {
           createRegistry(newShop).resolve,
           now,
         );
-        expect(args[0]).toEqual(images);
+        expect(
+          args[0],
+          'The arguments must not be modified. Compared: the images argument after the call',
+        ).toEqual(images);
       }
     });
   });
