@@ -29,11 +29,11 @@ export function describePackCall(
   max: number,
 ): string {
   return [
-    `packSlices(existing, endpoints, empty, ${max})`,
+    `packSlices(existing, endpoints, empty, ${max}), which calls keepPods and placePods`,
     ...slices.map(
       (slice) => `  slice ${slice.metadata.name} lists ${formatEndpoints(slice.endpoints)}`,
     ),
-    `  Current Pods: ${formatEndpoints(current)}`,
+    `  endpoints: ${formatEndpoints(current)}`,
   ].join('\n');
 }
 
@@ -49,13 +49,24 @@ export function plan(
   );
   attachCalls(() => [
     [
-      "planSlices(web, 'IPv4', targets, existing, 4)",
+      "planSlices(web, 'IPv4', targets, existing, 4), which calls reuseSlices",
       ...slices.map(
         ({ metadata, ports, endpoints }) =>
           `  slice ${metadata.name} ${describePorts(ports)} lists ${formatEndpoints(endpoints)}`,
       ),
-      `  Current Pods: ${pods.join(', ') || 'none'}`,
+      `  targets: ${pods.join(', ') || 'none'}`,
     ].join('\n'),
   ]);
   return planSlices(web(), 'IPv4', targets, slices, 4);
 }
+
+/** The endings of failure messages, which say what the expected and received values are. */
+export const compared = {
+  writes: 'Compared: the resulting writes, with their Pods sorted',
+  sizes: 'Compared: Pods per written slice, and the number deleted',
+  createdSizes: 'Compared: the number of Pods in each created slice, sorted',
+  createdCount: 'Compared: the number of slices to create',
+  updatedSizes: 'Compared: the number of Pods in each updated slice',
+  updatedPods: 'Compared: the Pods of each updated slice',
+  updatedEndpoints: 'Compared: the endpoints of each updated slice',
+};

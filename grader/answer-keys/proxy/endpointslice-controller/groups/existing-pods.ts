@@ -10,7 +10,7 @@ import {
   minimalSlice,
   reverseFields,
 } from '../objects.ts';
-import { pack } from '../pack.ts';
+import { compared, pack } from '../pack.ts';
 
 /**
  * Tests how `packSlices` treats Pods that are already in an EndpointSlice. Each letter is a Pod, in
@@ -21,47 +21,47 @@ export function testExistingPods(): void {
   describe('Existing Pods', () => {
     it('removes a deleted Pod from its slice and writes no other slice', () => {
       const changes = pack([minimalSlice('s', 'abc'), minimalSlice('t', 'd')], 'acd');
-      expect(formatChanges(changes), 'Rule 6: b is gone').toEqual(['update s with a, c']);
+      expect(
+        changes.create.map((each) => formatSlicePods(each)),
+        'Rule 5: Every Pod is already in a slice, so newPods is empty. Compared: the Pods of each created slice',
+      ).toEqual([]);
+      const rules = changes.update.some((each) => formatSlicePods(each) === 'a, c')
+        ? 'Rule 7'
+        : 'Rules 6 and 7';
+      expect(
+        formatChanges(changes),
+        `${rules}: Pod b is no longer in endpoints, and nothing in slice t has changed. ${compared.writes}`,
+      ).toEqual(['update s with a, c']);
     });
 
     it("updates a changed Pod in the slice it's already in", () => {
       const changes = pack([minimalSlice('s', 'ab'), minimalSlice('t', 'c')], 'aBc');
-      expect(formatChanges(changes), 'Rule 5: b is no longer ready').toEqual([
-        'update s with a, b (not ready)',
-      ]);
-    });
-
-    it('handles every slice, whatever happened to the earlier ones', () => {
-      const slices = [
-        minimalSlice('s', 'a'),
-        minimalSlice('t', 'bc'),
-        minimalSlice('u', 'd'),
-        minimalSlice('v', 'E'),
-        minimalSlice('w', 'f'),
-      ];
-      expect(formatChanges(pack(slices, 'Bde')), 'Rules 5 to 7').toEqual([
-        'delete s',
-        'delete w',
-        'update t with b (not ready)',
-        'update v with e',
-      ]);
-      expect(formatChanges(pack(slices.slice(0, 2), '')), 'Rule 6: all Pods are gone').toEqual([
-        'delete s',
-        'delete t',
-      ]);
+      expect(
+        formatChanges(changes),
+        `Rules 5 and 7: Slice s lists Pod b as ready, but its entry in endpoints is no longer ready. ${compared.writes}`,
+      ).toEqual(['update s with a, b (not ready)']);
     });
 
     it("doesn't write a slice that is already correct", () => {
       const changes = pack([minimalSlice('s', 'ab'), minimalSlice('t', 'cD')], 'cDab');
-      expect(formatChanges(changes), 'Rule 7: the same Pods, in a different order').toEqual([]);
+      expect(
+        formatChanges(changes),
+        `Rules 5 and 7: No Pod has changed, but endpoints lists them in a different order. ${compared.writes}`,
+      ).toEqual([]);
       const stored = pack([reverseFields(minimalSlice('s', 'ab'))], 'ab');
-      expect(formatChanges(stored), 'Rule 7: s has its fields in a different order').toEqual([]);
+      expect(
+        formatChanges(stored),
+        `Rule 7: Nothing has changed, but slice s has its fields in a different order. ${compared.writes}`,
+      ).toEqual([]);
     });
 
     it('keeps the Pods of a slice in order', () => {
       const { update } = pack([minimalSlice('s', 'abc')], 'cbA');
       const received = update.map((slice) => slice.endpoints);
-      expect(received, 'Rule 5: a, b, c, as in the slice').toEqual([endpoints('Abc')]);
+      expect(
+        received,
+        `Rule 5: Slice s lists a, b, c, while endpoints has the order c, b, a. ${compared.updatedEndpoints}`,
+      ).toEqual([endpoints('Abc')]);
     });
 
     it('identifies a Pod by name, even if its address has changed', () => {
@@ -71,16 +71,25 @@ export function testExistingPods(): void {
         targetRef: { name: 'a', uid: 'new' },
       };
       const { update, create } = pack([minimalSlice('s', 'a')], [moved]);
-      expect(create, 'Rule 5: Pod a stays in its slice').toEqual([]);
+      expect(
+        create,
+        'Rule 5: Pod a has a new address and uid, but the same name. Compared: the slices to create',
+      ).toEqual([]);
       const received = update.map((slice) => slice.endpoints);
-      expect(received, 'Rule 5: Pod a must have its new address').toEqual([[moved]]);
+      expect(
+        received,
+        `Rule 5: Pod a has a new address and uid, but the same name. ${compared.updatedEndpoints}`,
+      ).toEqual([[moved]]);
     });
 
     it("writes a new Pod that reuses an old one's name, even at the same address", () => {
       const withUid = (uid: string) => ({ ...minimalEndpoint('a'), targetRef: { name: 'a', uid } });
       const { update } = pack([minimalSlice('s', [withUid('old')])], [withUid('new')]);
       const received = update.map((slice) => slice.endpoints);
-      expect(received, 'Rules 5 and 7: Pod a has a new uid').toEqual([[withUid('new')]]);
+      expect(
+        received,
+        `Rules 5 and 7: Only the uid of Pod a has changed. ${compared.updatedEndpoints}`,
+      ).toEqual([[withUid('new')]]);
     });
 
     it('handles a Pod named after a built-in property, such as toString', () => {
@@ -90,29 +99,43 @@ export function testExistingPods(): void {
         minimalSlice('t', [minimalEndpoint('toString'), minimalEndpoint('b')]),
       ];
       const { update, ...others } = pack(existing, [...pods, minimalEndpoint('b')]);
-      expect(others, 'Rules 5 to 7').toEqual({ create: [], delete: [] });
+      expect(
+        others,
+        'Rules 5 and 6: Only the Pod toString is gone, and no Pod is new. Compared: the slices to create and delete',
+      ).toEqual({ create: [], delete: [] });
       expect(
         update.map((each) => formatSlicePods(each)),
-        'Rule 6: the Pod toString is gone',
+        `Rule 6: Only the Pod toString is gone. ${compared.updatedPods}`,
       ).toEqual(['b']);
     });
 
     it("removes an address that doesn't belong to a Pod", () => {
       const existing = [minimalSlice('s', [...endpoints('a'), { addresses: ['10.9.9.9'] }])];
-      expect(formatChanges(pack(existing, 'a')), 'Rule 6: the address has no targetRef').toEqual([
-        'update s with a',
-      ]);
+      expect(
+        formatChanges(pack(existing, 'a')),
+        `Rule 6: Slice s has an entry without a targetRef, which isn't in endpoints. ${compared.writes}`,
+      ).toEqual(['update s with a']);
     });
 
     it('deletes a slice that has no Pods left', () => {
       const changes = pack([minimalSlice('s', 'ab'), minimalSlice('t', 'c')], 'c');
-      expect(changes, 'Rule 6: a and b are gone').toEqual({
+      expect(
+        formatChanges(changes),
+        `Rule 6: Both Pods of slice s are gone. ${compared.writes}`,
+      ).toEqual(['delete s']);
+      expect(
+        changes,
+        'Rule 6: Both Pods of slice s are gone, so it goes into delete as it was. Compared: the result of packSlices',
+      ).toEqual({
         create: [],
         update: [],
         delete: [minimalSlice('s', 'ab')],
       });
       const before = [minimalSlice('s', ''), minimalSlice('t', 'c')];
-      expect(formatChanges(pack(before, 'c')), 'Rule 6: s was already empty').toEqual(['delete s']);
+      expect(
+        formatChanges(pack(before, 'c')),
+        `Rule 6: Slice s was already empty. ${compared.writes}`,
+      ).toEqual(['delete s']);
     });
 
     it('tells apart Pods whose names share a prefix or suffix', () => {
@@ -124,22 +147,50 @@ export function testExistingPods(): void {
         const remaining = [one!, ten!, prefixed!].filter(
           ({ targetRef }) => targetRef?.name !== deletedName,
         );
-        expect(formatChanges(pack(existing, remaining)), `Rule 6: ${deletedName} is gone`).toEqual([
-          `delete s${i}`,
-        ]);
+        expect(
+          formatChanges(pack(existing, remaining)),
+          `Rule 6: Only the Pod ${deletedName} is gone. ${compared.writes}`,
+        ).toEqual([`delete s${i}`]);
       }
     });
 
     it('keeps a Pod that is listed twice in only one slice', () => {
       const { update } = pack([minimalSlice('s', 'ab'), minimalSlice('t', 'bc')], 'abc');
-      expect(update.length, 'Rule 5: one slice loses b. The number of slices to update').toBe(1);
-      expect(formatSlicePods(update[0]!), 'Rule 5: only a or c is left').toMatch(/^[ac]$/);
+      expect(
+        update.length,
+        'Rule 5: Both slices list Pod b, so one of them loses it. Compared: the number of slices to update',
+      ).toBe(1);
+      expect(
+        formatSlicePods(update[0]!),
+        'Rule 5: The slice that loses b is left with only a or only c. Compared: the Pods of the updated slice',
+      ).toMatch(/^[ac]$/);
     });
 
     it('updates a slice whose labels differ, keeping its name and resourceVersion', () => {
       const old = minimalSlice('s', 'a', { of: 'web', team: 'a' });
       const { update } = pack([old, minimalSlice('t', 'b')], 'ab');
-      expect(update, 'Rule 7: empty has no team label').toEqual([minimalSlice('s', 'a')]);
+      expect(
+        update,
+        "Rule 7: Slice s has the label team, but empty doesn't. Compared: the slices to update",
+      ).toEqual([minimalSlice('s', 'a')]);
+    });
+
+    it('handles every slice, whatever happened to the earlier ones', () => {
+      const slices = [
+        minimalSlice('s', 'a'),
+        minimalSlice('t', 'bc'),
+        minimalSlice('u', 'd'),
+        minimalSlice('v', 'E'),
+        minimalSlice('w', 'f'),
+      ];
+      expect(
+        formatChanges(pack(slices, 'Bde')),
+        `Rules 5 to 7: Pods a, c and f are gone, and b and e have changed. ${compared.writes}`,
+      ).toEqual(['delete s', 'delete w', 'update t with b (not ready)', 'update v with e']);
+      expect(
+        formatChanges(pack(slices.slice(0, 2), '')),
+        `Rule 6: All Pods are gone. ${compared.writes}`,
+      ).toEqual(['delete s', 'delete t']);
     });
 
     it("doesn't modify its arguments", () => {
@@ -150,7 +201,10 @@ export function testExistingPods(): void {
         4,
       ];
       const { args } = copyBack(packSlices, ...structuredClone(input));
-      expect(args, 'Your code modified its arguments').toEqual(input);
+      expect(
+        args,
+        'The arguments must not be modified. Compared: [existing, endpoints, empty, max] after the call',
+      ).toEqual(input);
     });
   });
 }

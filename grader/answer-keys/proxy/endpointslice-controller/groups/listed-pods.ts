@@ -1,65 +1,94 @@
+import type { Pod, Service } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { endpointOf, isListed } from '#exercise/proxy/endpointslice-controller';
 import { attachCalls } from '#suite';
 import { callEach } from '../call-each.ts';
-import { type PodOptions, pod, web } from '../objects.ts';
+import { pod, web } from '../objects.ts';
+
+/** Checks each Pod in one round trip. `facts` completes the sentence "The Pod ...". */
+function expectListed(...cases: [pod: Pod, expected: boolean, facts: string][]): void {
+  const results = callEach(
+    isListed,
+    cases.map(([each]) => [each]),
+  );
+  for (const [i, [, expected, facts]] of cases.entries()) {
+    attachCalls(() => [`isListed(pod) -> ${JSON.stringify(results[i])}`]);
+    expect(results[i], `Rule 1: The Pod ${facts}. Compared: the result of isListed`).toBe(expected);
+  }
+}
+
+type Conditions = Record<'ready' | 'serving' | 'terminating', boolean>;
+
+/** Checks each Pod's conditions in one round trip, and cites the rule for the one that is wrong. */
+function expectConditions(...cases: [pod: Pod, expected: Conditions, service?: Service][]): void {
+  const endpoints = callEach(
+    endpointOf,
+    cases.map(([each, , service = web()]) => [each, service, 'IPv4']),
+  );
+  for (const [i, [{ metadata, status }, expected, { spec } = web()]] of cases.entries()) {
+    const { conditions } = endpoints[i]!;
+    const publishes = spec?.publishNotReadyAddresses;
+    const rule = publishes !== undefined ? 4 : conditions?.serving === expected.serving ? 3 : 2;
+    const listed = status?.conditions?.map((each) => `${each.type}=${each.status}`).join(', ');
+    const note = `The Pod has ${listed ?? 'no conditions'} and ${metadata?.deletionTimestamp ? 'a' : 'no'} deletionTimestamp. The Service's publishNotReadyAddresses is ${publishes ?? 'not set'}.`;
+    attachCalls(() => [`conditionsOf(pod, service) -> ${JSON.stringify(conditions)}`]);
+    expect(conditions, `Rule ${rule}: ${note} Compared: the result of conditionsOf`).toEqual(
+      expected,
+    );
+  }
+}
 
 /** Tests which Pods are listed in a slice, and with which conditions. */
 export function testListedPods(): void {
   describe('Listed Pods', () => {
-    const areListed = (...pods: Parameters<typeof isListed>[0][]) =>
-      callEach(
-        isListed,
-        pods.map((each) => [each]),
-      );
-
     it('lists a Pod in any phase except Succeeded and Failed', () => {
       const phases = ['Succeeded', 'Failed', 'Running', 'Pending', 'Unknown'];
-      const received = areListed(...phases.map((phase) => pod('a', { phase })));
-      expect(received, `Rule 1: ${phases.join(', ')}`).toEqual([false, false, true, true, true]);
+      expectListed(
+        ...phases.map((phase): [Pod, boolean, string] => [
+          pod('a', { phase }),
+          phase !== 'Succeeded' && phase !== 'Failed',
+          `has an address, and its phase is ${phase}`,
+        ]),
+      );
     });
 
     it("doesn't list a Pod that has no address", () => {
       const { status: _, ...withoutStatus } = pod('a');
-      const pods = [
-        pod('a', { ips: [] }),
-        { ...withoutStatus, status: { podIP: '10.1.0.1' } },
-        withoutStatus,
-      ];
-      const message = 'Rule 1: podIPs is empty; podIPs is missing; status is missing';
-      expect(areListed(...pods), message).toEqual([false, false, false]);
+      expectListed(
+        [pod('a', { ips: [] }), false, 'has an empty podIPs'],
+        [{ ...withoutStatus, status: { podIP: '10.1.0.1' } }, false, 'has a podIP, but no podIPs'],
+        [withoutStatus, false, 'has no status'],
+      );
     });
 
     it("lists a Pod that isn't ready or is being deleted", () => {
-      const pods = [pod('a', { ready: 'False' }), pod('a', { terminating: true })];
-      expect(areListed(...pods), 'Rule 1: not ready; being deleted').toEqual([true, true]);
+      expectListed(
+        [pod('a', { ready: 'False' }), true, "has an address, but isn't ready"],
+        [pod('a', { terminating: true }), true, 'has an address and a deletionTimestamp'],
+      );
     });
 
     it("lists a Pod that has two addresses or uses its node's address", () => {
-      const pods = [
-        pod('a', { ips: ['10.1.0.1', 'fd00::1'] }),
-        pod('a', { spec: { hostNetwork: true } }),
-      ];
-      expect(areListed(...pods), 'Rule 1: IPv4 and IPv6; hostNetwork').toEqual([true, true]);
+      expectListed(
+        [pod('a', { ips: ['10.1.0.1', 'fd00::1'] }), true, 'has two addresses'],
+        [pod('a', { spec: { hostNetwork: true } }), true, 'has an address and uses hostNetwork'],
+      );
     });
   });
 
   describe('Conditions', () => {
-    const conditions = (...podOptions: PodOptions[]) => {
-      const argLists = podOptions.map((options) => [pod('a', options), web(), 'IPv4']);
-      return callEach(endpointOf, argLists).map((endpoint) => endpoint.conditions);
-    };
     const allFalse = { ready: false, serving: false, terminating: false };
 
     it('marks a ready Pod as serving and ready', () => {
-      const message = 'Rules 2 and 3: the Ready condition is True';
-      expect(conditions({}), message).toEqual([{ ready: true, serving: true, terminating: false }]);
+      expectConditions([pod('a'), { ready: true, serving: true, terminating: false }]);
     });
 
     it('marks a Pod as serving only if its Ready condition is True', () => {
-      const received = conditions({ ready: 'False' }, { ready: 'Unknown' }, { ready: undefined });
-      const message = 'Rule 2: the Ready condition is False; Unknown; missing';
-      expect(received, message).toEqual([allFalse, allFalse, allFalse]);
+      expectConditions(
+        [pod('a', { ready: 'False' }), allFalse],
+        [pod('a', { ready: 'Unknown' }), allFalse],
+        [pod('a', { ready: undefined }), allFalse],
+      );
     });
 
     it('ignores all conditions other than Ready', () => {
@@ -73,47 +102,44 @@ export function testListedPods(): void {
           { type: 'Ready', status: ready },
           { type: 'PodScheduled', status: first },
         ];
-        const message = `Rule 2: ContainersReady (${first}) is listed before Ready (${ready})`;
-        attachCalls(() => ["endpointOf(pod, service, 'IPv4'), which calls conditionsOf"]);
-        expect(endpointOf(testPod, web(), 'IPv4').conditions, message).toEqual(expected);
+        expectConditions([testPod, expected]);
       }
     });
 
     it('never marks a terminating Pod as ready, though it may be serving', () => {
-      const received = conditions({ terminating: true }, { terminating: true, ready: 'False' });
-      expect(received, 'Rule 3: its Ready condition is True; False').toEqual([
-        { ready: false, serving: true, terminating: true },
-        { ready: false, serving: false, terminating: true },
-      ]);
+      expectConditions(
+        [pod('a', { terminating: true }), { ready: false, serving: true, terminating: true }],
+        [
+          pod('a', { terminating: true, ready: 'False' }),
+          { ready: false, serving: false, terminating: true },
+        ],
+      );
     });
 
     it('makes every Pod ready with publishNotReadyAddresses, and changes nothing else', () => {
       const service = web({ publishNotReadyAddresses: true });
-      const received = callEach(endpointOf, [
-        [pod('a', { ready: 'False' }), service, 'IPv4'],
-        [pod('a', { terminating: true }), service, 'IPv4'],
-        [pod('a', { ready: 'False' }), web({ publishNotReadyAddresses: false }), 'IPv4'],
-      ]).map((endpoint) => endpoint.conditions);
-      const message =
-        'Rule 4: a Pod that is not ready; a terminating Pod; an unready Pod with the field set to false';
-      expect(received, message).toEqual([
-        { ready: true, serving: false, terminating: false },
-        { ready: true, serving: true, terminating: true },
-        allFalse,
-      ]);
+      expectConditions(
+        [
+          pod('a', { ready: 'False' }),
+          { ready: true, serving: false, terminating: false },
+          service,
+        ],
+        [
+          pod('a', { terminating: true }),
+          { ready: true, serving: true, terminating: true },
+          service,
+        ],
+        [pod('a', { ready: 'False' }), allFalse, web({ publishNotReadyAddresses: false })],
+      );
     });
 
     it('treats a Service with no cluster IP like any other', () => {
-      const args = [pod('a', { ready: 'False' }), web({ clusterIP: 'None' }), 'IPv4'] as const;
-      attachCalls(() => ["endpointOf(pod, service, 'IPv4'), which calls conditionsOf"]);
-      const message = 'Rules 3 and 4: the Pod is not ready, and clusterIP is None';
-      expect(endpointOf(...args).conditions, message).toEqual(allFalse);
+      expectConditions([pod('a', { ready: 'False' }), allFalse, web({ clusterIP: 'None' })]);
     });
 
     it('marks a Pod with no status as not ready', () => {
       const { metadata } = pod('a');
-      const { conditions } = endpointOf({ metadata }, { metadata: web().metadata }, 'IPv4');
-      expect(conditions, 'Rule 2: there is no Ready condition').toEqual(allFalse);
+      expectConditions([{ metadata }, allFalse, { metadata: web().metadata }]);
     });
   });
 }

@@ -19,7 +19,7 @@ import {
   formatSlicePods,
   minimalSlice,
 } from '../objects.ts';
-import { describePackCall, pack } from '../pack.ts';
+import { compared, describePackCall, pack } from '../pack.ts';
 
 /**
  * Tests where `packSlices` puts new Pods: first in EndpointSlices that must be written anyway, then
@@ -35,39 +35,47 @@ export function testNewPods(): void {
       const { create } = pack([], 'ab');
       expect(
         create.map((each) => formatSlicePods(each)),
-        'Rule 10',
+        'Rule 10: Pods a and b are new, and there are no slices. Compared: the Pods of each created slice',
       ).toEqual(['a, b']);
       expect(
         { ...create[0], endpoints: [] },
-        'Rule 10: apart from its Pods, the new slice must match empty',
+        'Rule 10: A new slice is made from empty. Compared: the created slice, without its Pods',
       ).toEqual(empty);
     });
 
     it('fills each new slice as far as possible', () => {
       const { create } = pack([], 'abcdefghij');
       const sizes = create.map((slice) => slice.endpoints.length).sort();
-      expect(sizes, 'Rule 10: 10 Pods, at most 4 per slice').toEqual([2, 4, 4]);
+      expect(
+        sizes,
+        `Rule 10: There are 10 new Pods, and max is 4. ${compared.createdSizes}`,
+      ).toEqual([2, 4, 4]);
       const many = pack([], 'abcdefghijklmnopqrstuvwxyz', 2);
-      expect(many.create.length, 'Rule 10: 26 Pods, at most 2 per slice').toBe(13);
+      expect(
+        many.create.length,
+        `Rule 10: There are 26 new Pods, and max is 2. ${compared.createdCount}`,
+      ).toBe(13);
     });
 
     it('adds new Pods to a slice that has to be written anyway', () => {
       const changes = pack([minimalSlice('s', 'ab'), minimalSlice('t', 'cde')], 'acdef');
-      expect(formatChanges(changes), 'Rule 8: s loses b, so adding f costs no extra write').toEqual(
-        ['update s with a, f'],
-      );
+      expect(
+        formatChanges(changes),
+        `Rule 8: Slice s loses b, so adding the new Pod f to it costs no extra write. ${compared.writes}`,
+      ).toEqual(['update s with a, f']);
     });
 
     it('fills the fullest of the updated slices first', () => {
       const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cdef')];
-      expect(formatChanges(pack(slices, 'Acdei')), 'Rule 8: t keeps 3 Pods, s keeps 1').toEqual([
-        'update s with a (not ready)',
-        'update t with c, d, e, i',
-      ]);
+      expect(
+        formatChanges(pack(slices, 'Acdei')),
+        `Rule 8: Pod i is new. Both slices are in update: t keeps 3 Pods, and s keeps 1. ${compared.writes}`,
+      ).toEqual(['update s with a (not ready)', 'update t with c, d, e, i']);
       const sizes = pack(slices, 'Acdeij').update.map((slice) => slice.endpoints.length);
-      expect(sizes.sort(), 'Rule 8: t has room for one Pod, and the other goes into s').toEqual([
-        2, 4,
-      ]);
+      expect(
+        sizes.sort(),
+        `Rule 8: Pods i and j are new, and max is 4. Slice t keeps 3 Pods, and s keeps 1. ${compared.updatedSizes}`,
+      ).toEqual([2, 4]);
     });
 
     it('counts unready and terminating Pods toward the limit', () => {
@@ -76,32 +84,26 @@ export function testNewPods(): void {
       const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cde')];
       const { update } = pack(slices, [...endpoints('a'), ...terminating, ...endpoints('fg')]);
       const sizes = update.map((slice) => `${slice.metadata.name}: ${slice.endpoints.length}`);
-      const message =
-        'Rule 8: c, d and e are being deleted, and f and g are new. The number of Pods in each slice';
-      expect(sizes.sort(), message).toEqual(['s: 2', 't: 4']);
+      expect(
+        sizes.sort(),
+        `Rule 8: Pods f and g are new, and max is 4. The 3 Pods of slice t are terminating, but still count. ${compared.updatedSizes}`,
+      ).toEqual(['s: 2', 't: 4']);
     });
 
     it("doesn't fill a slice that is being deleted", () => {
       const changes = pack([minimalSlice('s', 'a'), minimalSlice('t', 'bc')], 'bCd');
-      expect(formatChanges(changes), 'Rule 8: only the slices in update are filled').toEqual([
-        'delete s',
-        'update t with b, c (not ready), d',
-      ]);
-    });
-
-    it('places the remaining Pods elsewhere once the updated slices are full', () => {
-      const slices = [minimalSlice('s', 'abc'), minimalSlice('t', 'de')];
-      const sizes = (pods: string) => countChanges(pack(slices, pods));
-      const message = 'Rules 8 to 10: s must be written anyway. The sizes of the slices to write';
-      expect(sizes('Abcdef'), message).toEqual({ create: [], update: [4], deleted: 0 });
-      expect(sizes('Abcdefgh'), message).toEqual({ create: [], update: [4, 4], deleted: 0 });
-      expect(sizes('Abcdefghi'), message).toEqual({ create: [3], update: [4], deleted: 0 });
-      expect(sizes('Abcdefghij'), message).toEqual({ create: [4], update: [4], deleted: 0 });
+      expect(
+        formatChanges(changes),
+        `Rule 8: Pod d is new. Slice s is in delete, and only t is in update. ${compared.writes}`,
+      ).toEqual(['delete s', 'update t with b, c (not ready), d']);
     });
 
     it("prefers an updated slice to a fuller untouched one, and writes it even if it's full", () => {
       const slices = [minimalSlice('s', 'a'), minimalSlice('t', 'bcd'), minimalSlice('u', 'efgh')];
-      expect(formatChanges(pack(slices, 'AbcdEfghI')), 'Rule 8: s and u have changed').toEqual([
+      expect(
+        formatChanges(pack(slices, 'AbcdEfghI')),
+        `Rule 8: Pod i is new. Slices s and u are in update, but u is full. ${compared.writes}`,
+      ).toEqual([
         'update s with a (not ready), i (not ready)',
         'update u with e (not ready), f, g, h',
       ]);
@@ -114,36 +116,42 @@ export function testNewPods(): void {
         ['abcde', 4, 2],
       ] as const) {
         const changes = pack([], pods, max);
-        expect(formatPodsAfter([], changes), 'Rule 10: the Pods listed in the new slices').toBe(
-          formatEndpoints(endpoints(pods)),
-        );
-        expect(changes.create.length, 'Rule 10: the number of new slices').toBe(slices);
+        expect(
+          formatPodsAfter([], changes),
+          `Rule 10: All ${pods.length} Pods are new, and max is ${max}. Compared: the Pods in all created slices`,
+        ).toBe(formatEndpoints(endpoints(pods)));
+        expect(
+          changes.create.length,
+          `Rule 10: All ${pods.length} Pods are new, and max is ${max}. ${compared.createdCount}`,
+        ).toBe(slices);
       }
     });
 
     it("doesn't add new Pods to a slice whose Pods are all gone", () => {
-      expect(formatChanges(pack([minimalSlice('s', 'ab')], 'c')), 'Rules 6 and 10').toEqual([
-        'create a slice with c',
-        'delete s',
-      ]);
+      expect(
+        formatChanges(pack([minimalSlice('s', 'ab')], 'c')),
+        `Rules 10 and 6: Pod c is new, and the only slice is in delete. ${compared.writes}`,
+      ).toEqual(['create a slice with c', 'delete s']);
     });
 
     it('puts the remaining Pods into the fullest untouched slice with room for them all', () => {
       const slices = [minimalSlice('s', 'a'), minimalSlice('t', 'bc'), minimalSlice('u', 'def')];
       expect(
         formatChanges(pack(slices, 'abcdefgh')),
-        'Rule 9: g and h fit into either s or t',
+        `Rule 9: The new Pods g and h both fit into s or t, and t is fuller. ${compared.writes}`,
       ).toEqual(['update t with b, c, g, h']);
-      expect(formatChanges(pack(slices, 'abcdefg')), 'Rule 9: g fits into any slice').toEqual([
-        'update u with d, e, f, g',
-      ]);
+      expect(
+        formatChanges(pack(slices, 'abcdefg')),
+        `Rule 9: The new Pod g fits into any slice, and u is the fullest. ${compared.writes}`,
+      ).toEqual(['update u with d, e, f, g']);
     });
 
     it('creates one slice rather than updating two when no slice has room for all', () => {
       const changes = pack([minimalSlice('s', 'abc'), minimalSlice('t', 'def')], 'abcdefgh');
-      expect(formatChanges(changes), 'Rule 10: s and t each have room for one Pod').toEqual([
-        'create a slice with g, h',
-      ]);
+      expect(
+        formatChanges(changes),
+        `Rules 10 and 9: Pods g and h are new, but each untouched slice has room for only one. ${compared.writes}`,
+      ).toEqual(['create a slice with g, h']);
     });
 
     it('looks for an untouched slice with room again after creating each slice', () => {
@@ -152,22 +160,49 @@ export function testNewPods(): void {
         'abcdefghi',
       );
       const sizes = create.map((slice) => slice.endpoints.length);
-      expect(sizes, 'Rule 10: 4 of the 6 new Pods fill a new slice').toEqual([4]);
+      expect(
+        sizes,
+        `Rule 10: Four of the 6 new Pods fill a new slice, and the other 2 fit into s. ${compared.createdSizes}`,
+      ).toEqual([4]);
       const names = update.map(({ metadata }) => metadata.name);
-      expect(names, 'Rule 9: the other 2 fit into s').toEqual(['s']);
+      expect(
+        names,
+        'Rule 9: Two Pods are left after a new slice is filled, and s is the fullest slice with room. Compared: the names of the updated slices',
+      ).toEqual(['s']);
+    });
+
+    it('places the remaining Pods elsewhere once the updated slices are full', () => {
+      const slices = [minimalSlice('s', 'abc'), minimalSlice('t', 'de')];
+      const sizes = (pods: string) => countChanges(pack(slices, pods));
+      expect(
+        sizes('Abcdef'),
+        `Rule 8: Slice s is in update, and has room for the only new Pod. ${compared.sizes}`,
+      ).toEqual({ create: [], update: [4], deleted: 0 });
+      expect(
+        sizes('Abcdefgh'),
+        `Rules 8 and 9: One of the 3 new Pods fills slice s. The other 2 fit into the untouched t. ${compared.sizes}`,
+      ).toEqual({ create: [], update: [4, 4], deleted: 0 });
+      expect(
+        sizes('Abcdefghi'),
+        `Rules 8 and 10: One of the 4 new Pods fills slice s. The other 3 don't fit into the untouched t. ${compared.sizes}`,
+      ).toEqual({ create: [3], update: [4], deleted: 0 });
+      expect(
+        sizes('Abcdefghij'),
+        `Rules 8 and 10: One of the 5 new Pods fills slice s. The other 4 don't fit into the untouched t. ${compared.sizes}`,
+      ).toEqual({ create: [4], update: [4], deleted: 0 });
     });
 
     it('lets an overfull slice keep its Pods but adds no more', () => {
       const { create, update } = pack([minimalSlice('s', 'abcde')], 'Abcdef', 2);
       const received = [...create, ...update].map((each) => formatSlicePods(each)).sort();
-      expect(received, 'Rules 5 and 8: 5 Pods, but the limit is now 2 per slice').toEqual([
-        'a (not ready), b, c, d, e',
-        'f',
-      ]);
+      expect(
+        received,
+        'Rule 8: Pod f is new. Slice s has 5 Pods, but max is now 2. Compared: the Pods of each written slice',
+      ).toEqual(['a (not ready), b, c, d, e', 'f']);
       const more = pack([minimalSlice('s', 'abcde')], 'Abcdefgh', 4);
       expect(
         more.update.map((each) => formatSlicePods(each)),
-        'Rule 8: f, g and h do not fit',
+        `Rule 8: Pods f, g and h are new. Slice s has 5 Pods, but max is 4. ${compared.updatedPods}`,
       ).toEqual(['a (not ready), b, c, d, e']);
     });
 
@@ -179,38 +214,44 @@ export function testNewPods(): void {
       }));
       const { update } = pack([{ ...minimalSlice('s', ''), endpoints: many }], many, 100);
       const sizes = update.map((each) => each.endpoints.length);
-      const message =
-        'Rules 5 and 7: nothing has changed. The sizes of the slices that are written';
-      expect(sizes, message).toEqual([]);
+      expect(
+        sizes,
+        `Rules 5 and 7: Slice s is over the limit, but none of its Pods has changed. ${compared.updatedSizes}`,
+      ).toEqual([]);
       const changed = [{ ...many[0]!, conditions: { ready: false } }, ...many.slice(1), template!];
       const after = pack([{ ...minimalSlice('s', ''), endpoints: many }], changed, 100);
       const [written] = after.update;
       expect(
         written?.endpoints.length,
-        'Rules 5 and 8: one Pod has changed, and one is new. The number of Pods in the slice',
+        'Rules 8 and 5: One of the 150 Pods has changed, another Pod is new, and max is 100. Compared: the number of Pods in the updated slice',
       ).toBe(150);
     });
 
     it('compares slice sizes as numbers, so that 10 is more than 2', () => {
       const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cdefghijkl')];
-      expect(formatChanges(pack(slices, 'abcdefghijklm', 12)), 'Rule 9: m fits into both').toEqual([
-        'update t with c, d, e, f, g, h, i, j, k, l, m',
-      ]);
+      expect(
+        formatChanges(pack(slices, 'abcdefghijklm', 12)),
+        `Rule 9: The new Pod m fits into both untouched slices, which have 2 and 10 Pods. ${compared.writes}`,
+      ).toEqual(['update t with c, d, e, f, g, h, i, j, k, l, m']);
       const both = [
         'update s with a (not ready), b',
         'update t with c (not ready), d, e, f, g, h, i, j, k, l, m',
       ];
       const changes = pack(slices, 'AbCdefghijklm', 12);
-      expect(formatChanges(changes), 'Rule 8: m fits into both, and both must be written').toEqual(
-        both,
-      );
+      expect(
+        formatChanges(changes),
+        `Rule 8: The new Pod m fits into both slices in update, which have 2 and 10 Pods. ${compared.writes}`,
+      ).toEqual(both);
     });
 
     it("doesn't modify its arguments", () => {
       const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cd'), minimalSlice('u', 'efg')];
       const input = [slices, endpoints('Acdefghijkl'), empty, 4];
       const { args } = copyBack(packSlices, ...structuredClone(input));
-      expect(args, 'Your code modified its arguments').toEqual(input);
+      expect(
+        args,
+        'The arguments must not be modified. Compared: [existing, endpoints, empty, max] after the call',
+      ).toEqual(input);
     });
 
     it('keeps writes low and lists each Pod exactly once, for random Pods', () => {
@@ -226,13 +267,14 @@ export function testNewPods(): void {
           attachCalls(() => [
             describePackCall(existingSlices(testCase), endpoints(testCase.now), testCase.max),
           ]);
-          expect(countChanges(changes), 'Rules 5 to 10: the sizes of the slices to write').toEqual(
+          expect(countChanges(changes), `Rules 8 to 10. ${compared.sizes}`).toEqual(
             predictSizes(testCase),
           );
           const listed = formatPodsAfter(existingSlices(testCase), changes);
-          expect(listed, 'Rules 5 to 10: the Pods that end up listed').toBe(
-            formatEndpoints(endpoints(testCase.now)),
-          );
+          expect(
+            listed,
+            'Rules 8 to 10: Each Pod belongs in exactly one slice. Compared: the Pods in all slices after the writes',
+          ).toBe(formatEndpoints(endpoints(testCase.now)));
         }
       });
       fc.assert(property, { numRuns: 1 });

@@ -27,7 +27,7 @@ import {
   web,
   webLabels,
 } from '../objects.ts';
-import { plan } from '../pack.ts';
+import { compared, plan } from '../pack.ts';
 
 type Slices = Parameters<typeof planSlices>[3];
 
@@ -41,7 +41,11 @@ export function testReuse(): void {
   describe('Reuse', () => {
     it('reuses a slice whose ports are no longer in use', () => {
       const changes = plan(targets('c', on9090), [slice('s', 'ab')]);
-      expect(changes, 'Rule 11: one update instead of a creation and a deletion').toEqual({
+      const note = 'Slice s is unused, and Pod c needs a new slice.';
+      expect(formatChanges(changes), `Rules 11 and 13: ${note} ${compared.writes}`).toEqual([
+        'update s with c on port 9090',
+      ]);
+      expect(changes, `Rule 11: ${note} Compared: the result of planSlices`).toEqual({
         create: [],
         update: [slice('s', 'c', { ports: on9090 })],
         delete: [],
@@ -50,17 +54,26 @@ export function testReuse(): void {
 
     it('creates the new slices that are left over', () => {
       const { create, update } = plan(targets('abcdef', on9090), [slice('s', 'a')]);
-      const message = 'Rules 11 and 13: 6 Pods need two slices, and one can be reused';
-      expect({ created: create.length, updated: update.length }, message).toEqual({
+      const message = 'Rules 13 and 11: The 6 Pods need two new slices, and one slice is unused.';
+      expect(
+        { created: create.length, updated: update.length },
+        `${message} Compared: the number of slices to create and update`,
+      ).toEqual({
         created: 1,
         updated: 1,
       });
-      expect(formatSlicePods(...create, ...update), message).toBe('a, b, c, d, e, f');
+      expect(
+        formatSlicePods(...create, ...update),
+        `${message} Compared: the Pods in all written slices`,
+      ).toBe('a, b, c, d, e, f');
     });
 
     it('reuses every unused slice if there are enough new ones', () => {
       const changes = plan(targets('abcdefgh', on9090), [slice('s', 'a'), slice('t', 'b')]);
-      expect(countChanges(changes), 'Rule 11: 8 Pods need two slices, and two are unused').toEqual({
+      expect(
+        countChanges(changes),
+        `Rule 11: The 8 Pods need two new slices, and two slices are unused. ${compared.sizes}`,
+      ).toEqual({
         create: [],
         update: [4, 4],
         deleted: 0,
@@ -70,44 +83,55 @@ export function testReuse(): void {
     it('deletes the unused slices that are left over', () => {
       const slices = [slice('s', 'ab'), slice('t', 'cd'), slice('u', 'ef')];
       const changes = plan(targets('ghi'), slices);
-      expect(changes.create, 'Rule 11').toEqual([]);
+      const note = 'Three slices are unused, and one new slice is needed.';
+      expect(changes.create, `Rule 11: ${note} Compared: the slices to create`).toEqual([]);
       expect(
         changes.update.map((each) => formatSlicePods(each)),
-        'Rule 11: one slice is reused',
+        `Rule 11: ${note} ${compared.updatedPods}`,
       ).toEqual(['g, h, i']);
-      expect(changes.delete, 'Rule 13: the other two are not needed').toHaveLength(2);
+      expect(
+        changes.delete.length,
+        `Rule 13: ${note} Compared: the number of slices to delete`,
+      ).toBe(2);
       const names = [...changes.update, ...changes.delete].map(({ metadata }) => metadata.name);
-      expect(names.sort(), 'Rules 11 and 13: each slice is in exactly one array').toEqual([
-        's',
-        't',
-        'u',
-      ]);
+      expect(
+        names.sort(),
+        `Rules 11 and 13: ${note} Compared: the names in update and delete together`,
+      ).toEqual(['s', 't', 'u']);
     });
 
     it('deletes all unused slices when there is nothing to create', () => {
       const slices = [slice('s', 'a'), slice('t', 'b', { ports: on9090 })];
-      expect(formatChanges(plan(targets('a'), slices)), 'Rule 13: no Pod serves on 9090').toEqual([
-        'delete t',
-      ]);
+      expect(
+        formatChanges(plan(targets('a'), slices)),
+        `Rule 13: Slice t is unused, and no new slice is needed. ${compared.writes}`,
+      ).toEqual(['delete t']);
     });
 
     it('turns one slice into the empty slice when there are no Pods', () => {
       const changes = plan([], [slice('s', 'a')]);
-      expect(formatChanges(changes), 'Rule 11: planSlices asks for one empty slice').toEqual([
-        'update s with no Pods and no ports',
-      ]);
+      expect(
+        formatChanges(changes),
+        `Rule 11: Slice s is unused. With no Pods, planSlices asks for one new, empty slice. ${compared.writes}`,
+      ).toEqual(['update s with no Pods and no ports']);
     });
 
     it("doesn't write a slice that already matches the new one", () => {
       const noPorts = { ports: [] };
-      const message = 'Rule 12: s is already the empty slice';
-      expect(formatChanges(plan([], [slice('s', '', noPorts)])), message).toEqual([]);
+      const note = 'With no Pods, planSlices asks for one new, empty slice.';
+      expect(
+        formatChanges(plan([], [slice('s', '', noPorts)])),
+        `Rule 12: ${note} The unused s already equals it. ${compared.writes}`,
+      ).toEqual([]);
       const stored = plan([], [reverseFields(slice('s', '', noPorts))]);
-      expect(formatChanges(stored), `${message}, with its fields in a different order`).toEqual([]);
+      expect(
+        formatChanges(stored),
+        `Rule 12: ${note} The unused s equals it, with its fields in a different order. ${compared.writes}`,
+      ).toEqual([]);
       const two = plan([], [slice('s', '', noPorts), slice('t', '', noPorts)]);
       expect(
         countChanges(two),
-        'Rules 12 and 13: one slice stays, and the other is deleted',
+        `Rules 12 and 13: ${note} Both unused slices equal it. ${compared.sizes}`,
       ).toEqual({
         create: [],
         update: [],
@@ -115,16 +139,20 @@ export function testReuse(): void {
       });
       const labels = { ...webLabels, team: 'a' };
       const other = plan([], [slice('s', '', { ports: [], labels })]);
-      expect(formatChanges(other), 'Rule 12: s has a different label').toEqual([
-        'update s with no Pods and no ports',
-      ]);
+      expect(
+        formatChanges(other),
+        `Rule 12: ${note} The unused s differs from it in one label. ${compared.writes}`,
+      ).toEqual(['update s with no Pods and no ports']);
     });
 
     it("doesn't modify its arguments", () => {
       const slices = [slice('s', 'ab'), slice('t', 'cd'), slice('u', 'e', { ports: on9090 })];
       const input = [web(), 'IPv4', targets('fghij'), slices, 4];
       const { args } = copyBack(planSlices, ...structuredClone(input));
-      expect(args, 'Your code modified its arguments').toEqual(input);
+      expect(
+        args,
+        'The arguments must not be modified. Compared: the arguments of planSlices after the call',
+      ).toEqual(input);
     });
 
     it('writes only one of three slices when one of 250 Pods fails', () => {
@@ -134,12 +162,24 @@ export function testReuse(): void {
         pods,
         hasStaticNodes: true,
       });
-      expect(harness.sync(), 'Rule 10: at most 100 Pods per slice').toHaveLength(3);
+      expect(
+        harness.sync(),
+        'Rule 10: There are 250 new Pods, and max is 100. Compared: the number of writes in the first sync',
+      ).toHaveLength(3);
       harness.cluster.server.place('pods', pod('p7', { ready: 'False' }));
-      expect(harness.deliverAndSync(), 'Rule 7: the other two are untouched').toHaveLength(1);
-      expect(harness.deliverAndSync(), 'Rule 7: nothing has changed').toEqual([]);
+      expect(
+        harness.deliverAndSync(),
+        'Rule 7: One of the 250 Pods is no longer ready. Compared: the number of writes in the second sync',
+      ).toHaveLength(1);
+      expect(
+        harness.deliverAndSync(),
+        'Rule 7: Nothing has changed since the second sync. Compared: the writes of the third sync',
+      ).toEqual([]);
       const ready = harness.endpoints().filter(({ conditions }) => conditions?.ready);
-      expect(ready.length, 'Rule 3').toBe(249);
+      expect(
+        ready.length,
+        'Rules 3 and 5: One of the 250 Pods is no longer ready. Compared: the number of ready endpoints in all slices',
+      ).toBe(249);
     });
 
     it('keeps the resourceVersion, so that an update from a stale cache is rejected', () => {
@@ -151,10 +191,10 @@ export function testReuse(): void {
       const { server } = harness.cluster;
       const stored = server.get('endpointslices', 'default', 's');
       server.update('endpointslices', { ...stored, endpoints: [] });
-      expect(harness.sync(), 'Rule 11: rewriteSlice keeps the old resourceVersion').toEqual([
-        'update s with b, rejected with 409',
-        'throws 409',
-      ]);
+      expect(
+        harness.sync(),
+        'Rule 11: Another client changed the unused slice s, so the cached resourceVersion, which rewriteSlice keeps, is stale. Compared: the writes of sync, and what it throws',
+      ).toEqual(['update s with b, rejected with 409', 'throws 409']);
     });
 
     it('has nothing left to write on a second run, for random Pods', () => {
@@ -175,7 +215,7 @@ export function testReuse(): void {
         const again = planAll(before.map((slices, i) => applyChanges(slices, changes[i]!)));
         for (const [i, testCase] of cases.entries()) {
           const description = `${describePackingCase(testCase)} Every other Pod serves on 9090.`;
-          const message = `Rules 7 and 12: repeating the call must change nothing. ${description}`;
+          const message = `Rules 7 and 12: planSlices runs again after its first writes were applied. ${description} ${compared.sizes}`;
           expect(countChanges(again[i]!), message).toEqual({ create: [], update: [], deleted: 0 });
         }
       });
