@@ -34,7 +34,7 @@ export function expectOutcome(
 ): void {
   if (hasOutcomes(sent, expected)) return;
   attachPaths(sent);
-  reportMismatch(sent, expected, message, 'Where the packet goes');
+  reportMismatch(sent, expected, message);
 }
 
 /**
@@ -48,18 +48,13 @@ export function expectOutcomes(
   options: Omit<PacketOptions, 'from'> = {},
 ): void {
   const results = (Object.keys(expected) as Sender[]).map((from) => {
-    return { from, wanted: expected[from] ?? [], ...send(rules, { ...options, from }) };
+    return { wanted: expected[from] ?? [], ...send(rules, { ...options, from }) };
   });
   const mismatches = results.filter((sent) => !hasOutcomes(sent, sent.wanted));
   const [first] = mismatches;
   if (!first) return;
   attachPaths(...new Set([...mismatches, ...results]));
-  const sameMismatch = mismatches.filter(
-    (sent) =>
-      hasOutcomes(sent, first.outcomes) && joinOutcomes(sent.wanted) === joinOutcomes(first.wanted),
-  );
-  const from = sameMismatch.map((sent) => senderNames[sent.from]).join(' or ');
-  reportMismatch(first, first.wanted, message, `Where a packet from ${from} goes`);
+  reportMismatch(first, first.wanted, message);
 }
 
 /**
@@ -72,7 +67,8 @@ export function expectShares(
   share: string,
 ): void {
   attachPaths(sent);
-  if (typeof sent.rules === 'string') expect(sent.rules, message).toBe(`${share} for each`);
+  if (typeof sent.rules === 'string')
+    expect(sent.rules, `${message}. Compared: where the packets go`).toBe(`${share} for each`);
   const shares = sent.outcomes.map((outcome) => {
     const [, percent = '100%', destination] = /^(?:(\S+%) )?(?:to )?(.*)$/.exec(outcome) ?? [];
     return [destination, percent];
@@ -80,12 +76,10 @@ export function expectShares(
   const forAllAddresses = (value: string) =>
     Object.fromEntries(addresses.map((address) => [address, value]));
   const received = { ...forAllAddresses('0%'), ...Object.fromEntries(shares) };
-  expect(received, `${message}. The share of packets that each endpoint gets`).toEqual(
+  expect(received, `${message}. Compared: the share of packets that each endpoint gets`).toEqual(
     forAllAddresses(share),
   );
 }
-
-const senderNames = { pod: 'a Pod', node: 'the node', outside: 'outside' } as const;
 
 function joinOutcomes(outcomes: readonly string[]): string {
   return outcomes.join('; ');
@@ -99,18 +93,21 @@ function reportMismatch(
   sent: SentPacket,
   expected: readonly string[],
   message: FailureMessage,
-  subject: string,
 ): void {
   const [expectedText, actualText] = [joinOutcomes(expected), joinOutcomes(sent.outcomes)];
   const stripMasquerading = (text: string) => text.replaceAll(', masqueraded', '');
   const onlyMasquerading = stripMasquerading(expectedText) === stripMasquerading(actualText);
   const cause =
     onlyMasquerading && expectedText.length > actualText.length && missesMasquerading(sent)
-      ? neverReachedMessage
-      : subject;
+      ? ` ${neverReachedMessage}.`
+      : '';
+  const packet =
+    typeof sent.rules === 'string'
+      ? "Your iptables rules can't be loaded"
+      : `The packet is ${sent.description}`;
   expect(
     actualText,
-    `${typeof message === 'string' ? message : message(onlyMasquerading)}. ${cause}`,
+    `${typeof message === 'string' ? message : message(onlyMasquerading)}. ${packet}.${cause} Compared: where your iptables rules send the packet`,
   ).toBe(expectedText);
 }
 

@@ -26,7 +26,8 @@ export function callLearner<Result>(
   const description = [call, ...inputs.map((line) => `  ${line}`)].join('\n');
   attachCalls(() => [description]);
   const result = run();
-  attachCalls(() => [description, ...formatResult(result)]);
+  // A single entry, because folding would drop the earlier one, which holds the input.
+  attachCalls(() => [[description, ...formatResult(result)].join('\n')]);
   return result;
 }
 

@@ -57,9 +57,7 @@ export function createService(fixture: ServiceFixture): Service {
   };
 }
 
-/**
- * Formats a Service for a failure message: `svc1 (172.30.0.41), nodePort 30080: 10.180.0.1 here`.
- */
+/** Formats a Service and its endpoints for a failure message. */
 export function formatFixture({
   name,
   clusterIP,
@@ -71,7 +69,8 @@ export function formatFixture({
     ([key, value]) => `${fieldLabels[key] ?? key} ${value}`,
   );
   const parts = [`${name} (${clusterIP})`, ...(ports ?? []).map(formatPort), ...details];
-  return `${parts.join(', ')}: ${endpoints || 'no endpoints'}`;
+  const described = endpoints.replace(/[a-z]+/g, (word) => endpointLabels[word] ?? word);
+  return `${parts.join(', ')}: ${described || 'no endpoints'}`;
 }
 
 /** Formats a port as `port 80, tcp, Pod port 8080, nodePort 30080`. */
@@ -79,6 +78,15 @@ function formatPort({ port, protocol = 'TCP', target, nodePort }: PortFixture): 
   const podPort = target ? `, Pod port ${target}` : '';
   return `port ${port}, ${protocol.toLowerCase()}${podPort}${nodePort ? `, nodePort ${nodePort}` : ''}`;
 }
+
+const endpointLabels: Readonly<Record<string, string>> = {
+  here: 'on this node',
+  elsewhere: 'on another node',
+  ready: '(ready)',
+  leaving: '(terminating, serving)',
+  gone: '(terminating, not serving)',
+  sick: '(not ready)',
+};
 
 const fieldLabels: Readonly<Record<string, string>> = {
   internal: 'internalPolicy',

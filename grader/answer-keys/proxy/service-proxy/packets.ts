@@ -55,6 +55,9 @@ export const chainPlaceholders = { SVC: '10.180.9.1:80', SVL: '10.180.9.2:80' };
 /** Parsed iptables rules, or the error message if they were rejected. */
 export type RestoreResult = IptablesRules | string;
 
+const clusterAddress = `${port.clusterIP}:${port.port}`;
+const senderNames = { pod: 'a Pod', node: 'the node', outside: 'outside' } as const;
+
 /** By default, a packet goes from a Pod to the cluster IP of `port`. */
 export interface PacketOptions {
   readonly from?: Sender;
@@ -69,7 +72,7 @@ export function tracePaths(
   options: PacketOptions = {},
   source = senders[options.from ?? 'pod'],
 ) {
-  const [destination = '', portText] = (options.to ?? '172.30.0.41:80').split(':');
+  const [destination = '', portText] = (options.to ?? clusterAddress).split(':');
   const packet = {
     source,
     destination,
@@ -83,6 +86,8 @@ export function tracePaths(
  * The result of sending a packet: the rules, its possible paths, and a description of each outcome.
  */
 export interface SentPacket {
+  /** Such as `TCP from a Pod (10.182.0.9) to 172.30.0.41:80`. */
+  readonly description: string;
   readonly rules: RestoreResult;
   readonly paths: readonly PacketOutcome[];
   readonly outcomes: readonly string[];
@@ -91,7 +96,9 @@ export interface SentPacket {
 /** Sends a simulated packet through the rules. */
 export function send(rules: RestoreResult, options?: PacketOptions, source?: string): SentPacket {
   const paths = tracePaths(rules, options, source);
-  return { rules, paths, outcomes: describeOutcomes(rules, paths) };
+  const { from = 'pod', to = clusterAddress, protocol = 'tcp' } = options ?? {};
+  const description = `${protocol.toUpperCase()} from ${senderNames[from]} (${source ?? senders[from]}) to ${to}`;
+  return { description, rules, paths, outcomes: describeOutcomes(rules, paths) };
 }
 
 /** Attaches the paths of these packets to the failure trace. */

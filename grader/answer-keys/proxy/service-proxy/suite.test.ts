@@ -4,10 +4,12 @@
 
 import { testDestinations } from './groups/destinations.ts';
 import { testEndpoints } from './groups/endpoints.ts';
+import { testLoadBalancing } from './groups/load-balancing.ts';
 import { testRandomClusters } from './groups/random-clusters.ts';
 import { testWholeNode } from './groups/whole-node.ts';
 
 testEndpoints();
+testLoadBalancing();
 testDestinations();
 testWholeNode();
 testRandomClusters();

@@ -1,65 +1,14 @@
-import type { EndpointInfo } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { clusterIPRules, externalRules, type Usable } from '#exercise/proxy/service-proxy';
+import { clusterIPRules, externalRules } from '#exercise/proxy/service-proxy';
 import { citeRules, expectOutcome, expectOutcomes } from '../expect-outcomes.ts';
-import { formatEndpoints, formatPortInfo, generateRules, restoreRules } from '../generate-rules.ts';
+import { forAllSenders, node, port, send } from '../packets.ts';
 import {
-  chainPlaceholders,
-  forAllSenders,
-  node,
-  port,
-  type RestoreResult,
-  send,
-} from '../packets.ts';
-
-const endpoint = (address: string, local: boolean): EndpointInfo => ({
-  address,
-  local,
-  ready: true,
-  serving: true,
-  terminating: false,
-});
-const localEndpoint = endpoint('10.180.0.1:80', true);
-const remoteEndpoint = endpoint('10.180.2.1:80', false);
-const terminatingEndpoint = { ...localEndpoint, ready: false, terminating: true };
-const localAndRemote: Usable = { cluster: [localEndpoint, remoteEndpoint], local: [localEndpoint] };
-const remoteOnly: Usable = { cluster: [remoteEndpoint], local: [] };
-/**
- * Cluster-wide traffic uses only the remote endpoint, while local traffic falls back to the
- * terminating one.
- */
-const terminatingLocally: Usable = { cluster: [remoteEndpoint], local: [terminatingEndpoint] };
-const noEndpoints: Usable = { cluster: [], local: [] };
-
-/**
- * Generates the rules and adds a stub for every SVC or SVL chain that they jump to, whatever its
- * exact name.
- */
-function rulesWithStubChains(
-  generate: typeof clusterIPRules,
-  usable: Usable,
-  overrides: Partial<typeof port> = {},
-): RestoreResult {
-  const info = { ...port, ...overrides };
-  const name = generate === clusterIPRules ? 'clusterIPRules' : 'externalRules';
-  const inputs = [
-    formatPortInfo(info),
-    `usable.cluster: ${formatEndpoints(usable.cluster)}`,
-    `usable.local: ${formatEndpoints(usable.local)}`,
-    `node.clusterCIDR: ${node.clusterCIDR}`,
-  ];
-  const { nat, filter } = generateRules(`${name}(port, usable, node)`, inputs, () =>
-    generate(info, usable, node),
-  );
-  const jumps = nat.join('\n').matchAll(/-j\s+(KUBE-(SVC|SVL)-\w+)/g);
-  const kinds = new Map(
-    Array.from(jumps, ([, chain, kind]) => [chain, kind as keyof typeof chainPlaceholders]),
-  );
-  const chains = [...kinds].map(([chain, kind]) => {
-    return `-A ${chain} -p ${info.protocol} -j DNAT --to-destination ${chainPlaceholders[kind]}`;
-  });
-  return restoreRules({ nat: [...nat, ...chains], filter });
-}
+  localAndRemote,
+  noEndpoints,
+  remoteOnly,
+  rulesWithStubChains,
+  terminatingLocally,
+} from '../stub-chains.ts';
 
 /**
  * Tests kube-proxy's iptables rules for cluster IPs, node ports and external IPs under each traffic
@@ -84,15 +33,27 @@ export function testDestinations(): void {
       expectOutcomes(
         rulesWithStubChains(clusterIPRules, localAndRemote),
         toAny,
-        citeRules('Rule 6', 'Rule 7', 'one endpoint is on this node, and one is elsewhere'),
+        citeRules(
+          'Rule 6',
+          'Rule 7',
+          `The internalPolicy is Cluster, and node.clusterCIDR is ${node.clusterCIDR}`,
+        ),
       );
     });
 
     it('sends packets to an endpoint on this node when the policy is Local', () => {
       const local = { internalPolicy: 'Local' } as const;
       const rules = rulesWithStubChains(clusterIPRules, localAndRemote, local);
-      expectOutcomes(rules, toLocal, citeRules('Rule 6', 'Rule 7', 'internalPolicy Local'));
-      const message = 'Rule 6: internalPolicy Local, and the endpoint on this node is terminating';
+      expectOutcomes(
+        rules,
+        toLocal,
+        citeRules('Rule 6', 'Rule 7', 'The internalPolicy is Local, and this node has an endpoint'),
+      );
+      const message = citeRules(
+        'Rule 6',
+        'Rule 7',
+        'The internalPolicy is Local, and the endpoint in usable.local is terminating',
+      );
       expectOutcomes(
         rulesWithStubChains(clusterIPRules, terminatingLocally, local),
         toLocal,
@@ -102,13 +63,43 @@ export function testDestinations(): void {
 
     it('ignores the external traffic policy', () => {
       const rules = rulesWithStubChains(clusterIPRules, remoteOnly, { externalPolicy: 'Local' });
-      expectOutcome(send(rules), 'Rule 6: externalPolicy Local', ['to SVC']);
+      expectOutcome(
+        send(rules),
+        'Rule 6: The externalPolicy is Local, but the internalPolicy is Cluster',
+        ['to SVC'],
+      );
+    });
+
+    it('handles a five-digit port', () => {
+      const rules = rulesWithStubChains(clusterIPRules, localAndRemote, { port: 50_051 });
+      const to = '172.30.0.41:50051';
+      expectOutcome(send(rules, { to }), 'Rule 6: The port number is 50051', ['to SVC']);
+    });
+
+    it('rejects packets when there are no endpoints', () => {
+      for (const internalPolicy of ['Cluster', 'Local'] as const) {
+        const rules = rulesWithStubChains(clusterIPRules, noEndpoints, { internalPolicy });
+        expectOutcomes(
+          rules,
+          forAllSenders('REJECT'),
+          `Rule 8: The internalPolicy is ${internalPolicy}, and usable.cluster is empty`,
+        );
+      }
+    });
+
+    it('drops packets when the policy is Local and all endpoints are on other nodes', () => {
+      const rules = rulesWithStubChains(clusterIPRules, remoteOnly, { internalPolicy: 'Local' });
+      expectOutcomes(
+        rules,
+        forAllSenders('DROP'),
+        'Rule 8: The internalPolicy is Local, and only other nodes have endpoints',
+      );
     });
 
     it("matches only the Service's own address, port and protocol", () => {
       for (const [usable, rule] of [
         [localAndRemote, 'Rule 6'],
-        [noEndpoints, 'Rule 8, no endpoints'],
+        [noEndpoints, 'Rule 8'],
       ] as const) {
         const rules = rulesWithStubChains(clusterIPRules, usable);
         for (const [options, outcome, difference] of [
@@ -116,16 +107,12 @@ export function testDestinations(): void {
           [{ to: '172.30.0.41:81' }, 'to 172.30.0.41:81', 'port'],
           [{ protocol: 'udp' }, 'to 172.30.0.41:80', 'protocol'],
         ] as const)
-          expectOutcome(send(rules, options), `${rule}: a packet for a different ${difference}`, [
-            outcome,
-          ]);
+          expectOutcome(
+            send(rules, options),
+            `${rule}: A packet for a different ${difference} than the Service's must pass unchanged`,
+            [outcome],
+          );
       }
-    });
-
-    it('handles a five-digit port', () => {
-      const rules = rulesWithStubChains(clusterIPRules, localAndRemote, { port: 50_051 });
-      const to = '172.30.0.41:50051';
-      expectOutcome(send(rules, { to }), 'Rule 6: port 50051', ['to SVC']);
     });
 
     it('works for UDP, which DNS needs', () => {
@@ -133,27 +120,15 @@ export function testDestinations(): void {
       expectOutcomes(
         rulesWithStubChains(clusterIPRules, localAndRemote, udp),
         toAny,
-        citeRules('Rule 6', 'Rule 7', 'udp'),
+        citeRules('Rule 6', 'Rule 7', 'The port uses UDP'),
         udp,
       );
       expectOutcomes(
         rulesWithStubChains(clusterIPRules, noEndpoints, udp),
         forAllSenders('REJECT'),
-        'Rule 8: udp',
+        'Rule 8: The port uses UDP, and usable.cluster is empty',
         udp,
       );
-    });
-
-    it('rejects packets when there are no endpoints', () => {
-      for (const internalPolicy of ['Cluster', 'Local'] as const) {
-        const rules = rulesWithStubChains(clusterIPRules, noEndpoints, { internalPolicy });
-        expectOutcomes(rules, forAllSenders('REJECT'), `Rule 8: internalPolicy ${internalPolicy}`);
-      }
-    });
-
-    it('drops packets when the policy is Local and all endpoints are on other nodes', () => {
-      const rules = rulesWithStubChains(clusterIPRules, remoteOnly, { internalPolicy: 'Local' });
-      expectOutcomes(rules, forAllSenders('DROP'), 'Rule 8: internalPolicy Local');
     });
   });
 
@@ -167,7 +142,11 @@ export function testDestinations(): void {
       expectOutcomes(
         rules,
         forAllSenders('to SVC, masqueraded'),
-        citeRules('Rules 9 and 10', 'Rule 10', 'the node port'),
+        citeRules(
+          'Rules 9 and 10',
+          'Rule 10',
+          'The node port is 30080, and the externalPolicy is Cluster',
+        ),
         toNodePort,
       );
     });
@@ -181,7 +160,11 @@ export function testDestinations(): void {
         for (const ip of externalIPs.externalIPs)
           expectOutcome(
             send(rules, { to: `${ip}:80` }),
-            citeRules('Rules 9 and 10', 'Rule 10', `${ip}, ${message}`),
+            citeRules(
+              'Rules 9 and 10',
+              'Rule 10',
+              `${ip} is one of two external addresses, and ${message}`,
+            ),
             ['to SVC, masqueraded'],
           );
       }
@@ -190,7 +173,7 @@ export function testDestinations(): void {
     it('ignores the internal traffic policy', () => {
       const overrides = { ...nodePort, internalPolicy: 'Local' } as const;
       const rules = rulesWithStubChains(externalRules, remoteOnly, overrides);
-      const message = 'Rule 10: internalPolicy Local';
+      const message = 'Rule 10: The internalPolicy is Local, but the externalPolicy is Cluster';
       expectOutcomes(rules, forAllSenders('to SVC, masqueraded'), message, toNodePort);
     });
 
@@ -199,14 +182,24 @@ export function testDestinations(): void {
         ...nodePort,
         ...externalIPs,
       });
-      expectOutcomes(rules, forAllSenders('REJECT'), 'Rule 11: the node port', toNodePort);
-      expectOutcomes(rules, { outside: ['REJECT'] }, 'Rule 11: an external address', {
-        to: '5.6.7.8:80',
-      });
+      expectOutcomes(
+        rules,
+        forAllSenders('REJECT'),
+        'Rule 11: The node port is 30080, and usable.cluster is empty',
+        toNodePort,
+      );
+      expectOutcomes(
+        rules,
+        { outside: ['REJECT'] },
+        'Rule 11: 5.6.7.8 is an external address, and usable.cluster is empty',
+        {
+          to: '5.6.7.8:80',
+        },
+      );
     });
 
     it('returns no iptables rules for a port with only a cluster IP', () => {
-      const message = 'Rule 9: no node port and no external address';
+      const message = 'Rule 9: The port has no node port and no external address';
       for (const usable of [localAndRemote, noEndpoints])
         expect(externalRules(port, usable, node), message).toEqual({ nat: [], filter: [] });
     });
@@ -225,7 +218,7 @@ export function testDestinations(): void {
       expectOutcomes(
         rules,
         withExternalOutcome('to SVL'),
-        'Rule 12: one endpoint is on this node, and one is elsewhere',
+        `Rule 12: The externalPolicy is Local, and node.clusterCIDR is ${node.clusterCIDR}`,
         toNodePort,
       );
     });
@@ -235,22 +228,27 @@ export function testDestinations(): void {
       expectOutcomes(
         rules,
         withExternalOutcome('DROP'),
-        'Rules 12 and 13: the endpoint is on another node',
+        'Rules 13 and 12: The externalPolicy is Local, and only other nodes have endpoints',
         toNodePort,
       );
     });
 
     it('applies the Local policy to external addresses too', () => {
       for (const [usable, outcome, message] of [
-        [localAndRemote, 'to SVL', 'one endpoint is on this node'],
-        [terminatingLocally, 'to SVL', 'the endpoint on this node is terminating'],
-        [remoteOnly, 'DROP', 'all endpoints are on other nodes'],
-        [noEndpoints, 'REJECT', 'there are no endpoints (rule 11)'],
+        [localAndRemote, 'to SVL', 'Rule 12: This node has an endpoint'],
+        [terminatingLocally, 'to SVL', 'Rule 12: The endpoint in usable.local is terminating'],
+        [remoteOnly, 'DROP', 'Rule 13: Only other nodes have endpoints'],
+        [noEndpoints, 'REJECT', 'Rule 11: There are no endpoints'],
       ] as const) {
         const rules = rulesWithStubChains(externalRules, usable, local);
-        expectOutcomes(rules, { outside: [outcome] }, `Rules 12 and 13: ${message}`, {
-          to: '1.2.3.4:80',
-        });
+        expectOutcomes(
+          rules,
+          { outside: [outcome] },
+          `${message}, and the externalPolicy is Local`,
+          {
+            to: '1.2.3.4:80',
+          },
+        );
       }
     });
   });

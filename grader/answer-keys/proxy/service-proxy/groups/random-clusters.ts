@@ -117,9 +117,9 @@ function checkCluster(fixtures: Cluster): void {
   const rules = rulesFor(...fixtures);
   for (const fixture of fixtures)
     for (const port of getPorts(fixture))
-      for (const [label, to, expected] of addressesOf(fixture, port)) {
+      for (const [note, to, expected] of addressesOf(fixture, port)) {
         const protocol = port.protocol === 'UDP' ? 'udp' : 'tcp';
-        expectOutcomes(rules, expected, `${label} of ${fixture.namespace}/web`, { to, protocol });
+        expectOutcomes(rules, expected, note, { to, protocol });
       }
 }
 
@@ -129,15 +129,33 @@ type Outcomes = Parameters<typeof expectOutcomes>[1];
 function addressesOf(
   fixture: ServiceFixture,
   port: PortFixture,
-): [label: string, to: string, expected: Outcomes][] {
+): [note: string, to: string, expected: Outcomes][] {
   const external = externalOutcomes(fixture, port);
+  const policyRules = fixture.external === 'Local' ? 'Rules 12 and 13' : 'Rules 9 and 10';
+  const rules = external.outside.includes('REJECT') ? 'Rule 11' : policyRules;
+  const describeExternal = (kind: string) =>
+    `${rules}: The destination is ${kind} with externalPolicy ${fixture.external}`;
   return [
-    ['the cluster IP', `${fixture.clusterIP}:${port.port}`, internalOutcomes(fixture, port)],
+    [
+      `Rules 6 to 8: The destination is a cluster IP with internalPolicy ${fixture.internal}`,
+      `${fixture.clusterIP}:${port.port}`,
+      internalOutcomes(fixture, port),
+    ],
     ...(port.nodePort
-      ? [['the node port', `192.168.0.2:${port.nodePort}`, external] as [string, string, Outcomes]]
+      ? [
+          [describeExternal('a node port'), `192.168.0.2:${port.nodePort}`, external] as [
+            string,
+            string,
+            Outcomes,
+          ],
+        ]
       : []),
     ...(fixture.externalIPs ?? []).map((ip): [string, string, Outcomes] => {
-      return ['an external address', `${ip}:${port.port}`, { outside: external.outside }];
+      return [
+        describeExternal('an external address'),
+        `${ip}:${port.port}`,
+        { outside: external.outside },
+      ];
     }),
   ];
 }

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { expectOutcome, expectOutcomes } from '../expect-outcomes.ts';
+import { citeRules, expectOutcome, expectOutcomes } from '../expect-outcomes.ts';
 import { rulesFor } from '../generate-rules.ts';
 import type { ServiceFixture } from '../objects.ts';
 import { host, send, senders, tracePaths } from '../packets.ts';
@@ -27,23 +27,39 @@ export function testWholeNode(): void {
       };
       const rules = rulesFor(web, db, withoutEndpoints);
       for (const [to, outcomes, reason] of [
-        ['172.30.0.41:80', ['50% to 10.180.0.1:80', '50% to 10.180.2.1:80'], 'svc1'],
-        ['172.30.0.42:80', ['to 10.180.0.7:80'], 'db'],
-        ['192.168.0.2:30081', ['REJECT'], 'the node port of the Service named gone'],
-        ['172.30.0.44:80', ['to 172.30.0.44:80'], 'no such Service'],
+        [
+          '172.30.0.41:80',
+          ['50% to 10.180.0.1:80', '50% to 10.180.2.1:80'],
+          'Rule 6: The destination is the cluster IP of svc1',
+        ],
+        ['172.30.0.42:80', ['to 10.180.0.7:80'], 'Rule 6: The destination is the cluster IP of db'],
+        [
+          '192.168.0.2:30081',
+          ['REJECT'],
+          'Rule 11: The Service with this node port has no endpoints',
+        ],
+        [
+          '172.30.0.44:80',
+          ['to 172.30.0.44:80'],
+          'Rules 6 and 8: No Service has this address, so the packet must pass unchanged',
+        ],
       ] as const)
-        expectOutcome(send(rules, { to }), `${to}: ${reason}`, outcomes);
+        expectOutcome(send(rules, { to }), reason, outcomes);
     });
 
     it('uses a terminating Pod during a rollout only if no other Pod is ready', () => {
       for (const [endpoints, outcome, when] of [
-        ['10.180.0.1 here', 'to 10.180.0.1:80', 'before'],
+        ['10.180.0.1 here', 'to 10.180.0.1:80', 'The only Pod is ready'],
         [
           '10.180.0.1 here leaving, 10.180.0.2 here sick',
           'to 10.180.0.1:80',
-          'the new Pod is not ready yet',
+          "The old Pod is terminating but serving, and the new one isn't ready",
         ],
-        ['10.180.0.1 here leaving, 10.180.0.2 here', 'to 10.180.0.2:80', 'the new Pod is ready'],
+        [
+          '10.180.0.1 here leaving, 10.180.0.2 here',
+          'to 10.180.0.2:80',
+          'The old Pod is terminating, and the new one is ready',
+        ],
       ] as const)
         expectOutcome(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [outcome]);
     });
@@ -61,9 +77,18 @@ export function testWholeNode(): void {
         node: ['to 10.180.2.1:80, masqueraded'],
         outside: ['to 10.180.0.1:80'],
       };
-      expectOutcomes(rules, expected, 'Rules 1, 7 and 12: the node port', {
-        to: '192.168.0.2:30080',
-      });
+      expectOutcomes(
+        rules,
+        expected,
+        citeRules(
+          'Rules 12 and 1',
+          'Rules 7 and 12',
+          'Both policies are Local, and the only Pod on this node is terminating but serving',
+        ),
+        {
+          to: '192.168.0.2:30080',
+        },
+      );
     });
 
     it('keeps a client with affinity on its endpoint, even through the node port', () => {
@@ -75,7 +100,7 @@ export function testWholeNode(): void {
       for (const to of ['172.30.0.41:80', '192.168.0.2:30080'])
         expectOutcome(
           send(rules, { ...returning, to }),
-          'Rules 3 and 5: affinity lasts 600 seconds, and 500 have passed',
+          'Rules 3 and 5: Affinity lasts 600 s, and this client last connected 500 s ago',
           [sameEndpoint],
         );
     });
