@@ -54,7 +54,7 @@ export function checkPackets(
     ];
     report([...sections, path], renderKey(packet));
     throw new BrokenRule(
-      `Rule ${rules[mistake.kind]}: a packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.${suggestCause(table, mistake)}`,
+      `Rule ${rules[mistake.kind]}: A packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.${suggestCause(table, mistake)}`,
     );
   }
 }

@@ -81,7 +81,7 @@ function checkLeftovers(table: NftTable, fresh: NftTable): void {
       subtract(items, expected)[0] ??
       `a second copy of ${items.find((item, i) => items.indexOf(item) < i)}`;
     throw new BrokenRule(
-      `Rule 10: the table has more ${kind} (${items.length}) than a full sync would give it (${expected.length}), such as ${extra}.`,
+      `Rule 10: The table has more ${kind} (${items.length}) than a full sync would give it (${expected.length}), such as ${extra}.`,
     );
   }
 }

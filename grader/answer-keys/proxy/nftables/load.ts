@@ -30,6 +30,13 @@ export function explain<T>(summary: string, run: () => T): T {
   try {
     return run();
   } catch (error) {
-    throw error instanceof NftError ? new BrokenRule(`${summary} ${error.message}`) : error;
+    if (!(error instanceof NftError)) throw error;
+    throw new BrokenRule(`${citeRule(error)}${summary} ${error.message}`);
   }
+}
+
+/** Names the rule behind a rejection, if only one rule can cause it. */
+function citeRule({ message }: NftError): string {
+  if (message.includes('can be reached from')) return 'Rule 7: ';
+  return /^"(delete|flush) |still leads to/.test(message) ? 'Rule 9: ' : '';
 }

@@ -71,7 +71,7 @@ function checkNoChange(before: readonly App[], after: readonly App[]): void {
   checkPartialSyncs([toState(before), toState(after)], ({ operations }) => {
     if (operations.length > 0)
       throw new BrokenRule(
-        "Rule 11: both states have the same ports, but your transaction isn't empty.",
+        "Rule 11: Both states have the same ports, but your transaction isn't empty.",
       );
   });
 }
