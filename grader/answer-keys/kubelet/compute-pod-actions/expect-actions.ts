@@ -45,7 +45,7 @@ export function expectActions(cases: readonly Case[]): void {
       );
     } catch (failure) {
       if (hasProbes(scene)) computePodActions(...buildArguments(scene));
-      else attachCalls(() => [`${call}\n  -> ${formatResult(outcome.value)}`]);
+      else attachCalls(() => [`${call} -> ${formatResult(outcome.value)}`]);
       throw failure;
     }
   }
