@@ -23,7 +23,8 @@ export {
   translateRules,
 } from './report/brief-rules.ts';
 export { issuesUrl, withIssuesUrl } from './report/bug-report.ts';
-export { type CallEntry, chooseCalls, countCalls } from './report/choose-calls.ts';
+export type { CallEntry } from './report/call-selection.ts';
+export { chooseCalls, findFailingCall } from './report/choose-calls.ts';
 export { escapeMarkdown, formatBlockQuote, formatCodeBlock } from './report/escape-markdown.ts';
 export { formatExerciseMarkdown } from './report/exercise-markdown.ts';
 export { type FailureParts, splitFailure } from './report/failure-parts.ts';

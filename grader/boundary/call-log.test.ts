@@ -56,7 +56,7 @@ it('shows remote objects and functions by name', () => {
 it('shows an object from the suite by its name, if it has one', () => {
   const object = (id: number) => tagged(Tag.object, id, {}, ['write'], []);
   expect(print({ label: 'new Lessor', args: [object(1), object(2)] })).toBe(
-    'new Lessor(the callback, {})',
+    'new Lessor(the callback, { write() })',
   );
 });
 

@@ -1,8 +1,9 @@
-import { expandLastBatch, expandSteps } from './expand-batches.ts';
-import type { FailureFocus, LoggedCall } from './logged-call.ts';
-import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './omit-calls.ts';
+import { expandBatches, expandSteps } from './expand-batches.ts';
+import { type FailureFocus, isNested, type LoggedCall, readAsJson } from './logged-call.ts';
+import { findEnds, findThrows, headCalls, omitCalls, omitCorrectCalls } from './omit-calls.ts';
+import { findEvidence, selectCalls } from './select-calls.ts';
 import { ignoreSharedObjects } from './shared-objects.ts';
-import type { Wire } from './wire.ts';
+import { Tag, type Wire } from './wire.ts';
 
 /** Options for formatting one logged call. */
 export interface CallFormatOptions {
@@ -21,11 +22,15 @@ type CallFormatter = (call: LoggedCall, maxChars: number, options: CallFormatOpt
 
 /**
  * Records a test's calls into the learner's code, to show them if the test fails. Keeps the first
- * and last few calls, or several hundred for a trace. An entry's `by` is `test` for such a call,
- * `learner` for a callback into the suite, and `answer` for a callback's result. A batch of calls
+ * calls, those that threw, and the last few dozen, or several hundred for a trace. A batch of calls
  * is stored as one entry and only expanded when the log is read.
  */
 export class CallLog {
+  /**
+   * True if the learner's code threw NotImplemented in this test. Showing that error marks the test
+   * as waiting, so the log then doesn't look for evidence among the calls that it would omit.
+   */
+  hasReachedStub = false;
   private calls: LoggedCall[] = [];
   private tailLimit = tailCalls;
 
@@ -35,6 +40,7 @@ export class CallLog {
   /** Clears the log for the next test. */
   clear(): void {
     this.calls = [];
+    this.hasReachedStub = false;
   }
 
   /** Takes a snapshot of the log and returns a function that restores it. */
@@ -52,8 +58,7 @@ export class CallLog {
 
   add(call: LoggedCall): void {
     this.calls.push(call);
-    if (this.calls.length > 4 * this.tailLimit)
-      this.calls = omitMiddleCalls(this.calls, headCalls, this.tailLimit);
+    if (this.calls.length > 3 * this.tailLimit) this.calls = this.omitMiddleCalls();
   }
 
   /**
@@ -88,37 +93,31 @@ export class CallLog {
     return { label, value: line.slice(`${label} -> `.length) };
   }
 
-  /**
-   * Formats the calls for a failure, one string each: the first few, the last few and the test's
-   * last call, with counts of the omitted ones.
-   */
-  read(failure: FailureFocus = noFailure): string[] {
-    const relevant = omitEarlierCallbacks(omitCorrectCalls(this.expandCalls(failure), failure));
-    const format = (first: number, last: number) =>
-      collapseRepeats(
-        this.formatCalls(omitMiddleCalls(relevant, first, last), {
-          highlights: failure.highlights,
-          seenObjects: new Map(),
-        }),
-      );
-    const full = format(headCalls, tailCalls);
-    if (full.join('\n').split('\n').length <= maxLines) return full;
-    const shortened = format(headCalls / 2, tailCalls / 2);
-    // Never drop a call that threw. Its error may be the cause, and it shows which step the test
-    // depends on.
-    return shortened.filter(isThrowLine).length === full.filter(isThrowLine).length
-      ? shortened
-      : full;
+  /** Formats the calls that matter for a failure, one string each, with counts of the others. */
+  read(failure: FailureFocus = noFailure, expanded = this.expandCalls(failure)): string[] {
+    const relevant = omitCorrectCalls(expanded, failure);
+    const evidence = this.hasReachedStub ? [] : findEvidence(relevant, failure);
+    const calls = selectCalls(relevant, evidence, failure);
+    const options = { highlights: failure.highlights, seenObjects: new Map() };
+    return collapseRepeats(calls, this.formatCalls(calls, options));
   }
 
   /** Formats every retained call on one line, plus a line that counts the dropped ones. */
   readAll(): string[] {
-    const calls = expandSteps(omitMiddleCalls(this.calls, headCalls, this.tailLimit));
-    return this.formatCalls(calls, { highlights: noFailure.highlights });
+    return this.formatCalls(expandSteps(this.omitMiddleCalls()), {
+      highlights: noFailure.highlights,
+    });
   }
 
-  private expandCalls(failure: FailureFocus): LoggedCall[] {
-    return expandLastBatch(expandSteps(this.calls), failure);
+  /** Returns the retained entries, with batches expanded as far as the failure needs. */
+  expandCalls(failure: FailureFocus): LoggedCall[] {
+    return expandBatches(expandSteps(this.calls), failure, !this.hasReachedStub);
+  }
+
+  private omitMiddleCalls(): LoggedCall[] {
+    const { calls } = this;
+    const throws = this.hasReachedStub ? [] : findThrows(calls);
+    return omitCalls(calls, new Set([...findEnds(calls, this.tailLimit), ...throws]));
   }
 
   private formatCalls(
@@ -127,7 +126,7 @@ export class CallLog {
   ): string[] {
     const last = calls.findLast(({ by }) => by === 'test');
     const maxChars = getCharsPerCall(calls.length);
-    return calls.map((call) =>
+    return nameOwners(calls).map((call) =>
       call.count === undefined
         ? this.formatOne(call, call === last ? getCharsPerCall(1) : maxChars, {
             ...options,
@@ -152,11 +151,8 @@ const noFailure: FailureFocus = { highlights: new Set(), getWrongIndexes: () => 
 /** Index of the name in an encoded error. The message comes next. */
 const errorNameIndex = 2;
 const maxResultChars = 200;
-const headCalls = 4;
-const tailCalls = 8;
+const tailCalls = 24;
 const maxTraceCalls = 400;
-/** If the calls need more lines than this, only half as many calls are shown. */
-const maxLines = 32;
 
 /**
  * Returns the character budget per call. Fewer calls get more each, since the decisive detail is
@@ -167,23 +163,44 @@ function getCharsPerCall(calls: number): number {
   return Math.min(max, Math.max(min, Math.floor(total / calls)));
 }
 
+/** Matches a field that holds an object with methods, and captures its name and the object's id. */
+const holderPattern = new RegExp(String.raw`"(\w+)":\["\\u0000",${Tag.object},(\d+),`, 'g');
+
+/** Names a suite's object after the field that it was passed in: `now` becomes `clock.now`. */
+function nameOwners(calls: readonly LoggedCall[]): readonly LoggedCall[] {
+  const isUnnamed = ({ by, label }: LoggedCall) => by === 'learner' && !label.includes('.');
+  if (!calls.some(isUnnamed)) return calls;
+  const passed = calls.map(({ by, args }) => (by === 'test' ? readAsJson(args) : '')).join();
+  const holders = [...passed.matchAll(holderPattern)];
+  return calls.map((call) => {
+    const holder = isUnnamed(call) && holders.find(([, , id]) => Number(id) === call.target);
+    return holder ? { ...call, label: `${holder[1]}.${call.label}` } : call;
+  });
+}
+
 /**
  * Collapses consecutive identical calls into one with a count. The last call keeps its own line,
- * because the failure is about it.
+ * because the failure is about it, and so does a call whose callbacks follow.
  */
-function collapseRepeats(texts: readonly string[]): string[] {
-  const isRepeat = (i: number) =>
-    i < texts.length - 1 && texts[i] === texts[i - 1] && !isThrowLine(texts[i]!);
+function collapseRepeats(calls: readonly LoggedCall[], texts: readonly string[]): string[] {
+  const last = calls.findLast(({ by }) => by === 'test');
+  const repeats = calls.map((call, i) => {
+    const next = calls[i + 1];
+    if (!next || texts[i] !== texts[i - 1] || call.threw || call.batch) return false;
+    const hasMore = isNested(call) ? next.by === 'meanwhile' : isNested(next) || call === last;
+    return !hasMore && serializeCall(call) === serializeCall(calls[i - 1]!);
+  });
   return texts.flatMap((text, i) => {
-    if (isRepeat(i)) return [];
+    if (repeats[i]) return [];
     let count = 1;
-    while (isRepeat(i + count)) count += 1;
+    while (repeats[i + count]) count += 1;
     return count === 1 ? text : text.replace(/$/m, ` (${count} times)`);
   });
 }
 
-function isThrowLine(text: string): boolean {
-  return text.includes(' -> threw ');
+function serializeCall({ label, target, args, outcome, nested = [] }: LoggedCall): string {
+  const values = [() => target, args, outcome].map(readAsJson);
+  return [label, ...values, ...nested.map(serializeCall)].join();
 }
 
 function formatGap(count: number): string {

@@ -87,9 +87,12 @@ export function formatLoggedCall(
   const decoded = outcome && !threw ? decodeResult(outcome.value, resultHooks) : undefined;
   // If the test asked to see the arguments after the call, the sandbox sent `{ value, args }`.
   const value = copiesBack ? (decoded as { value?: unknown } | undefined)?.value : decoded;
-  // `-> undefined` is noise, except on the last call of a test that failed on an undefined value.
+  // `-> undefined` is noise, except for a lookup that found nothing, and on the last call of a test
+  // that failed on an undefined value.
+  const isMiss =
+    /\bget$/.test(label) && outcome && !threw && getTag(outcome.value) === Tag.undefined;
   const showsResult =
-    value !== undefined || (isLast && outcome && !threw && highlights.has('undefined'));
+    value !== undefined || isMiss || (isLast && outcome && !threw && highlights.has('undefined'));
   const call: DecodedCall = {
     prefix: prefixes[by],
     label,
@@ -155,7 +158,7 @@ function hasOnlyMethods(wire: Wire): boolean {
  * Creates decode hooks that show remote objects by name instead of creating callable proxies.
  * `getReceiverName` names an object that belongs to the side that received the value, and
  * `getSenderName` one that belongs to the side that sent it. A sender's object without a name is
- * shown by its data. `Opaque` prints its text as is.
+ * shown by its data, or else by its members. `Opaque` prints its text as is.
  */
 function createDisplayHooks(
   getReceiverName: (id: number) => string,
@@ -164,14 +167,24 @@ function createDisplayHooks(
   return {
     getProxy: ({ kind, name }: Reference) =>
       new Opaque(kind === 'function' ? `function ${name || '(anonymous)'}` : `a ${name}`),
-    withMethods: (data, { id }) => {
+    withMethods: (data, { id, methods, getters }) => {
       const name = getSenderName(id);
-      return name === undefined ? data : new Opaque(name);
+      if (name !== undefined) return new Opaque(name);
+      return Object.keys(data).length > 0 ? data : new Opaque(formatMembers(methods, getters));
     },
     getLocal: (id) => new Opaque(getReceiverName(id)),
     createError: (name, message) => Object.assign(new Error(message), { name }),
     mayBeCallable: () => false,
   };
+}
+
+const maxShownMembers = 2;
+
+/** Formats an object whose state is private: `{ get(), list() }`. */
+function formatMembers(methods: readonly string[], getters: readonly string[]): string {
+  const members = [...methods.map((name) => `${name}()`), ...getters];
+  const more = members.length > maxShownMembers ? ', ...' : '';
+  return `{ ${members.slice(0, maxShownMembers).join(', ')}${more} }`;
 }
 
 function formatThrown(value: unknown, print: (value: unknown) => string): string {

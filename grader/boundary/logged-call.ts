@@ -1,4 +1,4 @@
-import type { Outcome } from './protocol.ts';
+import type { Outcome, Target } from './protocol.ts';
 import type { Wire } from './wire.ts';
 
 /**
@@ -24,6 +24,14 @@ export interface LoggedCall {
   readonly by: 'test' | 'learner' | 'suite' | 'meanwhile' | 'answer' | 'gap';
   /** The callee, written like source code: `new Store`, `store.put`, `store.size`. */
   readonly label: string;
+  /** Identifies the object that was called, since two objects can have the same label. */
+  target?: Target | number;
+  /** How many callbacks were logged during this call. Unknown for the calls of a batch. */
+  callbackCount?: number;
+  /** True if the outcome is an error. */
+  threw?: boolean;
+  /** The result that the suite received. Only its identity is reliable, as it may have changed. */
+  returned?: unknown;
   /** The encoded arguments, or null for a property read. */
   readonly args: Lazy<Wire> | null;
   /** The result or error. Null if there is nothing to show, as for a batch. */
@@ -39,10 +47,14 @@ export interface LoggedCall {
    * For a batch shown as individual calls: those that would have run if they had been made one at a
    * time.
    */
-  readonly steps?: LoggedBatch;
+  steps?: LoggedBatch;
   /** For a gap: the number of omitted calls. */
   readonly count?: number;
-  /** The call's position in its batch, such as "call 2 of 5". */
+  /** For one of several calls in a batch: how many there were. */
+  readonly batchSize?: number | undefined;
+  /** For a selected call: everything that was logged during it, whether it's shown or not. */
+  readonly nested?: readonly LoggedCall[];
+  /** Printed in parentheses after the call, such as "call 2 of 5". */
   readonly note?: string | undefined;
 }
 
@@ -64,4 +76,28 @@ export interface FailureFocus {
   getWrongIndexes(size: number): readonly number[];
   /** The two values that were compared, if any. */
   readonly compared?: { readonly expected: unknown; readonly actual: unknown };
+  /** The value that was passed to `expect`. */
+  readonly subject?: unknown;
+}
+
+/** Marks the call that a failure is about, unless it's the test's last one. */
+export const comparedNote = 'the compared call';
+
+/** Returns whether an entry was logged during one of the test's calls. */
+export function isNested({ by }: LoggedCall): boolean {
+  return by === 'learner' || by === 'meanwhile' || by === 'answer';
+}
+
+/** Returns whether a call returned this very object. A primitive could match by chance. */
+export function hasReturned({ returned }: LoggedCall, value: unknown): boolean {
+  return typeof value === 'object' && value !== null && returned === value;
+}
+
+/** Serializes a call's arguments or outcome. They may come from the sandbox and be malformed. */
+export function readAsJson(read: Lazy<unknown> | null | undefined): string {
+  try {
+    return JSON.stringify(read?.()) ?? '';
+  } catch {
+    return '';
+  }
 }

@@ -45,6 +45,54 @@ it('collapses identical earlier calls into a count', () => {
   expect(createLog(ticks).read()).toEqual(['node.tick [0] (3 times)', 'node.tick [0]']);
 });
 
+it("doesn't collapse calls that differ in their object, result or callbacks", () => {
+  const tick = () => call('test', 'node.tick');
+  const read = (...calls: LoggedCall[]) =>
+    createLog([...calls, tick(), call('learner', 'now')])
+      .read()
+      .join();
+  expect(read(tick(), { ...tick(), target: { ref: 2 } })).not.toContain('times');
+  expect(read(tick(), call('test', 'node.tick', 0, 1))).not.toContain('times');
+  const send = (to: number) => [tick(), call('learner', 'send', to)];
+  expect(read(...send(1), ...send(2))).not.toContain('times');
+  expect(read(...send(1), ...send(1))).toContain('(2 times)');
+});
+
+const puts = (length: number) => Array.from({ length }, (_, i) => call('test', 's.put', `k${i}`));
+
+it('keeps a callback that threw long ago, with its caller', () => {
+  const failed = [call('test', 's.sync'), { ...call('learner', 'update'), threw: true }];
+  expect(
+    createLog([...puts(10), ...failed, ...puts(500)])
+      .read()
+      .slice(4, 8),
+  ).toEqual(['... 6 more calls ...', 's.sync [0]', 'update [0]', '... 492 more calls ...']);
+});
+
+it("keeps an earlier call that has the last call's key", () => {
+  expect(createLog([...puts(30), call('test', 's.get', 'k9')]).read()).toContain('s.put ["k9"]');
+});
+
+it('ends a batch at the call whose result was compared', () => {
+  const calls = puts(6).map((each) => ({ ...each, returned: {} }));
+  const batch = { size: 6, calls: () => calls, lastReadIndex: 5 };
+  const focus = {
+    highlights: new Set<string>(),
+    getWrongIndexes: () => [],
+    subject: calls[1]!.returned,
+  };
+  expect(createLog([{ ...call('test', 'batch'), batch }]).read(focus)).toEqual([
+    's.put ["k0"]',
+    's.put ["k1"]',
+  ]);
+});
+
+it('names an object after the field that it was passed in', () => {
+  const parts = { clock: tagged(Tag.object, 3, {}, ['now'], []) };
+  const log = createLog([call('test', 'f', parts), { ...call('learner', 'now'), target: 3 }]);
+  expect(log.read().at(-1)).toBe('clock.now [0]');
+});
+
 describe('repeated calls to one function', () => {
   const read = (results: Wire[], expected: unknown, actual: unknown, arg?: Wire) =>
     createLog(results.map((result, i) => call('test', 'f', arg ?? i, result))).read({

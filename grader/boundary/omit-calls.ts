@@ -4,23 +4,41 @@
 // omitted calls).
 import { isDeepStrictEqual } from 'node:util';
 import { type DecodeHooks, decodeAll } from './decode.ts';
-import type { FailureFocus, LoggedCall } from './logged-call.ts';
+import { type FailureFocus, hasReturned, isNested, type LoggedCall } from './logged-call.ts';
 import type { Wire } from './wire.ts';
 
+/** The first calls set up the test, so they're always kept. */
+export const headCalls = 4;
+const maxThrows = 4;
+
 /**
- * Keeps the `first` and `last` calls, plus the test's last call no matter how many callbacks it
- * triggered. Replaces the others with gap entries that count them.
+ * Returns the first few and the `last` calls, plus the test's last call no matter how many
+ * callbacks it triggered.
  */
-export function omitMiddleCalls(
-  calls: readonly LoggedCall[],
-  first: number,
-  last: number,
-): LoggedCall[] {
+export function findEnds(calls: readonly LoggedCall[], last: number): LoggedCall[] {
   const lastTestCall = calls.findLastIndex(({ by }) => by === 'test');
+  return calls.filter((_, i) => i < headCalls || i >= calls.length - last || i === lastTestCall);
+}
+
+/** Returns the first and the latest calls that threw, and the test's calls that led to them. */
+export function findThrows(calls: readonly LoggedCall[]): LoggedCall[] {
+  const throws: LoggedCall[][] = [];
+  let caller: LoggedCall | undefined;
+  for (const call of calls) {
+    if (call.by === 'test') caller = call;
+    if (call.threw) throws.push(caller && isNested(call) ? [caller, call] : [call]);
+  }
+  return throws.toSpliced(1, throws.length - maxThrows).flat();
+}
+
+/** Replaces the calls that aren't `wanted` with gap entries that count them. */
+export function omitCalls(
+  calls: readonly LoggedCall[],
+  wanted: ReadonlySet<LoggedCall>,
+): LoggedCall[] {
   const kept: LoggedCall[] = [];
-  for (const [i, call] of calls.entries()) {
-    const shouldKeep = i < first || i >= calls.length - last || i === lastTestCall;
-    if (shouldKeep && call.by !== 'gap') kept.push(call);
+  for (const call of calls) {
+    if (wanted.has(call) && call.by !== 'gap') kept.push(call);
     else {
       const count = countCalls(call) + (kept.at(-1)?.by === 'gap' ? kept.pop()!.count! : 0);
       if (count > 0) kept.push({ by: 'gap', label: '', args: null, outcome: null, count });
@@ -78,9 +96,10 @@ export function omitCorrectCalls(
  */
 function findWrongCalls(
   calls: readonly LoggedCall[],
-  { compared, getWrongIndexes }: FailureFocus,
+  { compared, subject, getWrongIndexes }: FailureFocus,
 ): readonly LoggedCall[] | undefined {
   for (const { args } of calls) readData(args?.() ?? []);
+  if (calls.slice(0, -1).some((call) => hasReturned(call, subject))) return undefined;
   const outcomes = calls.map(({ outcome }) => outcome?.());
   const lastOutcome = outcomes.at(-1);
   if (!compared) return !lastOutcome || 'threw' in lastOutcome ? calls.slice(-1) : undefined;
@@ -100,7 +119,7 @@ function findWrongCalls(
     return undefined;
   const wrong = getWrongIndexes(actual.length).map((i) => ({
     ...calls.at(i - actual.length)!,
-    note: `call ${i + 1} of ${actual.length}`,
+    note: `item [${i}]`,
   }));
   return wrong.length > 0 ? wrong : undefined;
 }
@@ -124,7 +143,8 @@ function isNonEmptyObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 }
 
-function readData(wire: Wire): unknown {
+/** Decodes a value. Throws if it contains anything but data and callbacks. */
+export function readData(wire: Wire): unknown {
   return decodeAll(wire, dataOnlyHooks);
 }
 

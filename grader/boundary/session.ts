@@ -88,6 +88,7 @@ export class Session implements Sender, CallbackSession {
   side: Side = this.createSide();
   private channel: SessionChannel | undefined;
   private depth = 0;
+  private callbackCount = 0;
   /** The callbacks in progress. `hasNestedCalls` is set once something is logged during one. */
   private activeCallbacks: { hasNestedCalls: boolean }[] = [];
   private readonly callbacks = new SuiteCallbacks(this);
@@ -186,11 +187,16 @@ export class Session implements Sender, CallbackSession {
       label,
       getLazyArguments(request, () => parse(message)),
     );
+    call.target = request.on;
     if (request.op === 'call' && request.copyBack) call.copiesBack = true;
+    const { callbackCount } = this;
     const { frame, text } = this.openAndExchange(message);
+    call.callbackCount = this.callbackCount - callbackCount;
     if (request.op !== 'construct' || 'threw' in frame) call.outcome = () => parse(text);
     labelResult(this.labels, label, frame);
-    return this.unwrapOutcome(frame, text);
+    call.threw = 'threw' in frame;
+    call.returned = this.unwrapOutcome(frame, text);
+    return call.returned;
   }
 
   /** Sends a batch and returns one encoded outcome per step, along with the reply's raw text. */
@@ -200,7 +206,7 @@ export class Session implements Sender, CallbackSession {
   ): ReceivedFrame<Outcome[]> {
     const { steps } = batch;
     const message = stringify(batch);
-    const summaryEntry = summary === undefined ? undefined : this.addToLog('test', summary, null);
+    const entry = this.addToLog('test', summary ?? '', null);
     const { frame: reply, text } = this.openAndExchange(message);
     if ('threw' in reply) this.unwrapOutcome(reply, text);
     const outcomes = this.guardProtocol(() => {
@@ -210,11 +216,9 @@ export class Session implements Sender, CallbackSession {
       return results.map(parseOutcome);
     });
     const texts = { message, text };
-    const size = summaryEntry ? steps.length : countExecutedSteps(outcomes);
+    const size = summary ? steps.length : countExecutedSteps(outcomes);
     const calls = () => createStepCalls(steps.slice(0, size), getStepLabels(), outcomes, texts);
-    const loggedBatch = Object.assign(readTracker, { size, calls });
-    if (summaryEntry) summaryEntry.batch = loggedBatch;
-    else this.log.add({ by: 'test', label: '', args: null, outcome: null, steps: loggedBatch });
+    entry[summary ? 'batch' : 'steps'] = Object.assign(readTracker, { size, calls });
     return { frame: outcomes, text };
   }
 
@@ -276,12 +280,15 @@ export class Session implements Sender, CallbackSession {
   logCallback(ref: number, member: string, queryText: string): (outcome: string) => void {
     const label = formatMemberLabel(this.suiteLabels.get(ref), member);
     const call = this.addToLog('learner', label, () => parse(queryText).args);
+    call.target = ref;
+    this.callbackCount += 1;
     const callback = { hasNestedCalls: false };
     this.activeCallbacks.push(callback);
     return (outcome) => {
       this.activeCallbacks.pop();
       const entry = callback.hasNestedCalls ? this.addToLog('answer', label, null) : call;
       entry.outcome = () => parse(outcome);
+      entry.threw = outcome.startsWith('{"threw"');
       // Only objects with methods get a name, and they are always tagged.
       if (outcome.includes(escapedTagMarker)) labelResult(this.suiteLabels, label, parse(outcome));
     };
@@ -383,7 +390,10 @@ export class Session implements Sender, CallbackSession {
       },
       isPassedByReference: () => false,
       mayBeCallable,
-      onError: (error, stack) => this.stacks.set(error, stack),
+      onError: (error, stack) => {
+        this.stacks.set(error, stack);
+        if (error.name === 'NotImplemented') this.log.hasReachedStub = true;
+      },
     });
     return side;
   }

@@ -3,7 +3,7 @@ import type { Batch, Outcome, Step } from './protocol.ts';
 import { ignoreSharedObjects } from './shared-objects.ts';
 import type { Wire } from './wire.ts';
 
-const { parse } = JSON;
+const { parse, stringify } = JSON;
 
 /** The raw text of a batch's request and reply. */
 interface BatchTexts {
@@ -21,11 +21,30 @@ export function createStepCalls(
   outcomes: readonly Outcome[],
   { message, text }: BatchTexts,
 ): LoggedCall[] {
+  let request: Batch | undefined;
+  let reply: { value: Outcome[] } | undefined;
+  // Decoding modifies a value, so each read needs its own copy.
+  const readStep = (i: number): Step => {
+    request ??= parse(message);
+    return parse(stringify(request!.steps[i]));
+  };
+  const readOutcome = (i: number): Outcome => {
+    reply ??= parse(text);
+    return parse(stringify(reply!.value[i]));
+  };
   return steps.map((step, i) => {
-    const sent = () => (parse(message) as Batch).steps[i]!;
-    const showsOutcome = step.op !== 'construct' || 'threw' in outcomes[i]!;
-    const outcome = showsOutcome ? () => parse(text).value[i] : null;
-    return { by: 'test', label: labels[i]!, args: getLazyArguments(step, sent), outcome };
+    const outcome = outcomes[i]!;
+    const threw = 'threw' in outcome;
+    return {
+      by: 'test',
+      label: labels[i]!,
+      target: step.on,
+      args: getLazyArguments(step, () => readStep(i)),
+      outcome: step.op !== 'construct' || threw ? () => readOutcome(i) : null,
+      threw,
+      returned: threw ? undefined : ignoreSharedObjects(outcome.value),
+      batchSize: steps.length > 1 ? steps.length : undefined,
+    };
   });
 }
 

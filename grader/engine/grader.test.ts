@@ -189,13 +189,13 @@ describe('Grader.grade', () => {
   it("shows the calls for a property's smallest failing input, not for later attempts", async () => {
     const record = await gradeTraced(referenceWith('this.notes.set(', 'if (text) this.notes.set('));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
-    expect(map?.message).toMatch(/The smallest failing input: \[\["a", ""\]\]$/);
+    expect(map?.message).toMatch(/Found with random input\.$/);
     expect(map?.did).toEqual([
       'new Notebook()',
-      'notebook.write: 1 call',
+      expect.stringContaining('notebook.write("a", "")'),
       'notebook.read("a") -> threw EtcdError: etcdserver: key not found',
     ]);
-    expect(map?.trace).toEqual(map?.did);
+    expect(map?.trace).toEqual(map?.did.with(1, 'notebook.write: 1 call'));
   });
 
   it("shows a property's own description of its input instead of another input's calls", async () => {

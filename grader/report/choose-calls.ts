@@ -1,122 +1,124 @@
+// Fits a failed test's calls on a screen. They're strings from the call log or from a suite's own
+// description, which may be prose. An indented entry belongs to the one above it.
+import { comparedNote } from '../boundary/logged-call.ts';
+import { findRelatedCalls } from '../boundary/related-calls.ts';
+import type { TestResult } from '../verdict/record.ts';
 import { callWidth } from '../verdict/short-form/doc.ts';
+import {
+  type CallEntry,
+  CallSelection,
+  countRows,
+  gapPattern,
+  getIndent,
+  loggedPattern,
+  omitResult,
+} from './call-selection.ts';
 
-/** A call to show in a failure, or the number of calls omitted at this position. */
-export type CallEntry = string | number;
+type CallReport = { readonly did: readonly string[] } & Partial<
+  Pick<TestResult, 'compared' | 'expected' | 'received' | 'differences'>
+>;
 
-/** The row budget for all calls. A smaller screen omits more. */
-const maxRows = 10;
+interface CallBudget {
+  /** The rows for all entries, including one for each count of omitted calls. */
+  readonly maxRows?: number;
+  readonly width?: number;
+  /** If the reader can scroll, a suite's description of the failing call may exceed `maxRows`. */
+  readonly canScroll?: boolean;
+}
 
-/** The rows reserved for other calls, however long the last call is. */
-const minRowsForOthers = 4;
-
-/**
- * The share of rows that calls made by the learner's code get before the test's earlier calls are
- * added.
- */
+const defaultRows = 12;
+/** Without a budget, other calls get this many rows, however long the failing call is. */
+const minRowsForOthers = 5;
+/** How many calls that threw, and how many related ones, take precedence over recent calls. */
+const maxPreferredCalls = 2;
+/** The share of the spare rows that callbacks get before the test's earlier calls are added. */
 const nestedShare = 0.6;
+/** The share that the failing call's result gets before other calls are added. */
+const resultShare = 0.5;
 
 /**
- * Shortens a test's call log to fit the row budget. The test's last call is always kept, because
- * the failure is about it. As space allows, this adds the calls that the learner's code made during
- * it, and the test's earlier calls. Results are dropped first.
+ * Shortens a test's calls to fit the budget. The failing call with its arguments and the last error
+ * during it are kept even if they don't fit. Next come other errors, calls that mention what the
+ * failure is about, and the most recent calls. Long results are dropped before whole calls are.
  */
-export function chooseCalls(calls: readonly string[]): CallEntry[] {
-  if (calls.length === 0) return [];
-  const last = Math.max(0, calls.findLastIndex(isTestCall));
-  const indexes = calls.map((_, i) => i).reverse();
-  const [nested, before] = [indexes.filter((i) => i > last), indexes.filter((i) => i < last)];
-  const selection = new CallSelection(calls, last);
-  selection.add(nested, nestedShare);
-  selection.add(before.filter((i) => isTestCall(calls[i]!)));
-  selection.add(nested);
-  selection.add(before);
-  const chosen = selection.withResults();
-  return mergeGaps(calls.map((call, i) => chosen.get(i) ?? countCalls(call)));
+export function chooseCalls(
+  test: CallReport,
+  { maxRows, width = callWidth, canScroll = false }: CallBudget = {},
+): CallEntry[] {
+  const { did } = test;
+  if (did.length === 0) return [];
+  const failing = findFailingCall(did);
+  const budget =
+    maxRows ?? Math.max(defaultRows, countRows(did[failing]!, width) + minRowsForOthers);
+  const selection = new CallSelection(did, width, budget);
+  const latestFirst = [...did.keys()].filter((i) => !gapPattern.test(did[i]!)).reverse();
+  const after = latestFirst.filter((i) => i > failing);
+  const earlier = latestFirst.filter((i) => i < failing && getIndent(did[i]!) === 0);
+  const throws = latestFirst.filter((i) => i !== failing && throwPattern.test(did[i]!));
+  // What the failing call read and wrote says more than a constructor or an earlier call like it.
+  const setup = earlier.filter(
+    (i) =>
+      !did[i]!.startsWith('new ') &&
+      (after.length === 0 || getCallee(did[i]!) !== getCallee(did[failing]!)),
+  );
+  const related = findRelated(test, failing)
+    .filter((i) => after.includes(i) || setup.includes(i))
+    .slice(0, maxPreferredCalls);
+  const described = after.filter((i) => !loggedPattern.test(did[i]!));
+
+  selection.require(failing, test.received ? omitResult(did[failing]!) : did[failing]!);
+  if (after.includes(throws[0]!)) selection.require(throws[0]!);
+  selection.add(throws.slice(0, maxPreferredCalls));
+  // Otherwise the received value already shows the result.
+  if (!test.compared?.startsWith('the result of')) selection.expand([failing], resultShare);
+  selection.add(described.slice(0, 1));
+  for (const i of related) selection.add([i]);
+  selection.add(setup.filter((i) => !propertyReadPattern.test(did[i]!)).slice(0, 1));
+  selection.expand([...throws, ...related].filter((i) => i > failing));
+  selection.add(described);
+  selection.add(after, nestedShare);
+  selection.add(setup);
+  selection.add(after);
+  if (setup.length === 0) selection.expand(after);
+  selection.add(earlier);
+  selection.expand([failing]);
+  // A short call takes no more room than the count that would replace it.
+  for (const i of latestFirst) selection.add([i], 0);
+  selection.add(latestFirst);
+  selection.expand([...earlier, ...latestFirst]);
+  if (canScroll && !after.includes(throws[0]!))
+    for (const i of described.slice(0, defaultRows)) selection.require(i, did[i]!);
+  return selection.toEntries();
 }
 
-/** The calls selected so far and the rows that remain. */
-class CallSelection {
-  private readonly chosen = new Map<number, string>();
-  private rowsLeft: number;
-
-  constructor(
-    private readonly calls: readonly string[],
-    last: number,
-  ) {
-    this.chosen.set(last, calls[last]!);
-    this.rowsLeft = Math.max(minRowsForOthers, maxRows - countRows(calls[last]!));
-  }
-
-  /** Adds calls, without their results, until this share of the remaining rows is used. */
-  add(indexes: readonly number[], share = 1): void {
-    const reserved = this.rowsLeft * (1 - share);
-    for (const i of indexes.filter((index) => !this.chosen.has(index))) {
-      const call = omitResult(this.calls[i]!);
-      if (this.rowsLeft - countRows(call) < reserved) return;
-      this.chosen.set(i, call);
-      this.rowsLeft -= countRows(call);
-    }
-  }
-
-  /**
-   * Returns the selected calls with as many results as still fit, starting with those of the test's
-   * own calls.
-   */
-  withResults(): ReadonlyMap<number, string> {
-    const indexes = [...this.chosen.keys()];
-    const testCalls = indexes.filter((i) => isTestCall(this.calls[i]!));
-    for (const i of new Set([...testCalls, ...indexes])) {
-      const extraRows = countRows(this.calls[i]!) - countRows(this.chosen.get(i)!);
-      if (extraRows > this.rowsLeft) continue;
-      this.chosen.set(i, this.calls[i]!);
-      this.rowsLeft -= extraRows;
-    }
-    return this.chosen;
-  }
-}
-
-function countRows(call: string): number {
-  return call.split('\n').reduce((sum, line) => sum + Math.ceil(line.length / callWidth), 0);
-}
+const testCallPattern = /^(new )?[A-Za-z_$][\w$.]*(\(| ->| →| =|(, [\w$. ]+)*: \d+ calls? ?)/;
+const propertyReadPattern = /^[\w$.]+ ->/;
+const throwPattern = /\b(threw|throws|(rejected|refused|fails|failed) with)\b|: [45]\d\d [A-Z]/;
 
 /**
- * Replaces a call's result with `...`. The result is at the end of a one-line call, or in the last
- * lines of a longer one.
+ * Returns the index of the call that a failure is about: the marked one, or else the test's last
+ * call. In a description without code, it's the last line that isn't indented.
  */
-function omitResult(call: string): string {
-  if (!call.includes('\n')) return call.replace(/\) -> (?!threw ).*$/, ') -> ...');
-  if (/^.*\) -> \[\n/.test(call)) return call.replace(/\[\n.*/s, '...');
-  const [invocation = '', result] = call.split(/\n +-> (?!threw )/);
-  return result === undefined ? call : invocation.replace(/\)$/m, ') -> ...');
+export function findFailingCall(did: readonly string[]): number {
+  const candidates = [
+    did.findIndex((call) => call.includes(` (${comparedNote}`)),
+    // The first difference is about the first wrong result.
+    did.findIndex((call) => / \(item \[\d+\]\)/.test(call)),
+    did.findLastIndex((call) => testCallPattern.test(call)),
+    did.findLastIndex((call) => /^[^\s.]/.test(call)),
+  ];
+  return candidates.find((i) => i >= 0) ?? did.length - 1;
 }
 
-/**
- * Nested calls are indented, and a line starting with dots counts calls that were already omitted.
- */
-function isTestCall(call: string): boolean {
-  return /^[^\s.]/.test(call);
+function findRelated(
+  { did, differences, expected, received }: CallReport,
+  failing: number,
+): number[] {
+  const values = (differences ?? [{ expected, received }]).flatMap(Object.values).map(String);
+  const calls = did.map(omitResult);
+  return findRelatedCalls(calls.with(failing, ''), [...values, calls[failing]!]);
 }
 
-const gapPattern = /^\.\.\. (\d+) (?:more|earlier)/;
-const repeatPattern = / \((\d+) times\)$/m;
-
-/** Returns how many calls an entry represents. */
-export function countCalls(call: CallEntry): number {
-  return typeof call === 'number'
-    ? call
-    : Number((gapPattern.exec(call) ?? repeatPattern.exec(call))?.[1] ?? 1);
-}
-
-/** Merges adjacent gaps into one count, including gaps that were already in the log. */
-function mergeGaps(entries: readonly CallEntry[]): CallEntry[] {
-  const joined: CallEntry[] = [];
-  for (const call of entries) {
-    const previous = joined.at(-1);
-    const isGap = typeof call === 'number' || gapPattern.test(call);
-    const wasGap =
-      typeof previous === 'number' || (previous !== undefined && gapPattern.test(previous));
-    if (isGap && wasGap) joined[joined.length - 1] = countCalls(previous) + countCalls(call);
-    else joined.push(call);
-  }
-  return joined;
+function getCallee(call: string): string {
+  return call.split('(', 1)[0]!;
 }

@@ -49,7 +49,7 @@ it('ranks the rule that defines the differing field first, even if the test ment
   const differences = [{ at: '[2].size', expected: '1', received: '2' }];
   const test = { ...createFailedTest('works (rule 1)', ''), differences };
   expect(splitFailure(test, all).mostRelevant.map(({ number }) => number)).toEqual([2, 1]);
-  expect(formatFailure(test)).toContain('size in item 3 of the array');
+  expect(formatFailure(test)).toContain('size in item [2] of the array');
 });
 
 it('quotes only the rule that the note blames, even if another one mentions the field', () => {

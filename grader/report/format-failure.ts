@@ -74,7 +74,7 @@ export function formatFailure(
     locationLines(test, paint),
     ...fullValues.map(([label, value, tone]) => valueLines(label, value, tone, style)),
     [...(isLong ? indent(parts.note) : []), ...indent(parts.input)],
-    callLines(test.did, style),
+    callLines(test, style),
     printed.length > leadingCount ? outputLines(printed, false, paint) : [],
     test.seed === null ? [] : [`  ${wording.seed(test.seed)}`],
   ];
@@ -167,9 +167,9 @@ function valueLines(label: string, value: string, tone: Tone, { paint, fold }: S
 
 const labelWidth = 10;
 
-function callLines(calls: readonly string[], { paint, fold }: Style): string[] {
-  if (calls.length === 0) return [];
-  const lines = (fold ? chooseCalls(calls) : calls).flatMap((call) => {
+function callLines(test: TestResult, { paint, fold }: Style): string[] {
+  if (test.did.length === 0) return [];
+  const lines = (fold ? chooseCalls(test) : test.did).flatMap((call) => {
     if (typeof call === 'number') return wording.moreCalls(call);
     return fold ? wrapValueLines(call, columns - 4) : call;
   });

@@ -1,9 +1,11 @@
 import { EtcdError } from 'course/kit';
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { chai, describe, expect, it } from 'vitest';
 import { SandboxLostError } from '../boundary/loss-errors.ts';
 import { missingExportError, missingFunctionError } from '../boundary/missing-member.ts';
-import { explainError, PropertyFailure } from './explain-error.ts';
+import { describeRandomInput, explainError, PropertyFailure } from './explain-error.ts';
+import { recordFailedMatchers } from './matchers.ts';
+
+chai.use(recordFailedMatchers);
 
 const fromTest = { fromLearner: false, sawPromise: false };
 const fromLearnerCode = { fromLearner: true, sawPromise: false };
@@ -69,8 +71,8 @@ describe('explaining a failed expectation', () => {
 
   it("reports an expected error that wasn't thrown", () => {
     expect(explain(() => expect(() => 1).toThrow(/compacted/))).toMatchObject({
-      expected: 'an error',
-      received: 'no error was thrown',
+      expected: 'an error whose message matches /compacted/',
+      received: 'no error; the call returned 1',
     });
   });
 
@@ -81,7 +83,7 @@ describe('explaining a failed expectation', () => {
       }).toThrow(EtcdError),
     );
     expect(wrong).toMatchObject({
-      expected: 'an instance of EtcdError',
+      expected: 'an error of the class EtcdError',
       received: 'an error: TypeError: x is not a function',
     });
     const text = explain(() =>
@@ -91,19 +93,32 @@ describe('explaining a failed expectation', () => {
     );
     expect(text).toMatchObject({
       expected: 'an error whose message matches /abc/',
-      received: 'an error: q',
+      received: 'an error: TypeError: q',
     });
   });
 
-  it.each<[string, () => void]>([
-    ['expected 1 to be greater than 2.', () => expect(1).toBeGreaterThan(2)],
-    ['expected [ 1, 2 ] to include 3.', () => expect([1, 2]).toContain(3)],
-    ['expected +0 to be truthy.', () => expect(0).toBeTruthy()],
-    ['expected undefined to be defined.', () => expect(undefined).toBeDefined()],
-    ['expected {} to be an instance of Map.', () => expect({}).toBeInstanceOf(Map)],
-    ['expected [ 1 ] to have a length of 3 but got 1.', () => expect([1]).toHaveLength(3)],
-  ])('keeps the message of a non-equality matcher: %s', (message, expectation) => {
-    expect(explain(expectation).message).toBe(message);
+  const check = (value: unknown) => expect(value, 'Rule 1. Compared: the keys');
+
+  it.each<[string, string, () => void]>([
+    ['less than 5', '7', () => check(7).toBeLessThan(5)],
+    ['at most 3', '7', () => check(7).toBeLessThanOrEqual(3)],
+    ['more than 0', 'undefined', () => check(undefined).toBeGreaterThan(0)],
+    ['a list that contains "a"', '["b"]', () => check(['b']).toContain('a')],
+    [`a list that doesn't contain "a"`, '["a"]', () => check(['a']).not.toContain('a')],
+    ['a string that contains "a"', 'undefined', () => check(undefined).toMatch('a')],
+    ['a string that matches /a/', '"b"', () => check('b').toEqual(expect.stringMatching(/a/))],
+    ['any value', 'undefined', () => check(undefined).toBeDefined()],
+    ['2 items', '1 item: ["a"]', () => check(['a']).toHaveLength(2)],
+    ['one of [2, 3]', '1', () => check(1).toBeOneOf([2, 3])],
+    ['an error of the class Error', 'no error was thrown', () => check(() => {}).toThrow(Error)],
+    ['no error', 'an error: Error: do not look', () => check(fail).not.toThrow()],
+  ])('says that a matcher expects %s', (expected, received, expectation) => {
+    expect(explain(expectation)).toMatchObject({
+      expected,
+      received,
+      message: 'Rule 1.',
+      compared: 'the keys',
+    });
   });
 
   it('explains a negated comparison', () => {
@@ -114,8 +129,8 @@ describe('explaining a failed expectation', () => {
   });
 
   it("strips the colors from vitest's own matchers", () => {
-    const { message } = explain(() => expect(1).toBeOneOf([2, 3]));
-    expect(message).toContain('Expected value to be one of:');
+    const { message } = explain(() => expect(1).toSatisfy(() => false));
+    expect(message).toContain('Expected value to satisfy:');
     expect(message).not.toContain('\u001b');
   });
 });
@@ -187,20 +202,12 @@ describe('explaining an error', () => {
     );
   });
 
-  it("shows a failed property's error and smallest input", () => {
+  it("prints a property's smallest input only if the calls don't show it", () => {
     const failure = new PropertyFailure({ key: 'a' }, new RangeError('no'), 3);
-    expect(explainError(failure, fromLearnerCode).message).toBe(
-      'Your code threw RangeError: no.\nFound with random input. The smallest failing input: { key: "a" }',
+    expect(describeRandomInput(failure, false)).toBe(
+      'Found with random input. The smallest failing input: { key: "a" }',
     );
-  });
-
-  it('points below for a counterexample that has a custom description', () => {
-    const input = { [fc.toStringMethod]: () => 'put(a); drain(0)' };
-    const { message } = explainError(
-      new PropertyFailure(input, new RangeError('no'), 3),
-      fromLearnerCode,
-    );
-    expect(message).toMatch(/^Your code threw RangeError: no\.\n.* is below\.$/);
+    expect(describeRandomInput(failure, true)).toBe('Found with random input.');
   });
 
   it('warns against async code after a promise was returned', () => {

@@ -2,7 +2,7 @@ import { formatAsSentence, SandboxLostError } from '../boundary/loss-errors.ts';
 import { isMissingMemberError } from '../boundary/missing-member.ts';
 import { NonError } from '../boundary/non-error.ts';
 import { describeDifferences, type PrintedDifference } from './difference/describe-differences.ts';
-import { printBriefly } from './print-briefly.ts';
+import { describeMatcher } from './matchers.ts';
 import { printValue } from './print-value.ts';
 import { type CallResult, describeUnusableResult } from './unusable-result.ts';
 
@@ -89,12 +89,11 @@ function explainSafely(error: unknown, context: FailureContext): Explanation {
 }
 
 /**
- * Picks the first case that applies: a failed property, a lost sandbox, a thrown non-error, an
- * error from the learner's code, or a failed assertion. Any other error means that the test
- * couldn't use what the learner's code returned.
+ * Picks the first case that applies: a lost sandbox, a thrown non-error, an error from the
+ * learner's code, or a failed assertion. Any other error means that the test couldn't use what the
+ * learner's code returned.
  */
 function explainByType(error: unknown, context: FailureContext): Explanation {
-  if (error instanceof PropertyFailure) return explainPropertyFailure(error, context);
   if (error instanceof SandboxLostError)
     return {
       ...noValues,
@@ -107,11 +106,15 @@ function explainByType(error: unknown, context: FailureContext): Explanation {
   if (context.fromLearner && error instanceof NonError && error.message.startsWith('a Promise'))
     return { ...noValues, message: promiseWarning };
   if (context.fromLearner) return explainLearnerError(error, context.thrower);
+  const matcher = describeMatcher(error);
+  if (matcher)
+    return extractCompared({ ...noValues, ...matcher, message: toSentence(matcher.message) });
   if (isAssertion(error)) return extractCompared(explainAssertion(error));
+  const { lastResult } = context;
   return {
     ...noValues,
-    received: context.lastResult?.value ?? `${error.name}: ${error.message}`,
-    message: describeUnusableResult(error, context.lastResult, context.suite ?? ''),
+    received: lastResult?.value ?? `${error.name}: ${error.message}`,
+    message: describeUnusableResult(error, lastResult, context.suite ?? ''),
   };
 }
 
@@ -142,16 +145,18 @@ function stripColors(text: string): string {
   return text.replace(/\u001b\[\d+m/g, '');
 }
 
-function explainPropertyFailure(failure: PropertyFailure, context: FailureContext): Explanation {
-  const explanation = explainByType(failure.cause, context);
-  const smallest =
-    failure.description === null ? `: ${printBriefly(failure.counterexample)}` : ' is below.';
-  const randomInputNote = `Found with random input. The smallest failing input${smallest}`;
-  return {
-    ...explanation,
-    message: explanation.message ? `${explanation.message}\n${randomInputNote}` : randomInputNote,
-  };
+/**
+ * Says that a failure was found with random input. The generator's raw value means little to a
+ * learner, so it's only printed if the calls don't show the input, and if it fits in full.
+ */
+export function describeRandomInput({ counterexample }: PropertyFailure, isShown: boolean): string {
+  const input = isShown ? '' : printValue(counterexample, { limit: 2 * maxInputChars });
+  return input && input.length <= maxInputChars
+    ? `Found with random input. The smallest failing input: ${input}`
+    : 'Found with random input.';
 }
+
+const maxInputChars = 160;
 
 /** A suite says what it compares at the end of its message: `Compared: the deleted Pods`. */
 function extractCompared(explanation: Explanation): Explanation {
@@ -160,18 +165,16 @@ function extractCompared(explanation: Explanation): Explanation {
 }
 
 /**
- * Explains a failed `expect`. The kind of matcher is recognized from `operator`, which is chai's
- * own part of the message, such as `expected 3 to be 2`.
+ * Explains a failed test for equality. `operator` is chai's own part of the message, such as
+ * `expected 3 to be 2`.
  */
 function explainAssertion(error: Assertion): Explanation {
   const { message, operator } = splitMessage(stripColors(error.message));
-  if (/\bto (not )?throw\b|^expected error /.test(operator))
-    return explainThrowAssertion(error, operator, message);
   const base = { ...noValues, message: message || toSentence(operator) };
   if (!('expected' in error && 'actual' in error)) return base;
   if (error.expected === undefined && !/ undefined\b/.test(operator))
     return { ...base, received: printValue(error.actual, printOptions) };
-  const compared = { ...base, message: message || describeComparison(operator) };
+  const compared = { ...base, message };
   if (!/ (not to|to not) /.test(operator))
     return { ...compared, ...describeBothValues(error, operator) };
   const expected = `anything but ${printValue(error.expected, printOptions)}`;
@@ -179,17 +182,15 @@ function explainAssertion(error: Assertion): Explanation {
 }
 
 /**
- * Prints both values, and their differences if they should be equal. `assertionText` is chai's own
- * message, such as `expected 3 to be 2`.
+ * Prints both values, and their differences. `assertionText` is chai's own message, such as
+ * `expected 3 to be 2`.
  */
 function describeBothValues(
   { expected, actual }: Assertion,
   assertionText: string,
 ): Partial<Explanation> {
   const isPartial = /\bto match object /.test(assertionText);
-  const differences = nonEqualityPattern.test(assertionText)
-    ? []
-    : describeDifferences(expected, actual, isPartial);
+  const differences = describeDifferences(expected, actual, isPartial);
   // Aligned printing omits a field that is undefined in one value and missing in the other. Skip it
   // if that is the difference.
   const isUnsetField = differences.some((each) => [each.expected, each.received].every(isUnset));
@@ -204,37 +205,6 @@ function describeBothValues(
 
 function isUnset(printed: string | null): boolean {
   return printed === null || printed === 'undefined';
-}
-
-/**
- * Returns the matcher's own sentence, except for equality checks, where the two values speak for
- * themselves.
- */
-function describeComparison(operator: string): string {
-  return nonEqualityPattern.test(operator) ? toSentence(operator) : '';
-}
-
-const nonEqualityPattern =
-  /\bto (not )?(be (greater|less|close|defined|truthy|falsy|nullish|NaN|type of|an instance)|include|contain|match \/|have a length|deep equally contain|deeply contain)/;
-
-function explainThrowAssertion(error: Assertion, operator: string, message: string): Explanation {
-  const negated = /\bto not throw\b|\bnot to throw\b/.test(operator);
-  const threw =
-    error.actual instanceof Error ? `${error.actual.name}: ${error.actual.message}` : error.actual;
-  const nothingThrown = threw === undefined || threw === null || typeof threw === 'function';
-  return {
-    expected: negated ? 'no error' : describeThrown(error.expected),
-    received: nothingThrown ? 'no error was thrown' : describeThrown(threw),
-    message,
-    timedOut: false,
-  };
-}
-
-function describeThrown(value: unknown): string {
-  if (value instanceof RegExp) return `an error whose message matches ${value}`;
-  if (value === undefined || value === null) return 'an error';
-  if (typeof value === 'function') return `an instance of ${value.name}`;
-  return typeof value === 'string' ? `an error: ${value}` : printValue(value, printOptions);
 }
 
 /** Splits the suite's custom message from chai's: `no new revision: expected 3 to be 2`. */

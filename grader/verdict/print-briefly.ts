@@ -27,6 +27,9 @@ const encodedPrefixChars = 16;
 const maxPathChars = 20;
 /** Read this many times more than will be shown, because similar items get merged. */
 const readAheadFactor = 4;
+/** A list below the depth limit still shows this many items, if they contain highlights. */
+const maxHighlightedItems = 2;
+const maxSearchedValues = 2000;
 
 interface AbbreviateOptions {
   readonly highlights: Highlights;
@@ -131,9 +134,11 @@ class Abbreviator {
     holder: string,
     [open, close]: readonly [string, string],
   ): Doc {
-    if (items.length > 0 && depth >= this.depth)
+    const isDeep = items.length > 0 && depth >= this.depth;
+    if (isDeep && !this.hasFewHighlights(items))
       return `${open}${formatItemCount(items.length)}${close}`;
-    const distinct = this.showsAll || items.length < 4 ? null : findDistinctItems(items);
+    const showsEach = !isDeep && (this.showsAll || items.length < 4);
+    const distinct = showsEach ? null : findDistinctItems(isDeep ? [] : items);
     const shown: Doc[] = [];
     let omitted = 0;
     const flushOmitted = () => {
@@ -150,6 +155,14 @@ class Abbreviator {
     }
     flushOmitted();
     return { open, parts: compactItems(shown), close, isList: true };
+  }
+
+  /** Returns whether a few items stand out. The last attempt has no room even for those. */
+  private hasFewHighlights(items: readonly unknown[]): boolean {
+    if (this.depth === depthLimits.at(-1)) return false;
+    const budget = { left: maxSearchedValues };
+    const { length } = items.filter((item) => this.containsHighlight(item, budget));
+    return length > 0 && length <= maxHighlightedItems;
   }
 
   private printMap(value: ReadonlyMap<unknown, unknown>, depth: number): Doc {
@@ -208,7 +221,7 @@ class Abbreviator {
    * Returns whether the value contains a highlight. Only the start of a very large value is
    * searched.
    */
-  private containsHighlight(value: unknown, budget = { left: 2000 }): boolean {
+  private containsHighlight(value: unknown, budget = { left: maxSearchedValues }): boolean {
     if (this.highlights.size === 0 || --budget.left < 0) return false;
     if (typeof value !== 'object' || value === null)
       return typeof value !== 'boolean' && this.highlights.has(JSON.stringify(value) ?? '');

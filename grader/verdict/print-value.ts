@@ -167,12 +167,24 @@ export function printSpecialObject(value: object): string | null {
   return printMatcher(value);
 }
 
+const matcherPhrases: Readonly<Record<string, string>> = {
+  ArrayContaining: 'a list that contains all of',
+  ObjectContaining: 'an object with',
+  StringContaining: 'a string that contains',
+  StringMatching: 'a string that matches',
+};
+
 /**
  * Prints one of vitest's asymmetric matchers, such as expect.any(Number). Returns null for anything
  * else, including a learner's lookalike.
  */
 function printMatcher(value: object): string | null {
   if (!('asymmetricMatch' in value) || typeof value.asymmetricMatch !== 'function') return null;
+  const { sample } = value as { sample?: unknown };
+  if (String(value) === 'Any') return `any ${(sample as () => void).name.toLowerCase()}`;
+  if (String(value) === 'StringMatching' && String(sample) === String(/\S/)) return 'any text';
+  const phrase = matcherPhrases[String(value)];
+  if (phrase) return `${phrase} ${printValue(sample)}`;
   const described = (value as { toAsymmetricMatcher?: () => string }).toAsymmetricMatcher?.();
   return described ?? String(value);
 }

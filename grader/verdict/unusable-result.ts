@@ -50,8 +50,17 @@ function getAccessedPath({ message, stack }: Error, suite: string): string[] {
   if (called) return called.split('.').slice(1);
   const [, read] = /^Cannot read properties of \w+ \(reading '(.+)'\)$/.exec(message) ?? [];
   if (!read) return [];
-  const [, line, column] = /suite\.test\.js:(\d+):(\d+)/.exec(stack ?? '') ?? [];
-  const before = suite.split('\n')[Number(line) - 1]?.slice(0, Number(column) - 1) ?? '';
+  const before = readSourceBefore(stack, suite);
   const [, chain = ''] = /[\w$]+((?:\??\.[\w$]+)*)\??\.$/.exec(before.slice(-200)) ?? [];
   return [...chain.split(/\??\./).filter(Boolean), read];
 }
+
+/** Returns the last few lines of the suite's code, up to the position at which it threw. */
+export function readSourceBefore(stack: string | undefined, suite: string): string {
+  const [, line, column] = /suite\.test\.js:(\d+):(\d+)/.exec(stack ?? '') ?? [];
+  const lines = suite.split('\n', Number(line)).slice(-maxStatementLines);
+  const last = lines.pop()?.slice(0, Number(column) - 1) ?? '';
+  return [...lines, last].join('\n');
+}
+
+const maxStatementLines = 12;

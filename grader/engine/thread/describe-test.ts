@@ -1,6 +1,9 @@
-import { explainError, PropertyFailure } from '../../verdict/explain-error.ts';
+import { describeRandomInput, explainError, PropertyFailure } from '../../verdict/explain-error.ts';
+import { getSubject } from '../../verdict/matchers.ts';
+import { readSourceBefore } from '../../verdict/unusable-result.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
 import { getFailureFocus } from './failure-focus.ts';
+import { nameCompared } from './name-compared.ts';
 import type { RawTest } from './raw-run.ts';
 import { getLastReplay } from './replay.ts';
 import type { Test } from './runner/group.ts';
@@ -31,32 +34,42 @@ export function describePass(test: Test, printed: string): RawTest {
  */
 export function describeFailure(
   error: unknown,
+  testName: string,
   { session, suite, trace }: Pick<SuiteRunOptions, 'session' | 'suite' | 'trace'>,
 ): FailureDetails {
   const cause = error instanceof PropertyFailure ? error.cause : error;
   const stack = session.stackOf(cause) ?? null;
   const attached = takeAttached();
   const fromLearner = stack !== null;
-  const explanation = explainError(error, {
+  const explanation = explainError(cause, {
     fromLearner,
     thrower: fromLearner ? session.log.findThrower(cause as Error) : undefined,
-    lastResult: session.log.readLastResult(),
+    get lastResult() {
+      return session.log.readLastResult();
+    },
     suite: suite.code,
     sawPromise: session.sawPromise,
   });
   const counterexample = getCounterexampleText(error);
+  const focus = getFailureFocus(cause, explanation, testName);
+  // An attachment may call the learner's code, so the log is read first.
+  const calls = session.log.expandCalls(focus);
+  const described = counterexample?.split('\n') ?? readAttachment(attached.calls);
+  const readSource = () => readSourceBefore((cause as Error).stack, suite.code);
+  const subject = fromLearner ? undefined : getSubject(cause);
+  const compared =
+    explanation.compared ?? (subject && nameCompared(subject.value, calls, readSource, described));
+  const showsInput =
+    described !== undefined || (calls.length > 0 && !calls.some(({ batch }) => batch));
+  const inputNote = error instanceof PropertyFailure && describeRandomInput(error, showsInput);
   return {
     status: explanation.timedOut ? 'timed-out' : 'failed',
-    did:
-      counterexample === null
-        ? (readAttachment(attached.calls) ??
-          session.log.read(getFailureFocus(cause, explanation.differences)))
-        : counterexample.split('\n'),
-    ...(explanation.compared && { compared: explanation.compared }),
+    did: described ?? session.log.read(focus, calls),
+    ...(compared && { compared }),
     expected: explanation.expected,
     received: explanation.received,
     ...(explanation.differences && { differences: explanation.differences }),
-    message: explanation.message,
+    message: [explanation.message, inputNote].filter(Boolean).join('\n'),
     stack: stack ?? session.stackOf((cause as Error | undefined)?.cause) ?? null,
     output: session.printed,
     random: takeSeedAsked() || error instanceof PropertyFailure,

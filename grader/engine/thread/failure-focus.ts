@@ -1,4 +1,6 @@
 import type { FailureFocus } from '../../boundary/logged-call.ts';
+import type { Explanation } from '../../verdict/explain-error.ts';
+import { getSubject } from '../../verdict/matchers.ts';
 import type { Difference } from '../../verdict/record.ts';
 
 /**
@@ -7,11 +9,14 @@ import type { Difference } from '../../verdict/record.ts';
  */
 export function getFailureFocus(
   error: unknown,
-  differences: readonly Difference[] = [],
+  { differences = [], message }: Explanation,
+  testName: string,
 ): FailureFocus {
   const { expected, actual } = (error ?? {}) as { expected?: unknown; actual?: unknown };
+  const mentionedFields = `${testName} ${message}`.match(/\b[a-z]+[A-Z]\w+/g) ?? [];
   return {
-    highlights: new Set(differences.flatMap(getSearchTerms)),
+    subject: getSubject(error)?.value,
+    highlights: new Set([...differences.flatMap(getSearchTerms), ...mentionedFields]),
     ...(differences.length > 0 && { compared: { expected, actual } }),
     getWrongIndexes: (size) => {
       if (!Array.isArray(actual) || actual.length !== size) return [];
@@ -22,15 +27,19 @@ export function getFailureFocus(
 }
 
 /**
- * Returns the search terms for a difference: the field name, plus each string of two or more
- * characters and each API object name in its values, quoted as they are printed.
+ * Returns the search terms for a difference: the field name, plus each string and each API object
+ * name in its values, quoted as they are printed.
  */
 function getSearchTerms({ at, expected, received }: Difference): string[] {
   const [name] = /[A-Za-z_$][\w$]*$/.exec(at) ?? [];
-  const strings: string[] = `${expected} ${received}`.match(/"(?:[^"\\]|\\.){2,}"/g) ?? [];
+  const strings: string[] = `${expected} ${received}`.match(/"(?:[^"\\]|\\.)*"/g) ?? [];
   const objects = `${expected} ${received}`.matchAll(
     /\b(?:[A-Z]\w+|object) (?:[\w.-]+\/)?([\w.:-]+)/g,
   );
   strings.push(...[...objects].map(([, objectName]) => `"${objectName}"`));
-  return [...(name ? [name] : []), ...strings, ...(received === 'undefined' ? [received] : [])];
+  return [
+    ...(name ? [name] : []),
+    ...strings.filter((text) => text !== '""'),
+    ...(received === 'undefined' ? [received] : []),
+  ];
 }

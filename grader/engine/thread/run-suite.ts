@@ -116,7 +116,7 @@ class SuiteRun implements RunListener {
       this.stopWith(abort.problem);
       return;
     }
-    const failure = describeFailure(error, this.options);
+    const failure = describeFailure(error, tests[0]?.name ?? '', this.options);
     for (const test of tests) {
       this.results.set(test, { ...describeNotRun(test), ...failure });
       this.awaitedFailures?.delete(test.id);

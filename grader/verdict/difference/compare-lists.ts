@@ -29,7 +29,7 @@ export function* compareLists(
   const expectedMiddle = expected.slice(prefixLength, expected.length - suffixLength);
   const receivedMiddle = received.slice(prefixLength, received.length - suffixLength);
   if (isReordered(expectedMiddle, receivedMiddle, isSame)) {
-    yield describeReordering(at, expected, received);
+    yield describeReordering(at, expected, received, prefixLength);
     return;
   }
   let [expectedIndex, receivedIndex] = [prefixLength, prefixLength];

@@ -1,7 +1,7 @@
 import { isRecord, printValue } from '../print-value.ts';
 import { appendKey, type Difference } from './difference.ts';
 
-/** An array that prints longer than this is represented by one field of each item. */
+/** An array that prints longer than this is represented by one field of each item, or one item. */
 const maxListChars = 200;
 /** The number of the first item's fields to try. */
 const maxFieldsTried = 500;
@@ -11,9 +11,14 @@ export function describeReordering(
   at: string,
   expected: readonly unknown[],
   received: readonly unknown[],
+  firstMoved: number,
 ): Difference {
   const order = at ? `the order of ${at}` : 'the order';
   const field = isLong(received) ? findDistinguishingField(received) : undefined;
+  if (!field && isLong(received)) {
+    const where = `${order} (item [${firstMoved}])`;
+    return { at: where, expected: expected[firstMoved], received: received[firstMoved] };
+  }
   const read = (item: unknown) => (field ? readField(item, field) : item);
   const [expectedKeys, receivedKeys] = [expected.map(read), received.map(read)];
   // A matcher such as expect.any(Object) doesn't have the field.

@@ -42,7 +42,7 @@ export function failureMarkup(
   const rules = mostRelevant.map(({ number, text, translation }) =>
     row(t('Rule {number}', { number }), inlineCodeMarkup(translation ?? text)),
   );
-  const calls = chooseCalls(test.did).map((call) =>
+  const calls = chooseCalls(test).map((call) =>
     typeof call === 'number' ? t('… {count} more in the trace', { count: call }) : call,
   );
   const hasHints = getGroupHints(options.text, test.group).length > 0;

@@ -10,6 +10,7 @@ import {
   JestExtend,
   setState,
 } from '@vitest/expect';
+import { recordFailedMatchers } from '../../../verdict/matchers.ts';
 
 type Globals = Record<symbol, unknown>;
 
@@ -35,6 +36,7 @@ export function createSuiteExpect(): ExpectStatic {
     configurable: true,
   });
   expect.extend(customMatchers);
+  chai.use(recordFailedMatchers);
   setState(
     { assertionCalls: 0, isExpectingAssertions: false, expectedAssertionsNumber: null },
     expect,
