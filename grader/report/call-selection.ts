@@ -44,6 +44,16 @@ export class CallSelection {
       if (this.chosen.has(i)) this.attempt(this.getLimit(share), i, this.calls[i]);
   }
 
+  /** Adds the calls that take no more room than the count that would replace them. */
+  fillGaps(indexes: readonly number[]): void {
+    const isBetweenChosen = (i: number) =>
+      [i - 1, i + 1].every((each) => this.chosen.has(each) || !(each in this.calls));
+    for (const i of indexes.filter(isBetweenChosen)) {
+      this.add([i], 0);
+      this.expand([i], 0);
+    }
+  }
+
   toEntries(): CallEntry[] {
     const entries = this.calls.map((call, i) =>
       gapPattern.test(call) ? call : (this.chosen.get(i) ?? countCalls(call)),

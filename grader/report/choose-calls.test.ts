@@ -36,7 +36,7 @@ it("drops long results before it drops the test's earlier calls", () => {
     'drain(1)',
     nested,
   ];
-  expect(choose(calls)).toEqual([
+  expect(choose(calls, 12)).toEqual([
     'watch("a") -> 1',
     `drain(1) -> [${long}]`,
     '  your code called store.changes(2) -> ...',

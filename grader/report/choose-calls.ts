@@ -82,12 +82,11 @@ export function chooseCalls(
   if (setup.length === 0) selection.expand(after);
   selection.add(earlier);
   selection.expand([failing]);
-  // A short call takes no more room than the count that would replace it.
-  for (const i of latestFirst) selection.add([i], 0);
   selection.add(latestFirst);
   selection.expand([...earlier, ...latestFirst]);
   if (canScroll && !after.includes(throws[0]!))
     for (const i of described.slice(0, defaultRows)) selection.require(i, did[i]!);
+  selection.fillGaps(latestFirst);
   return selection.toEntries();
 }
 

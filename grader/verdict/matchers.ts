@@ -29,8 +29,7 @@ const expectations: Readonly<Record<string, (argument: unknown, subject: unknown
   toBeTypeOf: (type) => `a value of type ${type}`,
   toBeInstanceOf: (type) => `an instance of ${(type as () => void).name}`,
   toBeOneOf: (values) => `one of ${print(values)}`,
-  toContain: (item, subject) =>
-    `${typeof subject === 'string' ? 'a string' : 'a list'} that contains ${print(item)}`,
+  toContain: (item, subject) => `${describeContainer(subject)} that contains ${print(item)}`,
   toContainEqual: (item) => `a list that contains ${print(item)}`,
   toHaveLength: formatLength,
   toMatch: (pattern) => `a string that ${describePattern(pattern)}`,
@@ -106,6 +105,11 @@ function describeReceived({ name, subject, outcome }: MatcherCall): string {
   return name === 'toHaveLength' && (Array.isArray(subject) || typeof subject === 'string')
     ? `${formatLength(subject.length, subject)}: ${print(subject)}`
     : print(subject);
+}
+
+function describeContainer(subject: unknown): string {
+  if (typeof subject === 'string') return 'a string';
+  return Array.isArray(subject) ? 'a list' : 'a value';
 }
 
 function formatLength(length: unknown, subject: unknown): string {

@@ -22,7 +22,7 @@ describe('printValue', () => {
     [/a+/g, '/a+/g'],
     [function named() {}, 'function named'],
     [new Opaque('a symbol'), 'a symbol'],
-    [expect.any(Number), 'Any<Number>'],
+    [expect.any(Number), 'any number'],
   ])('prints %s', (value, printed) => {
     expect(printValue(value)).toBe(printed);
   });

@@ -40,7 +40,7 @@ describe('fields', () => {
   it('accepts a matching matcher, and finds the wrong field in objectContaining', () => {
     const expected = { id: expect.any(String), at: expect.objectContaining({ x: 1, y: 2 }) };
     expect(diff(expected, { id: 'u1', at: { x: 1, y: 3, z: 4 } })).toEqual(['at.y: 2 | 3']);
-    expect(diff({ id: expect.any(String) }, { id: 1 })).toEqual(['id: Any<String> | 1']);
+    expect(diff({ id: expect.any(String) }, { id: 1 })).toEqual(['id: any string | 1']);
   });
 
   it('compares maps and sets by their entries', () => {

@@ -76,8 +76,8 @@ it("shows a failure's step, rule, note, values and last calls, in that order", (
     '    note      one key.',
     '    expected  1',
     '    received  0',
-    '    calls     … 3 earlier calls; press t to see all',
-    '              store.put("c")',
+    '    calls     store.put("a")',
+    '              … 2 more calls; press t to see all',
     '              store.delete("a") -> 0',
   ]);
 });
