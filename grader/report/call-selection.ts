@@ -110,7 +110,7 @@ function shorten(call: string): string {
 /** Reduces a call whose arguments span several lines to one: `client.update("pods", ...)`. */
 function omitArguments(call: string): string {
   const [, start, first] = /^(.*?\((?!\)))("[^"\n]*",)?.*\n/.exec(call) ?? [];
-  const [ending = ''] = / -> (threw |\.\.\.).*/.exec(call) ?? [];
+  const [ending = ''] = /(?<=\)) -> .*/.exec(call) ?? [];
   return start ? `${start}${first ? `${first} ` : ''}...)${ending}` : call;
 }
 

@@ -69,8 +69,10 @@ export function chooseCalls(
   selection.require(failing, test.received ? omitResult(did[failing]!) : did[failing]!);
   if (after.includes(throws[0]!)) selection.require(throws[0]!);
   selection.add(throws.slice(0, maxPreferredCalls));
-  // Otherwise the received value already shows the result.
-  if (!test.compared?.startsWith('the result of')) selection.expand([failing], resultShare);
+  selection.add(after.filter((i) => /^ +meanwhile /.test(did[i]!)));
+  // The result can wait if the received value shows it, or if callbacks need the room.
+  if (!test.compared?.startsWith('the result of') && described.length === after.length)
+    selection.expand([failing], resultShare);
   selection.add(described.slice(0, 1));
   for (const i of related) selection.add([i]);
   selection.add(setup.filter((i) => !propertyReadPattern.test(did[i]!)).slice(0, 1));
