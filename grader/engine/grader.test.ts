@@ -326,14 +326,10 @@ describe('code that never returns', () => {
     const get = 'const note = this.notes.get(key);';
     const record = await gradeAlone(referenceWith(get, `if (this.rev > 2) for (;;);\n${get}`));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
-    expect(map).toMatchObject({
-      status: 'timed-out',
-      did: [
-        'new Notebook()',
-        expect.stringMatching(/^notebook\.write: \d+ calls in a row$/),
-        expect.stringMatching(/^notebook\.read\("[abc]"\)$/),
-      ],
-    });
+    expect(map?.status).toBe('timed-out');
+    expect(map?.did.join('\n')).toMatch(
+      /^new Notebook\(\)\nnotebook\.write.*\nnotebook\.read\("[abc]"\)$/s,
+    );
   });
 
   it('ends the grading after losing three sandboxes', async () => {

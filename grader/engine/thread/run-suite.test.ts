@@ -8,7 +8,13 @@ import { createSuiteRequire } from './suite-require.ts';
 /** Creates a fake session that does nothing. */
 function createFakeSession(): Session {
   const noop = () => undefined;
-  const log = { read: () => [], readAll: () => [], readLastResult: noop, findThrower: noop };
+  const log = {
+    read: () => [],
+    readAll: () => [],
+    expandCalls: () => [],
+    readLastResult: noop,
+    findThrower: noop,
+  };
   const session = { log, losses: 0, printed: '', open() {}, startTest() {}, stackOf() {} };
   return session as unknown as Session;
 }
