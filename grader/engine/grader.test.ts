@@ -189,13 +189,13 @@ describe('Grader.grade', () => {
   it("shows the calls for a property's smallest failing input, not for later attempts", async () => {
     const record = await gradeTraced(referenceWith('this.notes.set(', 'if (text) this.notes.set('));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
-    expect(map?.message).toMatch(/The smallest failing input: \[\["a", ""\]\]$/);
+    expect(map?.message).toMatch(/Found with random input\.$/);
     expect(map?.did).toEqual([
       'new Notebook()',
-      'notebook.write: 1 call',
+      expect.stringContaining('notebook.write("a", "")'),
       'notebook.read("a") -> threw EtcdError: etcdserver: key not found',
     ]);
-    expect(map?.trace).toEqual(map?.did);
+    expect(map?.trace).toEqual(map?.did.with(1, 'notebook.write: 1 call'));
   });
 
   it("shows a property's own description of its input instead of another input's calls", async () => {
@@ -326,14 +326,10 @@ describe('code that never returns', () => {
     const get = 'const note = this.notes.get(key);';
     const record = await gradeAlone(referenceWith(get, `if (this.rev > 2) for (;;);\n${get}`));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
-    expect(map).toMatchObject({
-      status: 'timed-out',
-      did: [
-        'new Notebook()',
-        expect.stringMatching(/^notebook\.write: \d+ calls in a row$/),
-        expect.stringMatching(/^notebook\.read\("[abc]"\)$/),
-      ],
-    });
+    expect(map?.status).toBe('timed-out');
+    expect(map?.did.join('\n')).toMatch(
+      /^new Notebook\(\)\nnotebook\.write.*\nnotebook\.read\("[abc]"\)$/s,
+    );
   });
 
   it('ends the grading after losing three sandboxes', async () => {

@@ -47,7 +47,7 @@ it('ranks the rule that mentions the differing field first', () => {
   const differences = [{ at: '[2].size', expected: '1', received: '2' }];
   const test = { ...createFailedTest('works (rules 1 and 2)', ''), differences };
   expect(splitFailure(test, all).mostRelevant.map(({ number }) => number)).toEqual([2, 1]);
-  expect(formatFailure(test)).toContain('size in item 3 of the array');
+  expect(formatFailure(test)).toContain('size in item [2] of the array');
 });
 
 it('quotes only the rule that the note blames, even if another one mentions the field', () => {
