@@ -5,7 +5,7 @@ import { formatRuleNumbers, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
 import { type FailureParts, splitFailure } from './failure-parts.ts';
 import { addLineNumbers } from './line-numbers.ts';
-import { mergeDifferences } from './merge-differences.ts';
+import { summarizeDifferences } from './summarize-differences.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { withReadablePath } from './readable-path.ts';
 import { translateStepTitle } from './step-title.ts';
@@ -118,10 +118,12 @@ function summaryBlocks(
   style: Style,
 ): string[][] {
   const { paint, fold, rowsEach } = style;
-  const differences = (test.differences ?? []).map(withReadablePath);
+  const differences = fold
+    ? summarizeDifferences(test)
+    : (test.differences ?? []).map(withReadablePath);
   const prose = (text: string): string[] => (fold ? wrapProse(text) : indent(text));
   const printed = fold && test.output ? test.output.trimEnd().split('\n') : [];
-  const fullValues = getFullValues(test).flatMap(([label, value, tone]) =>
+  const fullValues = getFullValues(test, differences).flatMap(([label, value, tone]) =>
     valueLines(label, value, tone, style),
   );
   const heading = [
@@ -137,9 +139,7 @@ function summaryBlocks(
     ...(parts.rules.length > 0 ? [heading, note] : [[...heading, ...note]]),
     [
       ...comparedLines(test),
-      ...(differences.length > 0
-        ? differenceLines(fold ? mergeDifferences(differences) : differences, style)
-        : fullValues),
+      ...(differences.length > 0 ? differenceLines(differences, style) : fullValues),
     ],
     locationLines(test, style),
     fold || differences.length === 0 ? [] : fullValues,
@@ -227,9 +227,8 @@ export function isReceivedInMessage({ message, received }: TestResult): boolean 
  * Returns the full expected and received values, unless the differences or the message already show
  * them.
  */
-function getFullValues(test: TestResult): LabeledValue[] {
-  const { expected, received, differences = [] } = test;
-  const [first] = differences;
+function getFullValues(test: TestResult, [first]: readonly Difference[]): LabeledValue[] {
+  const { expected, received } = test;
   if (first?.at === '' && first.expected === expected && first.received === received) return [];
   const [expectedLabel, receivedLabel] = first
     ? [t('expected, in full'), t('received, in full')]
@@ -255,7 +254,7 @@ const labelWidth = 10;
 
 function callRows(test: TestResult, maxRows: number): string[] {
   const width = columns - 4;
-  const rows = chooseCalls(test.did).flatMap((call) =>
+  const rows = chooseCalls(test, { maxRows, width }).flatMap((call) =>
     typeof call === 'number' ? wording.moreCalls(call) : wrapValueLines(call, width),
   );
   return truncate(rows, maxRows);

@@ -1,3 +1,4 @@
+import { findFailingCall } from '../../report/choose-calls.ts';
 import {
   type Declarations,
   isEdited,
@@ -38,9 +39,9 @@ export function markRootCause(tests: readonly RawTest[], solution: Solution): re
   return tests.map((test) => (test === root ? { ...test, isRootCause: true } : test));
 }
 
-/** Returns what the test called last, such as `podRequest` or `controller.sync`. */
+/** Returns the failing call's function, such as `podRequest` or `controller.sync`. */
 function getCallee({ did }: RawTest): string {
-  return did.flatMap((call) => /^([\w$.]+)\(/.exec(call)?.[1] ?? []).at(-1) ?? '';
+  return /^([\w$.]+)\(/.exec(did[findFailingCall(did)] ?? '')?.[1] ?? '';
 }
 
 /** Returns a function's own name, or the name of a method's class. */

@@ -1,9 +1,8 @@
 import {
   type Difference,
   isReceivedInMessage,
-  mergeDifferences,
+  summarizeDifferences,
   type TestResult,
-  withReadablePath,
 } from '../../../grader/index.ts';
 import { compareSpans, maxDifferences } from '../../../presenter/index.ts';
 import { type Line, type Markup, markup } from '../../../text/index.ts';
@@ -15,7 +14,7 @@ const maxComparedLength = 1000;
 /** Renders where a test's expected and received values differ, and both in full on request. */
 export function valuesMarkup(test: TestResult): Markup {
   const full = pairMarkup(test.expected, isReceivedInMessage(test) ? null : test.received);
-  const differences = mergeDifferences((test.differences ?? []).map(withReadablePath));
+  const differences = summarizeDifferences(test);
   const [first] = differences;
   if (!first || (first.expected === test.expected && first.received === test.received)) return full;
   return markup`${differences.slice(0, maxDifferences).map(differenceMarkup)}

@@ -1,9 +1,4 @@
-import {
-  isReceivedInMessage,
-  mergeDifferences,
-  withReadablePath,
-  wording,
-} from '../../../../../grader/index.ts';
+import { isReceivedInMessage, summarizeDifferences, wording } from '../../../../../grader/index.ts';
 import { compareLines, compareSpans, maxDifferences } from '../../../../../presenter/index.ts';
 import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
 import { t } from '../../../../../text/messages.ts';
@@ -32,7 +27,7 @@ type ValueRenderer = (maxRows: number, maxShown?: number) => Line[];
  * result is a function, because the caller tries several heights to find one that fits.
  */
 export function createValueRenderer(test: TestResult, width: number): ValueRenderer {
-  const differences = mergeDifferences((test.differences ?? []).map(withReadablePath));
+  const differences = summarizeDifferences(test);
   if (differences.length === 0) return createFullValueRenderer(test, width);
   const renderers = differences
     .slice(0, maxDifferences)
@@ -73,7 +68,7 @@ function createDifferenceRenderer({ at, expected, received }: Difference, width:
 
 /** Renders both values in full, unless the failure already shows them completely. */
 export function fullValueRows(test: TestResult, width: number): Line[] {
-  const [first] = test.differences ?? [];
+  const [first] = summarizeDifferences(test);
   const isPartial = first && (first.expected !== test.expected || first.received !== test.received);
   const rows = createFullValueRenderer(test, width)(Infinity);
   return isPartial || rows.length > minValueRows ? rows : [];
