@@ -8,20 +8,35 @@ export function testController(): void {
     const harness = new AutoscalerHarness(HorizontalPodAutoscalerController, 1);
     harness.load = 1900;
     harness.sync();
-    expect(harness.replicas, '190 / 50 for 1 Pod').toBe(4);
+    expect(
+      harness.replicas,
+      "Rules 1 and 13: One Pod is at 190%, and the target is 50%. Compared: the Deployment's replicas",
+    ).toBe(4);
     harness.runForMinutes(1);
-    expect(harness.replicas, '47 / 50 for 4 Pods').toBe(4);
+    expect(
+      harness.replicas,
+      "Rule 2: Four Pods are at 47%, and the target is 50%. Compared: the Deployment's replicas",
+    ).toBe(4);
     harness.load = 100;
     harness.runForMinutes(4);
-    expect(harness.replicas, '4 Pods were needed 4 minutes ago').toBe(4);
+    expect(
+      harness.replicas,
+      "Rule 10: Four Pods were wanted 4 minutes ago, and the window is 5 minutes. Compared: the Deployment's replicas",
+    ).toBe(4);
     harness.runForMinutes(2);
-    expect(harness.replicas, '4 Pods were needed 6 minutes ago').toBe(1);
+    expect(
+      harness.replicas,
+      "Rule 10: One Pod has been enough for 6 minutes, and the window is 5 minutes. Compared: the Deployment's replicas",
+    ).toBe(1);
   });
 
   it('changes nothing without metrics', () => {
     const harness = new AutoscalerHarness(HorizontalPodAutoscalerController, 3);
     harness.load = undefined;
     harness.runForMinutes(10);
-    expect(harness.replicas).toBe(3);
+    expect(
+      harness.replicas,
+      "Rules 4 and 9: None of the 3 Pods has metrics. Compared: the Deployment's replicas",
+    ).toBe(3);
   });
 }

@@ -6,6 +6,7 @@ import { replicasForMetric } from '#exercise/addons/horizontal-pod-autoscaler';
 import { oneOf } from '#lifelike';
 import * as reference from '#reference/addons/horizontal-pod-autoscaler';
 import { callAll } from '#suite';
+import { describeRatios } from '../describe-ratios.ts';
 
 /** The arguments of `replicasForMetric`. */
 type Case = readonly [current: number, pods: readonly PodLoad[], target: LoadTarget];
@@ -41,9 +42,12 @@ export function testRandomLoads(): void {
   it('handles random sets of Pods', () => {
     const property = fc.property(casesOf(anyCase, 60), (cases) => {
       const results = callAll(cases.map((args) => ({ on: replicasForMetric, args })));
-      for (const [i, testCase] of cases.entries())
-        if (!isRoundingSensitive(testCase))
-          expect(results[i], 'rules 4 to 7').toBe(reference.replicasForMetric(...testCase));
+      for (const [i, testCase] of cases.entries()) {
+        const expected = reference.replicasForMetric(...testCase);
+        if (Object.is(results[i], expected) || isRoundingSensitive(testCase)) continue;
+        const [, pods, target] = testCase;
+        expect(results[i], `Rules 7, 5 and 6: ${describeRatios(pods, target)}`).toBe(expected);
+      }
     });
     fc.assert(property, { numRuns: 1 });
   });

@@ -5,6 +5,7 @@ import { ScaleDownWindow } from '#exercise/addons/horizontal-pod-autoscaler';
 import { oneOf } from '#lifelike';
 import * as reference from '#reference/addons/horizontal-pod-autoscaler';
 import { attachCalls, type BatchStep, callAll } from '#suite';
+import { expectHighest } from '../expect-highest.ts';
 import { minute } from '../objects.ts';
 
 const windowMs = 5 * minute;
@@ -33,9 +34,11 @@ export function testRandomRecommendations(): void {
   it('handles random recommendations at random times', () => {
     const property = fc.property(casesOf(anyHistory, 30), (histories) => {
       for (const [i, results] of replayHistories(histories).entries()) {
-        const model = new reference.ScaleDownWindow(histories[i]!.current, histories[i]!.start);
-        const expected = toCalls(histories[i]!).map((args) => model.highest(...args));
-        expect(results, 'rules 10 and 11: the result of each call to highest').toEqual(expected);
+        const { current, start } = histories[i]!;
+        const model = new reference.ScaleDownWindow(current, start);
+        const calls = toCalls(histories[i]!);
+        const expected = calls.map((args) => model.highest(...args));
+        expectHighest([current, start], calls, results, expected);
       }
     });
     fc.assert(property, { numRuns: 1 });
@@ -58,7 +61,10 @@ export function testRandomRecommendations(): void {
     recommend(2, ...Array.from({ length: 500 }, (_, i) => 10 * minute + i * 15_000));
     reads = 0;
     recommend(2, 140 * minute);
-    expect(reads, 'rule 10: how many times the last call reads the 8 from two hours ago').toBe(0);
+    expect(
+      reads,
+      "Rule 10: The 8 expired two hours ago, but your window still holds it. Compared: how often the last call read that entry's time",
+    ).toBe(0);
   });
 }
 

@@ -1,22 +1,32 @@
 import { expect, it } from 'vitest';
 import { ScaleDownWindow } from '#exercise/addons/horizontal-pod-autoscaler';
 import { callAll } from '#suite';
+import { expectHighest, type Recommendation, type Start } from '../expect-highest.ts';
 import { minute } from '../objects.ts';
 
-/**
- * Feeds `[wanted, now]` recommendations to a new five-minute window and returns the result of each
- * call.
- */
-function stabilize(
-  current: number,
-  ...calls: (readonly [wanted: number, now: number])[]
-): unknown[] {
-  const steps = calls.map(([wanted, now]) => ({
-    on: 0,
-    method: 'highest',
-    args: [wanted, now, 5 * minute],
-  }));
-  return callAll([{ new: ScaleDownWindow, args: [current, 0] }, ...steps]).slice(1);
+/** A call to `highest` and its expected result. The window defaults to five minutes. */
+interface Step {
+  readonly wanted: number;
+  readonly now: number;
+  readonly windowMs?: number;
+  readonly highest: number;
+}
+
+/** Makes the calls on a new window, and checks each result. */
+function expectWindow(start: Start, steps: readonly Step[]): void {
+  const calls = steps.map(
+    ({ wanted, now, windowMs = 5 * minute }): Recommendation => [wanted, now, windowMs],
+  );
+  const [, ...results] = callAll([
+    { new: ScaleDownWindow, args: start },
+    ...calls.map((args) => ({ on: 0, method: 'highest', args })),
+  ]);
+  expectHighest(
+    start,
+    calls,
+    results,
+    steps.map(({ highest }) => highest),
+  );
 }
 
 /**
@@ -27,75 +37,121 @@ function stabilize(
  */
 export function testStabilizationWindow(): void {
   it('scales up immediately, and holds that count for the window', () => {
-    expect(stabilize(2, [8, minute], [3, 2 * minute], [4, 3 * minute]), 'rule 10').toEqual([
-      8, 8, 8,
-    ]);
-    expect(stabilize(2, [10, minute], [9, 2 * minute]), 'rule 10: 10 is more than 9').toEqual([
-      10, 10,
-    ]);
+    expectWindow(
+      [2, 0],
+      [
+        { wanted: 8, now: minute, highest: 8 },
+        { wanted: 3, now: 2 * minute, highest: 8 },
+        { wanted: 4, now: 3 * minute, highest: 8 },
+      ],
+    );
+    expectWindow(
+      [2, 0],
+      [
+        { wanted: 10, now: minute, highest: 10 },
+        { wanted: 9, now: 2 * minute, highest: 10 },
+      ],
+    );
   });
 
   it('falls back to the next highest recommendation when one expires', () => {
-    expect(
-      stabilize(1, [8, minute], [5, 3 * minute], [2, 6 * minute + 1], [2, 9 * minute]),
-      'rule 10: 8 has expired after 6 minutes, and 5 after 8 minutes',
-    ).toEqual([8, 8, 5, 2]);
+    expectWindow(
+      [1, 0],
+      [
+        { wanted: 8, now: minute, highest: 8 },
+        { wanted: 5, now: 3 * minute, highest: 8 },
+        { wanted: 2, now: 6 * minute + 1, highest: 5 },
+        { wanted: 2, now: 9 * minute, highest: 2 },
+      ],
+    );
   });
 
   it("keeps a recommendation that's exactly as old as the window", () => {
-    expect(stabilize(1, [8, minute], [2, 6 * minute], [2, 6 * minute + 1]), 'rule 10').toEqual([
-      8, 8, 2,
-    ]);
+    expectWindow(
+      [1, 0],
+      [
+        { wanted: 8, now: minute, highest: 8 },
+        { wanted: 2, now: 6 * minute, highest: 8 },
+        { wanted: 2, now: 6 * minute + 1, highest: 2 },
+      ],
+    );
   });
 
   it('restarts the wait when a recommendation is repeated', () => {
-    expect(
-      stabilize(1, [8, 0], [8, 4 * minute], [2, 6 * minute], [2, 9 * minute], [2, 9 * minute + 1]),
-      'rule 10: the last 8 was recommended after 4 minutes',
-    ).toEqual([8, 8, 8, 8, 2]);
+    expectWindow(
+      [1, 0],
+      [
+        { wanted: 8, now: 0, highest: 8 },
+        { wanted: 8, now: 4 * minute, highest: 8 },
+        { wanted: 2, now: 6 * minute, highest: 8 },
+        { wanted: 2, now: 9 * minute, highest: 8 },
+        { wanted: 2, now: 9 * minute + 1, highest: 2 },
+      ],
+    );
   });
 
   it('remembers the initial replica count', () => {
-    expect(
-      stabilize(5, [2, 15_000], [2, 5 * minute], [2, 5 * minute + 1]),
-      'rule 11: there were 5 Pods at time 0',
-    ).toEqual([5, 5, 2]);
+    expectWindow(
+      [5, 0],
+      [
+        { wanted: 2, now: 15_000, highest: 5 },
+        { wanted: 2, now: 5 * minute, highest: 5 },
+        { wanted: 2, now: 5 * minute + 1, highest: 2 },
+      ],
+    );
   });
 
   it('remembers when the window was created', () => {
-    const results = callAll([
-      { new: ScaleDownWindow, args: [5, 60 * minute] },
-      { on: 0, method: 'highest', args: [2, 65 * minute, 5 * minute] },
-      { on: 0, method: 'highest', args: [2, 65 * minute + 1, 5 * minute] },
-    ]);
-    expect(results.slice(1), 'rule 11: there were 5 Pods after 60 minutes').toEqual([5, 2]);
+    expectWindow(
+      [5, 60 * minute],
+      [
+        { wanted: 2, now: 65 * minute, highest: 5 },
+        { wanted: 2, now: 65 * minute + 1, highest: 2 },
+      ],
+    );
   });
 
   it('works at any date', () => {
     // During these windows, a timestamp truncated to 32 bits turns negative or wraps around to 0.
     for (const start of [2 ** 31 - minute, Date.UTC(2026, 0), 415 * 2 ** 32 - minute]) {
-      const results = callAll([
-        { new: ScaleDownWindow, args: [10, start] },
-        ...[5 * minute, 5 * minute + 1].map((delayMs) => ({
-          on: 0,
-          method: 'highest',
-          args: [9, start + delayMs, 5 * minute],
-        })),
-      ]);
-      expect(results.slice(1), `rule 10: there were 10 Pods at ${start}`).toEqual([10, 9]);
+      expectWindow(
+        [10, start],
+        [
+          { wanted: 9, now: start + 5 * minute, highest: 10 },
+          { wanted: 9, now: start + 5 * minute + 1, highest: 9 },
+        ],
+      );
     }
   });
 
   it('expires several recommendations at once, and keeps a lower one behind a higher one', () => {
-    expect(stabilize(9, [8, 1], [7, 2], [2, 6 * minute]), 'rule 10').toEqual([9, 9, 2]);
-    expect(stabilize(9, [2, minute], [5, 2 * minute], [1, 6 * minute]), 'rule 10').toEqual([
-      9, 9, 5,
-    ]);
+    expectWindow(
+      [9, 0],
+      [
+        { wanted: 8, now: 1, highest: 9 },
+        { wanted: 7, now: 2, highest: 9 },
+        { wanted: 2, now: 6 * minute, highest: 2 },
+      ],
+    );
+    expectWindow(
+      [9, 0],
+      [
+        { wanted: 2, now: minute, highest: 9 },
+        { wanted: 5, now: 2 * minute, highest: 9 },
+        { wanted: 1, now: 6 * minute, highest: 5 },
+      ],
+    );
   });
 
   it('counts both of two recommendations made at the same time', () => {
-    expect(stabilize(5, [2, 0]), 'rule 11: there were 5 Pods at time 0').toEqual([5]);
-    expect(stabilize(1, [8, minute], [2, minute]), 'rule 10').toEqual([8, 8]);
+    expectWindow([5, 0], [{ wanted: 2, now: 0, highest: 5 }]);
+    expectWindow(
+      [1, 0],
+      [
+        { wanted: 8, now: minute, highest: 8 },
+        { wanted: 2, now: minute, highest: 8 },
+      ],
+    );
   });
 
   it('keeps separate windows independent', () => {
@@ -106,26 +162,31 @@ export function testStabilizationWindow(): void {
       { on: 0, method: 'highest', args: [9, 0, windowMs] },
       { on: 1, method: 'highest', args: [2, 0, windowMs] },
     ]);
-    expect(second, 'only the first window was given 9').toBe(2);
+    expect(
+      second,
+      "Rule 10: Only the first window was given 9. Compared: the second window's result",
+    ).toBe(2);
   });
 
   it('supports other window lengths', () => {
-    const results = callAll([
-      { new: ScaleDownWindow, args: [1, 0] },
-      { on: 0, method: 'highest', args: [9, 0, 30_000] },
-      { on: 0, method: 'highest', args: [2, 30_000, 30_000] },
-      { on: 0, method: 'highest', args: [2, 30_001, 30_000] },
-    ]);
-    expect(results.slice(1), 'rule 10: 30 seconds').toEqual([9, 9, 2]);
+    expectWindow(
+      [1, 0],
+      [
+        { wanted: 9, now: 0, windowMs: 30_000, highest: 9 },
+        { wanted: 2, now: 30_000, windowMs: 30_000, highest: 9 },
+        { wanted: 2, now: 30_001, windowMs: 30_000, highest: 2 },
+      ],
+    );
   });
 
   it('allows the window to shrink', () => {
-    const results = callAll([
-      { new: ScaleDownWindow, args: [9, 0] },
-      { on: 0, method: 'highest', args: [2, minute, 5 * minute] },
-      { on: 0, method: 'highest', args: [2, 2 * minute, minute] },
-    ]);
-    expect(results.slice(1), 'rule 10: each call uses its own windowMs').toEqual([9, 2]);
+    expectWindow(
+      [9, 0],
+      [
+        { wanted: 2, now: minute, highest: 9 },
+        { wanted: 2, now: 2 * minute, windowMs: minute, highest: 2 },
+      ],
+    );
   });
 
   it('handles a long window with hundreds of recommendations', () => {
@@ -135,14 +196,13 @@ export function testStabilizationWindow(): void {
       { new: ScaleDownWindow, args: [9, 0] },
       ...times.map((now) => ({ on: 0, method: 'highest', args: [2, now, hour] })),
     ]);
-    expect(results.at(-1), 'rules 10 and 11: there were 9 Pods an hour ago').toBe(9);
+    expect(
+      results.at(-1),
+      "Rules 10 and 11: The constructor's 9 is exactly as old as the one-hour window. Compared: the result of the last of 240 calls",
+    ).toBe(9);
   });
 
   it('uses only the latest recommendation when the window is 0', () => {
-    const results = callAll([
-      { new: ScaleDownWindow, args: [9, 0] },
-      { on: 0, method: 'highest', args: [2, 15_000, 0] },
-    ]);
-    expect(results.slice(1), 'rule 10: 0 seconds').toEqual([2]);
+    expectWindow([9, 0], [{ wanted: 2, now: 15_000, windowMs: 0, highest: 2 }]);
   });
 }

@@ -1,0 +1,16 @@
+import { averageLoad, type LoadTarget, type PodLoad } from 'course/kit';
+
+/** Explains the ratios that `replicasForMetric` should compute, and which Pods they come from. */
+export function describeRatios(pods: readonly PodLoad[], target: LoadTarget): string {
+  const known = pods.filter(({ used, isStarting }) => used !== undefined && !isStarting);
+  if (known.length === 0) return 'No Pod is known.';
+  const ratioOf = (some: readonly PodLoad[]): string =>
+    `${averageLoad(some, target)} / ${target.value}`;
+  if (known.length === pods.length)
+    return `Every Pod is known, so both ratios are ${ratioOf(known)} (averageLoad / target), and count is ${pods.length}.`;
+  const isUp = averageLoad(known, target) > target.value;
+  const counted = pods
+    .filter(({ isStarting }) => isUp || !isStarting)
+    .map((pod) => (known.includes(pod) ? pod : { ...pod, used: isUp ? 0 : pod.worstCase }));
+  return `The first ratio is ${ratioOf(known)}, which ${isUp ? 'is' : "isn't"} above 1. The second is ${ratioOf(counted)}, counting ${counted.length} of the ${pods.length} Pods.`;
+}
