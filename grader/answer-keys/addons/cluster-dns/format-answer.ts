@@ -9,6 +9,7 @@ export function formatAnswer({ status, records }: DnsAnswer): string {
 }
 
 function formatRecord(record: DnsRecord): string {
+  if (!record.type || !record.data) return JSON.stringify(record);
   if (record.type !== 'SRV') return `${record.type} ${record.data}`;
   return `SRV port ${record.data.port} target ${record.data.target}`;
 }

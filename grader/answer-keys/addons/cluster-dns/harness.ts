@@ -1,5 +1,7 @@
+import { type Assertion, expect } from 'vitest';
 import { ClusterDns } from '#exercise/addons/cluster-dns';
-import { shown } from '#suite';
+import { attachCalls, shown } from '#suite';
+import { describeQuery } from './describe-query.ts';
 import { formatAnswer } from './format-answer.ts';
 import { type ClusterState, FakeListers } from './objects.ts';
 
@@ -11,7 +13,7 @@ export interface DnsHarness {
 }
 
 /**
- * Creates the learner's DNS server for a cluster. The listers' names appear in failure messages.
+ * Creates the learner's DNS server for a cluster. The listers' names appear in traces.
  */
 export function createDnsServer(cluster: ClusterState): DnsHarness {
   const listers = new FakeListers(cluster);
@@ -19,5 +21,14 @@ export function createDnsServer(cluster: ClusterState): DnsHarness {
   const dependencies = { services, endpointSlices, pods, namespaces };
   const server = new ClusterDns(dependencies);
   for (const [name, lister] of Object.entries(dependencies)) shown(lister, name, server);
-  return { listers, query: (name, type = 'A') => formatAnswer(server.answer(name, type)) };
+  const query = (name: string, type = 'A'): string => {
+    attachCalls(() => [describeQuery(name, type, listers)]);
+    return formatAnswer(server.answer(name, type));
+  };
+  return { listers, query };
+}
+
+/** Starts an assertion about a result of `query`. */
+export function expectAnswer(answer: string, note: string): Assertion {
+  return expect(answer, `${note}. Compared: the answer's status, then its records (sorted)`);
 }

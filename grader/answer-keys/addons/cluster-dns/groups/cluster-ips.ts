@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { createDnsServer } from '../harness.ts';
+import { it } from 'vitest';
+import { createDnsServer, expectAnswer } from '../harness.ts';
 import { beingDeleted, service } from '../objects.ts';
 
 /** Tests lookups of Services that have a cluster IP (rules 1 to 5). */
@@ -8,29 +8,48 @@ export function testClusterIps(): void {
 
   it('resolves a Service to its cluster IP', () => {
     const { query } = createDnsServer({ services: [service('shop/db', '10.96.0.8'), web] });
-    expect(query('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
-    expect(query('db.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.8');
+    expectAnswer(query('web.shop.svc.cluster.local'), 'Rules 5 and 4').toBe('NOERROR, A 10.96.0.7');
+    expectAnswer(query('db.shop.svc.cluster.local'), 'Rules 5 and 4').toBe('NOERROR, A 10.96.0.8');
   });
 
   it("returns NXDOMAIN for a name that doesn't exist", () => {
     const { query } = createDnsServer({ services: [web], namespaces: ['shop', 'bank'] });
-    expect(query('wep.shop.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
-    expect(query('web.bank.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
-    expect(query('web.cluster.local'), "rule 3: rule 2 doesn't refuse this name").toBe('NXDOMAIN');
-    expect(query('web.shop.svc.cluster.local'), 'rule 4').toBe('NOERROR, A 10.96.0.7');
+    expectAnswer(query('wep.shop.svc.cluster.local'), 'Rule 3: There is no Service wep').toBe(
+      'NXDOMAIN',
+    );
+    expectAnswer(
+      query('web.bank.svc.cluster.local'),
+      'Rule 3: There is no Service web in the namespace bank',
+    ).toBe('NXDOMAIN');
+    expectAnswer(
+      query('web.cluster.local'),
+      "Rules 2 and 3: The name ends in .cluster.local, but doesn't exist",
+    ).toBe('NXDOMAIN');
+    expectAnswer(query('web.shop.svc.cluster.local'), 'Rule 4').toBe('NOERROR, A 10.96.0.7');
   });
 
   it('returns NOERROR for a name with no records of the requested type', () => {
     const { query } = createDnsServer({ services: [web] });
-    expect(query('web.shop.svc.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
-    expect(query('web.shop.svc.cluster.local', 'TXT'), 'rule 4').toBe('NOERROR');
-    expect(query('shop.svc.cluster.local'), 'rule 4').toBe('NOERROR');
+    expectAnswer(
+      query('web.shop.svc.cluster.local', 'AAAA'),
+      'Rule 4: The name exists, but has only an A record',
+    ).toBe('NOERROR');
+    expectAnswer(
+      query('web.shop.svc.cluster.local', 'TXT'),
+      'Rule 4: The name exists, but has only an A record',
+    ).toBe('NOERROR');
+    expectAnswer(
+      query('shop.svc.cluster.local'),
+      "Rule 4: A namespace's name exists, and #recordsOf returns [] for it",
+    ).toBe('NOERROR');
   });
 
   it('resolves a Service that has both an IPv4 and an IPv6 address', () => {
     const { query } = createDnsServer({ services: [service('shop/web', 'fd00::7 10.96.0.7')] });
-    expect(query('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
-    expect(query('web.shop.svc.cluster.local', 'AAAA'), 'rule 5').toBe('NOERROR, AAAA fd00::7');
+    expectAnswer(query('web.shop.svc.cluster.local'), 'Rule 5').toBe('NOERROR, A 10.96.0.7');
+    expectAnswer(query('web.shop.svc.cluster.local', 'AAAA'), 'Rule 5').toBe(
+      'NOERROR, AAAA fd00::7',
+    );
   });
 
   it('uses only the cluster IPs, whatever other fields a Service has', () => {
@@ -41,20 +60,15 @@ export function testClusterIps(): void {
     });
     const status = { loadBalancer: { ingress: [{ ip: '203.0.113.9' }] } };
     const { query, listers } = createDnsServer({ services: [{ metadata, spec, status }] });
-    expect(query('web.shop.svc.cluster.local'), 'rule 5: a LoadBalancer').toBe(
-      'NOERROR, A 10.96.0.7',
-    );
-    listers.reset({ services: [beingDeleted(web)] });
-    expect(
+    expectAnswer(
       query('web.shop.svc.cluster.local'),
-      'rule 5: the Service is being deleted, but still exists',
+      'Rule 5: The Service has the type LoadBalancer, at 203.0.113.9, and the external IP 203.0.113.5',
     ).toBe('NOERROR, A 10.96.0.7');
-  });
-
-  it('ignores case', () => {
-    const { query } = createDnsServer({ services: [web] });
-    expect(query('Web.SHOP.svc.Cluster.Local'), 'rule 1').toBe('NOERROR, A 10.96.0.7');
-    expect(query('Example.COM'), 'rules 1 and 2').toBe('REFUSED');
+    listers.reset({ services: [beingDeleted(web)] });
+    expectAnswer(
+      query('web.shop.svc.cluster.local'),
+      'Rule 5: The Service is being deleted, but still exists',
+    ).toBe('NOERROR, A 10.96.0.7');
   });
 
   it('refuses names in other domains', () => {
@@ -65,19 +79,35 @@ export function testClusterIps(): void {
       'cluster-local',
       'web.shop.svc.cluster.local.example.com',
     ])
-      expect(query(name), `rule 2: ${name}`).toBe('REFUSED');
-    expect(query('web.shop.svc.mycluster.local'), 'rule 2').toBe('REFUSED');
-    expect(query('cluster.local'), 'rule 2: this name belongs to the cluster').toBe('NOERROR');
+      expectAnswer(query(name), "Rule 2: The name doesn't end in .cluster.local").toBe('REFUSED');
+    expectAnswer(
+      query('web.shop.svc.mycluster.local'),
+      'Rule 2: The name ends in cluster.local, but without a dot before it',
+    ).toBe('REFUSED');
+    expectAnswer(
+      query('cluster.local'),
+      'Rule 2: The name cluster.local itself exists, with no records',
+    ).toBe('NOERROR');
+  });
+
+  it('ignores case', () => {
+    const { query } = createDnsServer({ services: [web] });
+    expectAnswer(query('Web.SHOP.svc.Cluster.Local'), 'Rule 1').toBe('NOERROR, A 10.96.0.7');
+    expectAnswer(query('Example.COM'), 'Rules 1 and 2').toBe('REFUSED');
   });
 
   it('answers each query from the current objects', () => {
     const { query, listers } = createDnsServer({ services: [web] });
-    expect(query('web.shop.svc.cluster.local')).toBe('NOERROR, A 10.96.0.7');
+    expectAnswer(query('web.shop.svc.cluster.local'), 'Rule 5').toBe('NOERROR, A 10.96.0.7');
     listers.reset({ services: [service('shop/web', '10.96.0.9')] });
-    expect(query('web.shop.svc.cluster.local'), 'after the Service is recreated').toBe(
-      'NOERROR, A 10.96.0.9',
-    );
+    expectAnswer(
+      query('web.shop.svc.cluster.local'),
+      'Rule 5: Since the previous query, the address has changed from 10.96.0.7',
+    ).toBe('NOERROR, A 10.96.0.9');
     listers.reset({ namespaces: ['shop'] });
-    expect(query('web.shop.svc.cluster.local'), 'after the Service is deleted').toBe('NXDOMAIN');
+    expectAnswer(
+      query('web.shop.svc.cluster.local'),
+      'Rule 3: Since the previous query, the Service has been deleted',
+    ).toBe('NXDOMAIN');
   });
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createDnsServer } from '../harness.ts';
+import { createDnsServer, expectAnswer } from '../harness.ts';
 import { service, slice } from '../objects.ts';
 
 /**
@@ -15,7 +15,10 @@ export function testHeadlessServices(): void {
   it('resolves a headless Service to its endpoints', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4, 10.244.2.5')];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(name), 'rule 9').toBe('NOERROR, A 10.244.1.4, A 10.244.2.5');
+    expectAnswer(
+      query(name),
+      'Rules 9, 8 and 6: Both endpoints are ready, and label is undefined',
+    ).toBe('NOERROR, A 10.244.1.4, A 10.244.2.5');
   });
 
   it('returns every endpoint of a large Service', () => {
@@ -23,7 +26,10 @@ export function testHeadlessServices(): void {
     const endpointSlices = [slice('shop/db', addresses.join(', '))];
     const { query } = createDnsServer({ services: [db], endpointSlices });
     const records = query(name).split(', ').slice(1);
-    expect(records.length, 'rule 9: the number of records for 120 endpoints').toBe(120);
+    expect(
+      records.length,
+      'Rule 9: All 120 endpoints are ready. Compared: the number of records in the answer',
+    ).toBe(120);
   });
 
   it("uses all of the Service's slices, and no others", () => {
@@ -36,8 +42,12 @@ export function testHeadlessServices(): void {
       { ...slice('shop/db', '10.244.1.7'), metadata: { namespace: 'shop', name: 'db' } },
     ];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(name), 'rule 6').toBe('NOERROR, A 10.244.1.4, A 10.244.2.5');
-    expect(query(name, 'AAAA'), 'rule 6').toBe('NOERROR, AAAA fd00::5');
+    expectAnswer(query(name), 'Rule 6: Three slices belong to shop/db').toBe(
+      'NOERROR, A 10.244.1.4, A 10.244.2.5',
+    );
+    expectAnswer(query(name, 'AAAA'), 'Rule 6: Three slices belong to shop/db').toBe(
+      'NOERROR, AAAA fd00::5',
+    );
   });
 
   it('uses a slice whatever its name, even one created by hand', () => {
@@ -48,22 +58,26 @@ export function testHeadlessServices(): void {
     const metadata = { namespace: 'shop', name: 'old-servers', labels };
     const endpointSlices = [{ ...slice('shop/db', '10.244.1.4'), metadata }];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(name), 'rule 6').toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(
+      query(name),
+      'Rule 6: The slice is named old-servers and managed by staff, but its service-name label is db',
+    ).toBe('NOERROR, A 10.244.1.4');
   });
 
   it('includes only ready endpoints', () => {
     const endpoints = '10.244.1.4 - sick, 10.244.1.5, 10.244.1.6 - leaving, 10.244.1.7 - published';
     const endpointSlices = [slice('shop/db', endpoints)];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(name), 'rule 7: only the `ready` condition matters').toBe(
-      'NOERROR, A 10.244.1.5, A 10.244.1.7',
-    );
+    expectAnswer(
+      query(name),
+      'Rule 7: The ready condition is true for 10.244.1.5 and 10.244.1.7, and no other condition matters',
+    ).toBe('NOERROR, A 10.244.1.5, A 10.244.1.7');
   });
 
   it('treats an endpoint with unknown readiness as ready', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4 - unknown')];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(query(name), 'Rule 7').toBe('NOERROR, A 10.244.1.4');
   });
 
   it('treats an endpoint as ready if only its ready condition is missing', () => {
@@ -72,7 +86,9 @@ export function testHeadlessServices(): void {
       services: [db],
       endpointSlices: [{ ...slice('shop/db', ''), endpoints }],
     });
-    expect(query(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(query(name), 'Rule 7: The endpoint has conditions, but ready is missing').toBe(
+      'NOERROR, A 10.244.1.4',
+    );
   });
 
   it('handles empty slices, and ignores those of a Service with a shorter name', () => {
@@ -82,44 +98,29 @@ export function testHeadlessServices(): void {
       slice('shop2/db', '10.244.1.8'),
       slice('shop/db', '10.244.1.4'),
     ];
-    expect(createDnsServer({ services: [db], endpointSlices }).query(name), 'rule 6').toBe(
+    expectAnswer(createDnsServer({ services: [db], endpointSlices }).query(name), 'Rule 6').toBe(
       'NOERROR, A 10.244.1.4',
     );
-  });
-
-  it('finds a label across slices, and matches only the whole label', () => {
-    const endpointSlices = [
-      slice('shop/db', '10.244.1.4 db-0, 10.244.1.50, 10.244.1.5'),
-      slice('shop/db', 'fd00::4 db-0'),
-    ];
-    const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(`db-0.${name}`), 'rule 9').toBe('NOERROR, A 10.244.1.4');
-    expect(query(`db-0.${name}`, 'AAAA'), 'rule 9').toBe('NOERROR, AAAA fd00::4');
-    expect(query(`10-244-1-5.${name}`), 'rule 9').toBe('NOERROR, A 10.244.1.5');
-    expect(query(`10-244-1-5.${name}`, 'SRV'), 'rule 4').toBe('NOERROR');
-  });
-
-  it('returns NXDOMAIN when no endpoint is ready', () => {
-    const endpointSlices = [
-      slice('shop/db', '10.244.1.4 db-0 sick'),
-      slice('shop/db', '10.244.1.5 - leaving'),
-    ];
-    const { query, listers } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(name), 'rule 7: none is ready').toBe('NXDOMAIN');
-    expect(query(`db-0.${name}`), 'rule 7').toBe('NXDOMAIN');
-    listers.reset({ services: [db], endpointSlices: [slice('shop/db', '10.244.1.4 db-0')] });
-    expect(query(name), 'after the endpoint becomes ready').toBe('NOERROR, A 10.244.1.4');
-    expect(query(`db-0.${name}`), 'after the endpoint becomes ready').toBe('NOERROR, A 10.244.1.4');
   });
 
   it('resolves an endpoint by its hostname', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4 db-1, 10.244.1.5 db-10, 10.244.1.6 db-0')];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(`db-1.${name}`), 'rules 8 and 9').toBe('NOERROR, A 10.244.1.4');
-    expect(query(`db-0.${name}`), 'rules 8 and 9').toBe('NOERROR, A 10.244.1.6');
-    expect(query(`db-2.${name}`), 'rule 9').toBe('NXDOMAIN');
-    expect(query(`10-244-1-4.${name}`), 'rule 8: this endpoint has a hostname').toBe('NXDOMAIN');
-    expect(query(`constructor.${name}`), 'rule 9: no endpoint has this label').toBe('NXDOMAIN');
+    expectAnswer(
+      query(`db-1.${name}`),
+      'Rules 9 and 8: One endpoint has exactly the label db-1',
+    ).toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(query(`db-0.${name}`), 'Rules 9 and 8: One endpoint has the label db-0').toBe(
+      'NOERROR, A 10.244.1.6',
+    );
+    expectAnswer(query(`db-2.${name}`), 'Rule 9: No endpoint has the label db-2').toBe('NXDOMAIN');
+    expectAnswer(
+      query(`10-244-1-4.${name}`),
+      'Rule 8: The endpoint 10.244.1.4 has a hostname, so its label is db-1',
+    ).toBe('NXDOMAIN');
+    expectAnswer(query(`constructor.${name}`), 'Rule 9: No endpoint has this label').toBe(
+      'NXDOMAIN',
+    );
   });
 
   it('names an endpoint after its address if it has no hostname', () => {
@@ -128,8 +129,54 @@ export function testHeadlessServices(): void {
       slice('shop/db', 'fd00::5'),
     ];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(`10-244-1-4.${name}`), 'rule 8').toBe('NOERROR, A 10.244.1.4');
-    expect(query(`fd00--5.${name}`, 'AAAA'), 'rule 8').toBe('NOERROR, AAAA fd00::5');
+    expectAnswer(
+      query(`10-244-1-4.${name}`),
+      'Rule 8: The endpoint 10.244.1.4 has no hostname',
+    ).toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(
+      query(`fd00--5.${name}`, 'AAAA'),
+      'Rule 8: The endpoint fd00::5 has no hostname',
+    ).toBe('NOERROR, AAAA fd00::5');
+  });
+
+  it('finds a label across slices, and matches only the whole label', () => {
+    const endpointSlices = [
+      slice('shop/db', '10.244.1.4 db-0, 10.244.1.50, 10.244.1.5'),
+      slice('shop/db', 'fd00::4 db-0'),
+    ];
+    const { query } = createDnsServer({ services: [db], endpointSlices });
+    expectAnswer(query(`db-0.${name}`), 'Rule 9: Two endpoints have the label db-0').toBe(
+      'NOERROR, A 10.244.1.4',
+    );
+    expectAnswer(query(`db-0.${name}`, 'AAAA'), 'Rule 9: Two endpoints have the label db-0').toBe(
+      'NOERROR, AAAA fd00::4',
+    );
+    expectAnswer(
+      query(`10-244-1-5.${name}`),
+      'Rule 9: Only one endpoint has exactly the label 10-244-1-5',
+    ).toBe('NOERROR, A 10.244.1.5');
+    expectAnswer(
+      query(`10-244-1-5.${name}`, 'SRV'),
+      'Rule 4: The name exists, but has only an A record',
+    ).toBe('NOERROR');
+  });
+
+  it('returns NXDOMAIN when no endpoint is ready', () => {
+    const endpointSlices = [
+      slice('shop/db', '10.244.1.4 db-0 sick'),
+      slice('shop/db', '10.244.1.5 - leaving'),
+    ];
+    const { query, listers } = createDnsServer({ services: [db], endpointSlices });
+    expectAnswer(query(name), 'Rule 7: No endpoint is ready').toBe('NXDOMAIN');
+    expectAnswer(query(`db-0.${name}`), "Rule 7: The endpoint db-0 isn't ready").toBe('NXDOMAIN');
+    listers.reset({ services: [db], endpointSlices: [slice('shop/db', '10.244.1.4 db-0')] });
+    expectAnswer(query(name), 'Rule 7: The endpoint has become ready since an earlier query').toBe(
+      'NOERROR, A 10.244.1.4',
+    );
+    expectAnswer(
+      query(`db-0.${name}`),
+      'Rule 7: The endpoint has become ready since an earlier query',
+    ).toBe('NOERROR, A 10.244.1.4');
   });
 
   it("doesn't use a Pod's or node's name as the hostname", () => {
@@ -137,7 +184,10 @@ export function testHeadlessServices(): void {
     const endpoints = [{ addresses: ['10.244.1.4'], nodeName: 'node-1', targetRef }];
     const endpointSlices = [{ ...slice('shop/db', '10.244.1.4'), endpoints }];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expect(query(`10-244-1-4.${name}`), 'rule 8').toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(
+      query(`10-244-1-4.${name}`),
+      'Rule 8: The endpoint has a nodeName and a targetRef, but no hostname',
+    ).toBe('NOERROR, A 10.244.1.4');
   });
 
   it('includes every address of an endpoint', () => {
@@ -146,11 +196,16 @@ export function testHeadlessServices(): void {
       services: [db],
       endpointSlices: [slice('shop/db', endpoints)],
     });
-    expect(query(name), 'rule 8').toBe(
+    expectAnswer(query(name), 'Rule 8: Each endpoint has two addresses').toBe(
       'NOERROR, A 10.244.1.4, A 10.244.1.5, A 10.244.1.6, A 10.244.1.7',
     );
-    expect(query(`10-244-1-5.${name}`), 'rule 8').toBe('NOERROR, A 10.244.1.5');
+    expectAnswer(
+      query(`10-244-1-5.${name}`),
+      'Rule 8: Without a hostname, each address has its own label',
+    ).toBe('NOERROR, A 10.244.1.5');
     const both = 'NOERROR, A 10.244.1.6, A 10.244.1.7';
-    expect(query(`db-0.${name}`), 'rule 9: both have this label').toBe(both);
+    expectAnswer(query(`db-0.${name}`), 'Rules 8 and 9: Two addresses have the label db-0').toBe(
+      both,
+    );
   });
 }

@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { createDnsServer } from '../harness.ts';
+import { it } from 'vitest';
+import { createDnsServer, expectAnswer } from '../harness.ts';
 import { service, servicePorts, slice } from '../objects.ts';
 
 /**
@@ -17,7 +17,10 @@ export function testNamedPorts(): void {
     const services = [service('shop/web', '10.96.0.7')];
     const endpointSlices = [slice('shop/web', '10.244.1.4')];
     const { query } = createDnsServer({ services, endpointSlices });
-    expect(query(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
+    expectAnswer(
+      query(`_http._tcp.${web}`, 'SRV'),
+      "Rule 10: The Service's port is 80, and its targetPort is 8080",
+    ).toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
   it("returns the Service's port, not its node port", () => {
@@ -25,18 +28,28 @@ export function testNamedPorts(): void {
     const { query } = createDnsServer({
       services: [service('shop/web', '10.96.0.7', { type: 'NodePort', ports })],
     });
-    expect(query(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
+    expectAnswer(query(`_http._tcp.${web}`, 'SRV'), 'Rule 10: Port 80 has the nodePort 30080').toBe(
+      `NOERROR, SRV port 80 target ${web}`,
+    );
   });
 
   it('selects the port by name and protocol', () => {
     const ports = servicePorts('dns 53 UDP', 'dns 5353 TCP', 'metrics 9153', '99');
     const { query } = createDnsServer({ services: [service('shop/web', '10.96.0.7', { ports })] });
-    expect(query(`_dns._udp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 53 target ${web}`);
-    expect(query(`_dns._tcp.${web}`, 'SRV'), 'rule 10').toBe(
+    expectAnswer(query(`_dns._udp.${web}`, 'SRV'), 'Rule 10').toBe(
+      `NOERROR, SRV port 53 target ${web}`,
+    );
+    expectAnswer(query(`_dns._tcp.${web}`, 'SRV'), 'Rule 10').toBe(
       `NOERROR, SRV port 5353 target ${web}`,
     );
-    expect(query(`_metrics._udp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
-    expect(query(`_dns._tcp.${web}`, 'A'), 'rule 4').toBe('NOERROR');
+    expectAnswer(
+      query(`_metrics._udp.${web}`, 'SRV'),
+      'Rule 10: The port metrics uses TCP, not UDP',
+    ).toBe('NXDOMAIN');
+    expectAnswer(
+      query(`_dns._tcp.${web}`, 'A'),
+      'Rule 4: The name exists, but has only an SRV record',
+    ).toBe('NOERROR');
   });
 
   it("returns the slice's port for each endpoint of a headless Service", () => {
@@ -48,19 +61,27 @@ export function testNamedPorts(): void {
     ];
     const { query } = createDnsServer({ services, endpointSlices });
     const expected = `NOERROR, SRV port 8080 target 10-244-1-5.${db}, SRV port 8080 target db-0.${db}, SRV port 9090 target db-2.${db}`;
-    expect(query(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe(expected);
+    expectAnswer(
+      query(`_http._tcp.${db}`, 'SRV'),
+      'Rule 11: Three ready endpoints are in slices with the port http',
+    ).toBe(expected);
     const admin = `NOERROR, SRV port 9091 target db-2.${db}`;
-    expect(query(`_admin._tcp.${db}`, 'SRV'), 'rule 11').toBe(admin);
+    expectAnswer(
+      query(`_admin._tcp.${db}`, 'SRV'),
+      'Rule 11: Only the slice of db-2 has the port admin',
+    ).toBe(admin);
   });
 
   it("selects a slice's port by name and protocol", () => {
     const endpointSlices = [slice('shop/db', 'fd00::4', ['dns2 54 UDP', 'dns 53 UDP'])];
     const { query } = createDnsServer({ services: [service('shop/db', 'None')], endpointSlices });
-    expect(query(`_dns._udp.${db}`, 'SRV'), 'rule 11').toBe(
+    expectAnswer(query(`_dns._udp.${db}`, 'SRV'), 'Rule 11').toBe(
       `NOERROR, SRV port 53 target fd00--4.${db}`,
     );
-    expect(query(`_dns._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
-    expect(query(`_http._tcp.${db}`, 'SRV'), 'rule 11: only the Service has this port').toBe(
+    expectAnswer(query(`_dns._tcp.${db}`, 'SRV'), 'Rule 11: The port dns uses UDP, not TCP').toBe(
+      'NXDOMAIN',
+    );
+    expectAnswer(query(`_http._tcp.${db}`, 'SRV'), 'Rule 11: Only the Service has this port').toBe(
       'NXDOMAIN',
     );
   });
@@ -73,8 +94,8 @@ export function testNamedPorts(): void {
     ];
     const { ports: _, ...withoutPorts } = slice('shop/db', '10.244.1.4');
     const { query } = createDnsServer({ services, endpointSlices: [withoutPorts] });
-    expect(query(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
-    expect(query(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
-    expect(query(db), 'rule 9').toBe('NOERROR, A 10.244.1.4');
+    expectAnswer(query(`_http._tcp.${db}`, 'SRV'), 'Rule 11').toBe('NXDOMAIN');
+    expectAnswer(query(`_http._tcp.${web}`, 'SRV'), 'Rule 10').toBe('NXDOMAIN');
+    expectAnswer(query(db), 'Rule 9').toBe('NOERROR, A 10.244.1.4');
   });
 }

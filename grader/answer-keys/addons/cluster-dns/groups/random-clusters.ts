@@ -1,10 +1,10 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { ClusterDns } from '#reference/addons/cluster-dns';
 import { formatAnswer } from '../format-answer.ts';
-import { createDnsServer } from '../harness.ts';
+import { createDnsServer, expectAnswer } from '../harness.ts';
 import { type ClusterState, externalName, pod, service, servicePorts, slice } from '../objects.ts';
 
 /**
@@ -64,12 +64,18 @@ export function testRandomClusters(): void {
         for (const [name, type] of questions) {
           const full = `${name}.cluster.local`;
           const expected = formatAnswer(reference.answer(full, type));
-          expect(query(full, type), `rules 3 to 13: ${full}, ${type}`).toBe(expected);
+          expectAnswer(query(full, type), getRules(name)).toBe(expected);
         }
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** Returns the rules that cover this kind of name. */
+function getRules(name: string): string {
+  if (name.endsWith('.pod')) return 'Rule 13';
+  return name.startsWith('_') ? 'Rules 10 and 11' : 'Rules 3 to 9 and 12';
 }
 
 function toClusterState({ services, slices, pods }: Omit<Case, 'questions'>): ClusterState {

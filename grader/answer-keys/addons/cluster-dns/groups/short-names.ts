@@ -6,7 +6,7 @@ import { service } from '../objects.ts';
 /** Tests how a resolver expands short names with search domains (rules 14 to 16). */
 export function testShortNames(): void {
   it('tries a short name in each search domain, then unchanged', () => {
-    expect(namesToTry('web', 'shop'), 'rule 14').toEqual([
+    expect(namesToTry('web', 'shop'), 'Rule 14').toEqual([
       'web.shop.svc.cluster.local',
       'web.svc.cluster.local',
       'web.cluster.local',
@@ -16,27 +16,36 @@ export function testShortNames(): void {
 
   it('treats a name with fewer than five dots as short', () => {
     const [first, ...others] = namesToTry('a.b.c.d.e', 'bank');
-    expect(first, 'rule 14: four dots').toBe('a.b.c.d.e.bank.svc.cluster.local');
-    expect(others.at(-1), 'rule 14: four dots').toBe('a.b.c.d.e');
+    expect(first, 'Rule 14: The name has four dots. Compared: the first name to try').toBe(
+      'a.b.c.d.e.bank.svc.cluster.local',
+    );
+    expect(others.at(-1), 'Rule 14: The name has four dots. Compared: the last name to try').toBe(
+      'a.b.c.d.e',
+    );
     const full = 'web.shop.svc.cluster.local';
-    const message = "rule 14: the resolver doesn't know that this name is complete";
-    expect(namesToTry(full, 'shop')[0], message).toBe(`${full}.shop.svc.cluster.local`);
+    expect(
+      namesToTry(full, 'shop')[0],
+      'Rule 14: The name has four dots, and no trailing one. Compared: the first name to try',
+    ).toBe(`${full}.shop.svc.cluster.local`);
   });
 
   it('tries a name with five dots unchanged first', () => {
-    expect(namesToTry('a.b.c.d.e.f', 'shop'), 'rule 15').toEqual([
+    expect(namesToTry('a.b.c.d.e.f', 'shop'), 'Rule 15: The name has exactly five dots').toEqual([
       'a.b.c.d.e.f',
       'a.b.c.d.e.f.shop.svc.cluster.local',
       'a.b.c.d.e.f.svc.cluster.local',
       'a.b.c.d.e.f.cluster.local',
     ]);
     const long = '_http._tcp.web.shop.svc.cluster.local';
-    expect(namesToTry(long, 'shop')[0], 'rule 15: six dots').toBe(long);
+    expect(
+      namesToTry(long, 'shop')[0],
+      'Rule 15: The name has six dots. Compared: the first name to try',
+    ).toBe(long);
   });
 
   it('treats a name with a trailing dot as complete', () => {
-    expect(namesToTry('example.com.', 'shop'), 'rule 16').toEqual(['example.com']);
-    expect(namesToTry('a.b.c.d.e.f.', 'shop'), 'rule 16').toEqual(['a.b.c.d.e.f']);
+    expect(namesToTry('example.com.', 'shop'), 'Rule 16').toEqual(['example.com']);
+    expect(namesToTry('a.b.c.d.e.f.', 'shop'), 'Rule 16').toEqual(['a.b.c.d.e.f']);
   });
 
   it('lets a Pod find Services in its own namespace and in others', () => {
@@ -46,9 +55,21 @@ export function testShortNames(): void {
       const answers = namesToTry(name, namespace).map((each) => query(each));
       return answers.find((answer) => answer.startsWith('NOERROR'));
     };
-    expect(find('web', 'shop'), 'web, looked up from shop').toBe('NOERROR, A 10.96.0.7');
-    expect(find('web', 'bank'), 'web, looked up from bank').toBe('NOERROR, A 10.96.0.8');
-    expect(find('web.bank', 'shop'), 'web.bank, looked up from shop').toBe('NOERROR, A 10.96.0.8');
-    expect(find('example.com', 'shop'), 'this name belongs to another name server').toBeUndefined();
+    expect(
+      find('web', 'shop'),
+      'Rule 14: A Pod in shop looks up web. Compared: the first NOERROR answer for namesToTry',
+    ).toBe('NOERROR, A 10.96.0.7');
+    expect(
+      find('web', 'bank'),
+      'Rule 14: A Pod in bank looks up web. Compared: the first NOERROR answer for namesToTry',
+    ).toBe('NOERROR, A 10.96.0.8');
+    expect(
+      find('web.bank', 'shop'),
+      'Rule 14: A Pod in shop looks up web.bank. Compared: the first NOERROR answer for namesToTry',
+    ).toBe('NOERROR, A 10.96.0.8');
+    expect(
+      find('example.com', 'shop'),
+      'Rule 14: A Pod in shop looks up example.com. Compared: the first NOERROR answer for namesToTry',
+    ).toBeUndefined();
   });
 }
