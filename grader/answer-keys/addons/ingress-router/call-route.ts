@@ -1,4 +1,5 @@
 import { type Ingress, type IngressServiceBackend, keyOf, type Service } from 'course/kit';
+import { expect } from 'vitest';
 import {
   type RouterObjects,
   route,
@@ -6,11 +7,31 @@ import {
   type WebRequest,
 } from '#exercise/addons/ingress-router';
 import { attachCalls } from '#suite';
+import { classes, old, request, web } from './objects.ts';
 
 /** Calls the learner's `route` and attaches a summary of the arguments to any failure. */
-export function callRoute(objects: RouterObjects, request: WebRequest): Target | undefined {
-  attachCalls(() => [formatRouteCall(objects, request)]);
-  return route(objects, request);
+export function routeTo(overrides: Partial<RouterObjects>, url: string): Target | undefined {
+  const objects = { ingresses: [], classes, services: [web, old], ...overrides };
+  attachCalls(() => [formatRouteCall(objects, request(url))]);
+  return route(objects, request(url));
+}
+
+/** Compares a result of `route`. */
+export function expectTarget(
+  actual: Target | undefined,
+  expected: Target | undefined,
+  note = '',
+): void {
+  const message = [findBrokenRule(actual, expected), note, 'Compared: the result of route'];
+  expect(actual, message.filter(Boolean).join('. ')).toEqual(expected);
+}
+
+/** Returns the rule for the field that differs, or '' if the wrong backend was chosen. */
+function findBrokenRule(actual: Target | undefined, expected: Target | undefined): string {
+  if (!expected || actual?.ingress !== expected.ingress) return '';
+  if (actual.service === expected.service) return 'Rule 14';
+  const nameOf = ({ service }: Target) => String(service).split('/').at(-1);
+  return nameOf(actual) === nameOf(expected) ? 'Rule 13' : '';
 }
 
 /** Formats a call to `route`, with one line for each Ingress, rule and Service. */
@@ -47,7 +68,8 @@ function formatBackend(service: IngressServiceBackend | undefined): string {
 
 function formatService(service: Service): string {
   const ports = (service.spec?.ports ?? []).map(
-    ({ name, port }) => `port ${port}${name ? ` (${name})` : ''}`,
+    ({ name, port, targetPort }) =>
+      `${name ?? 'port'} ${port}${targetPort ? ` (targetPort ${targetPort})` : ''}`,
   );
   return `Service ${keyOf(service)}: ${ports.join(', ') || 'no ports'}`;
 }

@@ -96,3 +96,7 @@ export function request(text: string): { host: string; path: string } {
   const slash = text.indexOf('/');
   return { host: text.slice(0, slash), path: text.slice(slash) };
 }
+
+/** The Services that exist unless a test passes its own. */
+export const web = service('web', 'http:80', 'admin:8080');
+export const old = service('old', 'http:80');

@@ -6,6 +6,7 @@ import { testPaths } from './groups/paths.ts';
 import { testRandomClusters } from './groups/random-clusters.ts';
 import { testRouting } from './groups/route.ts';
 import { testRulePrecedence } from './groups/rule-precedence.ts';
+import { testServices } from './groups/services.ts';
 
 describe('Hosts', testHosts);
 describe('Paths', testPaths);
@@ -13,5 +14,6 @@ describe('The most specific rule', testRulePrecedence);
 describe('Your Ingresses', testOwnIngresses);
 describe('Routing a request', () => {
   testRouting();
+  testServices();
   testRandomClusters();
 });

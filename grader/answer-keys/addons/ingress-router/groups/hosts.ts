@@ -34,8 +34,14 @@ export function testHosts(): void {
       fitsHost('*.shop.example', 'shop.example'),
       'There is no label for the wildcard to match',
     ).toBe(false);
-    expect(fitsHost('*.shop.example', 'a.b.shop.example'), 'There are two labels').toBe(false);
-    expect(fitsHost('*.shop.example', 'my-shop2.shop.example')).toBe(true);
+    expect(
+      fitsHost('*.shop.example', 'a.b.shop.example'),
+      'The wildcard would have to match two labels, a and b',
+    ).toBe(false);
+    expect(
+      fitsHost('*.shop.example', 'my-shop2.shop.example'),
+      'A label may contain digits and hyphens',
+    ).toBe(true);
   });
 
   it('requires everything after the wildcard to be equal (rule 2)', () => {
@@ -54,6 +60,6 @@ export function testHosts(): void {
 
   it('matches every request with an empty host (rule 3)', () => {
     for (const host of ['shop.example', 'a.b.c.example:8080', '127.0.0.1:8080', 'localhost'])
-      expect(fitsHost('', host), `The request is for '${host}'`).toBe(true);
+      expect(fitsHost('', host)).toBe(true);
   });
 }

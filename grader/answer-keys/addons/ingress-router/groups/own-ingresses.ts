@@ -5,7 +5,10 @@ import { classes, ingress } from '../objects.ts';
 /** Tests which Ingresses belong to the learner's router. */
 export function testOwnIngresses(): void {
   it('accepts an Ingress only if its class names your router (rule 10)', () => {
-    expect(isOwn(ingress('shop', [], { className: 'public' }), classes)).toBe(true);
+    expect(
+      isOwn(ingress('shop', [], { className: 'public' }), classes),
+      'The class public names your router',
+    ).toBe(true);
     expect(
       isOwn(ingress('shop', [], { className: 'office' }), classes),
       'The class names another router',
@@ -14,8 +17,14 @@ export function testOwnIngresses(): void {
 
   it('ignores the order of the classes (rule 10)', () => {
     const reversed = classes.toReversed();
-    expect(isOwn(ingress('shop', [], { className: 'public' }), reversed)).toBe(true);
-    expect(isOwn(ingress('shop', [], { className: 'office' }), reversed)).toBe(false);
+    expect(
+      isOwn(ingress('shop', [], { className: 'public' }), reversed),
+      'The class public names your router',
+    ).toBe(true);
+    expect(
+      isOwn(ingress('shop', [], { className: 'office' }), reversed),
+      'The class office names another router',
+    ).toBe(false);
   });
 
   it('allows several classes to name your router (rule 10)', () => {
@@ -29,7 +38,10 @@ export function testOwnIngresses(): void {
   });
 
   it('ignores an Ingress whose class is missing (rule 10)', () => {
-    expect(isOwn(ingress('shop', [], { className: 'secret' }), classes)).toBe(false);
+    expect(
+      isOwn(ingress('shop', [], { className: 'secret' }), classes),
+      'There is no class named secret',
+    ).toBe(false);
     expect(isOwn(ingress('shop', [], { className: 'public' }), []), 'There is no class').toBe(
       false,
     );
@@ -45,8 +57,11 @@ export function testOwnIngresses(): void {
 
   it('ignores an Ingress that names no class (rule 10)', () => {
     const shop = ingress('shop', [], { className: '' });
-    expect(isOwn(shop, classes)).toBe(false);
-    expect(isOwn(shop, classes.slice(0, 1)), 'The only class names your router').toBe(false);
+    expect(isOwn(shop, classes), 'The Ingress has no ingressClassName').toBe(false);
+    expect(
+      isOwn(shop, classes.slice(0, 1)),
+      "The only class is yours, but the Ingress doesn't name it",
+    ).toBe(false);
     expect(isOwn({ metadata: { name: 'shop' } }, classes), 'The Ingress has no spec').toBe(false);
   });
 

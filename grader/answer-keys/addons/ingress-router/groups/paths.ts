@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fitsPath } from '#exercise/addons/ingress-router';
-import { callAll } from '#suite';
+import { attachCalls, callAll } from '#suite';
 
 /** Tests which paths a rule matches. */
 export function testPaths(): void {
@@ -10,8 +10,14 @@ export function testPaths(): void {
       const results = callAll(
         requests.map((each) => ({ on: fitsPath, args: [pathType, path, each] })),
       );
-      for (const [i, request] of requests.entries())
-        expect(results[i], `${pathType} ${path} and ${request}`).toBe(expected);
+      const wrong = results.findIndex((result) => result !== expected);
+      if (wrong < 0) return;
+      const request = requests[wrong];
+      attachCalls(() => [`fitsPath("${pathType}", "${path}", "${request}")`]);
+      expect(
+        results[wrong],
+        `The rule's path is "${path}", and the request is for "${request}". Compared: the result of fitsPath`,
+      ).toBe(expected);
     };
   const expectMatch = expectAll(true);
   const expectNoMatch = expectAll(false);
@@ -46,17 +52,6 @@ export function testPaths(): void {
     expectNoMatch('Prefix', '/cart/', '/carts');
   });
 
-  it('matches every path with Prefix / (rule 6)', () => {
-    expectMatch('Prefix', '/', '/', '/cart', '/cart/pay/', '/?size=7');
-  });
-
-  it('allows any characters in a path (rules 5 and 6)', () => {
-    expectMatch('Prefix', '/v1.0', '/v1.0/items');
-    expectNoMatch('Prefix', '/v1.0', '/v1x0/items');
-    expectMatch('Prefix', '/c++', '/c++/help');
-    expectMatch('Prefix', '/', '/100%');
-  });
-
   it('compares every segment of a path literally (rule 6)', () => {
     expectNoMatch('Prefix', '/cart', '/cart%2Fpay');
     expectNoMatch('Prefix', '/a+b', '/aab');
@@ -74,5 +69,16 @@ export function testPaths(): void {
     expectNoMatch('Exact', '/cart', '/cart/?size=7');
     expectMatch('Prefix', '/cart', '/cart?size=7', '/cart/pay?size=7');
     expectNoMatch('Prefix', '/cart', '/help?back=/cart', '/carts?/');
+  });
+
+  it('matches every path with Prefix / (rule 6)', () => {
+    expectMatch('Prefix', '/', '/', '/cart', '/cart/pay/', '/?size=7');
+  });
+
+  it('allows any characters in a path (rules 5 and 6)', () => {
+    expectMatch('Prefix', '/v1.0', '/v1.0/items');
+    expectNoMatch('Prefix', '/v1.0', '/v1x0/items');
+    expectMatch('Prefix', '/c++', '/c++/help');
+    expectMatch('Prefix', '/', '/100%');
   });
 }

@@ -1,12 +1,12 @@
 import type { Ingress, IngressClass, Service } from 'course/kit';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { casesOf } from '#cases';
-import { route } from '#exercise/addons/ingress-router';
+import { route, type Target } from '#exercise/addons/ingress-router';
 import { objectNames, oneOf } from '#lifelike';
 import * as reference from '#reference/addons/ingress-router';
 import { attachCalls, callAll } from '#suite';
-import { formatRouteCall } from '../call-route.ts';
+import { expectTarget, formatRouteCall } from '../call-route.ts';
 import { classes, ingress, request, serviceIn } from '../objects.ts';
 
 /** The arguments for the `ingress` builder, and the requests to route. */
@@ -82,7 +82,11 @@ export function testRandomClusters(): void {
       const targets = callAll(calls.map((args) => ({ on: route, args })));
       for (const [i, args] of calls.entries()) {
         attachCalls(() => [formatRouteCall(...args)]);
-        expect(targets[i], 'Rules 1 to 14').toEqual(reference.route(...args));
+        expectTarget(
+          targets[i] as Target | undefined,
+          reference.route(...args),
+          'Your classes are public and constructor',
+        );
       }
     });
     fc.assert(property, { numRuns: 1 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { findRule, type Rule } from '#exercise/addons/ingress-router';
+import * as reference from '#reference/addons/ingress-router';
 import { attachCalls, copyBack } from '#suite';
 import { owner, request, rule } from '../objects.ts';
 
@@ -10,19 +11,6 @@ import { owner, request, rule } from '../objects.ts';
  * exercise's brief.md.
  */
 export function testRulePrecedence(): void {
-  /** Expects the same winner with the rules in the given order and reversed. */
-  const expectWinner = (url: string, rules: readonly Rule[], winner: string | undefined) => {
-    for (const order of [rules, rules.toReversed()]) {
-      const { host, path } = request(url);
-      const call = `findRule(rules, { host: '${host}', path: '${path}' })`;
-      const ruleLines = order.map(
-        ({ service, ingress }) => `${service.name}, from the Ingress ${ingress.metadata?.name}`,
-      );
-      attachCalls(() => [[call, ...ruleLines].join('\n  ')]);
-      expect(findRule(order, { host, path })?.service.name, 'The winning rule').toBe(winner);
-    }
-  };
-
   it('prefers the longer path, whatever the order of the rules (rule 8)', () => {
     const rules = [
       'Prefix shop.example/cart',
@@ -114,16 +102,6 @@ export function testRulePrecedence(): void {
     }
   });
 
-  it('ranks Prefix equal to other path types, so age decides (rules 8 and 9)', () => {
-    const types = ['Prefix /cart', 'ImplementationSpecific /cart'];
-    for (const [older = '', newer = ''] of [types, types.toReversed()])
-      expectWinner(
-        'shop.example/cart',
-        [rule(older, owner('z-old', 1)), rule(newer, owner('a-young', 2))],
-        older,
-      );
-  });
-
   it('ranks the host above the path (rule 8)', () => {
     expectWinner(
       'shop.example/cart',
@@ -145,7 +123,7 @@ export function testRulePrecedence(): void {
     ];
     expect(
       findRule(rules, request(`shop.example${path}`))?.service.name,
-      'The rule named long has an 8000-character path, but a wildcard host',
+      "The rule for the Service long has an 8000-character path, but a wildcard host. The one for short has an exact host. Compared: the winning rule's Service",
     ).toBe('short');
   });
 
@@ -163,8 +141,8 @@ export function testRulePrecedence(): void {
     const rules = [rule('Prefix shop.example/', newer), rule('Prefix shop.example/', older)];
     for (const order of [rules, rules.toReversed()])
       expect(
-        findRule(order, request('shop.example/'))?.ingress.metadata?.name,
-        'The rules are equal, and z-old is a minute older than a-young',
+        callFindRule(order, 'shop.example/')?.ingress.metadata?.name,
+        "The rules are equal, and z-old is a minute older than a-young. Compared: the winning rule's Ingress",
       ).toBe('z-old');
   });
 
@@ -175,8 +153,8 @@ export function testRulePrecedence(): void {
     ];
     for (const order of [rules, rules.toReversed()])
       expect(
-        findRule(order, request('shop.example/'))?.ingress.metadata?.name,
-        'The rules are equal, and the Ingresses blue and green were created in the same second',
+        callFindRule(order, 'shop.example/')?.ingress.metadata?.name,
+        "The rules are equal, and the Ingresses blue and green were created in the same second. Compared: the winning rule's Ingress",
       ).toBe('blue');
   });
 
@@ -187,19 +165,69 @@ export function testRulePrecedence(): void {
     expectWinner('shop.example/cart', rules, 'Prefix shop.example/cart');
   });
 
+  it('ranks Prefix equal to other path types, so age decides (rules 8 and 9)', () => {
+    const types = ['Prefix /cart', 'ImplementationSpecific /cart'];
+    for (const [older = '', newer = ''] of [types, types.toReversed()])
+      expectWinner(
+        'shop.example/cart',
+        [rule(older, owner('z-old', 1)), rule(newer, owner('a-young', 2))],
+        older,
+      );
+  });
+
   it('prefers the first of two equal rules within one Ingress (rule 9)', () => {
     const first = { ...rule('Prefix shop.example/'), service: { name: 'first' } };
     const second = { ...rule('Prefix shop.example/'), service: { name: 'second' } };
     const homePage = request('shop.example/');
-    expect(findRule([first, second], homePage)?.service.name).toBe('first');
-    expect(findRule([second, first], homePage)?.service.name).toBe('second');
+    expect(
+      findRule([first, second], homePage)?.service.name,
+      "The two rules differ only in their Service. Compared: the winning rule's Service",
+    ).toBe('first');
+    expect(
+      findRule([second, first], homePage)?.service.name,
+      "The two rules differ only in their Service. Compared: the winning rule's Service",
+    ).toBe('second');
   });
 
   it("doesn't modify the array of rules", () => {
     const rules = [rule('Prefix /'), rule('Exact shop.example/'), rule('Prefix shop.example/')];
     expect(
       copyBack(findRule, rules, request('shop.example/')).args[0],
-      'Your code modified its arguments',
+      'Compared: the rules after the call',
     ).toEqual(rules);
   });
+}
+
+/** Expects the same winner with the rules in the given order and reversed. */
+function expectWinner(url: string, rules: readonly Rule[], winner: string | undefined): void {
+  for (const order of [rules, rules.toReversed()]) {
+    const found = callFindRule(order, url)?.service.name;
+    if (found === winner) continue;
+    const chosen = rules.find(({ service }) => service.name === found);
+    expect(
+      found,
+      `${describeChoice(chosen, url)} Compared: the winning rule's pathType, host and path`,
+    ).toBe(winner);
+  }
+}
+
+/** Tells a mistake in matching from one in ranking. */
+function describeChoice(chosen: Rule | undefined, url: string): string {
+  if (!chosen) return 'Rule 7.';
+  const { host, path } = request(url);
+  if (!reference.fitsHost(chosen.host, host))
+    return "Rule 7: Your winner's host doesn't match the request.";
+  if (!reference.fitsPath(chosen.pathType, chosen.path, path))
+    return "Rule 7: Your winner's path doesn't match the request.";
+  return 'Both of these rules match the request.';
+}
+
+/** Calls the learner's `findRule` and attaches a summary of the arguments to any failure. */
+function callFindRule(rules: readonly Rule[], url: string): Rule | undefined {
+  const { host, path } = request(url);
+  const formatRule = ({ service, host: ruleHost, ingress: { metadata } }: Rule): string =>
+    `${service.name}${ruleHost ? '' : ' (empty host)'}, Ingress ${metadata?.name}, created at ${metadata?.creationTimestamp?.slice(11, 16)}`;
+  const call = `findRule(rules, { host: '${host}', path: '${path}' })`;
+  attachCalls(() => [[call, ...rules.map(formatRule)].join('\n  ')]);
+  return findRule(rules, { host, path });
 }
