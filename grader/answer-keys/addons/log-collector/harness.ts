@@ -1,3 +1,4 @@
+import { type Assertion, expect } from 'vitest';
 import type {
   Checkpoint,
   CollectorParts,
@@ -5,6 +6,8 @@ import type {
   LogCollector,
   LogLine,
 } from '#exercise/addons/log-collector';
+import { attachCalls } from '#suite';
+import { CallLog } from './call-log.ts';
 
 type CollectorClass = new (parts: CollectorParts) => Pick<LogCollector, 'collect' | 'gaps'>;
 
@@ -18,20 +21,24 @@ export class Crash extends Error {
   override readonly name = 'Crash';
 }
 
-/**
- * A fake disk that holds the log files and records every read. Failure messages print the fields of
- * this class and the next two.
- */
+/** A fake disk that holds the log files and records every read. */
 class FakeDisk {
   readonly logs = new Map<string, FakeFile[]>();
   reads: string[] = [];
   /** The maximum number of characters that one read returns. */
   most = 65_536;
+  readonly #log: CallLog;
+
+  constructor(log: CallLog) {
+    this.#log = log;
+  }
 
   read(file: string, position: number): string {
     this.reads.push(`${file} from ${position}`);
     const text = [...this.logs.values()].flat().find(({ id }) => id === file)?.text ?? '';
-    return text.slice(position, position + this.most);
+    const chunk = text.slice(position, position + this.most);
+    this.#log.read(file, position, chunk);
+    return chunk;
   }
 }
 
@@ -42,8 +49,14 @@ class FakeStore {
   room = Infinity;
   /** If set, `send` throws without storing anything. */
   crashes = false;
+  readonly #log: CallLog;
+
+  constructor(log: CallLog) {
+    this.#log = log;
+  }
 
   send(path: string, lines: readonly LogLine[]): boolean {
+    this.#log.send(path, lines, this.crashes ? 'threw Crash' : String(this.room > 0));
     if (this.crashes) throw new Crash('the store has crashed');
     if (this.room <= 0) return false;
     this.room -= 1;
@@ -60,12 +73,18 @@ class FakeCheckpoints {
   readonly saved = new Map<string, Checkpoint>();
   /** If set, `save` throws, as if the collector had crashed just before saving. */
   crashes = false;
+  readonly #log: CallLog;
+
+  constructor(log: CallLog) {
+    this.#log = log;
+  }
 
   get(path: string): Checkpoint | undefined {
     return this.saved.get(path);
   }
 
   save(path: string, checkpoint: Checkpoint): void {
+    this.#log.save(path, checkpoint, this.crashes);
     if (this.crashes) throw new Crash('the collector has crashed');
     this.saved.set(path, structuredClone(checkpoint));
   }
@@ -77,14 +96,16 @@ class FakeCheckpoints {
  * consists of rotated files, oldest first.
  */
 export class CollectorHarness {
-  readonly disk = new FakeDisk();
-  readonly store = new FakeStore();
-  readonly checkpoints = new FakeCheckpoints();
+  readonly #log = new CallLog();
+  readonly disk = new FakeDisk(this.#log);
+  readonly store = new FakeStore(this.#log);
+  readonly checkpoints = new FakeCheckpoints(this.#log);
   readonly #collectorClass: CollectorClass;
   #collector: Pick<LogCollector, 'collect' | 'gaps'>;
   #fileCount = 0;
 
   constructor(collector: CollectorClass) {
+    attachCalls(() => this.#log.format());
     this.#collectorClass = collector;
     this.#collector = this.#start();
   }
@@ -116,12 +137,15 @@ export class CollectorHarness {
   }
 
   deleteOldest(path = 'web'): void {
-    this.filesOf(path).shift();
+    const file = this.filesOf(path).shift();
+    this.#log.event(`The file ${file?.id} is deleted.`);
   }
 
   /** Truncates a log's newest file. */
   truncate(path = 'web'): void {
-    this.filesOf(path).at(-1)!.text = '';
+    const file = this.filesOf(path).at(-1)!;
+    file.text = '';
+    this.#log.event(`The file ${file.id} is truncated.`);
   }
 
   filesOf(path = 'web'): FakeFile[] {
@@ -132,7 +156,7 @@ export class CollectorHarness {
   collect(): string[] {
     const before = this.store.sent.length;
     this.disk.reads = [];
-    this.#collector.collect(this.#listLogs());
+    this.#collect();
     return this.#textsSince(before);
   }
 
@@ -145,14 +169,14 @@ export class CollectorHarness {
     this.checkpoints.crashes = true;
     this.collectOrCrash();
     this.checkpoints.crashes = false;
-    this.restart();
+    this.#collector = this.#start();
     return this.#textsSince(before);
   }
 
   /** Runs the collector once, ignoring a simulated crash. */
   collectOrCrash(): void {
     try {
-      this.#collector.collect(this.#listLogs());
+      this.#collect();
     } catch (error) {
       if (!String(error).includes('has crashed')) throw error;
     }
@@ -160,7 +184,14 @@ export class CollectorHarness {
 
   /** Replaces the collector with a new instance. Only the checkpoints carry over. */
   restart(): void {
+    this.#log.event('A new collector starts.');
     this.#collector = this.#start();
+  }
+
+  #collect(): void {
+    const logs = this.#listLogs();
+    this.#log.collect(logs);
+    this.#collector.collect(logs);
   }
 
   #start() {
@@ -178,6 +209,19 @@ export class CollectorHarness {
   #textsSince(firstBatch: number): string[] {
     return this.store.sent.slice(firstBatch).flatMap(({ lines }) => lines.map(({ text }) => text));
   }
+}
+
+/** Starts an assertion about a result of the harness's `collect` or `crash`. */
+export function expectDelivered(texts: readonly string[], note: string): Assertion {
+  return expect(
+    texts,
+    `${note}. Compared: the texts that the store accepted during the last collect`,
+  );
+}
+
+/** Starts an assertion about the collector's `gaps`. */
+export function expectGaps({ gaps }: CollectorHarness, note: string): Assertion {
+  return expect(gaps, `${note}. Compared: the collector's gaps field`);
 }
 
 /** The timestamp for lines whose time doesn't matter. */

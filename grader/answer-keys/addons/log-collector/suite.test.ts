@@ -3,6 +3,7 @@
 import { describe } from 'vitest';
 import { testCrashes } from './groups/crashes.ts';
 import { testDelivery } from './groups/delivery.ts';
+import { testGaps } from './groups/gaps.ts';
 import { testLogFormat } from './groups/log-format.ts';
 import { testLongLines } from './groups/long-lines.ts';
 import {
@@ -27,6 +28,7 @@ describe('Rotation', () => {
 });
 describe('Delivery', () => {
   testDelivery();
+  testGaps();
   testCrashes();
   testRandomEvents();
 });

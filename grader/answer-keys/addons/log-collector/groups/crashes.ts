@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LogCollector } from '#exercise/addons/log-collector';
-import { CollectorHarness, time } from '../harness.ts';
+import { CollectorHarness, expectDelivered, expectGaps, time } from '../harness.ts';
 
 /** Tests recovery from rejected batches and crashes (rules 12 to 14). */
 export function testCrashes(): void {
@@ -9,12 +9,15 @@ export function testCrashes(): void {
   it('duplicates lines but loses none after a crash that follows delivery', () => {
     const harness = createHarness();
     harness.print('one two');
-    expect(harness.crash(), 'rule 12: the collector crashes before it can save').toEqual([
-      'one',
-      'two',
-    ]);
+    expectDelivered(
+      harness.crash(),
+      'Rule 12: The collector crashes when it calls save, so the lines must have been sent by then',
+    ).toEqual(['one', 'two']);
     harness.print('three');
-    expect(harness.collect(), 'rule 12: the new collector').toEqual(['one', 'two', 'three']);
+    expectDelivered(
+      harness.collect(),
+      'Rule 12: The previous collector crashed before it saved, so the new one starts at position 0',
+    ).toEqual(['one', 'two', 'three']);
   });
 
   it('resumes at the checkpoint after a restart', () => {
@@ -25,7 +28,10 @@ export function testCrashes(): void {
     harness.restart();
     harness.write(`${time} stderr F ps\n`);
     harness.print('two');
-    expect(harness.collect(), 'rules 5 and 12').toEqual(['oops', 'two']);
+    expectDelivered(
+      harness.collect(),
+      'Rules 5 and 12: The new collector has only the saved checkpoint, in which oo should be waiting',
+    ).toEqual(['oops', 'two']);
   });
 
   it('reads a log from the beginning if its checkpoint is gone', () => {
@@ -34,7 +40,10 @@ export function testCrashes(): void {
     harness.collect();
     harness.checkpoints.saved.clear();
     harness.write(`${time} stdout F lo\n`);
-    expect(harness.collect(), 'rule 8: only saved state counts').toEqual(['Hello']);
+    expectDelivered(
+      harness.collect(),
+      'Rule 8: The checkpoint was removed after the previous collect, so checkpoints.get returns undefined',
+    ).toEqual(['Hello']);
   });
 
   it('resends lines that the store rejected', () => {
@@ -43,10 +52,15 @@ export function testCrashes(): void {
     harness.collect();
     harness.print('two');
     harness.store.room = 0;
-    for (let call = 0; call < 6; call += 1) expect(harness.collect(), 'rule 13').toEqual([]);
+    for (let call = 0; call < 6; call += 1)
+      expectDelivered(harness.collect(), 'Rule 13: The store is rejecting every send').toEqual([]);
+    const position = harness.checkpoints.saved.get('web')?.position;
     harness.print('three');
     harness.store.room = 9;
-    expect(harness.collect(), 'rule 13').toEqual(['two', 'three']);
+    expectDelivered(
+      harness.collect(),
+      `Rules 13 and 12: The store was full for six calls to collect, so it never got "two", which starts at position 36. After them, your checkpoint was at ${position}`,
+    ).toEqual(['two', 'three']);
   });
 
   it('saves no checkpoint if send throws', () => {
@@ -56,7 +70,7 @@ export function testCrashes(): void {
     harness.collectOrCrash();
     expect(
       harness.checkpoints.saved.get('web'),
-      "rule 12: send didn't return true",
+      'Rule 12: The store throws, so send never returns true. Compared: the saved checkpoint',
     ).toBeUndefined();
   });
 
@@ -68,7 +82,10 @@ export function testCrashes(): void {
     harness.store.room = 0;
     harness.collect();
     harness.store.room = 9;
-    expect(harness.collect(), 'rules 5 and 13').toEqual(['Hello']);
+    expectDelivered(
+      harness.collect(),
+      'Rules 13 and 5: The store was full during the previous collect, so Hel should still have been waiting',
+    ).toEqual(['Hello']);
   });
 
   it('reads nothing more once the store rejects lines', () => {
@@ -77,14 +94,22 @@ export function testCrashes(): void {
     harness.print('one two three');
     harness.print('four', 'db');
     harness.store.room = 1;
-    expect(harness.collect(), 'rule 13').toEqual(['one']);
+    expectDelivered(harness.collect(), 'Rule 13: The store accepts only the first send').toEqual([
+      'one',
+    ]);
     expect(
-      harness.disk.reads,
-      'rule 13: the read whose lines are rejected must be the last',
-    ).toHaveLength(2);
-    expect(harness.checkpoints.saved.has('db'), 'rule 13').toBe(false);
+      harness.disk.reads.length,
+      "Rule 13: The store rejects the second read's line, so that read must be the last. Compared: the number of reads",
+    ).toBe(2);
+    expect(
+      harness.checkpoints.saved.has('db'),
+      'Rule 13: The store became full before the log db was reached. Compared: whether db has a checkpoint',
+    ).toBe(false);
     harness.store.room = 9;
-    expect(harness.collect(), 'rule 13').toEqual(['two', 'three', 'four']);
+    expectDelivered(
+      harness.collect(),
+      'Rule 13: The store accepts lines again. Until now, it had only accepted "one"',
+    ).toEqual(['two', 'three', 'four']);
   });
 
   it('counts a deleted file only when the next checkpoint is saved', () => {
@@ -96,17 +121,26 @@ export function testCrashes(): void {
     harness.deleteOldest();
     harness.store.room = 0;
     harness.collect();
-    expect(harness.gaps, 'rule 14: the store is rejecting lines').toBe(0);
+    expectGaps(
+      harness,
+      "Rule 14: The file web-1 is gone, but the store is full, so there's no checkpoint to save yet",
+    ).toBe(0);
     harness.store.room = 9;
     harness.collect();
-    expect(harness.gaps, 'rule 14').toBe(1);
+    expectGaps(harness, 'Rule 14: One file was deleted, and the store accepts lines again').toBe(1);
   });
 
   it('handles a log named constructor', () => {
     const harness = createHarness();
     harness.print('one', 'constructor');
     harness.print('two', '__proto__');
-    expect(harness.collect()).toEqual(['one', 'two']);
-    expect(harness.collect()).toEqual([]);
+    expectDelivered(
+      harness.collect(),
+      'Rule 10: The logs are named constructor and __proto__',
+    ).toEqual(['one', 'two']);
+    expectDelivered(
+      harness.collect(),
+      'Rule 10: Nothing has been written since the previous collect',
+    ).toEqual([]);
   });
 }

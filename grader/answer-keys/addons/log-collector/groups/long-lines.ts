@@ -33,7 +33,7 @@ export function testLongLines(): void {
 
   it('allows the other stream to write between two pieces', () => {
     const mixed = pieces('out P Hel', 'err P oo', 'out F lo', 'err F ps');
-    expect(joinPieces(mixed, {}), 'rule 4').toEqual({
+    expect(joinPieces(mixed, {}), 'Rule 4').toEqual({
       lines: [out('t1', 'Hello'), err('t2', 'oops')],
       waiting: {},
     });
@@ -41,22 +41,31 @@ export function testLongLines(): void {
 
   it('returns lines in the order in which they end', () => {
     const { lines } = joinPieces(pieces('out P Hel', 'err F oops', 'out F lo'), {});
-    expect(lines, 'rule 4').toEqual([err('t2', 'oops'), out('t1', 'Hello')]);
+    expect(lines, "Rule 4. Compared: the result's lines").toEqual([
+      err('t2', 'oops'),
+      out('t1', 'Hello'),
+    ]);
   });
 
   it('puts an unfinished line in waiting', () => {
     const { lines, waiting } = joinPieces(pieces('out F one', 'out P Hel', 'err P oo'), {});
-    expect(lines, 'rule 5').toEqual([out('t1', 'one')]);
-    expect(waiting, 'rule 5').toEqual({ stdout: out('t2', 'Hel'), stderr: err('t3', 'oo') });
+    expect(lines, "Rule 5. Compared: the result's lines").toEqual([out('t1', 'one')]);
+    expect(waiting, "Rule 5. Compared: the result's waiting").toEqual({
+      stdout: out('t2', 'Hel'),
+      stderr: err('t3', 'oo'),
+    });
   });
 
   it('continues a waiting line in the next call', () => {
     const waiting = { stdout: out('t0', 'Hel'), stderr: err('t0', 'oo') };
-    expect(joinPieces(pieces('out P lo', 'out F !'), waiting), 'rule 5').toEqual({
+    expect(joinPieces(pieces('out P lo', 'out F !'), waiting), 'Rule 5').toEqual({
       lines: [out('t0', 'Hello!')],
       waiting: { stderr: err('t0', 'oo') },
     });
-    expect(joinPieces([], waiting), 'rule 5: no pieces').toEqual({ lines: [], waiting });
+    expect(
+      joinPieces([], waiting),
+      'Rule 5: There are no new pieces, so both lines keep waiting',
+    ).toEqual({ lines: [], waiting });
   });
 
   it("doesn't modify the arguments (rule 5)", () => {
@@ -64,26 +73,29 @@ export function testLongLines(): void {
       pieces('out P lo', 'err F ps'),
       { stdout: out('t0', 'Hel'), stderr: err('t0', 'oo') },
     ];
-    expect(copyBack(joinPieces, ...input).args, 'rule 5').toEqual(input);
+    expect(copyBack(joinPieces, ...input).args, 'Compared: the arguments after the call').toEqual(
+      input,
+    );
   });
 
   it('allows a full piece to be empty', () => {
-    expect(joinPieces(pieces('out F', 'out P Hel', 'out F'), {}).lines, 'rule 4').toEqual([
-      out('t1', ''),
-      out('t2', 'Hel'),
-    ]);
+    expect(
+      joinPieces(pieces('out F', 'out P Hel', 'out F'), {}).lines,
+      "Rule 4. Compared: the result's lines",
+    ).toEqual([out('t1', ''), out('t2', 'Hel')]);
   });
 
   it('allows the first piece to be empty', () => {
-    expect(joinPieces(pieces('out P', 'out F lo'), {}).lines, 'rule 4: the time').toEqual([
-      out('t1', 'lo'),
-    ]);
+    expect(
+      joinPieces(pieces('out P', 'out F lo'), {}).lines,
+      "Rule 4: The empty piece at t1 starts the line. Compared: the result's lines",
+    ).toEqual([out('t1', 'lo')]);
   });
 
   it('keeps an empty piece waiting, and joins consecutive lines on one stream', () => {
     expect(
       joinPieces(pieces('out P a', 'out F b', 'out P c', 'out F d', 'out P'), {}),
-      'rules 4 and 5',
+      'Rules 4 and 5',
     ).toEqual({
       lines: [out('t1', 'ab'), out('t3', 'cd')],
       waiting: { stdout: out('t5', '') },
@@ -92,7 +104,7 @@ export function testLongLines(): void {
 
   it("uses the first piece's time, even if the clock went backward", () => {
     const { lines } = joinPieces(pieces('out F lo'), { stdout: out('t9', 'Hel') });
-    expect(lines, 'rule 4').toEqual([out('t9', 'Hello')]);
+    expect(lines, "Rule 4. Compared: the result's lines").toEqual([out('t9', 'Hello')]);
   });
 
   it('returns an overlong line without waiting for its end', () => {
@@ -103,34 +115,44 @@ export function testLongLines(): void {
       text: 'x'.repeat(length),
     });
     const lengths = (...input: LogPiece[]) => {
+      const described = input.map(
+        ({ full, text }) => `stdout ${full ? 'F' : 'P'}, ${text.length} characters`,
+      );
+      attachCalls(() => [['joinPieces(pieces, {})', ...described].join('\n  ')]);
       const { lines, waiting } = joinPieces(input, {});
       return {
-        lengthsOfLines: lines.map(({ text }) => text.length),
-        lengthThatWaits: waiting.stdout?.text.length,
+        lines: lines.map(({ text }) => text.length),
+        waiting: waiting.stdout?.text.length,
       };
     };
     const half = maxLineLength / 2;
-    attachCalls(() => [
-      'joinPieces(two pieces with 50000 and 49999 characters, {})',
-      'joinPieces(two pieces with 50000 characters each, and one with 7, {})',
-      'joinPieces(two pieces with 50000 and 50009 characters, {})',
-      'joinPieces(a piece with 50000 characters, and a full one with 50009, {})',
-    ]);
-    expect(lengths(piece(half), piece(half - 1)), 'rule 6: one character under the limit').toEqual({
-      lengthsOfLines: [],
-      lengthThatWaits: maxLineLength - 1,
+    expect(
+      lengths(piece(half), piece(half - 1)),
+      "Rule 6: The pieces add up to one character less than longestLine. Compared: the text lengths in the result's lines and waiting",
+    ).toEqual({
+      lines: [],
+      waiting: maxLineLength - 1,
     });
-    expect(lengths(piece(half), piece(half), piece(7)), 'rule 6').toEqual({
-      lengthsOfLines: [maxLineLength],
-      lengthThatWaits: 7,
+    expect(
+      lengths(piece(half), piece(half), piece(7)),
+      "Rule 6: The first two pieces add up to exactly longestLine. Compared: the text lengths in the result's lines and waiting",
+    ).toEqual({
+      lines: [maxLineLength],
+      waiting: 7,
     });
-    expect(lengths(piece(half), piece(half + 9)), 'rule 6: the whole line').toEqual({
-      lengthsOfLines: [maxLineLength + 9],
-      lengthThatWaits: undefined,
+    expect(
+      lengths(piece(half), piece(half + 9)),
+      "Rule 6: The pieces add up to 9 characters more than longestLine. Compared: the text lengths in the result's lines and waiting",
+    ).toEqual({
+      lines: [maxLineLength + 9],
+      waiting: undefined,
     });
-    expect(lengths(piece(half), piece(half + 9, true)), 'rule 6: full').toEqual({
-      lengthsOfLines: [maxLineLength + 9],
-      lengthThatWaits: undefined,
+    expect(
+      lengths(piece(half), piece(half + 9, true)),
+      "Rule 6: The last piece both ends the line and takes it past longestLine. Compared: the text lengths in the result's lines and waiting",
+    ).toEqual({
+      lines: [maxLineLength + 9],
+      waiting: undefined,
     });
   });
 }

@@ -27,7 +27,8 @@ export function testRandomLines(): void {
     const anyLine = fc.tuple(anyStream, anyTag, anyText).map((words) => [time, ...words].join(' '));
     const property = fc.property(casesOf(anyLine, 40), (lines) => {
       const results = callAll(lines.map((line) => ({ on: parseLine, args: [line] })));
-      expect(results, 'rules 1 to 3').toEqual(lines.map(reference.parseLine));
+      for (const [i, line] of lines.entries())
+        expect(results[i], 'Rules 1 to 3').toEqual(reference.parseLine(line));
     });
     fc.assert(property, { numRuns: 1 });
   });
@@ -47,8 +48,8 @@ export function testRandomPieces(): void {
     const anyCase = fc.tuple(fc.array(anyPiece, { maxLength: 16 }), waiting);
     const property = fc.property(casesOf(anyCase, 20), (cases) => {
       const results = callAll(cases.map((args) => ({ on: joinPieces, args })));
-      const expected = cases.map((args) => reference.joinPieces(...args));
-      expect(results, 'rules 4 and 5').toEqual(expected);
+      for (const [i, args] of cases.entries())
+        expect(results[i], 'Rules 4 and 5').toEqual(reference.joinPieces(...args));
     });
     fc.assert(property, { numRuns: 1 });
   });
@@ -69,7 +70,7 @@ export function testRandomFiles(): void {
     const property = fc.property(casesOf(anyCase, 40), (cases) => {
       const results = callAll(cases.map((args) => ({ on: nextPlace, args })));
       for (const [i, args] of cases.entries())
-        expect(results[i], 'rules 7 to 9').toEqual(reference.nextPlace(...args));
+        expect(results[i], 'Rules 7 to 9').toEqual(reference.nextPlace(...args));
     });
     fc.assert(property, { numRuns: 1 });
   });
@@ -95,9 +96,10 @@ export function testRandomEvents(): void {
     const property = fc.property(casesOf(anyEvents, 2), (sequences) => {
       for (const events of sequences) {
         const expected = replay(new CollectorHarness(reference.LogCollector), events);
-        expect(replay(new CollectorHarness(LogCollector), events), 'rules 10 to 14').toEqual(
-          expected,
-        );
+        expect(
+          replay(new CollectorHarness(LogCollector), events),
+          'Rules 10 to 14. Compared: every send that the store accepted, and gaps',
+        ).toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });

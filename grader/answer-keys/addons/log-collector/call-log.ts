@@ -1,0 +1,61 @@
+import type { Checkpoint, ContainerLog, LogLine } from '#exercise/addons/log-collector';
+
+/** Bounds the log of a collector that loops forever. */
+const maxEntries = 200;
+
+/** What a test and the collector did. Entries are only formatted if the test fails. */
+export class CallLog {
+  readonly #entries: (() => string)[] = [];
+
+  event(sentence: string): void {
+    this.#add(() => sentence);
+  }
+
+  collect(logs: readonly ContainerLog[]): void {
+    this.#add(() => `collect(logs)  // ${logs.map(formatLog).join('; ')}`);
+  }
+
+  read(file: string, position: number, text: string): void {
+    this.#add(() => `  read(${format(file)}, ${position}) -> ${format(text)}`);
+  }
+
+  send(path: string, lines: readonly LogLine[], outcome: string): void {
+    this.#add(
+      () =>
+        `  send(${format(path)}, lines with ${format(lines.map(({ text }) => text))}) -> ${outcome}`,
+    );
+  }
+
+  save(path: string, checkpoint: Checkpoint, crashes: boolean): void {
+    this.#add(
+      () =>
+        `  save(${format(path)}, ${formatCheckpoint(checkpoint)})${crashes ? ' -> threw Crash' : ''}`,
+    );
+  }
+
+  format(): string[] {
+    return this.#entries.map((entry) => entry());
+  }
+
+  #add(entry: () => string): void {
+    if (this.#entries.length < maxEntries) this.#entries.push(entry);
+  }
+}
+
+function formatLog({ path, files }: ContainerLog): string {
+  return `${path}: ${files.map(({ id, size }) => `${id} (size ${size})`).join(', ') || 'no files'}`;
+}
+
+function formatCheckpoint({ file, position, waiting }: Checkpoint): string {
+  const pieces = Object.entries(waiting).map(
+    ([stream, line]) => ` ${stream}: ${format(line?.text)} `,
+  );
+  return `{ file: ${format(file)}, position: ${position}, waiting: {${pieces.join(',')}} }`;
+}
+
+/** Shortens timestamps to three dots, as the brief does. */
+function format(value: unknown): string {
+  return String(JSON.stringify(value))
+    .replaceAll(/\d{4}-[\d-]+T[\d:.]+Z /g, '...')
+    .replaceAll('\u2028', '\\u2028');
+}
