@@ -85,3 +85,22 @@ export function describeObject(
   ];
   return details.length > 0 ? `${name} (${details.join('; ')})` : name;
 }
+
+/** Describes a test's initial objects, with similar ones on one line, and the missing owners. */
+export function describeCluster(objects: Readonly<Record<string, ObjectSpec>>): string[] {
+  const namesByDetails = new Map<string, string[]>();
+  for (const [name, spec] of Object.entries(objects)) {
+    const details = describeObject('', spec);
+    namesByDetails.set(details, [...(namesByDetails.get(details) ?? []), name]);
+  }
+  const missing = Object.values(objects)
+    .flatMap(({ owners = [] }) => owners.map((owner) => owner.replace(/[!^]/g, '')))
+    .filter((owner) => !(owner in objects));
+  return [
+    ...[...namesByDetails].map(
+      ([details, names]) =>
+        `Exists: ${details && names.length > 1 ? 'each of ' : ''}${names.join(', ')}${details}`,
+    ),
+    ...(missing.length > 0 ? [`Doesn't exist: ${[...new Set(missing)].join(', ')}`] : []),
+  ];
+}

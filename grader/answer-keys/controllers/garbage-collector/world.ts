@@ -11,6 +11,7 @@ import { attachCalls, attachTrace, FakeCluster, type Write } from '#suite';
 import { ControllerBridge } from './controller-bridge.ts';
 import {
   createObject,
+  describeCluster,
   describeObject,
   describeReference,
   nameOf,
@@ -35,7 +36,7 @@ export class World {
   readonly #queue = this.cluster.queue();
   readonly #controller: Controller;
   readonly #bridge: ControllerBridge;
-  /** The initial state and everything that has happened since, shown if the test fails. */
+  /** What has happened since the start, shown if the test fails. */
   readonly #log: string[] = [];
 
   /**
@@ -46,10 +47,11 @@ export class World {
     objects: Readonly<Record<string, ObjectSpec>>,
     resources: readonly ResourceName[] = ['configmaps'],
   ) {
-    attachCalls(() => this.#log);
-    attachTrace(() => this.#log);
+    const getLog = () => [...describeCluster(objects), ...this.#log];
+    attachCalls(getLog);
+    attachTrace(getLog);
     const { client } = this.cluster;
-    for (const [name, spec] of Object.entries(objects)) this.put(name, spec);
+    for (const [name, spec] of Object.entries(objects)) this.#place(name, spec);
     const bridge = new ControllerBridge(Collector, this.#queue);
     this.#bridge = bridge;
     const createInformerEntry = (name: ResourceName) =>
@@ -60,13 +62,13 @@ export class World {
 
   /** Creates or updates an object. */
   put(name: string, spec: ObjectSpec = {}): void {
-    this.#log.push(`There is ${describeObject(name, spec)}`);
-    this.cluster.server.place('configmaps', createObject(name, spec));
+    this.#log.push(`Someone writes ${describeObject(name, spec)}`);
+    this.#place(name, spec);
   }
 
   /** Deletes an object as a user would. */
   delete(name: string, propagationPolicy?: 'Background' | 'Foreground' | 'Orphan'): void {
-    this.#log.push(`You delete ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}`);
+    this.#log.push(`Someone deletes ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}`);
     const options = propagationPolicy && { propagationPolicy };
     this.cluster.server.delete('configmaps', 'default', nameOf(name), options);
   }
@@ -79,7 +81,7 @@ export class World {
 
   /** Deletes an object immediately, dropping any finalizers. */
   forceDelete(name: string): void {
-    this.put(name);
+    this.#place(name);
     this.delete(name);
   }
 
@@ -94,28 +96,34 @@ export class World {
     return this.#takeWrites();
   }
 
-  /** Syncs one object and returns whether `sync` threw an `ApiError`. */
-  syncThrows(name: string): boolean {
+  /** Syncs one object and returns what `sync` threw. */
+  trySync(name: string): 'an ApiError' | 'no error' {
     try {
       this.sync(name);
-      return false;
+      return 'no error';
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       this.#takeWrites();
-      this.#log.push(`  throws ${error}`);
-      return true;
+      this.#log.push(`  threw ${error}`);
+      return 'an ApiError';
     }
   }
 
-  /** Empties the queue and returns the names of the objects that were in it. */
-  takeQueue(): string[] {
+  /**
+   * Passes pending changes to the controller, by syncing an object that doesn't exist. Then empties the
+   * queue and returns the sorted names that were in it.
+   */
+  processChanges(): string[] {
+    this.cluster.deliver();
+    this.#log.push('sync calls #change for each changed object');
+    this.#bridge.sync(this.#controller, 'u-nobody');
+    this.#takeWrites();
     const names: string[] = [];
     for (let uid = this.#queue.get(); uid !== undefined; uid = this.#queue.get()) {
       this.#queue.done(uid);
       names.push(uid.replace('u-', ''));
     }
-    this.#log.push(`The queue holds: ${names.sort().join(', ') || 'nothing'}`);
-    return names;
+    return names.sort();
   }
 
   /** Runs the controller until its queue is empty and returns its writes. */
@@ -143,6 +151,10 @@ export class World {
     });
   }
 
+  #place(name: string, spec?: ObjectSpec): void {
+    this.cluster.server.place('configmaps', createObject(name, spec));
+  }
+
   #deliverEvents(): void {
     this.cluster.deliver();
     this.#bridge.flushEvents();
@@ -150,14 +162,14 @@ export class World {
 
   #takeWrites(): string[] {
     const writes = this.cluster.takeWrites().map(describeWrite);
-    this.#log.push(...writes.map((each) => `  ${each}`));
+    this.#log.push(...writes.map((each) => `  your code wrote: ${each}`));
     return writes;
   }
 }
 
 /**
- * Describes a write: `delete a`, `delete a (Foreground)`, `owners of a: b`,
- * `finalizers of a: none`.
+ * Describes a write: `delete a`, `delete a (Foreground)`, `patch a: owners = b`,
+ * `patch a: finalizers = none`.
  */
 function describeWrite({ verb, key, body, refused }: Write): string {
   const name = key.replace('default/', '');
@@ -171,5 +183,5 @@ function describeWrite({ verb, key, body, refused }: Write): string {
   const field = ownerReferences ? 'owners' : 'finalizers';
   const values =
     ownerReferences?.map((each: OwnerReference) => describeReference(each)) ?? finalizers;
-  return `${field} of ${name}: ${values?.join(', ') || 'none'}${rejection}`;
+  return `patch ${name}: ${field} = ${values?.join(', ') || 'none'}${rejection}`;
 }

@@ -44,11 +44,12 @@ export const anyDeletionScenario: fc.Arbitrary<DeletionScenario> = fc.record({
 
 /**
  * Runs the scenario and returns the objects that remain once the controller settles, at the start
- * and after each deletion.
+ * and after each deletion. `check` sees each of these snapshots as soon as it's taken.
  */
 export function runDeletionScenario(
   Collector: ControllerClass,
   { owners, isBlocking, events }: DeletionScenario,
+  check?: (remaining: readonly string[], step: number) => void,
 ): string[][] {
   const names = owners.map((_, i) => `w${i}`);
   const ownerAt = (index: number) => `${isBlocking ? '!' : ''}${index < 0 ? 'gone' : `w${index}`}`;
@@ -60,8 +61,14 @@ export function runDeletionScenario(
     },
   ]);
   const world = new World(Collector, Object.fromEntries(specs));
-  world.settle();
-  const snapshots = [world.remaining()];
+  const snapshots: string[][] = [];
+  const settle = (): void => {
+    world.settle();
+    const remaining = world.remaining();
+    check?.(remaining, snapshots.length);
+    snapshots.push(remaining);
+  };
+  settle();
   for (const { how, which } of events) {
     const name = names[which % names.length]!;
     if (!world.has(name)) continue;
@@ -70,8 +77,7 @@ export function runDeletionScenario(
       world.put(`${name}#2`);
       world.put(`of-${name}#2`, { owners: [`${name}#2`] });
     }
-    world.settle();
-    snapshots.push(world.remaining());
+    settle();
   }
   return snapshots;
 }

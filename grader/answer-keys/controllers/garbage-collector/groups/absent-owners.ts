@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { conflict, serverError } from '../world.ts';
+import { expectRemaining, expectSyncToThrow, expectWrites } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 /**
@@ -11,74 +12,89 @@ import { createWorld } from './create-world.ts';
 export function testAbsentOwners(): void {
   it('deletes an object whose only owner is gone (rule 9)', () => {
     const world = createWorld({ pod: { owners: ['set'] } });
-    expect(world.sync('pod')).toEqual(['delete pod']);
+    expectWrites(world.sync('pod'), 'The only owner of pod is absent').toEqual(['delete pod']);
   });
 
   it('leaves an object alone if all its owners exist (rule 8)', () => {
     const world = createWorld({ a: {}, b: {}, pod: { owners: ['a', 'b'] } });
-    expect(world.sync('pod')).toEqual([]);
+    expectWrites(world.sync('pod'), 'Both owners of pod are solid').toEqual([]);
   });
 
   it('keeps an object that never had an owner (rule 7)', () => {
     const world = createWorld({ pod: {}, x: { owners: [] } });
-    expect(
-      [world.sync('pod'), world.sync('x')],
-      'with no references, then with an empty array',
-    ).toEqual([[], []]);
+    expectWrites(world.sync('pod'), 'The object pod has no ownerReferences').toEqual([]);
+    expectWrites(world.sync('x'), 'The object x has an empty array of references').toEqual([]);
   });
 
   it('removes only the dangling references if an owner remains (rule 8)', () => {
     const world = createWorld({ b: {}, d: {}, pod: { owners: ['a', '!b', 'c', 'd'] } });
-    expect(world.sync('pod'), 'b and d exist').toEqual([
-      'owners of pod: b [blockOwnerDeletion], d',
-    ]);
-    expect(world.sync('pod'), 'On the second sync').toEqual([]);
+    expectWrites(world.sync('pod'), 'The owners b and d are solid, and a and c are absent').toEqual(
+      ['patch pod: owners = b [blockOwnerDeletion], d'],
+    );
+    expectWrites(world.sync('pod'), 'Both remaining owners are solid').toEqual([]);
   });
 
   it('treats a controller like any other owner (rule 8)', () => {
     const world = createWorld({ b: {}, x: { owners: ['!^a', 'b'] }, y: { owners: ['a', '!^b'] } });
-    expect(world.sync('x'), 'its controller is gone, but b exists').toEqual(['owners of x: b']);
-    expect(world.sync('y'), 'its controller exists, but a is gone').toEqual([
-      'owners of y: b [blockOwnerDeletion] [controller]',
+    expectWrites(world.sync('x'), 'The controller a is absent, but b is solid').toEqual([
+      'patch x: owners = b',
+    ]);
+    expectWrites(world.sync('y'), 'The controller b is solid, but a is absent').toEqual([
+      'patch y: owners = b [blockOwnerDeletion] [controller]',
     ]);
   });
 
   it('deletes an object whose owners are all gone, however many it had (rule 9)', () => {
     const world = createWorld({ pod: { owners: ['a', '!b', 'c'] } });
-    expect(world.sync('pod')).toEqual(['delete pod']);
+    expectWrites(world.sync('pod'), 'All three owners are absent').toEqual(['delete pod']);
   });
 
   it('treats a recreated owner as a different object (rule 7)', () => {
     const world = createWorld({ pod: { owners: ['set'] } });
     world.cluster.server.place('configmaps', { metadata: { name: 'set', uid: 'u-new' } });
-    expect(world.sync('pod'), 'there is a new set with a different uid').toEqual(['delete pod']);
+    expectWrites(
+      world.sync('pod'),
+      'Rules 2 and 7: A new object named set has been created, with a different uid',
+    ).toEqual(['delete pod']);
   });
 
   it('recognizes a new owner that reuses the name of a deleted one (rule 7)', () => {
     const world = createWorld({ x: { owners: ['set'] } });
-    expect(world.sync('x'), 'set is gone').toEqual(['delete x']);
+    expectWrites(world.sync('x'), 'Rule 9: The only owner of x is absent').toEqual(['delete x']);
     world.put('set#2');
     world.put('y', { owners: ['set#2'] });
-    expect(world.sync('y'), 'a second set exists and owns y').toEqual([]);
+    expectWrites(
+      world.sync('y'),
+      'Rules 7 and 8: The owner of y, set#2, is a new object named set, and is solid',
+    ).toEqual([]);
   });
 
   it('leaves the cached references unmodified when a write fails (rule 7)', () => {
     const world = createWorld({ b: {}, x: { owners: ['a', 'b'] } });
     world.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: serverError });
-    world.syncThrows('x');
-    expect(world.sync('x'), 'the first update of x was rejected').toEqual(['owners of x: b']);
+    world.trySync('x');
+    expectWrites(
+      world.sync('x'),
+      'The apiserver rejected the first patch, so x still refers to the absent a',
+    ).toEqual(['patch x: owners = b']);
   });
 
   it("treats an owner that isn't cached yet as existing (rule 7)", () => {
     const world = createWorld({ pod: { owners: ['set'] } });
     world.cluster.deliver();
     world.put('set');
-    expect(world.sync('pod', 'are late'), 'set is new and not cached yet').toEqual([]);
+    expectWrites(
+      world.sync('pod', 'are late'),
+      "The owner set isn't in the cache yet, but findOwner finds it",
+    ).toEqual([]);
   });
 
   it('deletes only the object being synced, not its dependents (rule 9)', () => {
     const world = createWorld({ set: { owners: ['deployment'] }, pod: { owners: ['set'] } });
-    expect(world.sync('set')).toEqual(['delete set']);
+    expectWrites(
+      world.sync('set'),
+      'Rules 9 and 11: The owner of set is absent, not waiting. The owner of pod still exists',
+    ).toEqual(['delete set']);
   });
 
   it('throws from sync if the apiserver rejects a write (rule 9)', () => {
@@ -86,8 +102,8 @@ export function testAbsentOwners(): void {
       const world = createWorld({ b: {}, x: { owners: ['a'] }, y: { owners: ['a', 'b'] } });
       for (const verb of ['delete', 'patch'] as const)
         world.cluster.fail({ verb, resource: 'configmaps', error });
-      const message = `x has no owners left and y has one; the apiserver responds with ${error.code}`;
-      expect([world.syncThrows('x'), world.syncThrows('y')], message).toEqual([true, true]);
+      expectSyncToThrow(world, 'x', `the deletion of x with ${error.code}`);
+      expectSyncToThrow(world, 'y', `the patch of y with ${error.code}`);
     }
   });
 
@@ -100,12 +116,21 @@ export function testAbsentOwners(): void {
       'pod-2': { owners: ['!set'] },
       shared: { owners: ['set', 'other'] },
     });
-    expect(world.settle(), 'all owners exist').toEqual([]);
+    expectWrites(world.settle(), 'Rule 8: All owners are solid').toEqual([]);
     world.delete('deployment', 'Background');
     const [first, ...others] = world.settle();
-    expect(first, 'after you delete the Deployment').toBe('delete set');
-    expect(others.sort()).toEqual(['delete pod-1', 'delete pod-2', 'owners of shared: other']);
-    expect(world.remaining()).toEqual(['other', 'shared (owners: other)']);
+    expect(
+      first,
+      'Rules 6 and 9: The only owner of set is gone. Compared: your first write after the deletion',
+    ).toBe('delete set');
+    expect(
+      others.sort(),
+      'Rules 6, 8 and 9: Of the dependents of set, only shared has another owner. Compared: your writes after deleting set, sorted',
+    ).toEqual(['delete pod-1', 'delete pod-2', 'patch shared: owners = other']);
+    expectRemaining(world, 'Rules 8 and 9: Only shared has a solid owner').toEqual([
+      'other',
+      'shared (owners: other)',
+    ]);
   });
 
   it('deletes a whole chain of ten objects', () => {
@@ -114,14 +139,17 @@ export function testAbsentOwners(): void {
     world.settle();
     world.delete('c0');
     world.settle();
-    expect(world.remaining()).toEqual([]);
+    expectRemaining(
+      world,
+      'Rules 6 and 9: Each object owns the next, and the first was deleted',
+    ).toEqual([]);
   });
 
   it('keeps two objects that own each other until one is deleted', () => {
     const world = createWorld({ a: { owners: ['!b'] }, b: { owners: ['!a'] } });
-    expect(world.settle()).toEqual([]);
+    expectWrites(world.settle(), 'Rule 8: Each object has a solid owner').toEqual([]);
     world.delete('a');
     world.settle();
-    expect(world.remaining(), 'after you delete a').toEqual([]);
+    expectRemaining(world, 'Rules 6 and 9: The only owner of b was deleted').toEqual([]);
   });
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { dependents, parseOwner, waiting } from '../objects.ts';
 import { serverError } from '../world.ts';
+import { expectRemaining, expectSyncToThrow, expectWrites } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 /**
@@ -13,10 +14,12 @@ import { createWorld } from './create-world.ts';
 export function testForeground(): void {
   it('releases an owner only after its blocking dependent is gone (rule 10)', () => {
     const world = createWorld({ set: waiting, pod: { owners: ['!set'] } });
-    expect(world.sync('set'), 'pod still exists').toEqual([]);
+    expectWrites(world.sync('set'), 'The dependent pod blocks set').toEqual([]);
     world.forceDelete('pod');
-    expect(world.sync('set'), 'pod is gone').toEqual(['finalizers of set: none']);
-    expect(world.remaining()).toEqual([]);
+    expectWrites(world.sync('set'), 'The only dependent of set is gone').toEqual([
+      'patch set: finalizers = none',
+    ]);
+    expectRemaining(world, 'Nothing holds set any longer').toEqual([]);
   });
 
   it("doesn't wait for a non-blocking dependent (rule 10)", () => {
@@ -25,17 +28,26 @@ export function testForeground(): void {
       pod: { owners: ['^set'] },
       x: { owners: ['!other'] },
     });
-    expect(world.sync('set')).toEqual(['finalizers of set: none']);
+    expectWrites(
+      world.sync('set'),
+      'The reference from pod to set has no blockOwnerDeletion',
+    ).toEqual(['patch set: finalizers = none']);
   });
 
   it('handles a dependent that blocks one owner but not another (rule 10)', () => {
     const world = createWorld({ a: waiting, b: waiting, pod: { owners: ['!a', 'b'] } });
-    expect([world.sync('a'), world.sync('b')]).toEqual([[], ['finalizers of b: none']]);
+    expectWrites(world.sync('a'), 'The dependent pod blocks a').toEqual([]);
+    expectWrites(world.sync('b'), 'The dependent pod blocks a, but not b').toEqual([
+      'patch b: finalizers = none',
+    ]);
   });
 
   it('tells apart two owners with the same name (rule 10)', () => {
     const world = createWorld({ a: waiting, pod: { owners: ['a', '!secret/a'] } });
-    expect(world.sync('a'), 'pod blocks only the Secret a').toEqual(['finalizers of a: none']);
+    expectWrites(
+      world.sync('a'),
+      'The dependent pod blocks only secret/a, which is also named a but has another uid',
+    ).toEqual(['patch a: finalizers = none']);
   });
 
   it('keeps waiting if just one of many dependents blocks the owner (rule 10)', () => {
@@ -45,22 +57,31 @@ export function testForeground(): void {
       y: { owners: ['!a'] },
       z: { owners: ['a'] },
     });
-    expect(world.sync('a')).toEqual([]);
+    expectWrites(world.sync('a'), 'Of the three dependents of a, y blocks it').toEqual([]);
     const others = dependents('bcdfghjklmnp'.split(''), ['a']);
     const many = createWorld({ a: waiting, ...others, q: { owners: ['!a'] } });
-    expect(many.sync('a'), 'a has 13 dependents, and only q blocks it').toEqual([]);
+    expectWrites(many.sync('a'), 'Of the 13 dependents of a, q blocks it').toEqual([]);
   });
 
   it("keeps the owner's other finalizers (rule 10)", () => {
     const world = createWorld({
       a: { isDeleted: true, finalizers: ['x/y', 'foregroundDeletion'] },
     });
-    expect(world.sync('a')).toEqual(['finalizers of a: x/y']);
+    expectWrites(world.sync('a'), 'The waiting owner a has no dependents').toEqual([
+      'patch a: finalizers = x/y',
+    ]);
   });
 
   it('deletes a dependent normally if it has no dependents of its own (rules 9 and 11)', () => {
     const world = createWorld({ set: waiting, pod: { owners: ['!set'] }, x: { owners: ['set'] } });
-    expect([world.sync('pod'), world.sync('x')]).toEqual([['delete pod'], ['delete x']]);
+    expectWrites(
+      world.sync('pod'),
+      'Rules 11 and 9: The only owner is waiting, not solid, and pod has no dependents',
+    ).toEqual(['delete pod']);
+    expectWrites(
+      world.sync('x'),
+      'Rules 11 and 9: The only owner is waiting, not solid, and x has no dependents',
+    ).toEqual(['delete x']);
   });
 
   it('deletes a dependent in the foreground if it has its own dependents (rule 11)', () => {
@@ -69,7 +90,10 @@ export function testForeground(): void {
       set: { owners: ['!deployment'] },
       pod: { owners: ['set'] },
     });
-    expect(world.sync('set')).toEqual(['delete set (Foreground)']);
+    expectWrites(
+      world.sync('set'),
+      "Rules 11 and 12: The owner of set is waiting, and its dependent, pod, isn't",
+    ).toEqual(['delete set (Foreground)']);
   });
 
   it('counts a dependent that is being deleted as still existing (rule 11)', () => {
@@ -78,7 +102,10 @@ export function testForeground(): void {
       set: { owners: ['!deployment'] },
       pod: { owners: ['set'], isDeleted: true, finalizers: ['x/y'] },
     });
-    expect(world.sync('set'), 'a finalizer still holds pod').toEqual(['delete set (Foreground)']);
+    expectWrites(
+      world.sync('set'),
+      "Rules 11 and 12: The dependent pod is being deleted, but it still exists and isn't waiting",
+    ).toEqual(['delete set (Foreground)']);
   });
 
   it('deletes in the foreground if one owner is waiting and another is absent (rule 11)', () => {
@@ -87,12 +114,17 @@ export function testForeground(): void {
       set: { owners: ['a', 'b'] },
       pod: { owners: ['set'] },
     });
-    expect(world.sync('set'), 'a is gone, b is waiting').toEqual(['delete set (Foreground)']);
+    expectWrites(
+      world.sync('set'),
+      'The owner a is absent, b is waiting, and set has a dependent',
+    ).toEqual(['delete set (Foreground)']);
   });
 
   it("doesn't delete in the foreground if no owner is waiting (rule 11)", () => {
     const world = createWorld({ set: { owners: ['deployment'] }, pod: { owners: ['!set'] } });
-    expect(world.sync('set'), 'its owner is gone').toEqual(['delete set']);
+    expectWrites(world.sync('set'), 'The only owner of set is absent, not waiting').toEqual([
+      'delete set',
+    ]);
   });
 
   it('drops the reference to a waiting owner if another owner is solid (rule 8)', () => {
@@ -102,32 +134,25 @@ export function testForeground(): void {
       set: { owners: ['!a', 'b'] },
       pod: { owners: ['set'] },
     });
-    expect(world.sync('set'), 'a is waiting, b is solid').toEqual(['owners of set: b']);
+    expectWrites(world.sync('set'), 'The owner a is waiting, and b is solid').toEqual([
+      'patch set: owners = b',
+    ]);
   });
 
   it('considers every owner, whatever the order of the references (rules 8, 9 and 11)', () => {
     const syncWithOwners = (...owners: string[]) =>
       createWorld({ a: waiting, b: {}, set: { owners }, pod: { owners: ['set'] } }).sync('set');
-    expect(syncWithOwners('gone', 'a', 'b'), 'only b is solid').toEqual(['owners of set: b']);
-    expect(syncWithOwners('b', '^a'), 'b is solid, and its controller is waiting').toEqual([
-      'owners of set: b',
+    expectWrites(syncWithOwners('gone', 'a', 'b'), 'Rule 8: Only the owner b is solid').toEqual([
+      'patch set: owners = b',
     ]);
-    expect(syncWithOwners('a', '^gone'), 'a is waiting, and its controller is gone').toEqual([
-      'delete set (Foreground)',
-    ]);
-  });
-
-  it('deletes an object with two paths to it only when the second is gone (rules 8 to 11)', () => {
-    const world = createWorld({
-      a: {},
-      b: { owners: ['!a'] },
-      c: { owners: ['!a'] },
-      d: { owners: ['!b', '!c'] },
-    });
-    world.settle();
-    world.delete('a', 'Foreground');
-    world.settle();
-    expect(world.remaining()).toEqual([]);
+    expectWrites(
+      syncWithOwners('b', '^a'),
+      'Rule 8: The owner b is solid, and a is waiting',
+    ).toEqual(['patch set: owners = b']);
+    expectWrites(
+      syncWithOwners('a', '^gone'),
+      'Rule 11: The owner a is waiting, and the other is absent',
+    ).toEqual(['delete set (Foreground)']);
   });
 
   it('breaks a cycle by first making the references non-blocking (rule 12)', () => {
@@ -135,29 +160,39 @@ export function testForeground(): void {
       a: { ...waiting, owners: ['!b'] },
       b: { owners: ['!a', '!gone', 'lost'] },
     });
-    expect(world.sync('b'), 'a is waiting, and is both an owner and a dependent of b').toEqual([
-      'owners of b: a, gone, lost',
-    ]);
-    expect(world.sync('b'), 'b no longer blocks any owner').toEqual(['delete b (Foreground)']);
+    expectWrites(
+      world.sync('b'),
+      'The waiting a is both an owner and a dependent of b, so the references of b must lose blockOwnerDeletion',
+    ).toEqual(['patch b: owners = a, gone, lost']);
+    expectWrites(
+      world.sync('b'),
+      'No reference of b has blockOwnerDeletion: true any longer',
+    ).toEqual(['delete b (Foreground)']);
   });
 
   it('keeps the other fields of a reference when making it non-blocking (rule 12)', () => {
     const world = createWorld({ a: { ...waiting, owners: ['!b'] }, b: { owners: ['!^a'] } });
     world.sync('b');
     const { metadata } = world.cluster.server.get('configmaps', 'default', 'b');
-    expect(metadata.ownerReferences, 'a is the controller of b').toMatchObject([parseOwner('^a')]);
+    expect(
+      metadata.ownerReferences,
+      'The objects form a cycle, and a is the controller of b. Compared: the ownerReferences of b after the sync',
+    ).toMatchObject([parseOwner('^a')]);
   });
 
   it('ignores a cycle if no owner is waiting (rules 9 and 12)', () => {
     const world = createWorld({ a: { ...waiting, owners: ['b'] }, b: { owners: ['!gone'] } });
-    expect(world.sync('b'), 'its only owner is gone, and its dependent a is waiting').toEqual([
-      'delete b',
-    ]);
+    expectWrites(
+      world.sync('b'),
+      'Rules 11 and 12: The dependent a is waiting, but the only owner of b is absent',
+    ).toEqual(['delete b']);
   });
 
   it("doesn't assume a cycle if no dependent is waiting (rule 12)", () => {
     const world = createWorld({ a: waiting, b: { owners: ['!a'] }, c: { owners: ['!b'] } });
-    expect(world.sync('b'), 'a is waiting, but c is not').toEqual(['delete b (Foreground)']);
+    expectWrites(world.sync('b'), "The owner a is waiting, but the dependent c isn't").toEqual([
+      'delete b (Foreground)',
+    ]);
   });
 
   it('assumes a cycle if even one dependent is waiting (rule 12)', () => {
@@ -166,28 +201,32 @@ export function testForeground(): void {
       b: { owners: ['!a'] },
       c: { owners: ['b'] },
     });
-    expect(world.sync('b'), 'the dependents of b are a (waiting) and c').toEqual([
-      'owners of b: a',
-    ]);
+    expectWrites(
+      world.sync('b'),
+      'Of the dependents of b, a is waiting, so the reference from b to a must lose blockOwnerDeletion',
+    ).toEqual(['patch b: owners = a']);
     const last = createWorld({
       a: waiting,
       b: { owners: ['!a'] },
       c: { owners: ['b'] },
       d: { ...waiting, owners: ['b'] },
     });
-    expect(last.sync('b'), 'the dependents of b are c and d (waiting)').toEqual(['owners of b: a']);
+    expectWrites(
+      last.sync('b'),
+      'Of the dependents of b, d is waiting, so the reference from b to a must lose blockOwnerDeletion',
+    ).toEqual(['patch b: owners = a']);
   });
 
   it('throws from sync if the apiserver rejects the finalizer removal (rule 10)', () => {
     const world = createWorld({ a: waiting });
     world.cluster.fail({ verb: 'patch', resource: 'configmaps', error: serverError });
-    expect(world.syncThrows('a'), 'whether sync threw the error').toBe(true);
+    expectSyncToThrow(world, 'a', 'the removal of the finalizer');
   });
 
   it('throws from sync if the apiserver rejects a foreground deletion (rules 9 and 11)', () => {
     const world = createWorld({ a: waiting, b: { owners: ['a'] }, c: { owners: ['b'] } });
     world.cluster.fail({ verb: 'delete', resource: 'configmaps', error: serverError });
-    expect(world.syncThrows('b'), 'whether sync threw the error').toBe(true);
+    expectSyncToThrow(world, 'b', 'the deletion of b');
   });
 
   it('removes the dependents first when a Deployment is deleted in the foreground', () => {
@@ -200,17 +239,20 @@ export function testForeground(): void {
     world.settle();
     world.delete('deployment', 'Foreground');
     world.settle();
-    expect(world.remaining(), 'a finalizer still holds pod-2').toEqual([
+    expectRemaining(
+      world,
+      'Rules 10 and 11: A finalizer holds pod-2, so it still blocks set, which blocks deployment',
+    ).toEqual([
       'deployment (being deleted; finalizers: foregroundDeletion)',
       'set (owners: deployment [blockOwnerDeletion]; being deleted; finalizers: foregroundDeletion)',
       'pod-2 (owners: set [blockOwnerDeletion]; being deleted; finalizers: x/y)',
     ]);
     world.forceDelete('pod-2');
-    expect(world.settle(), 'pod-2 is gone').toEqual([
-      'finalizers of set: none',
-      'finalizers of deployment: none',
+    expectWrites(world.settle(), 'Rule 10: The last dependent of set is gone').toEqual([
+      'patch set: finalizers = none',
+      'patch deployment: finalizers = none',
     ]);
-    expect(world.remaining()).toEqual([]);
+    expectRemaining(world, 'Rule 10: All dependents are gone').toEqual([]);
   });
 
   it('releases a waiting owner when its dependent moves to another owner', () => {
@@ -218,7 +260,23 @@ export function testForeground(): void {
     world.settle();
     world.delete('a', 'Foreground');
     world.settle();
-    expect(world.remaining()).toEqual(['b', 'pod (owners: b [blockOwnerDeletion])']);
+    expectRemaining(
+      world,
+      'Rules 8 and 10: The owner b is solid, so pod drops its reference to a and no longer blocks it',
+    ).toEqual(['b', 'pod (owners: b [blockOwnerDeletion])']);
+  });
+
+  it('deletes an object with two paths to it only when the second is gone (rules 8 to 11)', () => {
+    const world = createWorld({
+      a: {},
+      b: { owners: ['!a'] },
+      c: { owners: ['!a'] },
+      d: { owners: ['!b', '!c'] },
+    });
+    world.settle();
+    world.delete('a', 'Foreground');
+    world.settle();
+    expectRemaining(world, 'Rules 10 and 11: Every object depends on a').toEqual([]);
   });
 
   it('deletes a whole cycle of three objects', () => {
@@ -230,6 +288,8 @@ export function testForeground(): void {
     world.settle();
     world.delete('a', 'Foreground');
     world.settle();
-    expect(world.remaining()).toEqual([]);
+    expectRemaining(world, 'Rules 12 and 7: The three objects block each other in a cycle').toEqual(
+      [],
+    );
   });
 }

@@ -25,7 +25,10 @@ export function testGraphCost(): void {
     const visits = countLooks(graph, ['dependentsOf', 'set']);
     attachCalls(() => [`${lookupCall}, after ${pods.length} Pods in this set have come and gone`]);
     const observed = visits < pods.length ? 'only existing objects' : 'all the deleted Pods';
-    expect(observed, `what ${lookupCall} scans`).toBe('only existing objects');
+    expect(
+      observed,
+      `The lookup visited ${visits} entries, although no Pod is left. Compared: what ${lookupCall} scans`,
+    ).toBe('only existing objects');
   });
 
   it("doesn't rescan all objects for each object during a lookup (rule 5)", () => {
@@ -37,7 +40,10 @@ export function testGraphCost(): void {
     const visits = countLooks(graph, ['dependentsOf', 'set']);
     attachCalls(() => [`${lookupCall}, in a graph with ${pods.length} Pods in this set`]);
     const observed = visits < 20 * pods.length ? 'a few times' : 'over and over';
-    expect(observed, `how often ${lookupCall} visits an object`).toBe('a few times');
+    expect(
+      observed,
+      `The lookup made ${visits} visits for ${pods.length} Pods. Compared: how often ${lookupCall} visits an object`,
+    ).toBe('a few times');
     if (countLooks(graph, ['dependentsOf', 'another set']) >= pods.length)
       advise(
         'Your dependentsOf scans every object in the graph, so it would be slow in a large cluster. Keep a second map from each owner to its dependents (rule 5).',

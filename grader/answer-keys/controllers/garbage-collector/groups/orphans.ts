@@ -6,6 +6,7 @@ import * as reference from '#reference/controllers/garbage-collector';
 import { anyDeletionScenario, runDeletionScenario } from '../arbitraries/deletion-scenarios.ts';
 import { dependents, orphaning } from '../objects.ts';
 import { conflict, serverError } from '../world.ts';
+import { expectRemaining, expectSyncToThrow, expectWrites } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 /**
@@ -18,16 +19,24 @@ export function testOrphans(): void {
   it('removes the references from the dependents, then releases the owner (rules 13 and 14)', () => {
     const world = createWorld({ set: orphaning, x: { owners: ['!set'] }, y: { owners: ['set'] } });
     const writes = world.sync('set');
-    expect(writes.slice(0, 2).sort()).toEqual(['owners of x: none', 'owners of y: none']);
-    expect(writes.slice(2)).toEqual(['finalizers of set: none']);
-    expect(world.remaining()).toEqual(['x', 'y']);
+    const rule =
+      writes.slice(0, 2).some((each) => each.includes('finalizers')) && writes.length > 2 ? 14 : 13;
+    expect(
+      writes.slice(0, 2).sort(),
+      `Rule ${rule}: Both x and y must lose their reference before set is released. Compared: your first two writes, sorted`,
+    ).toEqual(['patch x: owners = none', 'patch y: owners = none']);
+    expect(
+      writes.slice(2),
+      'Rule 14: No object refers to set any longer. Compared: your writes after patching x and y',
+    ).toEqual(['patch set: finalizers = none']);
+    expectRemaining(world, 'Only set was deleted').toEqual(['x', 'y']);
   });
 
   it('keeps references to other owners, even absent ones (rule 13)', () => {
     const world = createWorld({ a: orphaning, x: { owners: ['!^b', '!a', 'c'] } });
-    expect(world.sync('a')).toEqual([
-      'owners of x: b [blockOwnerDeletion] [controller], c',
-      'finalizers of a: none',
+    expectWrites(world.sync('a'), 'Only the reference to a should go').toEqual([
+      'patch x: owners = b [blockOwnerDeletion] [controller], c',
+      'patch a: finalizers = none',
     ]);
   });
 
@@ -36,22 +45,28 @@ export function testOrphans(): void {
       a: orphaning,
       x: { owners: ['!^a'], isDeleted: true, finalizers: ['x/y'] },
     });
-    expect(world.sync('a')).toEqual(['owners of x: none', 'finalizers of a: none']);
+    expectWrites(
+      world.sync('a'),
+      'The dependent x is being deleted, but still refers to a',
+    ).toEqual(['patch x: owners = none', 'patch a: finalizers = none']);
   });
 
   it('tells apart two owners with the same name (rule 13)', () => {
     const world = createWorld({ a: orphaning, x: { owners: ['a', 'secret/a'] } });
-    expect(world.sync('a')).toEqual(['owners of x: secret/a', 'finalizers of a: none']);
+    expectWrites(
+      world.sync('a'),
+      'The other owner, secret/a, is also named a but has another uid',
+    ).toEqual(['patch x: owners = secret/a', 'patch a: finalizers = none']);
   });
 
   it('orphans many dependents, and keeps an owner whose uid has the same prefix (rule 13)', () => {
     const names = 'bcdfghjklmnp'.split('');
     const world = createWorld({ a: orphaning, ab: {}, ...dependents(names, ['a', 'ab']) });
     world.sync('a');
-    expect(world.remaining(), 'a had 12 dependents').toEqual([
-      'ab',
-      ...names.map((name) => `${name} (owners: ab)`),
-    ]);
+    expectRemaining(
+      world,
+      'All 12 dependents are owned by both a (uid u-a) and ab (uid u-ab)',
+    ).toEqual(['ab', ...names.map((name) => `${name} (owners: ab)`)]);
   });
 
   it('releases an owner that has no dependents (rule 14)', () => {
@@ -59,7 +74,7 @@ export function testOrphans(): void {
       a: { isDeleted: true, finalizers: ['orphan', 'x/y'] },
       x: { owners: ['b'] },
     });
-    expect(world.sync('a')).toEqual(['finalizers of a: x/y']);
+    expectWrites(world.sync('a'), 'No object refers to a').toEqual(['patch a: finalizers = x/y']);
   });
 
   it('still deletes an orphan along with its other owner (rules 9 and 13)', () => {
@@ -69,35 +84,41 @@ export function testOrphans(): void {
     world.settle();
     world.delete('b');
     world.settle();
-    expect(world.remaining()).toEqual(['y']);
+    expectRemaining(world, 'Once a is gone, x should be owned by b alone, and y by nobody').toEqual(
+      ['y'],
+    );
   });
 
   it("keeps the owner if a dependent can't be updated (rule 14)", () => {
     for (const error of [serverError, conflict]) {
       const world = createWorld({ a: orphaning, x: { owners: ['a'] } });
       world.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error });
-      expect(world.syncThrows('a'), 'the apiserver rejects the update of x').toBe(true);
-      expect(world.remaining()).toEqual(['a (being deleted; finalizers: orphan)', 'x (owners: a)']);
-      expect(world.sync('a'), 'on the second sync').toEqual([
-        'owners of x: none',
-        'finalizers of a: none',
+      expectSyncToThrow(world, 'a', 'the patch of x');
+      expectRemaining(world, 'The patch of x was rejected, so x still refers to a').toEqual([
+        'a (being deleted; finalizers: orphan)',
+        'x (owners: a)',
       ]);
+      expectWrites(
+        world.sync('a'),
+        'The first patch of x was rejected, so x still refers to a',
+      ).toEqual(['patch x: owners = none', 'patch a: finalizers = none']);
     }
   });
 
   it('leaves the cached reference in place when removing it fails (rules 7 and 13)', () => {
     const world = createWorld({ a: orphaning, x: { owners: ['a', 'gone'] } });
     world.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: serverError });
-    world.syncThrows('a');
-    expect(world.sync('x'), 'x is still owned by a, because its update was rejected').toEqual([
-      'owners of x: a',
-    ]);
+    world.trySync('a');
+    expectWrites(
+      world.sync('x'),
+      'Rule 7: The first patch of x was rejected, so x still refers to the solid owner a',
+    ).toEqual(['patch x: owners = a']);
   });
 
   it('throws from sync if the apiserver rejects the finalizer removal (rules 9 and 14)', () => {
     const world = createWorld({ a: orphaning });
     world.cluster.fail({ verb: 'patch', resource: 'configmaps', error: serverError });
-    expect(world.syncThrows('a'), 'whether sync threw the error').toBe(true);
+    expectSyncToThrow(world, 'a', 'the removal of the finalizer');
   });
 
   it('keeps the ReplicaSet and Pods when a Deployment is deleted with the orphan policy', () => {
@@ -109,15 +130,21 @@ export function testOrphans(): void {
     world.settle();
     world.delete('deployment', 'Orphan');
     world.settle();
-    expect(world.remaining()).toEqual(['set', 'pod (owners: set [blockOwnerDeletion])']);
+    expectRemaining(world, 'Rules 13 and 14: Only set referred to deployment').toEqual([
+      'set',
+      'pod (owners: set [blockOwnerDeletion])',
+    ]);
   });
 
   it('handles random ownership graphs and deletions', () => {
     const property = fc.property(casesOf(anyDeletionScenario, 5), (scenarios) => {
       for (const scenario of scenarios) {
         const expected = runDeletionScenario(reference.GarbageCollector, scenario);
-        const message = 'what remains at the start and after each deletion';
-        expect(runDeletionScenario(GarbageCollector, scenario), message).toEqual(expected);
+        runDeletionScenario(GarbageCollector, scenario, (remaining, step) =>
+          expect(remaining, 'Rules 8 to 14. Compared: The objects that still exist').toEqual(
+            expected[step],
+          ),
+        );
       }
     });
     fc.assert(property, { numRuns: 1 });
