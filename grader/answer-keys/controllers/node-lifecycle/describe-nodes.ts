@@ -1,16 +1,35 @@
-import type { Node, Stored } from 'course/kit';
+import type { Node } from 'course/kit';
 import { formatTaints } from './objects.ts';
 
 /**
  * Describes the nodes' readiness and taints, grouping identical nodes on one line:
  * `n1, n3: Ready True`.
  */
-export function describeNodes(nodes: readonly Stored<Node>[]): string[] {
+export function describeNodes(nodes: readonly Node[]): string[] {
+  return groupByState(nodes).map(([state, names]) => `${names.join(', ')}: ${state}`);
+}
+
+/** Like `describeNodes`, with counts instead of names: `30 nodes: zone a, Ready False`. */
+export function countNodes(nodes: readonly Node[]): string[] {
+  return groupByState(nodes).map(
+    ([state, { length }]) => `${length} ${length === 1 ? 'node' : 'nodes'}: ${state}`,
+  );
+}
+
+function groupByState(nodes: readonly Node[]): [state: string, names: string[]][] {
   const namesByState = new Map<string, string[]>();
-  for (const { metadata, spec, status } of nodes) {
+  for (const { metadata: { name = '', labels = {} } = {}, spec, status } of nodes) {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
-    const text = [ready ? `Ready ${ready}` : 'no Ready', ...formatTaints(spec?.taints)].join(', ');
-    namesByState.set(text, [...(namesByState.get(text) ?? []), metadata.name]);
+    const zone = labels['topology.kubernetes.io/zone'];
+    const state = [
+      zone && `zone ${zone}`,
+      labels['node.kubernetes.io/exclude-disruption'] && 'exclude-disruption label',
+      ready ? `Ready ${ready}` : 'no Ready',
+      ...formatTaints(spec?.taints),
+    ]
+      .filter(Boolean)
+      .join(', ');
+    namesByState.set(state, [...(namesByState.get(state) ?? []), name]);
   }
-  return [...namesByState].map(([text, names]) => `${names.join(', ')}: ${text}`);
+  return [...namesByState];
 }

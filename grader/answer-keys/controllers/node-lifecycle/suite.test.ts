@@ -2,6 +2,7 @@
 import { describe } from 'vitest';
 import { testEvictionTaints } from './groups/eviction-taints.ts';
 import { testHeartbeats } from './groups/heartbeats.ts';
+import { testRandomQueues } from './groups/random-queues.ts';
 import { testRateLimiting } from './groups/rate-limiting.ts';
 import { testScenarios } from './groups/scenarios.ts';
 import { testSilence } from './groups/silence.ts';
@@ -13,7 +14,10 @@ describe('Heartbeats', () => {
   testSilence();
 });
 describe('Zones', testZones);
-describe('Rate limiting', testRateLimiting);
+describe('Rate limiting', () => {
+  testRateLimiting();
+  testRandomQueues();
+});
 describe('NoExecute taints', () => {
   testEvictionTaints();
   testTaintOrder();

@@ -124,7 +124,9 @@ export class World {
     controller.monitor();
     this.cluster.deliver();
     const after = [...describeNodes(this.cluster.server.list('nodes').items), this.#describePods()];
-    this.#log.push([`monitor() at ${this.#seconds} s`, ...after.filter(Boolean)].join('\n  '));
+    this.#log.push(
+      [`monitor() at ${this.#seconds} s, and afterward:`, ...after.filter(Boolean)].join('\n  '),
+    );
     attachLog(() => this.#log);
   }
 

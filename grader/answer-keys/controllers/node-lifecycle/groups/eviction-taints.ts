@@ -1,6 +1,13 @@
 import { expect, it } from 'vitest';
 import { notReady, taint, unreachable } from '../objects.ts';
-import { createThreeNodes, createWorld, findWaitingNode } from './harness.ts';
+import {
+  createThreeNodes,
+  createWorld,
+  expectTainted,
+  expectTaintedCount,
+  expectTaints,
+  findWaitingNode,
+} from './harness.ts';
 
 /**
  * Tests which nodes get a NoExecute taint, and when it's removed (rules 13 to 16 of the exercise's
@@ -16,10 +23,18 @@ export function testEvictionTaints(): void {
     world.addNodes({}, 'n4');
     world.postStatus('True', 'n2', 'n3');
     world.monitor(50);
-    expect(world.taints('n1'), 'Rule 13: after 50 s').toEqual([]);
+    expectTaints(world, 'n1', 'Rule 14: At 50 s, the Ready status of n1 is still True').toEqual([]);
     world.monitor(51);
-    expect(world.taints('n1'), 'Rules 13 and 16: after 51 s').toEqual(['unreachable:NoExecute']);
-    expect(world.tainted('n2', 'n3', 'n4'), 'Rule 15: n4 has no Ready yet').toEqual([]);
+    expectTaints(
+      world,
+      'n1',
+      "Rules 13, 16 and 15: The first turn goes to n1 at 51 s. The node n4 has no Ready condition, so it mustn't wait or use that turn",
+    ).toEqual(['unreachable:NoExecute']);
+    expectTainted(
+      world,
+      ['n2', 'n3', 'n4'],
+      'Rules 14 and 15: The nodes n2 and n3 are ready, and n4 has no Ready condition',
+    ).toEqual([]);
   });
 
   it('taints one node every 10 seconds', () => {
@@ -33,7 +48,11 @@ export function testEvictionTaints(): void {
       [30, 2],
     ] as const) {
       world.monitor(seconds);
-      expect(world.tainted('n1', 'n2'), `Rule 16: at ${seconds} s`).toHaveLength(count);
+      expectTaintedCount(
+        world,
+        ['n1', 'n2'],
+        'Rules 13 and 16: Both n1 and n2 start waiting at 20 s. Their zone has one turn then, and the next at 30 s',
+      ).toBe(count);
     }
   });
 
@@ -43,14 +62,22 @@ export function testEvictionTaints(): void {
     world.monitor(10);
     world.postStatus('True', 'n2', 'n3');
     world.monitor(55);
-    expect({ tainted: world.tainted('n1', 'n2', 'n3'), taints: world.taints('n1') }).toEqual({
-      tainted: ['n1'],
-      taints: ['not-ready:NoExecute'],
-    });
+    expectTainted(world, ['n1', 'n2', 'n3'], "Rule 13: Only n1 isn't ready").toEqual(['n1']);
+    expectTaints(world, 'n1', 'Rule 13: The Ready status of n1 is False').toEqual([
+      'not-ready:NoExecute',
+    ]);
     world.postStatus('False', 'n2');
     world.monitor(61);
-    expect(world.taints('n1'), 'Rule 13: n1 is now silent').toEqual(['unreachable:NoExecute']);
-    expect(world.taints('n2'), 'Rule 16: the turn goes to n2').toEqual(['not-ready:NoExecute']);
+    expectTaints(
+      world,
+      'n1',
+      'Rule 13: The node n1 already had a taint when its Ready changed from False to Unknown',
+    ).toEqual(['unreachable:NoExecute']);
+    expectTaints(
+      world,
+      'n2',
+      "Rule 13: The node n1 already has a taint and doesn't wait, so the turn at 61 s goes to n2",
+    ).toEqual(['not-ready:NoExecute']);
   });
 
   it('immediately removes the eviction taint, and no other, from a node that recovers', () => {
@@ -59,7 +86,34 @@ export function testEvictionTaints(): void {
     world.monitor(55);
     world.postStatus('True', 'n1');
     world.monitor(56);
-    expect(world.taints('n1'), 'Rule 14').toEqual(['gpu:NoExecute', 'not-ready:NoSchedule']);
+    expectTaints(
+      world,
+      'n1',
+      'Rule 14: The node n1 is ready again. It had the gpu and NoSchedule taints from the start',
+    ).toEqual(['gpu:NoExecute', 'not-ready:NoSchedule']);
+  });
+
+  it("doesn't taint a node that recovers before its turn", () => {
+    const world = createWorld();
+    world.addNodes({ ready: 'True' }, 'n1', 'n2', 'n3');
+    world.monitor(0);
+    world.postStatus('False', 'n1', 'n2');
+    world.monitor(5);
+    const waitingNode = findWaitingNode(world);
+    world.postStatus('True', waitingNode);
+    world.monitor(20);
+    expectTainted(
+      world,
+      [waitingNode],
+      `Rule 14: The node ${waitingNode} recovered while it was waiting`,
+    ).toEqual([]);
+    world.postStatus('False', 'n3');
+    world.monitor(21);
+    expectTainted(
+      world,
+      ['n3'],
+      `Rule 14: The node ${waitingNode} must leave the queue when it recovers at 20 s, so the turn is still there for n3 at 21 s`,
+    ).toEqual(['n3']);
   });
 
   it('keeps the taint on a node with no Ready condition', () => {
@@ -67,7 +121,11 @@ export function testEvictionTaints(): void {
     world.addNodes({ ready: 'True' }, 'n1');
     world.addNodes({ taints: [taint(notReady), taint(unreachable)] }, 'n2');
     world.monitor(0);
-    expect(world.taints('n2'), 'Rule 15').toEqual(['not-ready:NoExecute', 'unreachable:NoExecute']);
+    expectTaints(
+      world,
+      'n2',
+      "Rule 15: The node n2 had both taints from the start, and has no Ready condition. Since n1 is ready, you aren't cut off",
+    ).toEqual(['not-ready:NoExecute', 'unreachable:NoExecute']);
   });
 
   it('dequeues a node that loses its Ready condition', () => {
@@ -81,9 +139,10 @@ export function testEvictionTaints(): void {
     world.monitor(10);
     world.postStatus('False', 'n3');
     world.monitor(15);
-    expect(
-      world.tainted('n3'),
-      `Rule 15: ${waitingNode} was waiting and has no Ready at 10 s, and n3 is not ready at 15 s. The taint on n3 at 15 s`,
+    expectTainted(
+      world,
+      ['n3'],
+      `Rule 15: The node ${waitingNode} must leave the queue when it loses its Ready condition, so the turn at 15 s goes to n3`,
     ).toEqual(['n3']);
   });
 
@@ -98,27 +157,10 @@ export function testEvictionTaints(): void {
     world.monitor(10);
     world.postStatus('False', 'n3');
     world.monitor(15);
-    expect(
-      world.tainted('n3'),
-      `Rule 13: ${waitingNode} was waiting and has a taint at 10 s, and n3 is not ready at 15 s. The taint on n3 at 15 s`,
-    ).toEqual(['n3']);
-  });
-
-  it("doesn't taint a node that recovers before its turn", () => {
-    const world = createWorld();
-    world.addNodes({ ready: 'True' }, 'n1', 'n2', 'n3');
-    world.monitor(0);
-    world.postStatus('False', 'n1', 'n2');
-    world.monitor(5);
-    const waitingNode = findWaitingNode(world);
-    world.postStatus('True', waitingNode);
-    world.monitor(20);
-    expect(world.tainted(waitingNode), 'Rule 14').toEqual([]);
-    world.postStatus('False', 'n3');
-    world.monitor(21);
-    expect(
-      world.tainted('n3'),
-      `Rule 14: ${waitingNode} was waiting and recovered at 20 s, and n3 is not ready at 21 s. The taint on n3 at 21 s`,
+    expectTainted(
+      world,
+      ['n3'],
+      `Rule 13: Someone else tainted ${waitingNode} before 10 s. It must leave the queue, so the turn at 15 s goes to n3`,
     ).toEqual(['n3']);
   });
 
@@ -126,18 +168,30 @@ export function testEvictionTaints(): void {
     const world = createThreeNodes();
     world.postStatus('False', 'n1');
     world.monitor(10);
-    expect(world.tainted('n1'), 'Rule 16').toEqual(['n1']);
+    expectTainted(world, ['n1'], "Rule 16: Only n1 isn't ready").toEqual(['n1']);
     world.monitor(70);
-    expect(world.ready('n2'), 'Rule 4').toBe('Unknown');
     expect(
-      world.tainted('n1', 'n2', 'n3'),
-      'Rule 14: n1 has had its taint since 10 s, and no node is ready at 70 s',
+      world.ready('n2'),
+      'Rule 4: The node n2 has been silent for 70 s. Compared: the Ready status of n2',
+    ).toBe('Unknown');
+    expectTainted(
+      world,
+      ['n1', 'n2', 'n3'],
+      "Rule 14: No node is ready at 70 s, so you're cut off",
     ).toEqual([]);
     world.postStatus('True', 'n3');
     world.monitor(80);
-    expect(world.tainted('n1', 'n2', 'n3'), 'Rules 11 and 14: the wait starts over').toEqual([]);
+    expectTainted(
+      world,
+      ['n1', 'n2', 'n3'],
+      'Rules 12 and 11: The rate is 0 at 70 s and 0.1 again at 80 s, so the next turn is at 90 s',
+    ).toEqual([]);
     world.monitor(90);
-    expect(world.tainted('n1', 'n2', 'n3'), 'Rule 16').toHaveLength(1);
+    expectTaintedCount(
+      world,
+      ['n1', 'n2', 'n3'],
+      'Rules 12 and 16: The rate is 0.1 again from 80 s, so there is one turn at 90 s',
+    ).toBe(1);
   });
 
   it('also untaints a node with no Ready condition when no node is ready', () => {
@@ -145,7 +199,11 @@ export function testEvictionTaints(): void {
     world.addNodes({ ready: 'False' }, 'n1');
     world.addNodes({ taints: [taint(notReady)] }, 'n2');
     world.monitor(0);
-    expect(world.tainted('n1', 'n2'), 'Rule 14: this applies to all nodes').toEqual([]);
+    expectTainted(
+      world,
+      ['n1', 'n2'],
+      "Rule 14: No node is ready, so you're cut off. The node n2 had a taint from the start",
+    ).toEqual([]);
   });
 
   it("doesn't take an excluded ready node as proof of being connected", () => {
@@ -155,10 +213,14 @@ export function testEvictionTaints(): void {
     world.monitor(0);
     world.postStatus('False', 'n1');
     world.monitor(10);
-    expect(world.tainted('n1', 'n2', 'm'), 'Rule 16').toEqual(['n1']);
+    expectTainted(world, ['n1', 'n2', 'm'], "Rule 16: Only n1 isn't ready").toEqual(['n1']);
     world.postStatus('False', 'n2');
     world.monitor(30);
-    expect(world.tainted('n1', 'n2', 'm'), 'Rules 7 and 14: only m is ready').toEqual([]);
+    expectTainted(
+      world,
+      ['n1', 'n2', 'm'],
+      "Rules 14 and 7: Only m is ready, and readyByZone skips it, so you're cut off",
+    ).toEqual([]);
   });
 
   it('taints an excluded node like any other', () => {
@@ -168,7 +230,11 @@ export function testEvictionTaints(): void {
     world.monitor(0);
     world.postStatus('False', 'm');
     world.monitor(10);
-    expect(world.tainted('n1', 'm'), 'Rules 7 and 13').toEqual(['m']);
+    expectTainted(
+      world,
+      ['n1', 'm'],
+      "Rule 13: The node m isn't ready. Its label only affects the rates",
+    ).toEqual(['m']);
   });
 
   it('hands out turns in a zone where every node is excluded', () => {
@@ -178,6 +244,10 @@ export function testEvictionTaints(): void {
     world.monitor(0);
     world.postStatus('False', 'b1');
     world.monitor(10);
-    expect(world.tainted('a1', 'b1'), 'Rule 16: check every queue').toEqual(['b1']);
+    expectTainted(
+      world,
+      ['a1', 'b1'],
+      "Rule 16: Zone b isn't in evictionRates, but it has a queue, in which b1 waits",
+    ).toEqual(['b1']);
   });
 }

@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { type Assertion, expect } from 'vitest';
 import {
   NodeLifecycleController,
   TaintEvictionController,
@@ -22,10 +22,35 @@ export function createThreeNodes(options: NodeOptions = {}): World {
  * Checks that exactly one of the unready nodes n1 and n2 is tainted, and returns the other's name.
  */
 export function findWaitingNode(world: World): string {
-  const tainted = world.tainted('n1', 'n2');
-  expect(
-    tainted,
-    'Rules 13 and 16: n1 and n2 are not ready, and there was one turn. The tainted nodes',
-  ).toHaveLength(1);
-  return tainted[0] === 'n1' ? 'n2' : 'n1';
+  expectTaintedCount(
+    world,
+    ['n1', 'n2'],
+    'Rules 13 and 16: Neither n1 nor n2 is ready, and there has been one turn',
+  ).toBe(1);
+  return world.tainted('n1').length > 0 ? 'n2' : 'n1';
+}
+
+/** Starts an assertion about a node's taints. */
+export function expectTaints(world: World, name: string, note: string): Assertion {
+  return expect(world.taints(name), `${note}. Compared: the taints of ${name}, sorted`);
+}
+
+/** Starts an assertion about which of these nodes have a NoExecute taint. */
+export function expectTainted(world: World, names: readonly string[], note: string): Assertion {
+  return expect(
+    world.tainted(...names),
+    `${note}. Compared: which nodes in [${names.join(', ')}] have an eviction taint`,
+  );
+}
+
+/** Like `expectTainted`, for nodes that may get their turns in any order. */
+export function expectTaintedCount(
+  world: World,
+  names: readonly string[],
+  note: string,
+): Assertion {
+  return expect(
+    world.tainted(...names).length,
+    `${note}. Compared: how many nodes in [${names.join(', ')}] have an eviction taint`,
+  );
 }

@@ -1,10 +1,6 @@
-import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { casesOf } from '#cases';
-import { TaintQueue } from '#exercise/controllers/node-lifecycle';
-import { attachCalls, batchAll, callAll, seed } from '#suite';
-import { BucketModel, type QueueCall } from '../model.ts';
+import { it } from 'vitest';
 import { timeAt } from '../objects.ts';
+import { type Call, expectNext } from './expect-next.ts';
 
 /**
  * Tests `TaintQueue`, a rate-limited queue of node names (rules 8 to 11 of the exercise's brief). A
@@ -12,7 +8,6 @@ import { timeAt } from '../objects.ts';
  * one turn every 10 seconds. `next(10)` asks for a name at second 10.
  */
 export function testRateLimiting(): void {
-  type Call = readonly [method: string, ...args: unknown[]];
   const add = (...names: string[]): Call[] => names.map((name) => ['add', name]);
   const next = (seconds: number): Call => ['next', timeAt(seconds)];
   const setRate = (perSecond: number, seconds: number): Call => [
@@ -21,48 +16,40 @@ export function testRateLimiting(): void {
     timeAt(seconds),
   ];
 
-  /** Makes the calls on a new queue and returns the results of the `next` calls. */
-  function nextResults(...calls: readonly Call[]): unknown[] {
-    const steps = calls.map(([method, ...args]) => ({ on: 0, method, args }));
-    const values = callAll([{ new: TaintQueue, args: [] }, ...steps]).slice(1);
-    return values.filter((_, i) => calls[i]?.[0] === 'next');
-  }
-
   it('releases the first name immediately and the second 10 seconds later', () => {
     const calls = [...add('a', 'b'), next(0), next(0), next(9.999), next(10)];
-    expect(nextResults(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
-      'a',
-      undefined,
-      undefined,
-      'b',
-    ]);
+    expectNext(
+      calls,
+      ['a', undefined, undefined, 'b'],
+      'Rules 9 and 10: The first turn is available at once, and the next 1000 / 0.1 = 10000 ms after it is used',
+    );
   });
 
   it('releases names in the order they were added, once each', () => {
     const calls = [...add('c', 'a', 'b', 'c'), next(0), next(10), next(20), next(30)];
-    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
-      'c',
-      'a',
-      'b',
-      undefined,
-    ]);
+    expectNext(
+      calls,
+      ['c', 'a', 'b', undefined],
+      'Rule 8: The name c was already waiting when it was added again',
+    );
   });
 
   it('lets a released name rejoin at the back', () => {
     const calls = [...add('a', 'b'), next(0), ...add('a'), next(10), next(20)];
-    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
-      'a',
-      'b',
-      'a',
-    ]);
+    expectNext(
+      calls,
+      ['a', 'b', 'a'],
+      'Rule 8: Once released, a name can be added again, at the back',
+    );
   });
 
   it("doesn't release a removed name or spend a turn on it", () => {
     const calls = [...add('a', 'b'), ['remove', 'a'], ['remove', 'x'], next(0), next(10)] as Call[];
-    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
-      'b',
-      undefined,
-    ]);
+    expectNext(
+      calls,
+      ['b', undefined],
+      'Rule 8: Only b is left, because a was removed and x was never added',
+    );
   });
 
   it('removes only the given name, which can then rejoin at the back', () => {
@@ -75,12 +62,11 @@ export function testRateLimiting(): void {
       next(20),
       next(30),
     ];
-    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
-      'n10',
-      'n2',
-      'n1',
-      undefined,
-    ]);
+    expectNext(
+      calls,
+      ['n10', 'n2', 'n1', undefined],
+      'Rule 8: The name n1 was removed and added again, so the order is n10, n2, n1',
+    );
   });
 
   it('still waits for the next turn after being briefly empty', () => {
@@ -94,61 +80,65 @@ export function testRateLimiting(): void {
       next(9),
       next(10),
     ];
-    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
-      'a',
-      undefined,
-      undefined,
-      'c',
-    ]);
+    expectNext(
+      calls,
+      ['a', undefined, undefined, 'c'],
+      'Rule 9: Using a turn at 0 s makes the next one start at 10 s, even if the queue empties',
+    );
   });
 
   it("doesn't use up a turn while no name is waiting", () => {
     const calls = [next(0), next(1), ...add('a'), next(1), ...add('b'), next(10.999), next(11)];
-    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
-      undefined,
-      undefined,
-      'a',
-      undefined,
-      'b',
-    ]);
+    expectNext(
+      calls,
+      [undefined, undefined, 'a', undefined, 'b'],
+      'Rule 9: The first turn stays available until a name is waiting, and the next starts 10 s after that',
+    );
   });
 
   it("doesn't accumulate unused turns", () => {
     const calls = [...add('a', 'b', 'c'), next(0), next(500), next(500), next(509), next(510)];
-    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
-      'a',
-      'b',
-      undefined,
-      undefined,
-      'c',
-    ]);
+    expectNext(
+      calls,
+      ['a', 'b', undefined, undefined, 'c'],
+      'Rule 9: Only one turn is available at 500 s, and the next starts at 510 s',
+    );
   });
 
   it('releases nothing at rate 0', () => {
     const calls = [...add('a'), setRate(0, 0), next(0), next(100_000)];
-    expect(nextResults(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
-      undefined,
-      undefined,
-    ]);
+    expectNext(
+      calls,
+      [undefined, undefined],
+      "Rules 10 and 11: At rate 0, even a turn that had started isn't available",
+    );
   });
 
   it('ignores setRate with the same rate', () => {
     const calls = [...add('a', 'b'), setRate(0.1, 0), next(0), setRate(0.1, 9), next(10)];
-    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
+    expectNext(
+      calls,
+      ['a', 'b'],
+      'Rule 11: The rate is 0.1 throughout, so turns start at 0 s and 10 s',
+    );
   });
 
   it('keeps an available turn when the rate changes', () => {
     const calls = [...add('a', 'b'), setRate(0.01, 5), next(5), next(104.999), next(105)];
-    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual([
-      'a',
-      undefined,
-      'b',
-    ]);
+    expectNext(
+      calls,
+      ['a', undefined, 'b'],
+      'Rules 11 and 9: The first turn is still available at 5 s. The next starts 1000 / 0.01 ms later, at 105 s',
+    );
   });
 
   it('keeps a turn that starts at the exact moment the rate changes', () => {
     const calls = [...add('a', 'b'), next(0), setRate(0.01, 10), next(10)];
-    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
+    expectNext(
+      calls,
+      ['a', 'b'],
+      'Rule 11: The second turn starts at 10 s, so it has started when the rate changes',
+    );
   });
 
   it('restarts the wait at the new rate when the rate changes between turns', () => {
@@ -160,12 +150,11 @@ export function testRateLimiting(): void {
       next(108.999),
       next(109),
     ];
-    expect(nextResults(...slower), 'Rule 11, slower; what each call to next returned').toEqual([
-      'a',
-      undefined,
-      undefined,
-      'b',
-    ]);
+    expectNext(
+      slower,
+      ['a', undefined, undefined, 'b'],
+      'Rule 11: The rate changes between turns, at 9 s. The next turn starts 1000 / 0.01 ms later, at 109 s',
+    );
     const faster = [
       ...add('a', 'b'),
       setRate(0.01, 0),
@@ -174,11 +163,11 @@ export function testRateLimiting(): void {
       next(104),
       next(105),
     ];
-    expect(nextResults(...faster), 'Rule 11, faster; what each call to next returned').toEqual([
-      'a',
-      undefined,
-      'b',
-    ]);
+    expectNext(
+      faster,
+      ['a', undefined, 'b'],
+      'Rule 11: The rate changes between turns, at 95 s. The next turn starts 1000 / 0.1 ms later, at 105 s',
+    );
   });
 
   it('requires a full wait after rate 0, even if a turn was available before', () => {
@@ -190,17 +179,16 @@ export function testRateLimiting(): void {
       next(1009.999),
       next(1010),
     ];
-    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual([
-      undefined,
-      undefined,
-      'a',
-    ]);
+    expectNext(
+      calls,
+      [undefined, undefined, 'a'],
+      'Rule 11: Rate 0 takes the first turn away. The next starts 10 s after the rate changes again, at 1010 s',
+    );
   });
 
   it('applies every rate change, even while no name is waiting', () => {
-    const message = 'Rule 11; what each call to next returned';
     const initial = [setRate(0.01, 0), setRate(0.1, 1), ...add('a'), next(1)];
-    expect(nextResults(...initial), message).toEqual(['a']);
+    expectNext(initial, ['a'], 'Rule 11: The first turn stays available through both changes');
     const twice = [
       ...add('a'),
       next(0),
@@ -210,7 +198,11 @@ export function testRateLimiting(): void {
       next(15),
       next(16),
     ];
-    expect(nextResults(...twice), message).toEqual(['a', undefined, 'b']);
+    expectNext(
+      twice,
+      ['a', undefined, 'b'],
+      'Rule 11: The last change is between turns, at 6 s, so the next turn starts at 16 s',
+    );
     const stopped = [
       setRate(0, 0),
       ...add('a'),
@@ -220,103 +212,31 @@ export function testRateLimiting(): void {
       next(199),
       next(200),
     ];
-    expect(nextResults(...stopped), message).toEqual([undefined, undefined, 'a']);
+    expectNext(
+      stopped,
+      [undefined, undefined, 'a'],
+      'Rule 11: There is no turn at rate 0, or for 100 s after it changes to 0.01',
+    );
     const later = [...add('a', 'b'), next(0), setRate(0.01, 50), next(50)];
-    expect(nextResults(...later), message).toEqual(['a', 'b']);
+    expectNext(
+      later,
+      ['a', 'b'],
+      'Rule 11: The second turn started at 10 s, before the rate changed',
+    );
   });
 
   it('starts a turn exactly on time', () => {
     const calls = [...add('a', 'b'), setRate(0.01, 0), next(0), next(99.999), next(100)];
-    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
-      'a',
-      undefined,
-      'b',
-    ]);
+    expectNext(
+      calls,
+      ['a', undefined, 'b'],
+      'Rule 9: At rate 0.01, the second turn starts exactly 100 s after the first is used',
+    );
   });
 
   it('preserves the order of names that are numbers or function names, or share a prefix', () => {
     const names = ['20', 'constructor', '3', 'n10', 'n1'];
     const calls = [...add(...names), next(0), next(10), next(20), next(30), next(40)];
-    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual(names);
+    expectNext(calls, names, 'Rule 8');
   });
-
-  it('matches a simple model on random calls', () => {
-    const history = fc.array(fc.tuple(fc.constantFrom(0, 1, 5, 10, 95), anyCall), {
-      maxLength: 40,
-      size: 'max',
-    });
-    fc.assert(
-      fc.property(casesOf(history, 30), (histories) => {
-        for (const [i, actual] of runHistories(histories).entries()) {
-          const expected = runModel(histories[i]!);
-          const firstMismatch = actual.findIndex((each, call) => each !== expected[call]);
-          attachCalls(() => describeHistory(histories[i]!.slice(0, firstMismatch + 1)));
-          expect(actual[firstMismatch], 'Rules 8 to 11: what the last call returned').toBe(
-            expected[firstMismatch],
-          );
-        }
-      }),
-      { seed: seed(), numRuns: 1 },
-    );
-  });
-}
-
-/** A sequence of calls, each with the delay since the previous one. */
-type History = readonly (readonly [seconds: number, call: QueueCall])[];
-
-const anyName = fc.constantFrom('n1', 'n10', 'constructor');
-const anyCall: fc.Arbitrary<QueueCall> = fc.oneof(
-  fc.tuple(fc.constant('add' as const), anyName),
-  fc.tuple(fc.constant('remove' as const), anyName),
-  fc.tuple(fc.constant('setRate' as const), fc.constantFrom(0, 10, 100)),
-  fc.tuple(fc.constant('next' as const)),
-  fc.tuple(fc.constant('next' as const)),
-);
-
-function describeHistory(history: History): string[] {
-  let now = 0;
-  return history.map(([seconds, call]) => {
-    now += seconds;
-    return `${call[0]}(${argumentsOf(call, timeAt(now)).join(', ')})  // at ${now} s`;
-  });
-}
-
-function runModel(history: History): unknown[] {
-  const model = new BucketModel();
-  return history.map(([seconds, call]) => model.run(call, seconds));
-}
-
-/**
- * Runs each history on its own queue and returns the calls' results. Only `next` has a return
- * value.
- */
-function runHistories(histories: readonly History[]): unknown[][] {
-  const steps: Parameters<typeof batchAll>[0][number][] = [];
-  const offsets = histories.map((history) => {
-    const on = steps.push({ new: TaintQueue, args: [] }) - 1;
-    let now = 0;
-    for (const [seconds, call] of history) {
-      now += seconds;
-      steps.push({ on, method: call[0], args: argumentsOf(call, timeAt(now)) });
-    }
-    return on + 1;
-  });
-  const outcomes = batchAll(steps);
-  return histories.map((history, i) =>
-    history.map(([, [method]], call) => {
-      const outcome = outcomes[offsets[i]! + call]!;
-      if (!('value' in outcome)) return outcome.error;
-      return method === 'next' ? outcome.value : undefined;
-    }),
-  );
-}
-
-/**
- * Returns the arguments for a generated call. A generated `setRate` holds the seconds between
- * turns, which is converted to turns per second.
- */
-function argumentsOf(call: QueueCall, now: number): unknown[] {
-  if (call[0] === 'next') return [now];
-  if (call[0] === 'setRate') return [call[1] === 0 ? 0 : 1 / call[1], now];
-  return [call[1]];
 }

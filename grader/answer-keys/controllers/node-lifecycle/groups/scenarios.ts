@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defaultTolerations, notReady, timeAt, toleration, unreachable } from '../objects.ts';
 import type { World } from '../world.ts';
-import { createWorld } from './harness.ts';
+import { createWorld, expectTainted, expectTaints } from './harness.ts';
 
 /** Runs end-to-end scenarios with the node lifecycle and taint eviction controllers. */
 export function testScenarios(): void {
@@ -35,19 +35,29 @@ export function testScenarios(): void {
   it('scenario: a node goes silent, and its evictable Pod is deleted five minutes after the taint', () => {
     const world = createCluster();
     runUntil(world, ['n2'], 30, 55, 60);
-    expect(world.taints('n1'), 'at 60 s').toEqual([
+    expectTaints(world, 'n1', 'Rules 13 and 16: The last heartbeat of n1 was at 5 s').toEqual([
       'unreachable:NoExecute',
       'unreachable:NoSchedule',
     ]);
-    expect({ readyOfWeb: world.podReady('web'), pods: world.pods() }, 'at 60 s').toEqual({
-      readyOfWeb: 'False',
-      pods: ['agent', 'web'],
-    });
+    expect(
+      world.podReady('web'),
+      'Rule 4: The Pod web is on n1, whose last heartbeat was at 5 s. Compared: the Ready status of web',
+    ).toEqual('False');
+    expect(
+      world.pods(),
+      "Rule 13: The node n1 is due its taint at 60 s, and web tolerates it for 300 s. It is now 60 s. Compared: the Pods that haven't been evicted",
+    ).toEqual(['agent', 'web']);
     runUntil(world, ['n2'], 100, 150, 200, 250, 300, 350);
     world.cluster.run(9_999, world.lifecycle, world.eviction);
-    expect(world.pods(), 'a millisecond before 360 s').toEqual(['agent', 'web']);
+    expect(
+      world.pods(),
+      "Rule 13: The node n1 is due its taint at 60 s, and web tolerates it for 300 s. It is now 359.999 s. Compared: the Pods that haven't been evicted",
+    ).toEqual(['agent', 'web']);
     world.cluster.run(1, world.lifecycle, world.eviction);
-    expect(world.pods(), 'at 360 s').toEqual(['agent']);
+    expect(
+      world.pods(),
+      "Rule 13: The node n1 is due its taint at 60 s, and web tolerates it for 300 s. It is now 360 s. Compared: the Pods that haven't been evicted",
+    ).toEqual(['agent']);
   });
 
   it('scenario: a node recovers in time and loses nothing but traffic', () => {
@@ -55,24 +65,37 @@ export function testScenarios(): void {
     runUntil(world, ['n2'], 30, 60, 100, 150, 200, 250, 300, 350);
     world.postStatus('True', 'n1');
     runUntil(world, ['n1', 'n2'], 355);
-    expect({ taints: world.taints('n1'), readyOfN1: world.ready('n1') }, 'at 355 s').toEqual({
-      taints: [],
-      readyOfN1: 'True',
-    });
+    expectTaints(world, 'n1', 'Rule 14: The node n1 reports ready again at 355 s').toEqual([]);
+    expect(
+      world.ready('n1'),
+      'Rule 1: The node n1 sends a heartbeat at 355 s. Compared: the Ready status of n1',
+    ).toEqual('True');
     world.cluster.run(10_000, world.lifecycle, world.eviction);
-    expect(world.pods(), 'at 365 s').toEqual(['agent', 'web']);
+    expect(
+      world.pods(),
+      "Rule 14: The node n1 recovered at 355 s, before the eviction of web was due at 360 s. Compared: the Pods that haven't been evicted",
+    ).toEqual(['agent', 'web']);
   });
 
   it('scenario: no node can reach the apiserver, and no Pods are evicted', () => {
     const world = createCluster();
     runUntil(world, [], 60, 100, 200, 400);
-    expect({ readyOfN1: world.ready('n1'), readyOfN2: world.ready('n2') }, 'at 400 s').toEqual({
-      readyOfN1: 'Unknown',
-      readyOfN2: 'Unknown',
-    });
-    expect({ tainted: world.tainted('n1', 'n2'), pods: world.pods() }, 'at 400 s').toEqual({
-      tainted: [],
-      pods: ['agent', 'web'],
-    });
+    expect(
+      world.ready('n1'),
+      'Rule 4: The last heartbeats were at 5 s. Compared: the Ready status of n1',
+    ).toEqual('Unknown');
+    expect(
+      world.ready('n2'),
+      'Rule 4: The last heartbeats were at 5 s. Compared: the Ready status of n2',
+    ).toEqual('Unknown');
+    expectTainted(
+      world,
+      ['n1', 'n2'],
+      "Rule 14: No node has been ready since 60 s, so you're cut off",
+    ).toEqual([]);
+    expect(
+      world.pods(),
+      "Rule 14: No node has been ready since 60 s, so you're cut off. Compared: the Pods that haven't been evicted",
+    ).toEqual(['agent', 'web']);
   });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { notReady, taint } from '../objects.ts';
 import { catchError, serverError } from '../world.ts';
-import { createThreeNodes, createWorld } from './harness.ts';
+import { createThreeNodes, createWorld, expectTainted, expectTaintedCount } from './harness.ts';
 
 /**
  * Tests the order and rate at which nodes get their NoExecute taint (rules 12 and 16 of the
@@ -25,9 +25,10 @@ export function testTaintOrder(): void {
       world.monitor(seconds);
     }
     world.monitor(15);
-    expect(
-      world.tainted('n1', 'n2', 'n3'),
-      'Rules 8 and 12: n2, n3 and n1 stopped being ready at 5, 6 and 7 s. The tainted nodes at 15 s',
+    expectTainted(
+      world,
+      ['n1', 'n2', 'n3'],
+      'Rules 13 and 8: The nodes n2, n3 and n1 start waiting in that order, and the turns are at 5 s and 15 s',
     ).toEqual(['n2', 'n3']);
   });
 
@@ -38,11 +39,16 @@ export function testTaintOrder(): void {
     world.addNodes({ ready: 'True' }, 'n3');
     const findEvicted = () =>
       ['n1', 'n2'].filter((name) => world.taints(name).includes('not-ready:NoExecute'));
-    const message = 'Rules 13 and 16: n1 and n2 are cordoned. The nodes with an eviction taint';
     world.monitor(0);
-    expect(findEvicted(), `${message} at 0 s`).toHaveLength(1);
+    expect(
+      findEvicted().length,
+      'Rule 13: The cordoned n1 and n2 start with other taints, but no eviction taint. Both wait, and there is one turn. Compared: the number of nodes with not-ready:NoExecute',
+    ).toBe(1);
     world.monitor(10);
-    expect(findEvicted(), `${message} at 10 s`).toHaveLength(2);
+    expect(
+      findEvicted().length,
+      'Rules 13 and 16: The cordoned n1 and n2 get the turns at 0 s and 10 s. Compared: the number of nodes with not-ready:NoExecute',
+    ).toBe(2);
   });
 
   it('distinguishes node names that share a prefix or suffix', () => {
@@ -57,7 +63,7 @@ export function testTaintOrder(): void {
       world.postStatus('False', name);
       world.monitor(seconds);
       const expected = seconds === 5 ? ['n1'] : ['n10', 'n1'];
-      expect(world.tainted(...names), `Rule 16: ${name} is not ready at ${seconds} s`).toEqual(
+      expectTainted(world, names, `Rule 16: The turn at ${seconds} s goes to ${name}`).toEqual(
         expected,
       );
     }
@@ -70,7 +76,11 @@ export function testTaintOrder(): void {
     world.monitor(0);
     world.postStatus('False', 'a1', 'b1');
     world.monitor(5);
-    expect(world.tainted('a1', 'b1'), 'Rule 12: a1 and b1 are not ready').toEqual(['a1', 'b1']);
+    expectTainted(
+      world,
+      ['a1', 'b1'],
+      "Rules 13 and 16: The nodes a1 and b1 wait in different zones' queues, and each queue has a turn",
+    ).toEqual(['a1', 'b1']);
   });
 
   it("taints no nodes when more than half of a small zone isn't ready", () => {
@@ -80,16 +90,25 @@ export function testTaintOrder(): void {
     world.postStatus('False', 'n1', 'n2', 'n3');
     world.monitor(5);
     world.monitor(45);
-    expect(
-      world.tainted('n1', 'n2', 'n3'),
-      'Rule 12: three of four are not ready, so the rate is 0',
+    expectTainted(
+      world,
+      ['n1', 'n2', 'n3'],
+      "Rule 12: From 5 s, 3 of the 4 nodes aren't ready, so the rate is 0",
     ).toEqual([]);
     world.postStatus('True', 'n1', 'n4');
     world.monitor(46);
     world.monitor(55);
-    expect(world.tainted('n2', 'n3'), 'Rules 11 and 12: the wait starts over').toEqual([]);
+    expectTainted(
+      world,
+      ['n2', 'n3'],
+      'Rules 12 and 11: The rate changes from 0 to 0.1 at 46 s, so the next turn is at 56 s',
+    ).toEqual([]);
     world.monitor(56);
-    expect(world.tainted('n2', 'n3'), 'Rule 12: two of four is normal').toHaveLength(1);
+    expectTaintedCount(
+      world,
+      ['n2', 'n3'],
+      'Rule 12: The rate changes from 0 to 0.1 at 46 s, so there is one turn at 56 s',
+    ).toBe(1);
   });
 
   it('gives each zone its own rate', () => {
@@ -101,9 +120,10 @@ export function testTaintOrder(): void {
     const unready = ['a1', 'a2', 'a3', 'b1', 'c1', 'c2', 'c3'];
     world.postStatus('False', ...unready);
     world.monitor(5);
-    expect(
-      world.tainted(...unready),
-      'Rule 12: three of four are not ready in zones a and c (rate 0), and one of two in zone b',
+    expectTainted(
+      world,
+      unready,
+      "Rule 12: The rate is 0 in zones a and c, where 3 of 4 nodes aren't ready, and 0.1 in zone b",
     ).toEqual(['b1']);
   });
 
@@ -115,9 +135,10 @@ export function testTaintOrder(): void {
     world.monitor(5);
     world.postStatus('False', 'n2', 'n3');
     world.monitor(10);
-    expect(
-      world.tainted('n1', 'n2', 'n3'),
-      'Rules 12 and 13: n1 is tainted at 5 s. At 10 s, n2 and n3 are not ready either, but n4 is',
+    expectTainted(
+      world,
+      ['n1', 'n2', 'n3'],
+      "Rules 13 and 14: The rate is 0 at 10 s, but n4 is ready, so you aren't cut off",
     ).toEqual(['n1']);
   });
 
@@ -128,7 +149,11 @@ export function testTaintOrder(): void {
     world.monitor(0);
     world.postStatus('False', 'a1', 'a2', 'a3');
     world.monitor(5);
-    expect(world.tainted('a1', 'a2', 'a3'), 'Rule 12: zone a is down, b1 is ready').toHaveLength(1);
+    expectTaintedCount(
+      world,
+      ['a1', 'a2', 'a3'],
+      "Rules 12 and 14: Since b1 is ready, you aren't cut off, and zone a has the rate 0.1",
+    ).toBe(1);
   });
 
   it('retries a rejected taint on the next turn', () => {
@@ -138,10 +163,14 @@ export function testTaintOrder(): void {
       world.cluster.fail({ verb, resource: 'nodes', error: serverError });
     expect(
       catchError(() => world.monitor(5)),
-      'Rule 16',
+      'Rule 16: The apiserver rejects the taint, which the provided writer handles. Compared: the error that monitor threw',
     ).toBeUndefined();
     world.cluster.heal();
     world.monitor(15);
-    expect(world.tainted('n1'), 'Rule 16').toEqual(['n1']);
+    expectTainted(
+      world,
+      ['n1'],
+      'Rules 13 and 16: The apiserver rejected writes at 5 s, so n1 waits again, and gets the turn at 15 s',
+    ).toEqual(['n1']);
   });
 }

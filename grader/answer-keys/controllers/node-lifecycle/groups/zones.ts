@@ -1,6 +1,8 @@
-import { expect, it } from 'vitest';
-import { evictionRates, zoneState } from '#exercise/controllers/node-lifecycle';
-import { batch, copyBack } from '#suite';
+import type { Node } from 'course/kit';
+import { type Assertion, expect, it } from 'vitest';
+import { evictionRates, type ZoneState, zoneState } from '#exercise/controllers/node-lifecycle';
+import { attachCalls, callAll, copyBack } from '#suite';
+import { countNodes } from '../describe-nodes.ts';
 import { node } from '../objects.ts';
 
 /**
@@ -9,14 +11,6 @@ import { node } from '../objects.ts';
  * and keyed by `region/zone`, so `/a` is zone `a` with no region.
  */
 export function testZones(): void {
-  /** Returns the zone state for each pair of ready and unready node counts. */
-  const states = (...counts: [ready: number, not: number][]) =>
-    batch(
-      zoneState,
-      counts.map(([ready, notReady]) => [
-        [...Array(ready).fill('True'), ...Array(notReady).fill('Unknown')],
-      ]),
-    ).map((each) => ('value' in each ? each.value : each.error));
   const zone = (name: string, ready: number, notReady: number) => [
     ...Array.from({ length: ready }, (_, i) => node(`${name}${i}`, { zone: name, ready: 'True' })),
     ...Array.from({ length: notReady }, (_, i) =>
@@ -25,60 +19,67 @@ export function testZones(): void {
   ];
 
   it('reports Normal while most of a zone is ready', () => {
-    expect(states([1, 0], [5, 0], [10, 5], [100, 99]), 'Rule 5').toEqual([
-      'Normal',
-      'Normal',
-      'Normal',
-      'Normal',
-    ]);
+    expectStates([1, 0, 'Normal'], [5, 0, 'Normal'], [10, 5, 'Normal'], [100, 99, 'Normal']);
   });
 
   it('reports FullDisruption when no node is ready, even in a one-node zone', () => {
-    expect(states([0, 1], [0, 3], [0, 60]), 'Rule 5').toEqual([
-      'FullDisruption',
-      'FullDisruption',
-      'FullDisruption',
-    ]);
+    expectStates([0, 1, 'FullDisruption'], [0, 3, 'FullDisruption'], [0, 60, 'FullDisruption']);
   });
 
   it('reports Normal for a zone with no nodes', () => {
-    expect(states([0, 0]), 'Rule 5').toEqual(['Normal']);
+    expectStates([0, 0, 'Normal']);
   });
 
   it('reports Normal with up to two unready nodes, as long as one is ready', () => {
-    expect(states([1, 2], [1, 3]), 'Rule 5').toEqual(['Normal', 'PartialDisruption']);
+    expectStates([1, 2, 'Normal'], [1, 3, 'PartialDisruption']);
   });
 
   it('reports PartialDisruption at exactly 55%', () => {
-    const message = 'Rule 5: 11 of 20, 6 of 11, 55 of 100 and 54 of 100 are not ready';
-    expect(states([9, 11], [5, 6], [45, 55], [46, 54]), message).toEqual([
-      'PartialDisruption',
-      'Normal',
-      'PartialDisruption',
-      'Normal',
-    ]);
+    expectStates(
+      [9, 11, 'PartialDisruption'],
+      [5, 6, 'Normal'],
+      [45, 55, 'PartialDisruption'],
+      [46, 54, 'Normal'],
+    );
   });
 
   it('counts only True as ready', () => {
-    expect(zoneState(['False', undefined, 'Unknown', 'True']), 'Rule 5').toBe('PartialDisruption');
-    expect(zoneState([undefined]), 'Rule 5').toBe('FullDisruption');
+    expect(
+      zoneState(['False', undefined, 'Unknown', 'True']),
+      "Rule 5: Three of the 4 nodes aren't ready",
+    ).toBe('PartialDisruption');
+    expect(
+      zoneState([undefined]),
+      "Rule 5: The only node has no Ready condition, so it isn't ready",
+    ).toBe('FullDisruption');
   });
 
   it('allows one node every 10 seconds in a normal zone', () => {
-    expect(evictionRates(zone('a', 3, 2)), 'Rule 6').toEqual({ '/a': 0.1 });
-    expect(evictionRates([]), 'Rule 6, no nodes').toEqual({});
+    expectRates(zone('a', 3, 2), 'Rules 6 and 7: The zone is Normal, and has ready nodes').toEqual({
+      '/a': 0.1,
+    });
+    expectRates([], 'Rule 6: There are no nodes, so there are no zones').toEqual({});
   });
 
   it('slows a large zone and stops a small one during a partial disruption', () => {
-    expect(evictionRates(zone('a', 20, 30)), 'Rule 6: a zone of 50 nodes is small').toEqual({
+    expectRates(
+      zone('a', 20, 30),
+      'Rule 6: The zone is in PartialDisruption, and has exactly 50 nodes',
+    ).toEqual({
       '/a': 0,
     });
-    expect(evictionRates(zone('a', 20, 31)), 'Rule 6: 51 nodes').toEqual({ '/a': 0.01 });
+    expectRates(
+      zone('a', 20, 31),
+      'Rule 6: The zone is in PartialDisruption, and has 51 nodes',
+    ).toEqual({ '/a': 0.01 });
   });
 
   it('uses the size of the zone, not of the cluster', () => {
     const nodes = [...zone('a', 1, 3), ...zone('b', 47, 0)];
-    expect(evictionRates(nodes), 'Rule 6: zone a has 4 of 51 nodes').toEqual({
+    expectRates(
+      nodes,
+      'Rule 6: Zone a is in PartialDisruption and has 4 nodes. Zone b is Normal',
+    ).toEqual({
       '/a': 0,
       '/b': 0.1,
     });
@@ -86,13 +87,22 @@ export function testZones(): void {
 
   it("keeps the normal rate in a zone that is completely down, as long as another isn't", () => {
     const nodes = [...zone('a', 0, 3), ...zone('b', 1, 0)];
-    expect(evictionRates(nodes), 'Rule 6').toEqual({ '/a': 0.1, '/b': 0.1 });
+    expectRates(
+      nodes,
+      'Rules 6 and 7: Zone a is in FullDisruption, but zone b has a ready node',
+    ).toEqual({ '/a': 0.1, '/b': 0.1 });
     const partly = [...zone('a', 0, 3), ...zone('b', 1, 3)];
-    expect(evictionRates(partly), 'Rule 6').toEqual({ '/a': 0.1, '/b': 0 });
+    expectRates(
+      partly,
+      'Rules 6 and 7: Zone a is in FullDisruption. Zone b is in PartialDisruption, but has a ready node',
+    ).toEqual({ '/a': 0.1, '/b': 0 });
   });
 
   it('sets every rate to 0 when all zones are completely down', () => {
-    expect(evictionRates([...zone('a', 0, 3), ...zone('b', 0, 1)]), 'Rule 7').toEqual({
+    expectRates(
+      [...zone('a', 0, 3), ...zone('b', 0, 1)],
+      'Rule 7: No zone has a ready node',
+    ).toEqual({
       '/a': 0,
       '/b': 0,
     });
@@ -105,22 +115,61 @@ export function testZones(): void {
       node('n3', { region: 's', ready: 'True' }),
       node('n4', { ready: 'True' }),
     ];
-    expect(Object.keys(evictionRates(nodes)).sort(), 'Rule 6').toEqual(['', 'r/a', 's/', 's/a']);
+    expect(
+      Object.keys(evictionRates(nodes)).sort(),
+      "Rule 6: The four nodes are in four zones of readyByZone. Compared: the result's keys, sorted",
+    ).toEqual(['', 'r/a', 's/', 's/a']);
   });
 
   it("doesn't count an excluded node as ready, or toward the zone's size", () => {
     const excluded = node('m', { zone: 'a', ready: 'True', excluded: true });
-    expect(evictionRates([...zone('a', 0, 2), excluded]), 'Rule 7').toEqual({ '/a': 0 });
-    expect(evictionRates([...zone('a', 20, 30), excluded]), 'Rule 6: size').toEqual({ '/a': 0 });
+    expectRates(
+      [...zone('a', 0, 2), excluded],
+      'Rule 7: The only ready node is excluded, so readyByZone skips it',
+    ).toEqual({ '/a': 0 });
+    expectRates(
+      [...zone('a', 20, 30), excluded],
+      'Rule 6: Without the excluded node, which readyByZone skips, the zone has 50 nodes',
+    ).toEqual({ '/a': 0 });
     const alone = node('m', { zone: 'c', ready: 'True', excluded: true });
-    expect(
-      evictionRates([...zone('a', 0, 2), alone]),
-      'Rule 7: the excluded node is alone in its zone',
+    expectRates(
+      [...zone('a', 0, 2), alone],
+      'Rule 7: The only ready node is excluded, so readyByZone has no zone c',
     ).toEqual({ '/a': 0 });
   });
 
   it("doesn't modify the input array", () => {
     const statuses = ['True', 'False', undefined, 'Unknown', 'False'];
-    expect(copyBack(zoneState, statuses).args[0]).toEqual(statuses);
+    expect(copyBack(zoneState, statuses).args[0], 'Compared: the statuses after the call').toEqual(
+      statuses,
+    );
   });
+}
+
+/** Checks `zoneState` for these numbers of ready and unready nodes. Shows only the wrong call. */
+function expectStates(
+  ...cases: (readonly [ready: number, notReady: number, state: ZoneState])[]
+): void {
+  const results = callAll(
+    cases.map(([ready, notReady]) => ({
+      on: zoneState,
+      args: [[...Array(ready).fill('True'), ...Array(notReady).fill('Unknown')]],
+    })),
+  );
+  const wrong = cases.findIndex(([, , state], i) => results[i] !== state);
+  if (wrong < 0) return;
+  const [ready, notReady, state] = cases[wrong]!;
+  const all = ready + notReady;
+  attachCalls(() => [`zoneState(statuses)  // ${ready} "True" and ${notReady} "Unknown"`]);
+  const note =
+    all === 0
+      ? 'The zone has no nodes'
+      : `The number of nodes that aren't ready is ${notReady} out of ${all} (${Number(((100 * notReady) / all).toFixed(1))}%)`;
+  expect(results[wrong], `Rule 5: ${note}. Compared: the result of zoneState`).toBe(state);
+}
+
+/** Starts an assertion about `evictionRates`, whose failure counts the nodes in each state. */
+function expectRates(nodes: readonly Node[], note: string): Assertion {
+  attachCalls(() => [['evictionRates(nodes)', ...countNodes(nodes)].join('\n  ')]);
+  return expect(evictionRates(nodes), `${note}. Compared: the result of evictionRates`);
 }

@@ -1,0 +1,77 @@
+import type { Node, NodeCondition } from 'course/kit';
+import { expect } from 'vitest';
+import { observe, type Sighting } from '#exercise/controllers/node-lifecycle';
+import { attachCalls } from '#suite';
+import { lease, startMs, timeAt, timestampAt } from '../objects.ts';
+
+/**
+ * One call to `observe`: its time, the node, and its Lease's renewTime if it has one. Times are in
+ * seconds.
+ */
+type Observation = readonly [seconds: number, node: Node, leaseRenewed?: number | undefined];
+
+/** Calls `observe` for each observation in turn, and checks each result's `at`, in seconds. */
+export function expectHeartbeats(
+  observations: readonly Observation[],
+  expected: readonly number[],
+): void {
+  let seen: Sighting | undefined;
+  for (const [i, [seconds, node, renewed]] of observations.entries()) {
+    attachCalls(() => observations.slice(0, i + 1).map(describeObservation));
+    const previous = seen;
+    seen = observe(
+      seen,
+      node,
+      renewed === undefined ? undefined : lease('n1', renewed),
+      timeAt(seconds),
+    );
+    const at = (seen.at - startMs) / 1000;
+    if (at === expected[i]) continue;
+    const note = explain(observations.slice(0, i), observations[i]!, previous);
+    const raw = Number.isNaN(at) || at < 0 ? ` Your result has at: ${seen.at}.` : '';
+    expect(
+      at,
+      `${note}.${raw} Compared: the last result's at, in seconds since n1 was created`,
+    ).toBe(expected[i]);
+  }
+}
+
+/** States what decides an observation. `seen` is the learner's result for the one before it. */
+function explain(
+  earlier: readonly Observation[],
+  [, node, renewed]: Observation,
+  seen: Sighting | undefined,
+): string {
+  const ready = getReady(node);
+  if (!seen)
+    return `Rule 2: At the first observation, the node has ${ready ? 'a' : 'no'} Ready condition and ${renewed === undefined ? 'no' : 'a'} renewTime`;
+  const posted = getReady(earlier.at(-1)![1])?.lastHeartbeatTime;
+  const latest = Math.max(...earlier.map(([, , each = -Infinity]) => each));
+  if (seen.ready?.lastHeartbeatTime !== posted)
+    return "Rule 3: Your previous result's ready isn't the Ready condition from that observation";
+  if (latest > -Infinity && Date.parse(seen.renewTime ?? '') !== timeAt(latest))
+    return `Rules 3 and 1: Your previous result's renewTime is ${seen.renewTime}, but the latest was ${timestampAt(latest)}`;
+  if (ready?.lastHeartbeatTime !== posted)
+    return "Rule 1: Ready's lastHeartbeatTime differs from the previous observation";
+  if (renewed === undefined)
+    return `${latest > -Infinity ? 'Rules 3 and 1' : 'Rule 1'}: Ready's lastHeartbeatTime hasn't changed, and there is no Lease`;
+  if (renewed > latest)
+    return `Rule 1: This is the ${latest > -Infinity ? 'latest' : 'first'} renewTime so far`;
+  return "Rule 1: Ready's lastHeartbeatTime hasn't changed, and the renewTime isn't later than all previous ones";
+}
+
+function getReady({ status }: Node): NodeCondition | undefined {
+  return status?.conditions?.find(({ type }) => type === 'Ready');
+}
+
+/** Describes a call to `observe`, with the node's conditions and its Lease's timestamp. */
+function describeObservation([seconds, { status }, renewed]: Observation, index: number): string {
+  const conditions = status?.conditions?.map(
+    (each) => `${each.type} ${each.status}, lastHeartbeatTime ${each.lastHeartbeatTime}`,
+  );
+  return [
+    `observe(${index > 0 ? 'seen' : 'undefined'}, n1, ${renewed === undefined ? 'undefined' : 'lease'}, now)  // at ${seconds} s`,
+    ...(conditions ?? ['no conditions']),
+    ...(renewed === undefined ? [] : [`renewTime ${timestampAt(renewed)}`]),
+  ].join('\n  ');
+}
