@@ -1,37 +1,37 @@
 import type { LabelSelector, PersistentVolume, PersistentVolumeClaim } from 'course/kit';
 
 /**
- * Describes a volume for a failure message: `volume disk: 5Gi, ReadWriteOnce, class fast, for
+ * Describes a volume for a failure message: `volume disk: 5Gi, ReadWriteOnce, class fast, claimRef
  * default/data (uid-data), Available`.
  */
 export function describeVolume({ metadata, spec = {}, status }: PersistentVolume): string {
   const { capacity, accessModes = [], storageClassName, volumeMode, claimRef } = spec;
-  const uid = claimRef?.uid ? ` (${claimRef.uid})` : '';
+  const uid = claimRef?.uid === undefined ? ' (no uid)' : ` (${claimRef.uid || "uid ''"})`;
   return formatDetails(`volume ${metadata?.name}`, [
     capacity?.storage,
     accessModes.join(' + '),
-    volumeMode,
-    storageClassName && `class ${storageClassName}`,
+    volumeMode && `volumeMode ${volumeMode}`,
+    storageClassName !== undefined && `class ${storageClassName || "''"}`,
     metadata?.labels && `labels ${formatLabels(metadata.labels)}`,
     spec.persistentVolumeReclaimPolicy && `policy ${spec.persistentVolumeReclaimPolicy}`,
-    claimRef && `for ${claimRef.namespace ?? '(no namespace)'}/${claimRef.name}${uid}`,
+    claimRef && `claimRef ${claimRef.namespace ?? '(no namespace)'}/${claimRef.name}${uid}`,
     status?.phase,
   ]);
 }
 
 /**
- * Describes a claim for a failure message: `claim data: wants 3Gi, ReadWriteOnce, names the volume
- * disk, Pending`.
+ * Describes a claim for a failure message: `claim default/data (uid-data): wants 3Gi,
+ * ReadWriteOnce, volumeName disk, Pending`.
  */
 export function describeClaim({ metadata, spec = {}, status }: PersistentVolumeClaim): string {
   const { resources, accessModes = [], storageClassName, volumeMode, selector, volumeName } = spec;
-  return formatDetails(`claim ${metadata?.name}`, [
+  return formatDetails(`claim ${metadata?.namespace}/${metadata?.name} (${metadata?.uid})`, [
     `wants ${resources?.requests?.storage}`,
     accessModes.join(' + '),
-    volumeMode,
-    storageClassName && `class ${storageClassName}`,
-    selector && `selects ${describeSelector(selector)}`,
-    volumeName && `names the volume ${volumeName}`,
+    volumeMode && `volumeMode ${volumeMode}`,
+    storageClassName !== undefined && `class ${storageClassName || "''"}`,
+    selector && `selector ${describeSelector(selector)}`,
+    volumeName && `volumeName ${volumeName}`,
     status?.phase,
     metadata?.deletionTimestamp && 'being deleted',
   ]);

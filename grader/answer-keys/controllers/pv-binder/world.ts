@@ -58,12 +58,12 @@ export class World {
     action();
   }
 
-  /** Runs one sync. Returns the message of the API error or crash that ended it, or `done`. */
+  /** Runs one sync. Returns the message of the API error or crash that ended it, or `no error`. */
   sync(): string {
     const { writes } = this.cluster;
     const before = this.#describeAll();
     const { length } = writes;
-    let outcome = 'done';
+    let outcome = 'no error';
     try {
       this.#controller.sync('all');
       return outcome;
@@ -72,8 +72,10 @@ export class World {
       if (error instanceof ApiError || outcome === crashMessage) return outcome;
       throw error;
     } finally {
-      const steps = writes.slice(length).map((write) => `your code wrote: ${describeWrite(write)}`);
-      const outcomeLines = outcome === 'done' ? [] : [`then: ${outcome}`];
+      const steps = writes
+        .slice(length)
+        .map((write) => `wrote: ${describeWrite(write)}${describeBody(write)}`);
+      const outcomeLines = outcome === 'no error' ? [] : [`sync threw: ${outcome}`];
       this.#log.push(describeCall("sync('all')", [...before, ...steps, ...outcomeLines]));
     }
   }
@@ -122,7 +124,7 @@ export class World {
     return Object.fromEntries(
       items.map(({ metadata, spec, status }) => {
         const owner = spec?.claimRef?.name;
-        return [metadata.name, `${status?.phase}${owner ? ` for ${owner}` : ''}`];
+        return [metadata.name, `${status?.phase ?? 'no phase'}${owner ? ` for ${owner}` : ''}`];
       }),
     );
   }
@@ -164,4 +166,14 @@ export class World {
 
 function describeWrite({ verb, resource, key, refused }: FakeCluster['writes'][number]): string {
   return `${verb} ${resource} ${key}${refused ? `, rejected with ${refused}` : ''}`;
+}
+
+/** Describes the field that an accepted write is meant to set. */
+function describeBody({ verb, resource, body, refused }: FakeCluster['writes'][number]): string {
+  if (refused) return '';
+  if (verb === 'updateStatus') return ` (${(body as Volume | undefined)?.status?.phase})`;
+  if (verb !== 'update') return '';
+  return resource === 'persistentvolumes'
+    ? ` (claimRef ${(body as Volume | undefined)?.spec?.claimRef?.name})`
+    : ` (volumeName ${(body as Claim | undefined)?.spec?.volumeName})`;
 }

@@ -5,13 +5,12 @@ import { findVolume } from '#exercise/controllers/pv-binder';
 import { copyBack } from '#suite';
 import { expectedVolume, randomSearch } from '../model.ts';
 import { claim, dataClaim, volume } from '../objects.ts';
-import { find, findAll } from '../search.ts';
+import { expectFound } from '../search.ts';
 
 /**
- * Tests which of the unclaimed PersistentVolumes `findVolume` picks for a claim. `find` returns the
- * volume's name or `none`, and `findAll` does so for several searches. `dataClaim` requests 3Gi. In
- * the builders' options, `modes` is the access modes, `mode` the volumeMode and `type` the storage
- * class.
+ * Tests which of the unclaimed PersistentVolumes `findVolume` picks for a claim.
+ * `dataClaim` requests 3Gi. In the builders' options, `modes` is the access modes, `mode` the
+ * volumeMode and `type` the storage class.
  */
 export function testBestFit(): void {
   describe('The best fit', () => {
@@ -22,17 +21,28 @@ export function testBestFit(): void {
         volume('right', '5Gi'),
         volume('larger', '9Gi'),
       ];
-      expect(find(dataClaim, volumes)).toBe('right');
+      expectFound([[dataClaim, volumes]], ['right'], (found) =>
+        found === 'none'
+          ? 'Rules 5 and 4: All volumes are free. Nothing has a storageClassName, and the claim has no selector'
+          : 'Three volumes are large enough, and each has one access mode',
+      );
     });
 
     it('compares sizes as quantities (rule 6)', () => {
       const sizes = ['10Gi', '9Gi', '9000Mi', '1Ti'].map((size) => volume(size, size));
-      expect(find(dataClaim, sizes)).toBe('9000Mi');
+      expectFound([[dataClaim, sizes]], ['9000Mi'], '9000Mi is less than 9Gi, which is 9216Mi');
     });
 
     it('returns undefined if no volume fits (rule 6)', () => {
       const small = [volume('small', '1Gi')];
-      expect(findAll([dataClaim, small], [dataClaim, []])).toEqual(['none', 'none']);
+      expectFound(
+        [
+          [dataClaim, small],
+          [dataClaim, []],
+        ],
+        ['none', 'none'],
+        'Rule 4: No volume can serve the claim',
+      );
     });
 
     it("skips a volume that can't serve the claim, however good a fit it is otherwise (rules 4 and 6)", () => {
@@ -42,7 +52,11 @@ export function testBestFit(): void {
         volume('tiny', '1Gi'),
         volume('right', '9Gi', { modes: ['RWO', 'ROX'] }),
       ];
-      expect(find(dataClaim, volumes)).toBe('right');
+      expectFound(
+        [[dataClaim, volumes]],
+        ['right'],
+        'Rule 4: Only the volume named right can serve the claim',
+      );
     });
 
     it('skips a volume that belongs to another claim, whatever its status (rule 4)', () => {
@@ -53,17 +67,20 @@ export function testBestFit(): void {
         volume('promised', '5Gi', { claim: { name: 'other' }, phase: 'Available' }),
         volume('free', '9Gi', { phase: 'Available' }),
       ];
-      expect(findAll([dataClaim, volumes], [dataClaim, volumes.slice(0, 3)])).toEqual([
-        'free',
-        'none',
-      ]);
+      expectFound(
+        [
+          [dataClaim, volumes],
+          [dataClaim, volumes.slice(0, 3)],
+        ],
+        ['free', 'none'],
+      );
     });
 
     it('treats a volume with no claimRef as free, whatever its status (rule 4)', () => {
       const searches = ['Pending', 'Released'].map(
         (phase) => [dataClaim, [volume('disk', '5Gi', { phase })]] as const,
       );
-      expect(findAll(...searches)).toEqual(['disk', 'disk']);
+      expectFound(searches, ['disk', 'disk']);
     });
 
     it('requires the same storage class (rule 5)', () => {
@@ -74,11 +91,14 @@ export function testBestFit(): void {
       ];
       const fast = claim('data', '3Gi', { type: 'fast' });
       const slow = claim('data', '3Gi', { type: 'slow' });
-      expect(findAll([fast, volumes], [dataClaim, volumes], [slow, volumes])).toEqual([
-        'fast',
-        'plain',
-        'none',
-      ]);
+      expectFound(
+        [
+          [fast, volumes],
+          [dataClaim, volumes],
+          [slow, volumes],
+        ],
+        ['fast', 'plain', 'none'],
+      );
     });
 
     it('treats a missing class and an empty one as equal (rule 5)', () => {
@@ -86,7 +106,13 @@ export function testBestFit(): void {
       const volumes = [volume('fast', '3Gi', { type: 'fast' })];
       const plain = [...volumes, volume('plain', '5Gi')];
       const blank = [...volumes, volume('blank', '5Gi', { type: '' })];
-      expect(findAll([empty, plain], [dataClaim, blank])).toEqual(['plain', 'blank']);
+      expectFound(
+        [
+          [empty, plain],
+          [dataClaim, blank],
+        ],
+        ['plain', 'blank'],
+      );
     });
 
     it("requires the selector to match the volume's labels (rule 5)", () => {
@@ -97,11 +123,14 @@ export function testBestFit(): void {
       ];
       const east = claim('data', '3Gi', { selector: { zone: 'east' } });
       const north = claim('data', '3Gi', { selector: { zone: 'north' } });
-      expect(findAll([east, volumes], [north, volumes], [dataClaim, volumes])).toEqual([
-        'east',
-        'none',
-        'bare',
-      ]);
+      expectFound(
+        [
+          [east, volumes],
+          [north, volumes],
+          [dataClaim, volumes],
+        ],
+        ['east', 'none', 'bare'],
+      );
     });
 
     it('supports matchExpressions in the selector (rule 5)', () => {
@@ -111,12 +140,14 @@ export function testBestFit(): void {
         volume('west', '3Gi', { labels: { zone: 'west' } }),
         volume('east', '5Gi', { labels: { zone: 'east' } }),
       ];
-      expect(find(withSelector, volumes)).toBe('east');
+      expectFound([[withSelector, volumes]], ['east']);
       const notWest = { matchExpressions: [{ key: 'zone', operator: 'NotIn', values: ['west'] }] };
       const other = { ...dataClaim, spec: { ...dataClaim.spec, selector: notWest } };
       const unlabeled = volume('bare', '4Gi');
-      expect(find(other, [...volumes, unlabeled]), 'A volume without labels can match').toBe(
-        'bare',
+      expectFound(
+        [[other, [...volumes, unlabeled]]],
+        ['bare'],
+        'A volume without labels can match',
       );
     });
 
@@ -129,13 +160,20 @@ export function testBestFit(): void {
         volume('last', '3Gi', { modes: ['RWO', 'ROX', 'RWX'] }),
       ];
       const readers = claim('data', '3Gi', { modes: ['ROX'] });
-      expect(findAll([dataClaim, volumes], [readers, volumes])).toEqual(['plain', 'read']);
+      expectFound(
+        [
+          [dataClaim, volumes],
+          [readers, volumes],
+        ],
+        ['plain', 'read'],
+        'The number of access modes decides first, and then the size',
+      );
     });
 
     it("doesn't modify the input array (rule 6)", () => {
       const volumes = [volume('large', '20Gi'), volume('right', '5Gi'), volume('small', '1Gi')];
       const { args } = copyBack(findVolume, dataClaim, volumes, false);
-      expect(args).toEqual([dataClaim, volumes, false]);
+      expect(args, 'Compared: the arguments after the call').toEqual([dataClaim, volumes, false]);
     });
   });
 }
@@ -147,11 +185,7 @@ export function testBestFit(): void {
 export function testRandomSearches(): void {
   it('handles random claims and volumes (rules 1 to 10)', () => {
     const property = fc.property(casesOf(randomSearch, 80), (searches) => {
-      const found = findAll(...searches);
-      for (const [i, search] of searches.entries()) {
-        const expected = expectedVolume(search);
-        if (found[i] !== expected) expect(find(...search)).toBe(expected);
-      }
+      expectFound(searches, searches.map(expectedVolume));
     });
     fc.assert(property, { numRuns: 1 });
   });

@@ -2,6 +2,7 @@ import { apiResources, conflict, referToClaim } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import type { World } from '../world.ts';
+import { expectClaims, expectSync } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 const bindingWrites = [
@@ -13,23 +14,33 @@ const bindingWrites = [
 /**
  * Tests the three writes that bind a volume and a claim (the volume's claimRef, the claim's
  * volumeName, then the claim's status), including conflicts and crashes between them. `dataClaim`
- * is a 3Gi claim named `data`. `world.sync()` runs the controller once, and returns `done` or the
- * error's message.
+ * is a 3Gi claim named `data`. `world.sync()` runs the controller once, and returns `no error` or
+ * the error's message.
  */
 export function testBinding(): void {
   describe('Binding', () => {
     it('points the volume and the claim at each other (rules 11 and 12)', () => {
       const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      expect(world.sync()).toBe('done');
-      expect(world.claims()).toEqual({ data: 'Bound on disk' });
+      expectSync(
+        world,
+        'Rules 12 and 13: Nobody else writes here. Each write gives an object a new resourceVersion',
+      ).toBe('no error');
+      expectClaims(world, 'Rule 12: The volume disk fits the claim').toEqual({
+        data: 'Bound on disk',
+      });
       const { spec } = world.server.get('persistentvolumes', '', 'disk');
-      expect(spec?.claimRef).toEqual(referToClaim(dataClaim));
+      expect(spec?.claimRef, "Rule 11. Compared: the volume's claimRef afterward").toEqual(
+        referToClaim(dataClaim),
+      );
     });
 
     it('writes the volume, then the claim, then its status (rules 11 and 12)', () => {
       const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       world.sync();
-      expect(world.takeWrites()).toEqual(bindingWrites);
+      expect(
+        world.takeWrites(),
+        'Rules 11 and 12. Compared: the writes that bind the claim, in order',
+      ).toEqual(bindingWrites);
     });
 
     it('keeps everything else in both objects (rule 13)', () => {
@@ -48,19 +59,28 @@ export function testBinding(): void {
       world.sync();
       const boundVolume = world.server.get('persistentvolumes', '', 'disk');
       const boundClaim = world.server.get('persistentvolumeclaims', 'default', 'data');
-      expect(boundVolume.metadata, "The volume's metadata").toMatchObject(extraMetadata);
-      expect(boundVolume.spec, "The volume's spec").toMatchObject({ ...disk.spec });
-      expect(boundClaim.metadata, "The claim's metadata").toMatchObject(extraMetadata);
-      expect(boundClaim.spec, "The claim's spec").toMatchObject({ ...withSelector.spec });
+      expect(boundVolume.metadata, "Compared: the volume's metadata afterward").toMatchObject(
+        extraMetadata,
+      );
+      expect(boundVolume.spec, "Compared: the volume's spec afterward").toMatchObject({
+        ...disk.spec,
+      });
+      expect(boundClaim.metadata, "Compared: the claim's metadata afterward").toMatchObject(
+        extraMetadata,
+      );
+      expect(boundClaim.spec, "Compared: the claim's spec afterward").toMatchObject({
+        ...withSelector.spec,
+      });
     });
 
     it('adds the uid to a volume that was reserved by name (rule 11)', () => {
       const disk = volume('disk', '5Gi', { claim: { name: 'data' } });
       const world = createWorld({ volumes: [disk], claims: [dataClaim] });
       world.sync();
-      expect(world.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid).toBe(
-        'uid-data',
-      );
+      expect(
+        world.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid,
+        "The volume was reserved without a uid. Compared: the uid in the volume's claimRef afterward",
+      ).toBe('uid-data');
     });
 
     it('never binds two claims to the same volume (rule 11)', () => {
@@ -70,15 +90,26 @@ export function testBinding(): void {
         claims,
       });
       world.sync();
-      expect(world.claims()).toEqual({ a: 'Bound on disk', b: 'Bound on large', c: 'Pending' });
+      expectClaims(world, 'There are three claims and two volumes').toEqual({
+        a: 'Bound on disk',
+        b: 'Bound on large',
+        c: 'Pending',
+      });
     });
 
     it('leaves the claim alone if the first write is rejected (rule 13)', () => {
       const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       world.fail({ verb: 'update', resource: 'persistentvolumes', error: serverError });
-      expect(world.sync()).toBe('etcd is unavailable');
-      expect(world.takeWrites()).toEqual(['update persistentvolumes disk, rejected with 500']);
-      expect(world.claims()).toEqual({ data: 'Pending' });
+      expectSync(world, 'The apiserver rejects the update of the volume').toBe(
+        'etcd is unavailable',
+      );
+      expect(
+        world.takeWrites(),
+        'The apiserver rejects the update of the volume. Compared: the writes that bind the claim, in order',
+      ).toEqual(['update persistentvolumes disk, rejected with 500']);
+      expectClaims(world, 'The apiserver rejects the update of the volume').toEqual({
+        data: 'Pending',
+      });
     });
 
     /**
@@ -113,10 +144,18 @@ export function testBinding(): void {
           server.update('persistentvolumes', { ...disk, spec: { ...disk.spec, claimRef } });
         },
       );
-      expect(world.sync()).toMatch('the object has been modified');
-      expect(world.claims()).toEqual({ data: 'Pending' });
+      expectSync(
+        world,
+        'Rule 13: The volume changed after the controller read it, so your write should be rejected with a conflict',
+      ).toMatch('the object has been modified');
+      expectClaims(world, 'Rule 13: The volume now belongs to another claim').toEqual({
+        data: 'Pending',
+      });
       const { spec } = world.server.get('persistentvolumes', '', 'disk');
-      expect(spec?.claimRef?.name).toBe('other');
+      expect(
+        spec?.claimRef?.name,
+        "Rule 13. Compared: the name in the volume's claimRef afterward",
+      ).toBe('other');
     });
 
     it("preserves someone else's change to the claim (rules 12 and 13)", () => {
@@ -129,11 +168,18 @@ export function testBinding(): void {
           server.update('persistentvolumeclaims', { ...claim, metadata });
         },
       );
-      expect(world.sync()).toMatch('the object has been modified');
-      expect(world.sync(), 'The next sync').toBe('done');
+      expectSync(
+        world,
+        'Rule 13: The claim changed after the controller read it, so your write should be rejected with a conflict',
+      ).toMatch('the object has been modified');
+      expectSync(world, 'Nothing interferes with the second sync').toBe('no error');
       const { metadata } = world.server.get('persistentvolumeclaims', 'default', 'data');
-      expect(metadata.labels).toEqual({ app: 'db' });
-      expect(world.claims()).toEqual({ data: 'Bound on disk' });
+      expect(metadata.labels, "Rule 13. Compared: the claim's labels afterward").toEqual({
+        app: 'db',
+      });
+      expectClaims(world, 'Nothing interferes with the second sync').toEqual({
+        data: 'Bound on disk',
+      });
     });
 
     /**
@@ -164,8 +210,14 @@ export function testBinding(): void {
         const claimRef = { namespace: 'default', name: 'other' };
         server.update('persistentvolumes', { ...disk, spec: { ...disk.spec, claimRef } });
       });
-      expect(world.sync()).toMatch('the object has been modified');
-      expect(world.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.name).toBe('other');
+      expectSync(
+        world,
+        'Rule 13: The volume changed after the controller read it, so your write should be rejected with a conflict',
+      ).toMatch('the object has been modified');
+      expect(
+        world.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.name,
+        "Rule 13. Compared: the name in the volume's claimRef afterward",
+      ).toBe('other');
     });
 
     it("doesn't reread a claim that has changed (rule 13)", () => {
@@ -174,22 +226,34 @@ export function testBinding(): void {
         const { metadata } = server.get('persistentvolumeclaims', 'default', 'data');
         server.update('persistentvolumeclaims', { metadata, spec: spec! });
       });
-      expect(world.sync()).toMatch('the object has been modified');
-      expect(world.sync(), 'The next sync').toBe('done');
-      expect(world.claims(), 'disk has only 5Gi').toEqual({ data: 'Pending' });
+      expectSync(
+        world,
+        'Rule 13: The claim changed after the controller read it, so your write should be rejected with a conflict',
+      ).toMatch('the object has been modified');
+      expectSync(world, 'Nothing interferes with the second sync').toBe('no error');
+      expectClaims(world, 'The claim now requests 9Gi, and disk has only 5Gi').toEqual({
+        data: 'Pending',
+      });
     });
 
     it("doesn't mark the claim Bound if the second write is rejected (rules 12 and 13)", () => {
       const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const error = conflict(apiResources.persistentvolumeclaims, 'data');
       world.fail({ verb: 'update', resource: 'persistentvolumeclaims', nth: 1, error });
-      expect(world.sync()).toBe(error.message);
-      expect(world.takeWrites()).toEqual([
+      expectSync(world, 'Rule 13: The apiserver rejects the first update of the claim').toBe(
+        error.message,
+      );
+      expect(
+        world.takeWrites(),
+        'Rule 13: The apiserver rejects the first update of the claim. Compared: the writes that bind the claim, in order',
+      ).toEqual([
         'update persistentvolumes disk',
         'update persistentvolumeclaims default/data, rejected with 409',
       ]);
-      expect(world.sync(), 'The next sync').toBe('done');
-      expect(world.claims()).toEqual({ data: 'Bound on disk' });
+      expectSync(world, 'Nothing interferes with the second sync').toBe('no error');
+      expectClaims(world, 'Nothing interferes with the second sync').toEqual({
+        data: 'Bound on disk',
+      });
     });
 
     it('finishes the binding after a crash, and keeps the volume from a rival claim (rules 8 and 11)', () => {
@@ -207,8 +271,8 @@ export function testBinding(): void {
         world.syncUntilStable();
         const when = hasCrashed
           ? `The controller crashed after write ${writes}`
-          : 'Without a crash';
-        expect(world.claims(), when).toEqual({ rival: 'Pending', data: 'Bound on disk' });
+          : "The controller didn't crash";
+        expectClaims(world, when).toEqual({ rival: 'Pending', data: 'Bound on disk' });
         if (!hasCrashed) return;
       }
     });
@@ -217,7 +281,10 @@ export function testBinding(): void {
       const volumes = [volume('better', '3Gi'), volume('begun', '5Gi', { claim: dataClaimRef })];
       const world = createWorld({ volumes, claims: [dataClaim] });
       world.sync();
-      expect(world.claims()).toEqual({ data: 'Bound on begun' });
+      expectClaims(
+        world,
+        'Rules 8 and 12: The volume begun already points to the claim, but the claim has no volumeName yet',
+      ).toEqual({ data: 'Bound on begun' });
     });
   });
 }

@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
+import { expectClaims, expectSync, expectVolumes } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 /**
@@ -15,7 +16,7 @@ export function testDeletedClaims(): void {
         volumes: [volume('disk', '5Gi', { policy: 'Retain', claim: dataClaimRef })],
       });
       world.sync();
-      expect(world.volumes()).toEqual({ disk: 'Released for data' });
+      expectVolumes(world, { disk: 'Released for data' });
     });
 
     it('deletes a volume only if its policy is Delete (rule 16)', () => {
@@ -26,8 +27,8 @@ export function testDeletedClaims(): void {
         volume('aged', '5Gi', { policy: 'Recycle', claim: dataClaimRef }),
       ];
       const world = createWorld({ volumes });
-      expect(world.sync()).toBe('done');
-      expect(world.volumes()).toEqual({
+      expectSync(world, 'Nobody else writes here, so no request should fail').toBe('no error');
+      expectVolumes(world, {
         keep: 'Released for data',
         plain: 'Released for data',
         aged: 'Released for data',
@@ -39,7 +40,7 @@ export function testDeletedClaims(): void {
         volumes: [volume('temp', '5Gi', { policy: 'Delete', claim: dataClaimRef })],
       });
       world.fail({ verb: 'delete', resource: 'persistentvolumes', error: serverError });
-      expect(world.sync()).toBe('etcd is unavailable');
+      expectSync(world, 'The apiserver rejects the deletion').toBe('etcd is unavailable');
     });
 
     it('marks a volume Available until a claim takes it (rule 14)', () => {
@@ -50,7 +51,7 @@ export function testDeletedClaims(): void {
       ];
       const world = createWorld({ volumes });
       world.sync();
-      expect(world.volumes()).toEqual({
+      expectVolumes(world, {
         free: 'Available',
         'given-back': 'Available',
         promised: 'Available for later',
@@ -64,15 +65,52 @@ export function testDeletedClaims(): void {
         claims: [claim('data', '3Gi', { on: 'disk', phase: 'Bound' })],
       });
       world.sync();
-      expect(world.volumes()).toEqual({ disk: 'Bound for data' });
+      expectVolumes(world, { disk: 'Bound for data' });
     });
 
     it('marks a volume Bound even before its claim points to it (rule 15)', () => {
       const volumes = [volume('begun', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
       const world = createWorld({ volumes, claims: [dataClaim] });
       world.sync();
-      expect(world.volumes(), 'The controller crashed after its first write').toEqual({
+      expectVolumes(world, {
         begun: 'Bound for data',
+      });
+    });
+
+    it('treats a claim that is being deleted as still existing (rule 15)', () => {
+      const terminating = claim('data', '3Gi', { on: 'disk', phase: 'Bound', isTerminating: true });
+      const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
+      const world = createWorld({ volumes, claims: [terminating] });
+      world.sync();
+      expectVolumes(world, { disk: 'Bound for data' });
+    });
+
+    it("doesn't give the old data to a new claim with the same name (rules 7 and 15)", () => {
+      const old = { name: 'data', uid: 'uid-old' };
+      const volumes = [volume('disk', '5Gi', { claim: old, policy: 'Retain', phase: 'Bound' })];
+      const world = createWorld({ volumes, claims: [dataClaim] });
+      world.sync();
+      expectVolumes(world, { disk: 'Released for data' });
+      expectClaims(world, 'Rules 16 and 7: The only volume still belongs to the old claim').toEqual(
+        { data: 'Pending' },
+      );
+    });
+
+    it("releases only the deleted claim's volume among several (rules 15 and 16)", () => {
+      const volumes = ['a', 'b', 'c'].map((name) =>
+        volume(`disk-${name}`, '5Gi', { claim: { name, uid: `uid-${name}` }, policy: 'Retain' }),
+      );
+      const claims = [
+        // This claim has the same name as the deleted one, but is in another namespace.
+        claim('a', '9Gi', { namespace: 'dev', uid: 'uid-dev' }),
+        ...['b', 'c'].map((name) => claim(name, '3Gi', { on: `disk-${name}`, phase: 'Bound' })),
+      ];
+      const world = createWorld({ volumes, claims });
+      world.sync();
+      expectVolumes(world, {
+        'disk-a': 'Released for a',
+        'disk-b': 'Bound for b',
+        'disk-c': 'Bound for c',
       });
     });
 
@@ -90,7 +128,7 @@ export function testDeletedClaims(): void {
           claims: [claim('data', '3Gi', { on: 'taken', phase: 'Bound' })],
         });
         world.sync();
-        expect(world.volumes(), `They all started in phase ${phase}`).toEqual({
+        expectVolumes(world, {
           free: 'Available',
           taken: 'Bound for data',
           left: 'Released for old',
@@ -98,61 +136,28 @@ export function testDeletedClaims(): void {
       }
     });
 
-    it('treats a claim that is being deleted as still existing (rule 15)', () => {
-      const terminating = claim('data', '3Gi', { on: 'disk', phase: 'Bound', isTerminating: true });
-      const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const world = createWorld({ volumes, claims: [terminating] });
-      world.sync();
-      expect(world.volumes()).toEqual({ disk: 'Bound for data' });
-    });
-
-    it("doesn't give the old data to a new claim with the same name (rules 7 and 15)", () => {
-      const old = { name: 'data', uid: 'uid-old' };
-      const volumes = [volume('disk', '5Gi', { claim: old, policy: 'Retain', phase: 'Bound' })];
-      const world = createWorld({ volumes, claims: [dataClaim] });
-      world.sync();
-      expect(world.volumes()).toEqual({ disk: 'Released for data' });
-      expect(world.claims()).toEqual({ data: 'Pending' });
-    });
-
-    it("releases only the deleted claim's volume among several (rules 15 and 16)", () => {
-      const volumes = ['a', 'b', 'c'].map((name) =>
-        volume(`disk-${name}`, '5Gi', { claim: { name, uid: `uid-${name}` }, policy: 'Retain' }),
-      );
-      const claims = [
-        // This claim has the same name as the deleted one, but is in another namespace.
-        claim('a', '9Gi', { namespace: 'dev', uid: 'uid-dev' }),
-        ...['b', 'c'].map((name) => claim(name, '3Gi', { on: `disk-${name}`, phase: 'Bound' })),
-      ];
-      const world = createWorld({ volumes, claims });
-      world.sync();
-      expect(world.volumes(), 'The claim default/a is gone').toEqual({
-        'disk-a': 'Released for a',
-        'disk-b': 'Bound for b',
-        'disk-c': 'Bound for c',
-      });
-    });
-
     it('handles a claim from creation through binding to deletion (rules 11 to 16)', () => {
       const volumes = [volume('disk', '5Gi', { policy: 'Retain' }), volume('spare', '9Gi')];
       const world = createWorld({ volumes });
       const deleteClaim = () => world.server.delete('persistentvolumeclaims', 'default', 'data');
       world.sync();
-      expect(world.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
+      expectVolumes(world, { disk: 'Available', spare: 'Available' });
       world.meanwhile('Someone creates the claim data.', () => {
         world.server.create('persistentvolumeclaims', dataClaim);
       });
       world.syncUntilStable();
-      expect(world.volumes()).toEqual({ disk: 'Bound for data', spare: 'Available' });
+      expectVolumes(world, { disk: 'Bound for data', spare: 'Available' });
       world.meanwhile('Someone deletes it.', deleteClaim);
       world.syncUntilStable();
-      expect(world.volumes()).toEqual({ disk: 'Released for data', spare: 'Available' });
+      expectVolumes(world, { disk: 'Released for data', spare: 'Available' });
       world.meanwhile('Someone recreates it.', () => {
         world.server.create('persistentvolumeclaims', claim('data', '3Gi', { uid: 'uid-new' }));
       });
       world.syncUntilStable();
-      expect(world.claims()).toEqual({ data: 'Bound on spare' });
-      expect(world.volumes()).toEqual({ disk: 'Released for data', spare: 'Bound for data' });
+      expectClaims(world, 'Rules 16 and 7: The volume disk still belongs to the old claim').toEqual(
+        { data: 'Bound on spare' },
+      );
+      expectVolumes(world, { disk: 'Released for data', spare: 'Bound for data' });
     });
   });
 }

@@ -1,0 +1,38 @@
+import { type Assertion, expect } from 'vitest';
+import type { World } from '../world.ts';
+
+/** Runs one sync, and starts an assertion about how it ended. */
+export function expectSync(world: World, note: string): Assertion {
+  return expect(world.sync(), `${note}. Compared: the message of the error that sync threw`);
+}
+
+/** Starts an assertion about the claims' states. */
+export function expectClaims(world: World, note: string): Assertion {
+  return expect(
+    world.claims(),
+    `${note}. Compared: each claim afterward, as "<phase> on <volumeName>"`,
+  );
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  Available: 'Rule 14: The volume has no claimRef with a uid',
+  Bound: "Rule 15: A claim has the uid in the volume's claimRef",
+  Released: "Rule 16: No claim has the uid in the volume's claimRef, and its policy isn't Delete",
+  deleted: "Rule 16: No claim has the uid in the volume's claimRef, and its policy is Delete",
+};
+
+/** Expects exactly these volumes, and cites the rule for the first one that differs. */
+export function expectVolumes(world: World, expected: Readonly<Record<string, string>>): void {
+  const actual = world.volumes();
+  for (const name of Object.keys({ ...expected, ...actual })) {
+    const state = expected[name] ?? 'deleted';
+    const isWronglyBound = actual[name]?.startsWith('Bound') && /^(Released|deleted)/.test(state);
+    const reason = isWronglyBound
+      ? "Rules 15 and 16: No claim has the uid in the volume's claimRef"
+      : reasons[state.split(' ')[0]!];
+    expect(
+      actual[name] ?? 'deleted',
+      `${reason}. Compared: the volume ${name} afterward, as "<phase> for <claimRef>"`,
+    ).toBe(state);
+  }
+}
