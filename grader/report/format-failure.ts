@@ -1,4 +1,4 @@
-import { line, padToWidth, plainText, sliceToWidth, widthOf, wrapLine } from '../../text/index.ts';
+import { padToWidth } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
@@ -8,6 +8,7 @@ import { addLineNumbers } from './line-numbers.ts';
 import { summarizeDifferences } from './summarize-differences.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { withReadablePath } from './readable-path.ts';
+import { columns, countRows, indent, labelProse, labelWidth, truncate, wrapProse } from './rows.ts';
 import { translateStepTitle } from './step-title.ts';
 import { formatTrap } from './trap-lines.ts';
 import { wording } from './wording.ts';
@@ -52,7 +53,8 @@ const fullDetail: Detail = {
 const foldedDetails: readonly Detail[] = [
   { rules: 3, differences: 3, rowsEach: 12, hasBlankLines: true },
   { rules: 3, differences: 2, rowsEach: 8, hasBlankLines: false },
-  { rules: 2, differences: 1, rowsEach: 6, hasBlankLines: false },
+  { rules: 2, differences: 1, rowsEach: 8, hasBlankLines: false },
+  { rules: 1, differences: 1, rowsEach: 8, hasBlankLines: false },
   { rules: 1, differences: 1, rowsEach: 5, hasBlankLines: false },
   { rules: 1, differences: 1, rowsEach: 3, hasBlankLines: false },
   { rules: 1, differences: 1, rowsEach: 2, hasBlankLines: false },
@@ -66,9 +68,6 @@ const defaultRows = 19;
 
 /** A folded failure includes this much output. Longer output precedes it in full. */
 const maxOutputLines = 5;
-
-/** The width that a folded failure is laid out for. */
-const columns = 80;
 
 interface Style extends Detail {
   readonly paint: Paint;
@@ -127,18 +126,22 @@ function summaryBlocks(
     valueLines(label, value, tone, style),
   );
   const heading = [
-    paint('bad', `✗ ${translateStepTitle(test.group)}: `) + paint('strong', parts.name),
+    ...titleLines(test, parts, style),
     ...(test.trap ? [formatTrap(test.trap)] : []),
     ...prose(parts.cause),
     ...truncate(prose(typeError), rowsEach),
     ...outputLines(truncate(printed, Math.min(maxOutputLines, rowsEach)), paint),
     ...ruleLines(parts, style),
   ];
-  const note = truncate(prose(parts.note), 2 * rowsEach);
+  // Without a blank line or a label, the note would read as part of the rule.
+  const note = truncate(
+    style.hasBlankLines ? prose(parts.note) : labelProse(t('failure::note'), parts.note),
+    2 * rowsEach,
+  );
   return [
     ...(parts.rules.length > 0 ? [heading, note] : [[...heading, ...note]]),
     [
-      ...comparedLines(test),
+      ...labelProse(t('failure::compared'), test.compared ?? ''),
       ...(differences.length > 0 ? differenceLines(differences, style) : fullValues),
     ],
     locationLines(test, style),
@@ -147,20 +150,24 @@ function summaryBlocks(
   ];
 }
 
+function titleLines(
+  { group }: TestResult,
+  { name }: FailureParts,
+  { paint, fold }: Style,
+): string[] {
+  const prefix = `✗ ${translateStepTitle(group)}: `;
+  const [first = '', ...rest] = fold ? wrapProse(prefix + name) : [prefix + name];
+  return [
+    paint('bad', prefix) + paint('strong', first.trim().slice(prefix.length)),
+    ...rest.map((row) => paint('strong', row)),
+  ];
+}
+
 function joinBlocks({ hasBlankLines }: Detail, blocks: readonly (readonly string[])[]): string {
   return blocks
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join(hasBlankLines ? '\n\n' : '\n');
-}
-
-function countRows(text: string): number {
-  return text.split('\n').reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0);
-}
-
-function truncate(rows: readonly string[], maxRows: number): string[] {
-  if (rows.length <= maxRows) return [...rows];
-  return [...rows.slice(0, maxRows - 1), `${sliceToWidth(rows[maxRows - 1]!, columns - 6)} …`];
 }
 
 function outputLines(lines: readonly string[], paint: Paint): string[] {
@@ -176,17 +183,6 @@ function ruleLines({ rules, mostRelevant }: FailureParts, style: Style): string[
     ),
     ...(quoted.length < rules.length ? indent(wording.checksRules(formatRuleNumbers(rules))) : []),
   ];
-}
-
-function wrapProse(text: string, by = 2): string[] {
-  return text
-    ? wrapLine(line(text), columns - by).flatMap((row) => indent(plainText(row), by))
-    : [];
-}
-
-function comparedLines({ compared = '' }: TestResult): string[] {
-  const label = `  ${padToWidth(t('failure::compared'), labelWidth)}`;
-  return wrapProse(compared, 2 + labelWidth).map((row, i) => (i > 0 ? row : label + row.trim()));
 }
 
 function differenceLines(all: readonly Difference[], style: Style): string[] {
@@ -250,16 +246,10 @@ function valueLines(label: string, value: string, tone: Tone, style: Style): str
   );
 }
 
-const labelWidth = 10;
-
 function callRows(test: TestResult, maxRows: number): string[] {
   const width = columns - 4;
   const rows = chooseCalls(test, { maxRows, width }).flatMap((call) =>
     typeof call === 'number' ? wording.moreCalls(call) : wrapValueLines(call, width),
   );
   return truncate(rows, maxRows);
-}
-
-function indent(text: string, by = 2): string[] {
-  return text ? text.split('\n').map((line) => ' '.repeat(by) + line) : [];
 }

@@ -1,0 +1,44 @@
+import {
+  line,
+  padToWidth,
+  plainText,
+  truncateAtWord,
+  widthOf,
+  wrapLine,
+} from '../../text/index.ts';
+
+/** The width that a folded failure is laid out for. */
+export const columns = 80;
+
+export const labelWidth = 10;
+
+/** Counts the rows that a terminal needs for some text. */
+export function countRows(text: string): number {
+  return text.split('\n').reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0);
+}
+
+/** Keeps at most `maxRows` rows, ending with an ellipsis if any were dropped. */
+export function truncate(rows: readonly string[], maxRows: number): string[] {
+  if (rows.length <= maxRows) return [...rows];
+  const last = truncateAtWord(line(`${rows[maxRows - 1]} …`), columns - 4);
+  return [...rows.slice(0, maxRows - 1), plainText(last)];
+}
+
+/** Wraps text at spaces, and indents it. */
+export function wrapProse(text: string, by = 2): string[] {
+  return text
+    ? wrapLine(line(text), columns - by).flatMap((row) => indent(plainText(row), by))
+    : [];
+}
+
+/** Wraps text in a column next to its label. */
+export function labelProse(label: string, text: string): string[] {
+  return wrapProse(text, 2 + labelWidth).map((row, i) =>
+    i > 0 ? row : `  ${padToWidth(label, labelWidth)}${row.trim()}`,
+  );
+}
+
+/** Splits text into indented rows. An empty string has none. */
+export function indent(text: string, by = 2): string[] {
+  return text ? text.split('\n').map((line) => ' '.repeat(by) + line) : [];
+}
