@@ -48,7 +48,7 @@ export class PodKeyRecorder {
         const key = keyOf({ metadata: { namespace: 'default', ...pod.metadata } });
         return {
           call: `expectations.${method}(${args.map((each) => JSON.stringify(each)).join(', ')})`,
-          cause: `Rule 14: you ${callDescriptions[method]} "${passedKey}", but its key is "${key}"`,
+          cause: `Your code ${callDescriptions[method]} "${passedKey}", but its key is "${key}"`,
         };
       }
     return undefined;

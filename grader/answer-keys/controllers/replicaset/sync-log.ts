@@ -10,14 +10,12 @@ const maxShownCalls = 6;
  */
 export class SyncLog {
   private readonly calls: string[][] = [];
-  private isSyncing = false;
+  private isInGroup = false;
 
   /** Returns one entry for each sync and for each call between syncs. */
-  entries(decisions: readonly string[] = []): string[] {
+  entries(): string[] {
     const earlier = this.calls.length - maxShownCalls;
-    const last = this.withDecisions(decisions)
-      .slice(-maxShownCalls)
-      .map((lines) => lines.join('\n'));
+    const last = this.calls.slice(-maxShownCalls).map(summarizeSync);
     return earlier > 0 ? [`... ${earlier} earlier calls ...`, ...last] : last;
   }
 
@@ -40,18 +38,18 @@ export class SyncLog {
     return [first.toSpliced(listed + 1, 0, ...decisions.map((line) => `  ${line}`)), ...later];
   }
 
-  /** Runs a sync and logs the calls that it makes, indented below it. */
-  sync<Result>(key: string, run: () => Result): Result {
-    const lines = [`sync("${key}")`];
+  /** Runs a sync or event delivery, and logs the calls that it makes, indented below it. */
+  group<Result>(title: string, run: () => Result): Result {
+    const lines = [title];
     this.calls.push(lines);
-    this.isSyncing = true;
+    this.isInGroup = true;
     try {
       return run();
     } catch (error) {
       lines.push(`  throws ${error}`);
       throw error;
     } finally {
-      this.isSyncing = false;
+      this.isInGroup = false;
     }
   }
 
@@ -100,9 +98,9 @@ export class SyncLog {
   }
 
   private logCall<Result>(call: string, invoke: () => Result): Result {
-    const lines = this.isSyncing ? this.calls.at(-1)! : [];
-    if (!this.isSyncing) this.calls.push(lines);
-    const indent = this.isSyncing ? '  ' : '';
+    const lines = this.isInGroup ? this.calls.at(-1)! : [];
+    if (!this.isInGroup) this.calls.push(lines);
+    const indent = this.isInGroup ? '  ' : '';
     try {
       const result = invoke();
       lines.push(`${indent}${call}${formatResult(result)}`);
@@ -112,6 +110,14 @@ export class SyncLog {
       throw error;
     }
   }
+}
+
+/** Omits the provided code's requests for the ReplicaSet, and counts repeated lines. */
+function summarizeSync(lines: readonly string[]): string {
+  return lines
+    .filter((line) => !line.includes('("replicasets"'))
+    .join('\n')
+    .replace(/^(.+)(?:\n\1$)+/gm, (run, line) => `${line} (${run.split('\n').length} times)`);
 }
 
 function formatArgs(args: readonly unknown[]): string {

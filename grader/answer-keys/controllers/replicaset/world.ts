@@ -12,7 +12,7 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { attachCalls, attachTrace, FakeCluster, type PlannedFailure } from '#suite';
-import { describeExternalWrite, describeInitialState, type InitialState } from './describe.ts';
+import { describeInitialState, describeWrite, type InitialState, logWrites } from './describe.ts';
 import { PodKeyRecorder } from './pod-key-recorder.ts';
 import { SyncLog } from './sync-log.ts';
 
@@ -28,7 +28,7 @@ interface ControllerOptions {
   burstReplicas: number;
 }
 
-type ControllerClass = new (options: ControllerOptions) => Controller;
+export type ControllerClass = new (options: ControllerOptions) => Controller;
 
 /** The return value of a sync, or the `ApiError` that it threw. */
 export type SyncOutcome = { readonly result: SyncResult } | { readonly refused: ApiError };
@@ -45,9 +45,9 @@ export class World {
   readonly expectations = this.cluster.expectations();
   readonly controller: Controller;
 
-  /** The API server as other clients use it. Their writes are described in failure messages. */
-  readonly server = this.createLoggedServer();
   private readonly externalEvents: string[] = [];
+  /** The API server as other clients use it. Their writes are described in failure messages. */
+  readonly server = logWrites(this.cluster.server, this.externalEvents);
   private readonly log = new SyncLog();
   private readonly podKeys: PodKeyRecorder;
   private readonly initialDescription: string;
@@ -81,22 +81,49 @@ export class World {
       events,
       burstReplicas,
     });
-    this.controller = { sync: (key) => this.log.sync(key, () => controller.sync(key)) };
+    this.controller = {
+      sync: (key) => this.log.group(`sync("${key}")`, () => controller.sync(key)),
+    };
   }
 
   /**
    * Attaches the call log to a failure and its trace. `getDecisions` returns lines to insert after
-   * the first Pod list.
+   * the trace's first Pod list.
    */
   attachLog(getDecisions?: () => readonly string[]): void {
-    attachCalls(() => this.log.entries(getDecisions?.()));
+    attachCalls(() => this.log.entries());
     attachTrace(() => this.log.lines(getDecisions?.()));
   }
 
   /** Checks `status.replicas` of the ReplicaSet `web`. */
-  expectCounted(count: number): void {
-    const note = 'The number of Pods that web counts as its own';
-    this.expect(this.status()?.replicas, note).toBe(count);
+  expectCounted(count: number, note?: string): void {
+    this.expectEqual(
+      this.status()?.replicas,
+      count,
+      'the number of Pods that web counts (status.replicas)',
+      note,
+    );
+  }
+
+  /** Checks the writes since the last check, as `takeWrites` describes them. */
+  expectWrites(expected: readonly string[], note?: string): void {
+    const writes = this.takeWrites();
+    if ([...writes, ...expected].every((write) => write === 'create a Pod of web'))
+      this.expectEqual(
+        writes.length,
+        expected.length,
+        'the number of Pods that the last sync created',
+        note,
+      );
+    else this.expectEqual(writes, expected, "the last sync's requests for Pods", note);
+  }
+
+  expectWriteCount(count: number, note?: string): void {
+    this.expectEqual(this.takeWrites().length, count, 'the number of requests for Pods', note);
+  }
+
+  expectEqual(actual: unknown, expected: unknown, compared: string, note = ''): void {
+    this.expect(actual, `${note && `${note}. `}Compared: ${compared}`).toEqual(expected);
   }
 
   /** The initial state and what other clients have done since, for failure messages. */
@@ -104,9 +131,15 @@ export class World {
     return [this.initialDescription, ...this.externalEvents].join('. ');
   }
 
-  /** Like Vitest's `expect`, but adds the scenario to the failure message. */
-  expect(value: unknown, note?: string) {
-    return expect(value, note ? `${this.scenario}. ${note}` : this.scenario);
+  /** Like Vitest's `expect`, but adds the scenario to the message, after any rule numbers. */
+  expect(value: unknown, note = '') {
+    return expect(
+      value,
+      note.replace(
+        /^(?:(Rules? [^.:]+)[.:] )?/,
+        (_, rules) => `${rules ? `${rules}: ` : ''}${this.scenario}. `,
+      ),
+    );
   }
 
   /** Makes the API server reject a future request. */
@@ -114,27 +147,13 @@ export class World {
     const { verb, resource, nth, error } = plan;
     const requests = nth === undefined ? 'every request' : `request ${nth}`;
     this.externalEvents.push(
-      `The apiserver rejects ${requests} to ${verb} ${resource} (${error.message})`,
+      `The apiserver rejects ${requests} to ${verb} ${resource} with ${error.code}`,
     );
     this.cluster.fail(plan);
   }
 
   private podsWithoutHandlers(pods: Informer<Pod>): Informer<Pod> {
     return { ...withoutHandlers(pods), list: (namespace) => this.log.listPods(pods, namespace) };
-  }
-
-  private createLoggedServer(): FakeCluster['server'] {
-    const { server } = this.cluster;
-    return new Proxy(server, {
-      get: (_, verb: keyof typeof server) => {
-        const method = server[verb] as (...args: unknown[]) => unknown;
-        return (...args: unknown[]) => {
-          const text = describeExternalWrite(verb, args);
-          if (text) this.externalEvents.push(text);
-          return method.apply(server, args);
-        };
-      },
-    });
   }
 
   /**
@@ -184,28 +203,30 @@ export class World {
     const satisfied = this.expectations.satisfied(key);
     if (satisfied === expected) return;
     const wrongKey = this.podKeys.findWrongKey();
-    if (wrongKey) attachCalls(() => [wrongKey.call]);
-    const cause = wrongKey?.cause ?? this.scenario;
-    expect(satisfied, `${cause}. ${note}. Then satisfied("${key}") must be ${expected}`).toBe(
-      expected,
-    );
+    const compared = `expectations.satisfied("${key}") afterward`;
+    if (wrongKey) {
+      attachCalls(() => [wrongKey.call]);
+      const rule = /^Rule \d+: /.exec(note)?.[0] ?? '';
+      expect(satisfied, `${rule}${wrongKey.cause}. Compared: ${compared}`).toBe(expected);
+    }
+    this.expectEqual(satisfied, expected, compared, note);
   }
 
   /** Syncs and checks that it doesn't throw. */
   expectSync(): void {
     const outcome = this.sync();
-    if ('result' in outcome) this.expect(outcome.result, 'What sync returned').toEqual(undefined);
-    else this.expect(`${outcome.refused}`, 'sync should not throw').toBe('no error');
+    if ('result' in outcome)
+      this.expect(outcome.result, 'Compared: the result of sync').toEqual(undefined);
+    else this.expect(`${outcome.refused}`, 'Compared: what sync threw').toBe('no error');
   }
 
   /** Syncs and checks that it throws this error. */
   expectSyncToThrow(error: ApiError): void {
     const outcome = this.sync();
-    const message =
-      "Rule 7: sync should throw the ApiError, but it didn't throw. It throws whatever error #adjust returns";
-    if ('refused' in outcome)
-      this.expect(outcome.refused, 'Rule 7: what sync threw').toEqual(error);
-    else this.expect('no error', message).toBe(`${error}`);
+    const note =
+      'Rule 7: For sync to throw, #adjust must return the error. Compared: what sync threw';
+    if ('refused' in outcome) this.expect(outcome.refused, note).toEqual(error);
+    else this.expect('no error', note).toBe(`${error}`);
   }
 
   sync(key = 'default/web'): SyncOutcome {
@@ -230,19 +251,12 @@ export class World {
     return this.cluster
       .takeWrites()
       .filter(({ verb }) => verb !== 'updateStatus')
-      .map(({ verb, key, refused }) => {
-        const name = key.replace(/^.*\//, '').replace(/-[^-]*$/, '');
-        const description =
-          { create: `create a Pod of ${name}`, patch: `change the owner of ${key}` }[
-            verb as string
-          ] ?? `${verb} ${key}`;
-        return refused ? `${description}, refused with ${refused}` : description;
-      });
+      .map(describeWrite);
   }
 
   /** Delivers pending watch events, then empties the queue and returns its keys, sorted. */
   takeKeys(): string[] {
-    this.cluster.deliver();
+    this.log.group('the cache catches up, and calls your handlers', () => this.cluster.deliver());
     const taken: string[] = [];
     while (this.queue.length() > 0) {
       const key = this.queue.get()!;

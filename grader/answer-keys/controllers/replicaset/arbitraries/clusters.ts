@@ -97,32 +97,32 @@ function buildPod(
   return { ...basePod, metadata: { ...basePod.metadata, ownerReferences } };
 }
 
-/**
- * Syncs each ReplicaSet twice. Describes each sync's writes, the resulting status, and whether the
- * controller then waits.
- */
-export function syncAll(world: World): string[] {
-  return replicaSetIds.flatMap(({ namespace, name }) => {
-    const key = `${namespace}/${name}`;
-    return [1, 2].map((syncNumber) => {
-      world.sync(key);
-      const state = world.expectations.satisfied(key) ? 'can proceed' : 'waits';
-      const { status } = world.server.get('replicasets', namespace, name);
-      const replicasText = `status.replicas ${status?.replicas}`;
-      return `${key}, sync ${syncNumber}: ${countWrites(world.takeWrites())}; ${replicasText}; ${state}`;
-    });
-  });
+/** Something that a sync did, and the message to show if it's wrong. */
+interface Observation {
+  readonly message: string;
+  readonly value: string | number | boolean | undefined;
 }
 
-/**
- * Lists patches, but only counts creates and deletes, because any of several equal Pods may be
- * deleted: `change the owner of default/a, create x0, delete x2`.
- */
-function countWrites(writes: readonly string[]): string {
-  const patches = writes.filter((each) => each.startsWith('change')).sort();
-  const counts = ['create', 'delete'].map((verb) => {
-    const count = writes.filter((each) => each.startsWith(verb)).length;
-    return `${verb} x${count}`;
+/** Syncs each ReplicaSet twice. Deletions are only counted, since any of several equal Pods may go. */
+export function syncAll(world: World): Observation[] {
+  return replicaSetIds.flatMap(({ namespace, name }) => {
+    const key = `${namespace}/${name}`;
+    return [1, 2].flatMap((syncNumber) => {
+      world.sync(key);
+      const { status } = world.server.get('replicasets', namespace, name);
+      const writes = world.takeWrites().sort();
+      const filter = (verb: string) => writes.filter((each) => each.startsWith(verb));
+      const observe = (rules: string, compared: string, value: Observation['value']) => ({
+        message: `Rules ${rules}. Compared: ${compared} sync ${syncNumber} of ${key}`,
+        value,
+      });
+      return [
+        observe('2 to 4', 'the adoptions and releases in', filter('change').join(', ')),
+        observe('2 to 4', 'status.replicas after', status?.replicas),
+        observe('5, 6 and 8', 'the number of Pods created in', filter('create').length),
+        observe('13, 6 and 8', 'the number of Pods deleted in', filter('delete').length),
+        observe('9 and 14', 'expectations.satisfied after', world.expectations.satisfied(key)),
+      ];
+    });
   });
-  return [...patches, ...counts].join(', ');
 }

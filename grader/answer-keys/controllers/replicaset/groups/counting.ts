@@ -24,7 +24,7 @@ export function testCounting(): void {
     function expectActive(pods: readonly Pod[], expected: readonly boolean[]): void {
       const results = callAll(pods.map((each) => ({ on: isActive, args: [each] })));
       for (const [i, isExpectedActive] of expected.entries())
-        expect(results[i], 'Rule 1: the last call to isActive below').toEqual(isExpectedActive);
+        expect(results[i]).toEqual(isExpectedActive);
     }
 
     it('treats finished Pods as inactive and all others as active (rule 1)', () => {
@@ -41,6 +41,7 @@ export function testCounting(): void {
   });
 
   describe('Claiming', () => {
+    const controllers = "the uid of each Pod's controller";
     const { controller: _, ...nonController } = owner('u-plain', 'plain', 'Else');
 
     it('counts its own Pods that match the selector (rule 3)', () => {
@@ -50,7 +51,7 @@ export function testCounting(): void {
         pods: [ownedPod('a'), ownedPod('b'), unrelated],
       });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectWrites([]);
       world.expectCounted(2);
     });
 
@@ -71,7 +72,7 @@ export function testCounting(): void {
         pods: [ownedPod('a')],
       });
       world.sync();
-      world.expect(world.takeWrites(), 'The template also has the label tier=new').toEqual([]);
+      world.expectWrites([], 'The template also has the label tier=new');
       world.expectCounted(1);
     });
 
@@ -81,7 +82,7 @@ export function testCounting(): void {
       const set = createReplicaSet(1, { spec: { selector: { matchExpressions } } });
       const world = createWorld({ replicaSets: [set], pods: [ownedPod('a'), unrelated] });
       world.sync();
-      world.expect(world.takeWrites(), 'web selects Pods with app=web or app=shop').toEqual([]);
+      world.expectWrites([], 'The selector matches app=web and app=shop');
     });
 
     it('releases and stops counting its own Pod when it no longer matches (rule 3)', () => {
@@ -91,10 +92,8 @@ export function testCounting(): void {
         pods: [ownedPod('a'), mismatched],
       });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['change the owner of default/b']);
-      world.expect(world.controllers()).toEqual({ a: 'u-web', b: undefined });
+      world.expectWrites(['change the owner of default/b']);
+      world.expectEqual(world.controllers(), { a: 'u-web', b: undefined }, controllers);
       world.expectCounted(1);
     });
 
@@ -105,11 +104,11 @@ export function testCounting(): void {
         pods: [ownedPod('a'), orphan],
       });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['change the owner of default/b']);
+      world.expectWrites(['change the owner of default/b']);
       const [, b] = world.pods();
-      expect(b?.metadata.ownerReferences).toEqual([webOwner]);
+      expect(b?.metadata.ownerReferences, 'Compared: the ownerReferences of Pod b').toEqual([
+        webOwner,
+      ]);
       world.expectCounted(2);
     });
 
@@ -122,11 +121,15 @@ export function testCounting(): void {
       ];
       const world = createWorld({ replicaSets: [createReplicaSet(2)], pods });
       world.sync();
-      world.expect(world.controllers(), 'The controller of each Pod').toEqual({
-        a: 'u-web',
-        b: 'u-web',
-        c: undefined,
-      });
+      world.expectEqual(
+        world.controllers(),
+        {
+          a: 'u-web',
+          b: 'u-web',
+          c: undefined,
+        },
+        controllers,
+      );
       world.expectCounted(2);
     });
 
@@ -140,7 +143,7 @@ export function testCounting(): void {
         pods: [ownedPod('a'), ...foreignPods],
       });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectWrites([]);
       world.expectCounted(1);
     });
 
@@ -151,9 +154,7 @@ export function testCounting(): void {
         pods: [ownedPod('a'), former],
       });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'b belongs to an earlier ReplicaSet with the same name')
-        .toEqual([]);
+      world.expectWrites([], 'Pod b belongs to an earlier ReplicaSet with the same name');
       world.expectCounted(1);
     });
 
@@ -163,9 +164,10 @@ export function testCounting(): void {
       b.metadata = { ...b.metadata, ownerReferences: [nonController] };
       const world = createWorld({ replicaSets: [createReplicaSet(2)], pods: [a, b] });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'Both have another owner, which does not control them')
-        .toEqual(['change the owner of default/b']);
+      world.expectWrites(
+        ['change the owner of default/b'],
+        "Each Pod's first ownerReference is an owner that isn't its controller",
+      );
       world.expectCounted(2);
     });
 
@@ -180,9 +182,12 @@ export function testCounting(): void {
       world.sync();
       // Scaling to the desired count is a later step, so ignore creates.
       const writes = world.takeWrites().filter((write) => !write.startsWith('create'));
-      world
-        .expect(writes, 'web owns a, but u-other controls it. b belongs to web2, and c to we')
-        .toEqual([]);
+      world.expectEqual(
+        writes,
+        [],
+        'the requests to change or delete Pods',
+        "Pod a also lists web as an owner that isn't its controller",
+      );
     });
 
     it('leaves an inactive Pod alone (rule 2)', () => {
@@ -198,7 +203,7 @@ export function testCounting(): void {
       ];
       const world = createWorld({ replicaSets: [createReplicaSet(1)], pods });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectWrites([]);
       world.expectCounted(1);
     });
   });

@@ -1,41 +1,92 @@
-import type { Pod, ReplicaSet } from 'course/kit';
+import { controllerOf, type Pod, type ReplicaSet } from 'course/kit';
+import { expect } from 'vitest';
 import { ReplicaSetController } from '#exercise/controllers/replicaset';
-import type { InitialState } from '../describe.ts';
-import { World } from '../world.ts';
+import * as reference from '#reference/controllers/replicaset';
+import { attachCalls } from '#suite';
+import { describePod, type InitialState } from '../describe.ts';
+import { nameOf } from '../objects.ts';
+import { type ControllerClass, World } from '../world.ts';
 
 /** Creates a fake cluster that runs the learner's controller. */
 export const createWorld = (initialState: InitialState) =>
   new World(ReplicaSetController, initialState);
 
-/**
- * Like `createWorld`, but a failure also shows what `claimOf` returns for the first ReplicaSet and
- * each Pod in the default namespace.
- */
-export function createClaimingWorld(initialState: InitialState): World {
-  const { replicaSets: [set] = [], pods = [] } = initialState;
-  const world = createWorld(initialState);
-  const defaultNamespacePods = pods.filter(
-    ({ metadata }) => (metadata?.namespace ?? 'default') === 'default',
-  );
-  world.attachLog(() => defaultNamespacePods.flatMap((pod) => describeClaim(set!, pod)));
-  return world;
+/** Like `createWorld`, for one ReplicaSet. A failure reports the Pod that `claimOf` gets wrong. */
+export const createClaimingWorld = (initialState: InitialState): World =>
+  new ClaimingWorld(initialState);
+
+class ClaimingWorld extends World {
+  readonly #set: ReplicaSet;
+  readonly #pods: readonly Pod[];
+
+  constructor({ replicaSets = [], pods = [] }: InitialState) {
+    super(ReplicaSetController, { replicaSets, pods });
+    this.#set = replicaSets[0]!;
+    this.#pods = pods;
+    this.attachLog(() =>
+      pods.flatMap((pod) => {
+        const claim = inferClaim(ReplicaSetController, this.#set, pod);
+        return claim ? `claimOf(web, ${nameOf(pod)}) -> "${claim}"` : [];
+      }),
+    );
+  }
+
+  override expectEqual(actual: unknown, expected: unknown, compared: string, note?: string): void {
+    try {
+      super.expectEqual(actual, expected, compared, note);
+    } catch (failure) {
+      for (const pod of this.#pods) expectClaim(this.#set, pod, note);
+      // Every claim is correct, so the creations and deletions come from a later step.
+      const verb = /create|delete/.exec(Array.isArray(actual) ? actual.join() : compared)?.[0];
+      if (!verb) throw failure;
+      const rule = verb === 'create' ? 5 : 13;
+      super.expectEqual(actual, expected, compared, `Rule ${rule}: #adjust has no Pods to ${verb}`);
+    }
+  }
+}
+
+function expectClaim(set: ReplicaSet, pod: Pod, note?: string): void {
+  const claim = inferClaim(ReplicaSetController, set, pod);
+  const expected = inferClaim(reference.ReplicaSetController, set, pod);
+  if (!claim || claim === expected) return;
+  const call = `claimOf(web, ${nameOf(pod)})`;
+  attachCalls(() => [
+    [
+      call,
+      `web: uid ${set.metadata?.uid}, selector ${JSON.stringify(set.spec?.selector)}`,
+      `${nameOf(pod)}: ${describePod(pod)}`,
+    ].join('\n  '),
+  ]);
+  const rule = `${findClaimRules(set, pod, claim)}${note ? `: ${note}` : ''}`;
+  expect(claim, `${rule}. Compared: what sync did with the Pod after ${call}`).toBe(expected);
+}
+
+function findClaimRules(set: ReplicaSet, pod: Pod, claim: string): string {
+  const owner = controllerOf(pod);
+  if (!reference.isActive(pod) || (owner && owner.uid !== set.metadata?.uid)) return 'Rule 2';
+  const rule = owner ? 3 : 4;
+  return claim === 'leave' ? `Rules ${rule} and 2` : `Rule ${rule}`;
 }
 
 /**
  * Infers the result of `claimOf`, which isn't exported, by syncing a cluster that contains only
  * this Pod.
  */
-function describeClaim(set: ReplicaSet, pod: Pod): string[] {
-  const isolated = new World(ReplicaSetController, { replicaSets: [set], pods: [pod] }, false);
+function inferClaim(
+  controllerClass: ControllerClass,
+  set: ReplicaSet,
+  pod: Pod,
+): string | undefined {
+  const isolated = new World(controllerClass, { replicaSets: [set], pods: [pod] }, false);
   try {
     isolated.sync();
   } catch {
-    return [];
+    return undefined;
   }
   const isPatched = isolated.cluster.writes.some(({ verb }) => verb === 'patch');
   const isCounted = isolated.status()?.replicas === 1;
+  if (isPatched) return isCounted ? 'adopt' : 'release';
+  if (isCounted) return 'count';
   // A ReplicaSet that is being deleted neither adopts nor releases Pods.
-  const unclaimed = set.metadata?.deletionTimestamp ? 'not "count"' : '"leave"';
-  const [ifCounted, ifNotCounted] = isPatched ? ['"adopt"', '"release"'] : ['"count"', unclaimed];
-  return [`claimOf(web, ${pod.metadata?.name}) -> ${isCounted ? ifCounted : ifNotCounted}`];
+  return set.metadata?.deletionTimestamp ? "don't count" : 'leave';
 }

@@ -14,9 +14,7 @@ export function testCreating(): void {
     it('creates the missing Pods (rule 5)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(3)], pods: [ownedPod('a')] });
       world.expectSync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web', 'create a Pod of web']);
+      world.expectWrites(['create a Pod of web', 'create a Pod of web']);
     });
 
     it('creates nothing when there are enough Pods (rule 5)', () => {
@@ -25,7 +23,7 @@ export function testCreating(): void {
         pods: [ownedPod('a'), ownedPod('b')],
       });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectWrites([]);
     });
 
     it("doesn't replace a Pod that hasn't started yet (rule 5)", () => {
@@ -35,9 +33,7 @@ export function testCreating(): void {
       ];
       const world = createWorld({ replicaSets: [createReplicaSet(3)], pods });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web']);
+      world.expectWrites(['create a Pod of web']);
     });
 
     it('counts the actual Pods, whatever the stale status says (rule 5)', () => {
@@ -51,43 +47,35 @@ export function testCreating(): void {
         pods,
       });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The stale status says 2 replicas')
-        .toEqual(['create a Pod of web']);
+      world.expectWrites(['create a Pod of web'], 'The stale status says 2 replicas');
     });
 
     it("defaults replicas to 1, and creates nothing when it's 0 (rule 5)", () => {
       const world = createWorld({ replicaSets: [createReplicaSet(undefined)] });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web']);
+      world.expectWrites(['create a Pod of web']);
       const none = createWorld({ replicaSets: [createReplicaSet(0)] });
       none.sync();
-      none.expect(none.takeWrites(), 'The requests that sync sent').toEqual([]);
+      none.expectWrites([]);
     });
 
     it('creates at most burstReplicas Pods per sync (rule 6)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(9)], burstReplicas: 3 });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web', 'create a Pod of web', 'create a Pod of web']);
+      world.expectWrites(['create a Pod of web', 'create a Pod of web', 'create a Pod of web']);
     });
 
     it('reports a rejected request in the status, and sync throws the error (rule 7)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(9)] });
       world.fail({ verb: 'create', resource: 'pods', nth: 2, error: serverError });
       world.expectSyncToThrow(serverError);
+      world.expectWrites([
+        'create a Pod of web',
+        'create a Pod of web, refused with 500',
+        'create a Pod of web',
+      ]);
       world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual([
-          'create a Pod of web',
-          'create a Pod of web, refused with 500',
-          'create a Pod of web',
-        ]);
-      world
-        .expect(world.status()?.conditions)
+        .expect(world.status()?.conditions, 'Compared: status.conditions of web')
         .toMatchObject([
           { type: 'ReplicaFailure', reason: 'FailedCreate', message: 'etcd is away' },
         ]);
@@ -110,19 +98,22 @@ export function testCreating(): void {
     it("doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)", () => {
       const world = createWorld({ replicaSets: [createReplicaSet(2)] });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web', 'create a Pod of web']);
+      world.expectWrites(
+        ['create a Pod of web', 'create a Pod of web'],
+        'Rules 5 and 8: No Pods are expected before this sync',
+      );
+      const rules = world.expectations.satisfied('default/web') ? 'Rules 9 and 10' : 'Rule 8';
       world.sync();
-      world
-        .expect(
-          world.takeWrites(),
-          'A second sync. Both Pods were created, but neither has reached the cache, so both must still be expected',
-        )
-        .toEqual([]);
+      world.expectWrites(
+        [],
+        `${rules}: The first sync's 2 Pods haven't reached the cache, so they must still be expected`,
+      );
       world.expectations.creationObserved('default/web');
       world.sync();
-      world.expect(world.takeWrites(), 'A third sync; one creation was observed').toEqual([]);
+      world.expectWrites(
+        [],
+        'Rules 9 and 10: Only 1 of the 2 new Pods is observed before the third sync',
+      );
     });
 
     it("doesn't wait for a ReplicaSet with the same name in another namespace (rules 8 and 9)", () => {
@@ -133,47 +124,70 @@ export function testCreating(): void {
         ],
       });
       world.sync('dev/web');
-      world.expect(world.takeWrites(), 'The requests for dev/web').toEqual(['create a Pod of web']);
-      world.expectSatisfied(false, 'Its Pod has not been observed', 'dev/web');
+      world.expectWrites(
+        ['create a Pod of web'],
+        'Rule 8: Nothing is expected for dev/web before its sync',
+      );
+      world.expectSatisfied(
+        false,
+        "Rule 9: The new Pod of dev/web hasn't been observed yet",
+        'dev/web',
+      );
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests for default/web')
-        .toEqual(['create a Pod of web']);
+      world.expectWrites(['create a Pod of web'], 'Rule 8: Only dev/web is waiting for a Pod');
     });
 
     it('resumes once all expected Pods have been observed (rules 8 and 9)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(2)] });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web', 'create a Pod of web']);
+      world.expectWrites(
+        ['create a Pod of web', 'create a Pod of web'],
+        'Rules 5 and 8: No Pods are expected before this sync',
+      );
       for (let i = 0; i < 2; i++) world.expectations.creationObserved('default/web');
       world.server.delete('pods', 'default', nameOf(world.pods()[0]!));
       world.cluster.deliver();
       world.sync();
-      world
-        .expect(world.takeWrites(), 'Both new Pods were observed, then one was deleted')
-        .toEqual(['create a Pod of web']);
+      world.expectWrites(
+        ['create a Pod of web'],
+        'Rules 9 and 8: Both new Pods were observed before that, so nothing should be expected',
+      );
     });
 
     it('expects only the Pods that it creates in this sync (rules 6 and 9)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(9)], burstReplicas: 2 });
       world.sync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['create a Pod of web', 'create a Pod of web']);
+      world.expectWrites(
+        ['create a Pod of web', 'create a Pod of web'],
+        'Rules 5 and 8: No Pods are expected before this sync',
+      );
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(false, 'One of the two was observed');
+      world.expectSatisfied(false, 'Of the 2 Pods that were created, 1 is then observed');
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(true, 'Both new Pods were observed');
+      world.expectSatisfied(
+        true,
+        'Rules 9 and 6: The 2 Pods that were created are then both observed',
+      );
     });
 
     it('sets the expectation before creating, since the watch may beat the response (rule 9)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(2)] });
       world.afterWrite = () => world.expectations.creationObserved('default/web');
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toHaveLength(2);
+      world.expectWriteCount(2);
       world.expectSatisfied(true, 'Each Pod is observed before the response to its create request');
+    });
+
+    it('still claims Pods and writes the status while waiting (rule 8)', () => {
+      const world = createWorld({
+        replicaSets: [createReplicaSet(2)],
+        pods: [pod('a', { labels: { app: 'web' } })],
+      });
+      world.expectations.expectCreations('default/web', 1);
+      world.expectSync();
+      const note = 'An earlier creation is still expected';
+      world.expectWrites(['change the owner of default/a'], note);
+      world.expectCounted(1, note);
     });
 
     it("checks expectations before listing, since a Pod that arrives during claiming isn't listed (rule 8)", () => {
@@ -188,34 +202,22 @@ export function testCreating(): void {
         world.expectations.creationObserved('default/web');
       };
       world.sync();
-      world
-        .expect(world.takeWrites(), 'b is expected, and is observed while a is being adopted')
-        .toEqual(['change the owner of default/a']);
-    });
-
-    it('still claims Pods and writes the status while waiting (rule 8)', () => {
-      const world = createWorld({
-        replicaSets: [createReplicaSet(2)],
-        pods: [pod('a', { labels: { app: 'web' } })],
-      });
-      world.expectations.expectCreations('default/web', 1);
-      world.expectSync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['change the owner of default/a']);
-      world.expect(world.status()?.replicas, 'The number of Pods in its status').toBe(1);
+      world.expectWrites(
+        ['change the owner of default/a'],
+        'Pod b is expected, and reaches the cache while a is being adopted',
+      );
     });
 
     it('stops expecting Pods that were rejected or never requested (rule 10)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(5)] });
       world.fail({ verb: 'create', resource: 'pods', nth: 2, error: serverError });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toHaveLength(3);
+      world.expectWriteCount(3, 'One call to #control.create stops after 3 requests');
       world.expectSatisfied(false, 'Two Pods were created, and neither has been observed');
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(false, 'One of the two was observed');
+      world.expectSatisfied(false, 'Of the 2 Pods that were created, 1 is then observed');
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(true, 'Both new Pods were observed');
+      world.expectSatisfied(true, 'The 2 Pods that were created are then both observed');
     });
 
     it("doesn't wait, after a rejection, for Pods that were observed before the response (rules 9 and 10)", () => {
@@ -225,7 +227,7 @@ export function testCreating(): void {
       world.sync();
       world.expectSatisfied(
         true,
-        'Two Pods were created, and both reached the cache before the apiserver responded',
+        'Rules 10 and 9: Each Pod that is created is observed before the apiserver responds',
       );
     });
   });

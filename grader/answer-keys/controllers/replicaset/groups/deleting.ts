@@ -19,16 +19,18 @@ export function testDeleting(): void {
       ];
       const world = createWorld({ replicaSets: [createReplicaSet(1)], pods });
       world.expectSync();
-      world
-        .expect(world.takeWrites().sort(), 'The requests that sync sent')
-        .toEqual(['delete default/b', 'delete default/c']);
+      const writes = world.takeWrites();
+      const expected = ['delete default/c', 'delete default/b'];
+      // The order decides which Pods go. The requests themselves may be sent in either order.
+      if (writes.join() === expected.toReversed().join()) return;
+      world.expectEqual(writes, expected, "the sync's requests for Pods");
     });
 
     it("deletes only the surplus, even if other Pods haven't started either (rule 13)", () => {
       const pods = ['a', 'b', 'c'].map((name) => ownedPod(name, { phase: 'Pending', node: '' }));
       const world = createWorld({ replicaSets: [createReplicaSet(2)], pods });
       world.sync();
-      world.expect(world.takeWrites(), 'No Pod has a node').toHaveLength(1);
+      world.expectWriteCount(1, 'No Pod has a node');
     });
 
     it('keeps one Pod when replicas is missing (rules 5 and 13)', () => {
@@ -37,7 +39,7 @@ export function testDeleting(): void {
         pods: [ownedPod('a'), ownedPod('b', { phase: 'Pending' })],
       });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual(['delete default/b']);
+      world.expectWrites(['delete default/b']);
     });
 
     it('deletes only Pods that it counts (rules 2 and 13)', () => {
@@ -50,14 +52,14 @@ export function testDeleting(): void {
         pods: [ownedPod('a'), ...others],
       });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual(['delete default/a']);
+      world.expectWrites(['delete default/a']);
     });
 
     it('deletes at most burstReplicas Pods per sync (rule 6)', () => {
       const pods = ['a', 'b', 'c', 'd'].map((name) => ownedPod(name));
       const world = createWorld({ replicaSets: [createReplicaSet(0)], pods, burstReplicas: 2 });
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toHaveLength(2);
+      world.expectWriteCount(2);
     });
 
     it("includes the same Deployment's other Pods when judging how crowded a node is (rule 13)", () => {
@@ -76,12 +78,10 @@ export function testDeleting(): void {
       const sibling = createReplicaSet(1, { metadata: { ownerReferences: deployment } });
       const world = createWorld({ replicaSets: [sibling, old], pods: [...pods, ...crowd] });
       world.sync();
-      world
-        .expect(
-          world.takeWrites(),
-          'old belongs to the same Deployment as web, and its Pods are on the same node as b',
-        )
-        .toEqual(['delete default/b']);
+      world.expectWrites(
+        ['delete default/b'],
+        'Both belong to one Deployment. Pod a is alone on its node, and b shares one with the old Pods',
+      );
     });
 
     it('uses the clock to tell how long a Pod has been ready (rule 13)', () => {
@@ -92,12 +92,10 @@ export function testDeleting(): void {
       const world = createWorld({ replicaSets: [createReplicaSet(1)], pods });
       world.cluster.clock.advance(60 * 3600 * 1000);
       world.sync();
-      world
-        .expect(
-          world.takeWrites(),
-          'The controller has run for 60 hours. old has been ready for 50 hours, and young for 1 hour',
-        )
-        .toEqual(['delete default/young']);
+      world.expectWrites(
+        ['delete default/young'],
+        'At clock.now(), old has been ready for 50 hours, and young for 1 hour',
+      );
     });
 
     it("doesn't delete more Pods while earlier deletions are in flight (rules 8 and 14)", () => {
@@ -105,16 +103,23 @@ export function testDeleting(): void {
       const world = createWorld({ replicaSets: [createReplicaSet(2)], pods });
       world.sync();
       const [first = ''] = world.takeWrites();
-      world.expect(first, 'The first request that sync sent').toMatch(/^delete/);
-      world.sync();
       world
-        .expect(world.takeWrites(), 'A second sync; the cache has not seen the deletion')
-        .toEqual([]);
+        .expect(first, "Rule 13. Compared: the sync's first request for a Pod")
+        .toMatch(/^delete/);
+      const rule = world.expectations.satisfied('default/web') ? 14 : 8;
+      world.sync();
+      world.expectWrites(
+        [],
+        `Rule ${rule}: The first sync's deletion hasn't reached the cache, so it must still be expected`,
+      );
       world.expectations.deletionObserved('default/web', first.replace('delete ', ''));
       world.cluster.deliver();
-      world.expectSatisfied(true, 'The cache shows the deletion');
+      world.expectSatisfied(true, "Rule 14: The deletion is then observed, under the Pod's key");
       world.sync();
-      world.expect(world.takeWrites(), 'A third sync').toEqual([]);
+      world.expectWrites(
+        [],
+        'Rule 13: By the third sync, the cache shows the deletion, so no Pod is surplus',
+      );
     });
 
     it('sets the expectation before deleting, since the watch may beat the response (rule 14)', () => {
@@ -124,7 +129,7 @@ export function testDeleting(): void {
       });
       world.afterWrite = (key) => world.expectations.deletionObserved('default/web', key);
       world.sync();
-      world.expect(world.takeWrites(), 'The requests that sync sent').toHaveLength(2);
+      world.expectWriteCount(2);
       world.expectSatisfied(true, 'Each deletion is observed before the response to its request');
     });
 
@@ -136,12 +141,21 @@ export function testDeleting(): void {
       world.fail({ verb: 'delete', resource: 'pods', nth: 1, error: serverError });
       world.expectSyncToThrow(serverError);
       const [rejected, succeeded = ''] = world.takeWrites();
-      world.expect(rejected ?? '', 'The first request that sync sent').toMatch(/refused with 500$/);
-      world.expect(succeeded, 'The second request that sync sent').toMatch(/^delete default/);
-      world.expect(world.status()?.conditions).toMatchObject([{ reason: 'FailedDelete' }]);
-      world.expectSatisfied(false, 'The other deletion has not been observed yet');
+      world
+        .expect(rejected ?? '', "Rule 13. Compared: the sync's first request for a Pod")
+        .toMatch(/refused with 500$/);
+      world
+        .expect(succeeded, "Rule 13. Compared: the sync's second request for a Pod")
+        .toMatch(/^delete default/);
+      world
+        .expect(world.status()?.conditions, 'Rule 7. Compared: status.conditions of web')
+        .toMatchObject([{ reason: 'FailedDelete' }]);
+      world.expectSatisfied(
+        false,
+        "Rule 14: The other deletion succeeds, but hasn't been observed yet",
+      );
       world.expectations.deletionObserved('default/web', succeeded.replace('delete ', ''));
-      world.expectSatisfied(true, 'The other deletion was observed');
+      world.expectSatisfied(true, 'Rule 14: The other deletion succeeds, and is then observed');
     });
 
     it('stops expecting every rejected deletion, in any namespace (rule 14)', () => {
@@ -168,7 +182,7 @@ export function testDeleting(): void {
       world.sync();
       world.expectSatisfied(
         true,
-        'It deletes two Pods. One deletion is rejected, and the other reaches the cache before the apiserver responds',
+        'Rules 14 and 6: Each deletion that succeeds is observed before the apiserver responds',
       );
     });
 
@@ -176,10 +190,11 @@ export function testDeleting(): void {
       const world = createWorld({ replicaSets: [createReplicaSet(0)], pods: [ownedPod('a')] });
       world.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
       world.expectSync();
-      world
-        .expect(world.takeWrites(), 'The requests that sync sent')
-        .toEqual(['delete default/a, refused with 404']);
-      world.expectSatisfied(true, 'The delete request finds no Pod');
+      world.expectWrites(['delete default/a, refused with 404']);
+      world.expectSatisfied(
+        true,
+        'The cache still has it, so the request gets a 404, and the Pod is in refused',
+      );
     });
   });
 }

@@ -6,7 +6,7 @@ import { podsToDelete } from '#exercise/controllers/replicaset';
 import { attachCalls, batch, copyBack } from '#suite';
 import { deletionOrder, isSameRanking, type RandomPod, randomPod } from '../model.ts';
 import { hoursAgo, nameOf, pod, secondsAgo, startMs, unwrapOutcomes } from '../objects.ts';
-import { expectPodsToDelete } from './expect-pods-to-delete.ts';
+import { expectPodsToDelete, explainOrder } from './expect-pods-to-delete.ts';
 
 /**
  * Tests the order in which `podsToDelete` picks Pods when a ReplicaSet scales down. The first
@@ -18,7 +18,7 @@ export function testDeletionOrder(): void {
   describe('Deletion order', () => {
     /** Passes the two Pods in both orders, so returning the input unsorted doesn't pass. */
     function expectFirst(first: Pod, second: Pod, related: readonly Pod[] = []): void {
-      const message = `Rule 11: Pod "${nameOf(first)}" must be deleted before Pod "${nameOf(second)}"`;
+      const message = `Rule 11: ${explainOrder(first, second)}`;
       const orders = [
         [first, second],
         [second, first],
@@ -147,7 +147,7 @@ export function testDeletionOrder(): void {
       const calls = [0, 2, 4, 9].map((count) => {
         return { pods, related: [], count, expectedNames: ['a', 'b', 'c', 'd'].slice(0, count) };
       });
-      expectPodsToDelete(calls, 'Rule 12: the Pods that podsToDelete returned');
+      expectPodsToDelete(calls, 'Rules 12 and 11: The deletion order is a, b, c, d');
     });
 
     it('considers every Pod, however many there are (rule 12)', () => {
@@ -155,15 +155,15 @@ export function testDeletionOrder(): void {
       attachCalls(() => ['podsToDelete([r0, ..., r10, last], [], 1, now)']);
       expect(
         podsToDelete(pods, [], 1, startMs).map(nameOf),
-        'Only the Pod named last has no node',
+        'Only the Pod named last has no node. Compared: the names of the Pods returned',
       ).toEqual(['last']);
     });
 
     it("doesn't modify its arguments (rule 12)", () => {
       const pods = [ready('b'), pod('a')];
       const { args } = copyBack(podsToDelete, pods, pods, 1, startMs);
-      expect(args[0], 'Rule 12: the pods array after the call').toEqual(pods);
-      expect(args[1], 'Rule 12: the related array after the call').toEqual(pods);
+      expect(args[0], 'Compared: the pods array after the call').toEqual(pods);
+      expect(args[1], 'Compared: the related array after the call').toEqual(pods);
     });
 
     it('handles a Pod with no fields at all (rule 11)', () => {
@@ -186,7 +186,10 @@ export function testDeletionOrder(): void {
           const expected = deletionOrder(attributes).slice(0, -1);
           // Pods that tie on every criterion may be deleted in any order.
           if (isSameRanking(attributes, actual, expected)) continue;
-          expect(formatOrder(actual), formatPods(attributes)).toBe(formatOrder(expected));
+          expect(
+            formatOrder(actual),
+            `${formatPods(attributes)}\nCompared: the names of the Pods returned, in order`,
+          ).toBe(formatOrder(expected));
         }
       });
       fc.assert(property, { numRuns: 1 });

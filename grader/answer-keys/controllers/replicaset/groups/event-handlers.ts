@@ -23,8 +23,13 @@ export function testEventHandlers(): void {
         ['b', true],
       ] as const) {
         world.server.place('pods', ownedPod(name));
-        world.expect(world.takeKeys(), 'The keys in the queue').toEqual(['default/web']);
-        world.expectSatisfied(isLast, `Two Pods were expected, and the cache shows ${name}`);
+        world
+          .expect(world.takeKeys(), 'Compared: the keys that were added to the queue')
+          .toEqual(['default/web']);
+        world.expectSatisfied(
+          isLast,
+          `Two creations were expected, and ${isLast ? 'both have' : 'one has'} reached the cache`,
+        );
       }
     });
 
@@ -38,40 +43,40 @@ export function testEventHandlers(): void {
       world.expectations.expectDeletions('default/web', ['default/a', 'default/b']);
       world.server.delete('pods', 'default', 'a');
       world
-        .expect(world.takeKeys(), 'a is terminating. The keys in the queue')
+        .expect(world.takeKeys(), 'Compared: the keys that were added to the queue')
         .toEqual(['default/web']);
       world.expectSatisfied(
         false,
-        'The deletions of a and b were expected, and only a was observed',
+        'The deletions of a and b were expected, and only that of a has reached the cache',
       );
       world.server.delete('pods', 'default', 'b', { gracePeriodSeconds: 0 });
       world
-        .expect(world.takeKeys(), 'b disappears immediately. The keys in the queue')
+        .expect(world.takeKeys(), 'Compared: the keys that were added to the queue for b')
         .toEqual(['default/web']);
-      world.expectSatisfied(true, 'Both deletions were observed');
+      world.expectSatisfied(true, 'Both deletions were expected, and have reached the cache');
     });
 
     it('scenario: a ReplicaSet is created, scales up, loses a Pod and scales down, however stale the cache', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(3)], withHandlers: true });
       world.cluster.settle(world.worker);
-      world.expect(world.pods().length, 'The number of Pods').toBe(3);
+      expectPodCount(world, 3);
       world.cluster.runPods();
       world.cluster.settle(world.worker);
       world
-        .expect(world.status())
+        .expect(world.status(), 'Compared: the status of web once its Pods are running')
         .toMatchObject({ replicas: 3, readyReplicas: 3, availableReplicas: 3 });
       world.server.delete('pods', 'default', nameOf(world.pods()[0]!));
       world.cluster.settle(world.worker);
-      world
-        .expect(world.pods(), 'One Pod is terminating, and its replacement exists')
-        .toHaveLength(4);
+      expectPodCount(world, 4, 'That Pod is still terminating, and needs a replacement');
       world.cluster.runPods();
       world.server.update('replicasets', createReplicaSet(1));
       world.cluster.settle(world.worker);
       world.cluster.runPods();
       world.cluster.settle(world.worker);
-      world.expect(world.pods().length, 'The number of Pods').toBe(1);
-      world.expect(world.status()).toMatchObject({ replicas: 1, readyReplicas: 1 });
+      expectPodCount(world, 1, 'It now wants 1');
+      world
+        .expect(world.status(), 'Compared: the status of web once its Pods are running')
+        .toMatchObject({ replicas: 1, readyReplicas: 1 });
     });
 
     it('scenario: a relabeled Pod is replaced, and restoring its label leaves one Pod too many', () => {
@@ -86,13 +91,16 @@ export function testEventHandlers(): void {
         world.cluster.settle(world.worker);
       };
       setAppLabel('broken');
-      world.expect(world.controllers()).toMatchObject({ a: undefined, b: 'u-web' });
-      world.expect(world.pods().length, 'The number of Pods').toBe(3);
+      const note = 'Its labels no longer match';
+      world
+        .expect(world.controllers(), `Rule 3: ${note}. Compared: the uid of each Pod's controller`)
+        .toMatchObject({ a: undefined, b: 'u-web' });
+      expectPodCount(world, 3, note);
       setAppLabel('web');
       world
         .expect(
           world.pods().filter((each) => !each.metadata.deletionTimestamp).length,
-          'The number of Pods that are not being deleted',
+          "Pod a lost its label, was replaced, and now matches again. Compared: the number of Pods that aren't being deleted",
         )
         .toBe(2);
     });
@@ -105,14 +113,20 @@ export function testEventHandlers(): void {
       world.server.place('replicasets', createReplicaSet(3, { metadata: { uid: 'u-web2' } }));
       world.cluster.settle(world.worker);
       const ownedPods = Object.values(world.controllers()).filter((uid) => uid === 'u-web2');
-      world.expect(ownedPods, "The new ReplicaSet's Pods").toHaveLength(3);
+      world.expectEqual(
+        ownedPods.length,
+        3,
+        "the number of the new ReplicaSet's Pods",
+        'Rule 2: The new web has another uid, and wants 3',
+      );
     });
 
     it('reconciles randomly generated clusters', () => {
       const property = fc.property(anyInitialStates, (initialStates) => {
         for (const initialState of initialStates) {
           const expected = syncAll(new World(reference.ReplicaSetController, initialState));
-          expect(syncAll(createWorld(initialState))).toEqual(expected);
+          for (const [i, { message, value }] of syncAll(createWorld(initialState)).entries())
+            if (value !== expected[i]!.value) expect(value, message).toBe(expected[i]!.value);
         }
       });
       fc.assert(property, { numRuns: 1 });
@@ -120,15 +134,23 @@ export function testEventHandlers(): void {
 
     it("scenario: a quota allows four Pods, and the rest follow when it's raised", () => {
       const world = createWorld({ replicaSets: [createReplicaSet(6)], withHandlers: true });
+      const conditions = 'Rule 7. Compared: status.conditions of web';
+      const rejections = 'The apiserver rejects requests 5 to 12 to create Pods';
       for (const nth of [5, 6, 7, 8, 9, 10, 11, 12])
-        world.fail({ verb: 'create', resource: 'pods', nth, error: serverError });
+        world.cluster.fail({ verb: 'create', resource: 'pods', nth, error: serverError });
       world.cluster.settle(world.worker);
-      world.expect(world.pods().length, 'The number of Pods').toBe(4);
-      world.expect(world.status()?.conditions).toMatchObject([{ type: 'ReplicaFailure' }]);
+      expectPodCount(world, 4, rejections);
+      world
+        .expect(world.status()?.conditions, conditions)
+        .toMatchObject([{ type: 'ReplicaFailure' }]);
       world.cluster.heal();
       world.cluster.run(5000, world.worker);
-      world.expect(world.pods().length, 'The number of Pods').toBe(6);
-      world.expect(world.status()?.conditions ?? []).toEqual([]);
+      expectPodCount(world, 6, `Rules 7 and 10: ${rejections}, and then recovers`);
+      world.expect(world.status()?.conditions ?? [], conditions).toEqual([]);
     });
   });
+}
+
+function expectPodCount(world: World, count: number, note?: string): void {
+  world.expectEqual(world.pods().length, count, 'the number of Pods once the queue is empty', note);
 }

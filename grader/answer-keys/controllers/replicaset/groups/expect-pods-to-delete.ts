@@ -27,7 +27,13 @@ export function expectPodsToDelete(calls: readonly DeletionCase[], message: stri
     const result = results[i] as Pod[];
     const names = result.map(nameOf);
     try {
-      expect(names, message).toEqual(deletionCase.expectedNames);
+      const isCountWrong = names.length !== deletionCase.expectedNames.length;
+      const note = isCountWrong
+        ? `Rule 12: The call asks for ${deletionCase.count} of ${deletionCase.pods.length} Pods`
+        : message;
+      expect(names, `${note}. Compared: the names of the Pods returned`).toEqual(
+        deletionCase.expectedNames,
+      );
     } catch (failure) {
       attachCalls(() => [formatCall(deletionCase, result)]);
       throw failure;
@@ -46,11 +52,23 @@ function formatCall({ pods, related, count }: DeletionCase, result: readonly Pod
 /** Formats the properties of a Pod that rule 11 of the brief sorts by. */
 function formatPod(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
+  const cost = pod.metadata?.annotations?.['controller.kubernetes.io/pod-deletion-cost'];
   const attributes = [
     nodeName ? `on ${nodeName}` : `nodeName ${nodeName === '' ? 'empty' : 'missing'}`,
     pod.status?.phase ?? 'no phase',
     isPodReady(pod) ? 'ready' : 'not ready',
     ...(pod.metadata?.deletionTimestamp ? ['being deleted'] : []),
+    ...(cost ? [`deletion cost ${cost}`] : []),
   ];
   return `${nameOf(pod)}: ${attributes.join(', ')}`;
+}
+
+/** Explains which criterion of rule 11 puts `first` before `second`. */
+export function explainOrder(first: Pod, second: Pod): string {
+  const [a, b] = [first, second].map(({ status }) => status?.phase ?? 'Pending');
+  const goesFirst = `Pod "${nameOf(first)}" goes first`;
+  if (!first.spec?.nodeName && second.spec?.nodeName) return `${goesFirst}, because it has no node`;
+  if (a !== b) return `${goesFirst}, because of its phase`;
+  if (isPodReady(first) !== isPodReady(second)) return `${goesFirst}, because it isn't ready`;
+  return `The Pods tie on node, phase and readiness. ${goesFirst} according to comparePodWorth, given the active Pods in related`;
 }
