@@ -1,9 +1,10 @@
 // The test groups, in the same order as the brief.
 // @seed 1549238792
 import { describe } from 'vitest';
+import { testEnqueueKeys } from './groups/enqueue-keys.ts';
 import { testFirstList, testWatch } from './groups/list-and-watch.ts';
 import { testOpaqueEvents, testOpaqueList, testOpaqueTombstones } from './groups/opaque-objects.ts';
-import { testEnqueueKeys, testProcessNextWorkItem } from './groups/processing-keys.ts';
+import { testProcessNextWorkItem } from './groups/processing-keys.ts';
 import { testRandomHistories } from './groups/random-histories.ts';
 import { testRelist } from './groups/relist.ts';
 import { testLargeRelist, testSharedObjects } from './groups/sandboxed-handlers.ts';

@@ -23,11 +23,10 @@ export function expectResults(
   for (const [i, expectedResult] of expected.entries()) {
     const index = calls.length - expected.length + i;
     if (Object.is(results[index], expectedResult)) continue;
-    const after = index > 0 ? ` after ${formatCall(calls[index - 1]!)}` : '';
-    const callLabel = `the last call below, ${formatCall(calls[index]!)}${after}`;
-    expect(results[index], `${message}: ${callLabel}, returned the wrong value`).toEqual(
-      expectedResult,
-    );
+    expect(
+      results[index],
+      `${message}. Compared: the result of the last ${formatCall(calls[index]!)}`,
+    ).toEqual(expectedResult);
   }
 }
 

@@ -1,7 +1,8 @@
-import { type Clock, manualClock, type Pod } from 'course/kit';
+import { type Clock, type ListWatcher, manualClock, type Pod, type Stored } from 'course/kit';
+import { expect } from 'vitest';
 import { RateLimitingQueue, SharedInformer } from '#exercise/controllers/informer-workqueue';
-import { quiet, runBeside, shown } from '#suite';
-import { FakeServer } from '../fake-server.ts';
+import { attachCalls, quiet, runBeside, shown } from '#suite';
+import { describePod, FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
 
 /**
@@ -11,14 +12,41 @@ import { recordCalls } from '../record-calls.ts';
 export function createInformer(...keys: string[]) {
   const unloggedServer = new FakeServer();
   for (const key of keys) unloggedServer.put(key);
-  const informer = new SharedInformer<Pod>(
-    { list: () => unloggedServer.list(), watch: (options) => quiet(unloggedServer.watch(options)) },
-    { clock: quiet(manualClock(0)) },
-  );
+  const log: string[] = [];
+  attachCalls(() => log);
+  const informer = new SharedInformer<Pod>(logResponses(unloggedServer, log), {
+    clock: quiet(manualClock(0)),
+  });
   const handlerCalls: string[] = [];
   informer.addEventHandler(recordCalls(handlerCalls));
   const server = shown(unloggedServer, 'server', informer);
   return { informer, server, handlerCalls };
+}
+
+/** Logs the lists and events that the informer receives, which are the learner's input. */
+function logResponses(server: FakeServer, log: string[]): ListWatcher<Pod> {
+  const describe = (pod: Stored<Pod>) =>
+    `${describePod(pod)}${pod.metadata.uid ? ` with uid ${pod.metadata.uid}` : ''}`;
+  return {
+    list: () => {
+      const list = server.list();
+      log.push(
+        `${log.length === 0 ? '#fill' : '#replace'}([${list.items.map(describe).join(', ')}])`,
+      );
+      return list;
+    },
+    watch: (options) => {
+      const watch = server.watch(options);
+      const drain = () => {
+        const events = watch.drain();
+        for (const { type, object } of events)
+          if (type !== 'ERROR' && type !== 'BOOKMARK')
+            log.push(`the watch delivers ${type} for ${describe(object)}`);
+        return events;
+      };
+      return quiet({ drain, ended: () => watch.ended(), stop: () => watch.stop() });
+    },
+  };
 }
 
 /** Creates an informer that has finished its initial list, with `handlerCalls` cleared. */
@@ -49,4 +77,28 @@ export function createFrozenClock(): Clock {
 /** Creates a queue that's fast enough for thousands of calls. */
 export function createFastQueue(): RateLimitingQueue {
   return new RateLimitingQueue(createFrozenClock());
+}
+
+/** Checks the handler's calls for watch events. */
+export function expectEventCalls(calls: readonly string[], expected: readonly string[]): void {
+  const rule = isDeletionWrong(calls, expected) ? 6 : 5;
+  expect(calls, `Rule ${rule}. Compared: the handler's calls for the watch events`).toEqual(
+    expected,
+  );
+}
+
+/** Checks the handler's calls for a new list, which may come in any order. */
+export function expectRelistCalls(calls: readonly string[], expected: readonly string[]): void {
+  const rule = isDeletionWrong(calls, expected) ? 8 : 7;
+  expect(
+    calls.toSorted(),
+    `Rule ${rule}. Compared: the handler's calls for the last list, sorted`,
+  ).toEqual(expected);
+}
+
+function isDeletionWrong(calls: readonly string[], expected: readonly string[]): boolean {
+  const wrong =
+    expected.find((call) => !calls.includes(call)) ??
+    calls.find((call, i) => !expected.includes(call) || calls.indexOf(call) < i);
+  return wrong?.startsWith('onDelete') ?? false;
 }

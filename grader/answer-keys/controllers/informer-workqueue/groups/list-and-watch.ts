@@ -4,7 +4,7 @@ import { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { createPod, describePods, FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createInformer, createSyncedInformer } from './harness.ts';
+import { createInformer, createSyncedInformer, expectEventCalls } from './harness.ts';
 
 /**
  * Tests how the informer handles its initial list. Objects are written as `namespace/name`, and
@@ -15,22 +15,27 @@ export function testFirstList(): void {
   it('calls onAdd for every object, marked as part of the initial list', () => {
     const { informer, handlerCalls } = createInformer('d/a', 'd/b');
     informer.poll();
-    expect(handlerCalls.sort(), 'Calls to the handler, rule 1').toEqual([
-      'onAdd(d/a version 1, true)',
-      'onAdd(d/b version 2, true)',
-    ]);
+    expect(
+      handlerCalls.sort(),
+      'Rule 1. Compared: the calls that the handler received, sorted',
+    ).toEqual(['onAdd(d/a version 1, true)', 'onAdd(d/b version 2, true)']);
   });
 
   it('stores the objects in the cache unchanged', () => {
     const { informer } = createInformer('d/a', 'd/b', 'n1');
     informer.poll();
-    expect(describePods(informer.list()), 'list(), rule 1').toEqual([
-      'd/a version 1',
-      'd/b version 2',
-      'n1 version 3',
-    ]);
-    expect(informer.get('d', 'b'), "get('d', 'b'), rule 1").toEqual(createPod('d/b', 2));
-    expect(informer.get('', 'n1'), "get('', 'n1'), rule 1").toEqual(createPod('n1', 3));
+    expect(
+      describePods(informer.list()),
+      'Rule 1. Compared: the objects in the cache, sorted',
+    ).toEqual(['d/a version 1', 'd/b version 2', 'n1 version 3']);
+    expect(
+      informer.get('d', 'b'),
+      'Rule 1. Compared: the object that is cached under the key d/b',
+    ).toEqual(createPod('d/b', 2));
+    expect(
+      informer.get('', 'n1'),
+      'Rule 1: The object n1 has no namespace. Compared: the object that is cached under the key n1',
+    ).toEqual(createPod('n1', 3));
   });
 
   it('stores an object in the cache before calling the handler', () => {
@@ -41,20 +46,27 @@ export function testFirstList(): void {
       onAdd: (object) => void found.push(readCache(object) !== undefined),
     });
     informer.poll();
-    expect(found.length, 'Rule 1: how many times onAdd was called for two objects').toBe(2);
-    const message = 'Rule 2: the handler calls informer.get in onAdd. Does it find the new object?';
-    expect(found.every(Boolean), message).toBe(true);
+    expect(
+      found.length,
+      "Rule 1: Two handlers are added before the list. Compared: the number of calls to the second handler's onAdd",
+    ).toBe(2);
+    const message =
+      'Rule 2: The handler looks up each object with informer.get during onAdd. Compared: the number of objects that it found';
+    expect(found.filter(Boolean).length, message).toBe(2);
   });
 
   it('immediately notifies a late handler of everything in the cache', () => {
     const { informer, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     const late: string[] = [];
     informer.addEventHandler(recordCalls(late));
-    expect(late.sort(), 'Calls to the late handler, rule 3').toEqual([
-      'onAdd(d/a version 1, true)',
-      'onAdd(d/b version 2, true)',
-    ]);
-    expect(handlerCalls, 'The first handler must not be called again, rule 3').toEqual([]);
+    expect(
+      late.sort(),
+      'Rule 3: A second handler is added after the list. Compared: the calls that it received, sorted',
+    ).toEqual(['onAdd(d/a version 1, true)', 'onAdd(d/b version 2, true)']);
+    expect(
+      handlerCalls,
+      'Rule 3: A second handler is added after the list. Compared: the calls that the first handler received then',
+    ).toEqual([]);
   });
 
   it('lets a handler use `this`', () => {
@@ -71,19 +83,25 @@ export function testFirstList(): void {
     attachCalls(() => ['informer.addEventHandler(handler)', 'informer.poll()']);
     informer.addEventHandler(counter);
     informer.poll();
-    expect(counter.count(), 'How many times onAdd was called as `handler.onAdd(...)`').toBe(2);
+    expect(
+      counter.count(),
+      'Rule 1: The list has 2 objects. Compared: the number of onAdd calls with the handler as `this`',
+    ).toBe(2);
   });
 
   it('notifies every handler of the list, and skips one without onAdd', () => {
     const { informer, handlerCalls } = createInformer('d/a');
-    const second: string[] = [];
+    const third: string[] = [];
     informer.addEventHandler({});
-    informer.addEventHandler(recordCalls(second));
+    informer.addEventHandler(recordCalls(third));
     informer.poll();
     informer.addEventHandler({});
-    expect({ heard: handlerCalls, second }, 'Calls to both handlers, rules 1 and 4').toEqual({
-      heard: ['onAdd(d/a version 1, true)'],
-      second: ['onAdd(d/a version 1, true)'],
+    expect(
+      { first: handlerCalls, third },
+      'Rules 1 and 4: Three handlers are added before the list, and the second has no methods. Compared: the calls that the first and third handlers received',
+    ).toEqual({
+      first: ['onAdd(d/a version 1, true)'],
+      third: ['onAdd(d/a version 1, true)'],
     });
   });
 }
@@ -99,12 +117,14 @@ export function testWatch(): void {
     server.put('d/a');
     server.remove('d/b');
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rules 5 and 6').toEqual([
+    expectEventCalls(handlerCalls, [
       'onAdd(d/c version 3, false)',
       'onUpdate(d/a version 1, d/a version 4)',
       'onDelete(d/b version 5)',
     ]);
-    expect(describePods(informer.list()), 'The cache, rules 5 and 6').toEqual([
+    const cached = describePods(informer.list());
+    const rule = cached.some((each) => each.startsWith('d/b')) ? 6 : 5;
+    expect(cached, `Rule ${rule}. Compared: the objects in the cache afterward, sorted`).toEqual([
       'd/a version 4',
       'd/c version 3',
     ]);
@@ -114,7 +134,7 @@ export function testWatch(): void {
     const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     server.tell({ type: 'ADDED', object: createPod('d/a', 4) });
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 5').toEqual([
+    expect(handlerCalls, "Rule 5. Compared: the handler's calls for the watch events").toEqual([
       'onUpdate(d/a version 1, d/a version 4)',
     ]);
   });
@@ -124,10 +144,7 @@ export function testWatch(): void {
     server.remove('d/a');
     server.put('d/a');
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rules 5 and 6').toEqual([
-      'onDelete(d/a version 2)',
-      'onAdd(d/a version 3, false)',
-    ]);
+    expectEventCalls(handlerCalls, ['onDelete(d/a version 2)', 'onAdd(d/a version 3, false)']);
   });
 
   it('applies an event only to the object with that exact key', () => {
@@ -136,24 +153,28 @@ export function testWatch(): void {
     server.put('constructor');
     server.remove('d/a');
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rules 5 and 6').toEqual([
+    expectEventCalls(handlerCalls, [
       'onAdd(d2/a version 3, false)',
       'onAdd(constructor version 4, false)',
       'onDelete(d/a version 5)',
     ]);
-    expect(describePods(informer.list()), 'The cache, rules 5 and 6').toEqual([
-      'constructor version 4',
-      'd/a2 version 2',
-      'd2/a version 3',
-    ]);
+    expect(
+      describePods(informer.list()),
+      'Rules 5 and 6. Compared: the objects in the cache afterward, sorted',
+    ).toEqual(['constructor version 4', 'd/a2 version 2', 'd2/a version 3']);
   });
 
   it("treats MODIFIED as an add if the object isn't cached", () => {
     const { informer, server, handlerCalls } = createSyncedInformer();
     server.tell({ type: 'MODIFIED', object: createPod('d/x', 4) });
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 5').toEqual(['onAdd(d/x version 4, false)']);
-    expect(describePods(informer.list()), 'The cache, rule 5').toEqual(['d/x version 4']);
+    expect(handlerCalls, "Rule 5. Compared: the handler's calls for the watch events").toEqual([
+      'onAdd(d/x version 4, false)',
+    ]);
+    expect(
+      describePods(informer.list()),
+      'Rule 5. Compared: the objects in the cache afterward, sorted',
+    ).toEqual(['d/x version 4']);
   });
 
   it('treats a duplicate event as an update to the same state', () => {
@@ -161,7 +182,7 @@ export function testWatch(): void {
     const event = { type: 'MODIFIED', object: createPod('d/a', 4) } as const;
     server.tell(event, event);
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 5').toEqual([
+    expect(handlerCalls, "Rule 5. Compared: the handler's calls for the watch events").toEqual([
       'onUpdate(d/a version 1, d/a version 4)',
       'onUpdate(d/a version 4, d/a version 4)',
     ]);
@@ -172,7 +193,9 @@ export function testWatch(): void {
     for (const key of ['d/a', 'd/a', 'd/x'])
       server.tell({ type: 'DELETED', object: createPod(key, 4) });
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 6').toEqual(['onDelete(d/a version 4)']);
+    expect(handlerCalls, "Rule 6. Compared: the handler's calls for the watch events").toEqual([
+      'onDelete(d/a version 4)',
+    ]);
   });
 
   it('treats a new uid under the same key as an update if no deletion was seen', () => {
@@ -180,7 +203,7 @@ export function testWatch(): void {
     server.put('d/a', 'u1');
     server.tell({ type: 'ADDED', object: createPod('d/a', 4, 'u2') });
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 5').toEqual([
+    expect(handlerCalls, "Rule 5. Compared: the handler's calls for the watch events").toEqual([
       'onAdd(d/a version 1, false)',
       'onUpdate(d/a version 1, d/a version 4), uid u1 to u2',
     ]);
@@ -191,11 +214,13 @@ export function testWatch(): void {
     server.put('d/a', 'u1');
     server.tell({ type: 'DELETED', object: createPod('d/a', 4, 'u2') });
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 6').toEqual([
+    expect(handlerCalls, "Rule 6. Compared: the handler's calls for the watch events").toEqual([
       'onAdd(d/a version 1, false)',
       'onDelete(d/a version 4)',
     ]);
-    expect(informer.list(), 'The cache, rule 6').toEqual([]);
+    expect(informer.list(), 'Rule 6. Compared: the objects in the cache afterward, sorted').toEqual(
+      [],
+    );
   });
 
   it('reports an unchanged object again, as on every resync', () => {
@@ -208,10 +233,10 @@ export function testWatch(): void {
     informer.poll();
     clock.advance(1000);
     informer.poll();
-    expect(handlerCalls, 'A list, then a resync after 1000 ms: rule 5').toEqual([
-      'onAdd(d/a version 1, true)',
-      'onUpdate(d/a version 1, d/a version 1)',
-    ]);
+    expect(
+      handlerCalls,
+      'Rule 5: After the list, a resync passes the unchanged d/a to #apply. Compared: the calls that the handler received',
+    ).toEqual(['onAdd(d/a version 1, true)', 'onUpdate(d/a version 1, d/a version 1)']);
   });
 
   it('updates the cache before calling a handler', () => {
@@ -224,7 +249,10 @@ export function testWatch(): void {
     server.put('d/a');
     server.remove('d/a');
     informer.poll();
-    expect(found, 'Revision of d/a in the cache at each call, rule 2').toEqual(['2', '3', 'gone']);
+    expect(
+      found,
+      'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of d/a that it found in each call',
+    ).toEqual(['2', '3', 'gone']);
   });
 
   it('calls only the methods that a handler has', () => {
@@ -236,8 +264,14 @@ export function testWatch(): void {
     server.put('d/b');
     server.remove('d/a');
     informer.poll();
-    expect(deleted, 'A handler with only onDelete, rule 4').toEqual(['d/a']);
-    expect(handlerCalls, 'A handler with all methods').toEqual([
+    expect(
+      deleted,
+      'Rules 4 and 6: The second of three handlers has only onDelete. Compared: the keys of the objects that it received',
+    ).toEqual(['d/a']);
+    expect(
+      handlerCalls,
+      'Rule 4: Of three handlers, only the first has every method. Compared: its calls for the watch events',
+    ).toEqual([
       'onUpdate(d/a version 1, d/a version 2)',
       'onAdd(d/b version 3, false)',
       'onDelete(d/a version 4)',

@@ -4,7 +4,12 @@ import { attachCalls } from '#suite';
 import { createPod } from '../fake-server.ts';
 import { createRunningPod, createTerminatingPod } from '../realistic-pods.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createInformer, createSyncedInformer, pollAfterDisconnect } from './harness.ts';
+import {
+  createInformer,
+  createSyncedInformer,
+  expectEventCalls,
+  pollAfterDisconnect,
+} from './harness.ts';
 
 export function testOpaqueList(): void {
   it('treats an object that is being deleted like any other, and keeps all its fields', () => {
@@ -15,13 +20,19 @@ export function testOpaqueList(): void {
     ]);
     server.putObject(pod);
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 1').toEqual(['onAdd(d/a version 1, true)']);
-    expect(informer.get('d', 'a'), "get('d', 'a'), rule 1").toEqual(pod);
-    const late: string[] = [];
-    informer.addEventHandler(recordCalls(late));
-    expect(late, 'Calls to a handler added after the list, rule 3').toEqual([
+    expect(handlerCalls, 'Rule 1. Compared: the calls that the handler received').toEqual([
       'onAdd(d/a version 1, true)',
     ]);
+    expect(
+      informer.get('d', 'a'),
+      'Rule 1. Compared: the object that is cached under the key d/a',
+    ).toEqual(pod);
+    const late: string[] = [];
+    informer.addEventHandler(recordCalls(late));
+    expect(
+      late,
+      'Rule 3: A second handler is added after the list. Compared: the calls that it received',
+    ).toEqual(['onAdd(d/a version 1, true)']);
   });
 }
 
@@ -41,8 +52,7 @@ export function testOpaqueEvents(): void {
       { type: 'DELETED', object: createTerminatingPod('d/a', 3) },
     );
     informer.poll();
-    const message = 'Calls to the handler, rules 5 and 6';
-    expect(handlerCalls, message).toEqual([
+    expectEventCalls(handlerCalls, [
       'onAdd(d/a version 1, false)',
       'onUpdate(d/a version 1, d/a version 2)',
       'onDelete(d/a version 3)',
@@ -60,7 +70,10 @@ export function testOpaqueEvents(): void {
     server.putObject(createRunningPod('d/a', 1));
     server.putObject(minimal);
     informer.poll();
-    expect(informer.get('d', 'a'), "get('d', 'a'), rule 5").toEqual(minimal);
+    expect(
+      informer.get('d', 'a'),
+      'Rule 5. Compared: the object that is cached under the key d/a',
+    ).toEqual(minimal);
   });
 
   it('applies the last event, whatever its resourceVersion', () => {
@@ -68,7 +81,7 @@ export function testOpaqueEvents(): void {
     for (const revision of [9, 10, 4])
       server.tell({ type: 'MODIFIED', object: createPod('d/a', revision) });
     informer.poll();
-    expect(handlerCalls, 'Calls to the handler, rule 5').toEqual([
+    expect(handlerCalls, 'Rule 5. Compared: the calls that the handler received').toEqual([
       'onAdd(d/a version 9, false)',
       'onUpdate(d/a version 9, d/a version 10)',
       'onUpdate(d/a version 10, d/a version 4)',
@@ -93,6 +106,8 @@ export function testOpaqueTombstones(): void {
     server.remove('d/a');
     server.reconnect();
     pollAfterDisconnect(informer);
-    expect(deleted, 'The argument passed to onDelete, rule 8').toEqual([{ key: 'd/a', lastKnown }]);
+    expect(deleted, 'Rule 8. Compared: the argument of each call to onDelete').toEqual([
+      { key: 'd/a', lastKnown },
+    ]);
   });
 }

@@ -1,22 +1,16 @@
-import {
-  manualClock,
-  type Pod,
-  type ResourceEventHandler,
-  type Stored,
-  type SyncResult,
-} from 'course/kit';
+import { manualClock, type SyncResult } from 'course/kit';
 import { expect, it } from 'vitest';
-import { enqueueKeys, processNextWorkItem } from '#exercise/controllers/informer-workqueue';
+import { processNextWorkItem } from '#exercise/controllers/informer-workqueue';
 import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
-import { createApiError, createPod } from '../fake-server.ts';
-import { createRunningPod, createTerminatingPod } from '../realistic-pods.ts';
+import { createApiError } from '../fake-server.ts';
 
+const backoff = "Compared: the key's addRateLimited calls since the last forget";
 const synced = { hasSynced: () => true };
 const unsynced = { hasSynced: () => false };
 
 /** Creates a reference queue, with its clock, to pass to the learner's code. */
-function createReferenceQueue(...keys: string[]) {
+export function createReferenceQueue(...keys: string[]) {
   const clock = manualClock(0);
   const queue = new RateLimitingQueue(clock);
   for (const key of keys) queue.add(key);
@@ -24,7 +18,7 @@ function createReferenceQueue(...keys: string[]) {
 }
 
 /** Takes all waiting keys from the queue. */
-function takeKeys(queue: RateLimitingQueue): string[] {
+export function takeKeys(queue: RateLimitingQueue): string[] {
   const key = queue.get();
   return key === undefined ? [] : [key, ...takeKeys(queue)];
 }
@@ -39,55 +33,6 @@ function createController(onSync: () => SyncResult) {
   return { controller: { sync }, keys };
 }
 
-/** Runs inside the learner's sandbox, where `before` and `after` can be the same object. */
-function resyncPod(handler: ResourceEventHandler, pod: Stored<Pod>): void {
-  handler.onUpdate?.(pod, pod);
-}
-
-/** Tests `enqueueKeys`, the event handler that adds an object's key to the queue. */
-export function testEnqueueKeys(): void {
-  it('enqueues the key for every kind of event', () => {
-    const { queue } = createReferenceQueue();
-    const handler = enqueueKeys(queue);
-    handler.onAdd?.(createPod('d/a', 1), false);
-    handler.onUpdate?.(createPod('d/b', 1), createPod('d/b', 2));
-    handler.onDelete?.(createPod('d/c', 3));
-    handler.onAdd?.(createPod('n1', 4), true);
-    expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a', 'd/b', 'd/c', 'n1']);
-  });
-
-  it('enqueues the key of an unchanged object', () => {
-    const { queue } = createReferenceQueue();
-    attachCalls(() => ['enqueueKeys(queue).onUpdate(pod, pod), as on a resync']);
-    runBeside(enqueueKeys, resyncPod, enqueueKeys(queue), createPod('d/a', 1));
-    expect(takeKeys(queue), 'Rule 13: the keys in the queue after this onUpdate').toEqual(['d/a']);
-  });
-
-  it('enqueues the key of an object that has an owner, is being deleted or has no namespace', () => {
-    const { queue } = createReferenceQueue();
-    const handler = enqueueKeys(queue);
-    attachCalls(() => [
-      'handler.onAdd for d/a, which has an owner and a deletionTimestamp',
-      'handler.onUpdate for d/b, which gets a deletionTimestamp and keeps its generation',
-      'handler.onDelete for d/c, which has an owner and a deletionTimestamp',
-      'handler.onUpdate for n1 and handler.onDelete for n2, which have no namespace',
-    ]);
-    handler.onAdd?.(createTerminatingPod('d/a', 1), true);
-    handler.onUpdate?.(createRunningPod('d/b', 2), createTerminatingPod('d/b', 3));
-    handler.onDelete?.(createTerminatingPod('d/c', 4));
-    handler.onUpdate?.(createPod('n1', 5), createPod('n1', 6));
-    handler.onDelete?.(createPod('n2', 7));
-    const keys = ['d/a', 'd/b', 'd/c', 'n1', 'n2'];
-    expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(keys);
-  });
-
-  it('enqueues the key of an object whose deletion was missed', () => {
-    const { queue } = createReferenceQueue();
-    enqueueKeys(queue).onDelete?.({ key: 'd/a', lastKnown: createPod('d/a', 1) });
-    expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a']);
-  });
-}
-
 /**
  * Tests `processNextWorkItem(queue, controller, informers)`, one iteration of a controller's worker
  * loop. Rule numbers refer to the exercise's brief.md.
@@ -99,55 +44,72 @@ export function testProcessNextWorkItem(): void {
     const { controller, keys } = createController(() => undefined);
     const { queue } = createReferenceQueue('d/a', 'd/b');
     const result = processNextWorkItem(queue, controller, [synced, synced]);
-    expect(result, 'rule 15').toEqual({ key: 'd/a' });
-    expect(keys, 'Keys that sync was called with, rule 15').toEqual(['d/a']);
+    expect(result, 'Rule 15').toEqual({ key: 'd/a' });
+    expect(keys, 'Rule 15. Compared: the keys passed to sync').toEqual(['d/a']);
     queue.add('d/a');
     const message =
-      'Rule 17: d/a should be done by now, and the test adds it again. The keys in the queue';
+      'Rule 17: The test then adds d/a again, which only queues it if done was called. Compared: the keys in the queue';
     expect(takeKeys(queue), message).toEqual(['d/b', 'd/a']);
   });
 
   it('does nothing when the queue is empty', () => {
     const { controller, keys } = createController(() => undefined);
     const { queue } = createReferenceQueue();
-    expect(processNextWorkItem(queue, controller, [synced]), 'rule 14').toBeUndefined();
-    expect(keys, 'Keys that sync was called with, rule 14').toEqual([]);
+    expect(
+      processNextWorkItem(queue, controller, [synced]),
+      'Rule 14: The queue is empty',
+    ).toBeUndefined();
+    expect(keys, 'Rule 14: The queue is empty. Compared: the keys passed to sync').toEqual([]);
   });
 
   it('takes no key until every informer has synced', () => {
     const { controller, keys } = createController(() => undefined);
     const { queue } = createReferenceQueue('d/a');
+    const note = "Rule 14: The key d/a is waiting, but one of the two informers hasn't synced";
     for (const informers of [
       [synced, unsynced],
       [unsynced, synced],
     ])
-      expect(processNextWorkItem(queue, controller, informers), 'rule 14').toBeUndefined();
-    expect({ keys, length: queue.length() }, 'The key must still be waiting, rule 14').toEqual({
-      keys: [],
-      length: 1,
-    });
+      expect(processNextWorkItem(queue, controller, informers), note).toBeUndefined();
+    expect(keys, `${note}. Compared: the keys passed to sync`).toEqual([]);
+    expect(queue.length(), `${note}. Compared: queue.length() afterward`).toBe(1);
   });
 
   it('requeues a key that is added during sync once sync finishes', () => {
     const { queue } = createReferenceQueue('d/a');
     const { controller } = createController(() => {
       queue.add('d/a');
-      expect(queue.get(), 'A second worker, during sync: rule 17').toBeUndefined();
+      expect(
+        queue.get(),
+        'Rule 17: The key is added again during sync. Compared: what a second worker gets before sync returns',
+      ).toBeUndefined();
     });
     processNextWorkItem(queue, controller, [synced]);
-    expect(takeKeys(queue), 'Rule 17: the keys in the queue after sync').toEqual(['d/a']);
+    expect(
+      takeKeys(queue),
+      'Rule 17: The key is added again during sync, so it must stay held until sync returns. Compared: the keys in the queue afterward',
+    ).toEqual(['d/a']);
   });
 
   it('requeues the key after the delay that sync asks for', () => {
     const { queue, clock } = createReferenceQueue('d/a');
     const { controller } = createController(() => ({ requeueAfterMs: 500 }));
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, 'rule 15').toEqual({ key: 'd/a' });
+    expect(result, 'Rule 15').toEqual({ key: 'd/a' });
     clock.advance(499);
-    expect(queue.length(), 'length after 499 of 500 ms, rule 15').toBe(0);
+    expect(
+      queue.length(),
+      'Rule 15: The sync asks for a delay of 500 ms. Compared: queue.length() after 499 ms',
+    ).toBe(0);
     clock.advance(1);
-    expect(queue.length(), 'length after 500 ms, rule 15').toBe(1);
-    expect(queue.numRequeues('d/a'), 'This does not count as a failure, rule 15').toBe(0);
+    expect(
+      queue.length(),
+      'Rules 15 and 17: The sync asks for a delay of 500 ms. Compared: queue.length() after 500 ms',
+    ).toBe(1);
+    expect(
+      queue.numRequeues('d/a'),
+      `Rule 15: Asking for a delay isn't a failure. ${backoff}`,
+    ).toBe(0);
   });
 
   it('requeues the key when sync asks for a delay of a month', () => {
@@ -156,9 +118,15 @@ export function testProcessNextWorkItem(): void {
     const { controller } = createController(() => ({ requeueAfterMs: monthMs }));
     processNextWorkItem(queue, controller, [synced]);
     clock.advance(monthMs - 1);
-    expect(queue.length(), 'length after 30 days minus a millisecond, rule 15').toBe(0);
+    expect(
+      queue.length(),
+      'Rule 15: The sync asks for a delay of 30 days. Compared: queue.length() 1 ms before then',
+    ).toBe(0);
     clock.advance(1);
-    expect(queue.length(), 'length after 30 days, rule 15').toBe(1);
+    expect(
+      queue.length(),
+      'Rule 15: The sync asks for a delay of 30 days. Compared: queue.length() after 30 days',
+    ).toBe(1);
   });
 
   it('calls sync as a method, so that it can use `this`', () => {
@@ -171,7 +139,7 @@ export function testProcessNextWorkItem(): void {
     }));
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, "This controller's sync uses this.keys, rule 15").toEqual({ key: 'd/a' });
+    expect(result, "Rule 15: This controller's sync uses this.keys").toEqual({ key: 'd/a' });
   });
 
   it('requeues the key with back-off, whatever sync throws', () => {
@@ -182,10 +150,15 @@ export function testProcessNextWorkItem(): void {
         throw error;
       });
       const result = processNextWorkItem(queue, controller, [synced]);
-      const message = `sync throws an ApiError ${error.code}, rule 16`;
-      expect(String(result?.error), message).toBe(String(error));
-      expect(queue.numRequeues('d/a'), `numRequeues after ${message}`).toBe(1);
-      expect(queue.length(), `length right after ${message}`).toBe(0);
+      const message = `Rule 16: The sync throws an ApiError ${error.code}`;
+      expect(String(result?.error), `${message}. Compared: the result's error, as a string`).toBe(
+        String(error),
+      );
+      expect(queue.numRequeues('d/a'), `${message}. ${backoff}`).toBe(1);
+      expect(
+        queue.length(),
+        `${message}. Compared: queue.length() before the back-off has passed`,
+      ).toBe(0);
     }
     const { queue } = createReferenceQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
@@ -195,7 +168,7 @@ export function testProcessNextWorkItem(): void {
     }));
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, 'sync throws a string, rule 16').toEqual({ key: 'd/a', error: 'a string' });
+    expect(result, 'Rule 16: The sync throws a string').toEqual({ key: 'd/a', error: 'a string' });
   });
 
   it('requeues the key even when sync throws because of a bug', () => {
@@ -205,9 +178,39 @@ export function testProcessNextWorkItem(): void {
         throw new TypeError('pod.status is undefined');
       },
     }));
-    attachCalls(() => ['processNextWorkItem(queue, controller, [informer]), and sync throws']);
+    attachCalls(() => [
+      'processNextWorkItem(queue, controller, [informer]), and sync throws a TypeError',
+    ]);
     processNextWorkItem(queue, controller, [synced]);
-    expect(queue.numRequeues('d/a'), 'numRequeues after a TypeError, rule 16').toBe(1);
+    expect(queue.numRequeues('d/a'), `Rule 16: The sync throws a TypeError. ${backoff}`).toBe(1);
+  });
+
+  it('returns the error and requeues the key with back-off when sync throws', () => {
+    const { queue, clock } = createReferenceQueue('d/a');
+    const { controller } = createController(() => {
+      throw new RangeError('no');
+    });
+    const result = processNextWorkItem(queue, controller, [synced]);
+    expect(result?.key, "Rule 16. Compared: the result's key").toBe('d/a');
+    expect(String(result?.error), "Rule 16. Compared: the result's error, as a string").toBe(
+      'RangeError: no',
+    );
+    const error = result?.error as Error | undefined;
+    expect(
+      error?.message,
+      'Rule 16: The result must hold the error itself. Compared: error.message in the result',
+    ).toBe('no');
+    expect(queue.numRequeues('d/a'), `Rule 16: The sync throws once. ${backoff}`).toBe(1);
+    clock.advance(4);
+    expect(
+      queue.length(),
+      'Rule 16: The first back-off lasts 5 ms. Compared: queue.length() after 4 ms',
+    ).toBe(0);
+    clock.advance(1);
+    expect(
+      queue.get(),
+      'Rule 17: The sync throws, and the key can only come back if done was called. Compared: queue.get() after the back-off of 5 ms',
+    ).toBe('d/a');
   });
 
   it('keeps requeuing the key, however often sync throws', () => {
@@ -221,7 +224,7 @@ export function testProcessNextWorkItem(): void {
     }
     expect(
       keys.length,
-      'How many times sync was called. The key only comes back after addRateLimited (rule 16) and done (rule 17)',
+      'Rules 16 and 17: Every sync throws. The test makes 20 calls, and waits out the back-off after each. Compared: the number of calls to sync',
     ).toBe(20);
   });
 
@@ -229,26 +232,10 @@ export function testProcessNextWorkItem(): void {
     const { queue } = createReferenceQueue('d/a');
     const { controller } = createController(() => ({ requeueAfterMs: 0 }));
     processNextWorkItem(queue, controller, [synced]);
-    expect(queue.length(), 'length after requeueAfterMs 0, rule 15').toBe(1);
-  });
-
-  it('returns the error and requeues the key with back-off when sync throws', () => {
-    const { queue, clock } = createReferenceQueue('d/a');
-    const { controller } = createController(() => {
-      throw new RangeError('no');
-    });
-    const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result?.key, 'rule 16').toBe('d/a');
-    expect(String(result?.error), 'The error in the result, rule 16').toBe('RangeError: no');
-    const error = result?.error as Error | undefined;
-    expect(error?.message, 'Its message (return the error itself, not a string). Rule 16').toBe(
-      'no',
-    );
-    expect(queue.numRequeues('d/a'), 'Requeues, rule 16').toBe(1);
-    clock.advance(4);
-    expect(queue.length(), 'length after 4 of 5 ms, rule 16').toBe(0);
-    clock.advance(1);
-    expect(queue.get(), 'After 5 ms, rules 16 and 17').toBe('d/a');
+    expect(
+      queue.length(),
+      'Rule 15: The sync asks for a delay of 0 ms. Compared: queue.length() afterward',
+    ).toBe(1);
   });
 
   it('counts consecutive failures, and resets the count on success', () => {
@@ -260,12 +247,17 @@ export function testProcessNextWorkItem(): void {
     processNextWorkItem(queue, controller, [synced]);
     clock.advance(5);
     processNextWorkItem(queue, controller, [synced]);
-    expect(queue.numRequeues('d/a'), 'Requeues after two failures, rule 16').toBe(2);
+    expect(queue.numRequeues('d/a'), `Rule 16: The sync throws twice in a row. ${backoff}`).toBe(2);
     clock.advance(10);
     const third = processNextWorkItem(queue, controller, [synced]);
-    expect(third, 'rule 15').toEqual({ key: 'd/a' });
-    expect(queue.numRequeues('d/a'), 'Requeues after the success, rule 15').toBe(0);
-    expect(queue.length(), 'length after the success, rule 15').toBe(0);
+    expect(third, 'Rule 15').toEqual({ key: 'd/a' });
+    expect(
+      queue.numRequeues('d/a'),
+      `Rule 15: The sync throws twice, and then succeeds. ${backoff}`,
+    ).toBe(0);
+    expect(queue.length(), 'Rule 15. Compared: queue.length() after the sync that succeeds').toBe(
+      0,
+    );
   });
 
   it('also resets the count on a success that asks to be requeued', () => {
@@ -278,6 +270,9 @@ export function testProcessNextWorkItem(): void {
     processNextWorkItem(queue, controller, [synced]);
     clock.advance(5);
     processNextWorkItem(queue, controller, [synced]);
-    expect(queue.numRequeues('d/a'), 'Requeues after a failure and a success, rule 15').toBe(0);
+    expect(
+      queue.numRequeues('d/a'),
+      `Rule 15: The sync throws once, and then returns a delay. ${backoff}`,
+    ).toBe(0);
   });
 }

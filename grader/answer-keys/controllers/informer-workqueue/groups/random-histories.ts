@@ -25,16 +25,22 @@ export function testRandomHistories(): void {
   it('the cache and the handler converge on the server state, whichever events were missed', () => {
     const property = fc.property(casesOf(history, 60), (cases) => {
       const plans = cases.map(planPolls);
-      attachCalls(() => (cases.length === 1 ? describeHistory(cases[0]!) : []));
-      const results = runHistories(plans.map(({ polls }) => polls));
+      const results = runHistories(
+        plans.map(({ polls }) => polls),
+        () => (cases.length === 1 ? describeHistory(cases[0]!) : []),
+      );
       for (const [i, { description, objects }] of plans.entries()) {
         const { cache, handlerCalls } = results[i]!;
         attachCalls(() => [
           ...description,
           ['The handler received:', ...handlerCalls].join('\n  '),
         ]);
-        expect(cache, 'The final cache, rules 1 to 8').toEqual(objects);
-        const message = 'The final state according to the handler, rules 1 to 8';
+        expect(
+          cache,
+          'Rules 5 to 8. Compared: the objects in the cache at the end, sorted',
+        ).toEqual(objects);
+        const message =
+          "Rules 5 to 8. Compared: the objects that exist according to the handler's calls";
         expect(replayHandlerCalls(handlerCalls), message).toEqual(objects);
       }
     });

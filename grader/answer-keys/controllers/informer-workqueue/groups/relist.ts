@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describePods, type FakeServer } from '../fake-server.ts';
-import { createSyncedInformer, pollAfterDisconnect } from './harness.ts';
+import { createSyncedInformer, expectRelistCalls, pollAfterDisconnect } from './harness.ts';
 
 /** Applies changes while the connection is down, so that no watch event ever reports them. */
 function changeWhileDisconnected(server: FakeServer, ...changes: (() => void)[]): void {
@@ -24,14 +24,14 @@ export function testRelist(): void {
       () => server.remove('d/a'),
     );
     pollAfterDisconnect(informer);
-    expect(
-      handlerCalls.sort(),
-      'The cache has d/a and d/b, and the new list has only d/b. That makes d/b an update (rule 7) and d/a a Tombstone (rule 8)',
-    ).toEqual([
+    expectRelistCalls(handlerCalls, [
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onUpdate(d/b version 2, d/b version 2)',
     ]);
-    expect(describePods(informer.list()), 'The cache, rule 8').toEqual(['d/b version 2']);
+    expect(
+      describePods(informer.list()),
+      'Rule 8. Compared: the objects in the cache afterward, sorted',
+    ).toEqual(['d/b version 2']);
   });
 
   it('reports known objects as updates, changed or not, and new ones as non-initial adds', () => {
@@ -42,19 +42,15 @@ export function testRelist(): void {
       () => server.put('d/c'),
     );
     pollAfterDisconnect(informer);
-    expect(
-      handlerCalls.sort(),
-      'The watch missed a change to d/b and the creation of d/c. Rule 7',
-    ).toEqual([
+    expectRelistCalls(handlerCalls, [
       'onAdd(d/c version 4, false)',
       'onUpdate(d/a version 1, d/a version 1)',
       'onUpdate(d/b version 2, d/b version 3)',
     ]);
-    expect(describePods(informer.list()), 'The cache, rule 7').toEqual([
-      'd/a version 1',
-      'd/b version 3',
-      'd/c version 4',
-    ]);
+    expect(
+      describePods(informer.list()),
+      'Rule 7. Compared: the objects in the cache afterward, sorted',
+    ).toEqual(['d/a version 1', 'd/b version 3', 'd/c version 4']);
   });
 
   it('sends a Tombstone for every object if the new list is empty', () => {
@@ -65,18 +61,20 @@ export function testRelist(): void {
       () => server.remove('d/b'),
     );
     pollAfterDisconnect(informer);
-    expect(handlerCalls.sort(), 'Calls to the handler, rule 8').toEqual([
+    expectRelistCalls(handlerCalls, [
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onDelete({ key: d/b, lastKnown: d/b version 2 })',
     ]);
-    expect(informer.list(), 'The cache, rule 8').toEqual([]);
+    expect(informer.list(), 'Rule 8. Compared: the objects in the cache afterward, sorted').toEqual(
+      [],
+    );
   });
 
   it("doesn't treat a relist as the initial list, even if the cache is empty", () => {
     const { informer, server, handlerCalls } = createSyncedInformer();
     changeWhileDisconnected(server, () => server.put('d/a'));
     pollAfterDisconnect(informer);
-    expect(handlerCalls, 'Calls to the handler, rule 7').toEqual(['onAdd(d/a version 1, false)']);
+    expectRelistCalls(handlerCalls, ['onAdd(d/a version 1, false)']);
   });
 
   it('detects different objects, with any names, in a list the same size as the cache', () => {
@@ -87,7 +85,7 @@ export function testRelist(): void {
       () => server.put('toString'),
     );
     pollAfterDisconnect(informer);
-    expect(handlerCalls.sort(), 'Calls to the handler, rules 7 and 8').toEqual([
+    expectRelistCalls(handlerCalls, [
       'onAdd(toString version 3, false)',
       'onDelete({ key: constructor, lastKnown: constructor version 1 })',
     ]);
@@ -106,7 +104,7 @@ export function testRelist(): void {
       () => server.remove('d/c'),
     );
     pollAfterDisconnect(informer);
-    expect(handlerCalls.sort(), 'Calls to the handler for the new list, rule 8').toEqual([
+    expectRelistCalls(handlerCalls, [
       'onDelete({ key: d/b, lastKnown: d/b version 4 })',
       'onDelete({ key: d/c, lastKnown: d/c version 5 })',
     ]);
@@ -123,19 +121,14 @@ export function testRelist(): void {
       () => server.put('d/a', 'u2'),
     );
     pollAfterDisconnect(informer);
-    expect(handlerCalls, 'Calls to the handler, rule 7').toEqual([
-      'onUpdate(d/a version 1, d/a version 3), uid u1 to u2',
-    ]);
+    expectRelistCalls(handlerCalls, ['onUpdate(d/a version 1, d/a version 3), uid u1 to u2']);
   });
 
   it('distinguishes objects with the same name in different namespaces', () => {
     const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'e/a');
     changeWhileDisconnected(server, () => server.remove('d/a'));
     pollAfterDisconnect(informer);
-    expect(
-      handlerCalls.sort(),
-      'The watch missed the deletion of d/a, and e/a exists. Rule 8',
-    ).toEqual([
+    expectRelistCalls(handlerCalls, [
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onUpdate(e/a version 2, e/a version 2)',
     ]);
@@ -149,7 +142,7 @@ export function testRelist(): void {
       () => server.remove('d/a22'),
     );
     pollAfterDisconnect(informer);
-    const message = 'The watch missed the deletion of d/a and d/a22. The cache, rule 8';
+    const message = 'Rule 8. Compared: the objects in the cache afterward, sorted';
     expect(describePods(informer.list()), message).toEqual(['d/a2 version 2']);
   });
 
@@ -165,7 +158,10 @@ export function testRelist(): void {
       () => server.put('d/b'),
     );
     pollAfterDisconnect(informer);
-    expect(found.sort(), 'Revisions in the cache at each call, rule 2').toEqual(['a gone', 'b 4']);
+    expect(
+      found.sort(),
+      'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of each object that it found, sorted',
+    ).toEqual(['a gone', 'b 4']);
   });
 
   it('calls only the methods that a handler has', () => {
@@ -177,7 +173,10 @@ export function testRelist(): void {
       () => server.put('d/c'),
     );
     pollAfterDisconnect(informer);
-    expect(handlerCalls.sort(), 'Another handler has no methods, rule 4').toEqual([
+    expect(
+      handlerCalls.sort(),
+      "Rule 4: A second handler has no methods. Compared: the first handler's calls for the last list, sorted",
+    ).toEqual([
       'onAdd(d/c version 4, false)',
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onUpdate(d/b version 2, d/b version 2)',
@@ -196,10 +195,10 @@ export function testRelist(): void {
     server.put('d/a');
     server.remove('d/b');
     informer.poll();
-    expect(handlerCalls, 'The new list added d/b and removed d/a. Rules 5 and 6').toEqual([
-      'onAdd(d/a version 4, false)',
-      'onDelete(d/b version 5)',
-    ]);
+    expect(
+      handlerCalls,
+      "Rules 7 and 8: The new list adds d/b to the cache and removes d/a. Compared: the handler's calls for the watch events",
+    ).toEqual(['onAdd(d/a version 4, false)', 'onDelete(d/b version 5)']);
   });
 
   it("doesn't report a deletion again on the next relist", () => {
@@ -209,8 +208,6 @@ export function testRelist(): void {
     handlerCalls.length = 0;
     changeWhileDisconnected(server, () => server.remove('d/b'));
     pollAfterDisconnect(informer);
-    expect(handlerCalls, 'Calls to the handler for the second list, rule 8').toEqual([
-      'onDelete({ key: d/b, lastKnown: d/b version 2 })',
-    ]);
+    expectRelistCalls(handlerCalls, ['onDelete({ key: d/b, lastKnown: d/b version 2 })']);
   });
 }

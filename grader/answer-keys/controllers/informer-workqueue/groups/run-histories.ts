@@ -2,7 +2,7 @@
 // trips.
 import type { KubernetesList, Pod, Stored, WatchEvent } from 'course/kit';
 import type { SharedInformer } from '#exercise/controllers/informer-workqueue';
-import { runBeside } from '#suite';
+import { attachCalls, runBeside } from '#suite';
 import { describePods } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
 import { createInformer } from './harness.ts';
@@ -25,8 +25,12 @@ type Method = 'onAdd' | 'onUpdate' | 'onDelete';
  * Runs each history on its own informer, all in one round trip. Each history starts with the
  * initial list.
  */
-export function runHistories(histories: readonly (readonly PollStep[])[]): HistoryResult[] {
+export function runHistories(
+  histories: readonly (readonly PollStep[])[],
+  describeCalls: () => string[],
+): HistoryResult[] {
   const { informer } = createInformer();
+  attachCalls(describeCalls);
   const results = runBeside(informer, runInSandbox, informer, histories);
   return results.map(({ objects, calls }) => {
     const handlerCalls: string[] = [];

@@ -20,7 +20,8 @@ export function testSharedObjects(): void {
     server.put('d/a');
     server.remove('d/a');
     informer.poll();
-    const message = 'Rules 5 and 6: the revisions of the objects that the handler kept';
+    const message =
+      'Rules 5 and 6: The handler keeps the arguments of onUpdate and onDelete, which must not change later. Compared: the resourceVersions of the objects that it kept';
     expect(handler.listRevisions(), message).toEqual(['1', '2', '3']);
   });
 }
@@ -30,19 +31,25 @@ export function testLargeRelist(): void {
   it('sends a Tombstone for each of 600 deleted objects', () => {
     const items = Array.from({ length: 600 }, (_, i) => createPod(`n${i}`, 1));
     const expired = { type: 'ERROR', object: createApiError(410).status } as const;
-    attachCalls(() => [
+    const describeCalls = () => [
       'informer.poll(), with a list of the Nodes n0 to n599, which have no namespace',
       'informer.poll(), with a new, empty list',
-    ]);
-    const [result] = runHistories([
+    ];
+    const [result] = runHistories(
       [
-        { list: { metadata: { resourceVersion: '1' }, items }, events: [] },
-        { list: { metadata: { resourceVersion: '2' }, items: [] }, events: [expired] },
+        [
+          { list: { metadata: { resourceVersion: '1' }, items }, events: [] },
+          { list: { metadata: { resourceVersion: '2' }, items: [] }, events: [expired] },
+        ],
       ],
-    ]);
+      describeCalls,
+    );
     const tombstones = result!.handlerCalls.filter((line) => line.includes('lastKnown')).sort();
-    expect(tombstones.length, 'How many Tombstones the handler received, rule 8').toBe(600);
-    expect(tombstones[0], 'The Tombstone for n0, rule 8').toBe(
+    expect(
+      tombstones.length,
+      'Rule 8. Compared: the number of Tombstones that the handler received',
+    ).toBe(600);
+    expect(tombstones[0], "Rule 8. Compared: the handler's call for n0").toBe(
       'onDelete({ key: n0, lastKnown: n0 version 1 })',
     );
   });

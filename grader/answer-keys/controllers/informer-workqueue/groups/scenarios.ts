@@ -10,6 +10,8 @@ import { attachCalls, quiet, shown } from '#suite';
 import { createApiError, FakeServer } from '../fake-server.ts';
 import { createFastQueue, createInformer, createQueue, pollAfterDisconnect } from './harness.ts';
 
+const synced = 'Compared: what each sync found in the cache, sorted';
+
 /**
  * Processes items until the queue is empty. Stops after 10, because a buggy queue could return the
  * same key forever.
@@ -34,7 +36,7 @@ function createController() {
   const found: string[] = [];
   const sync = (key: string) => {
     const pod = informer.get('d', key.slice(2));
-    found.push(`${key} ${pod ? `at ${pod.metadata.resourceVersion}` : 'is gone'}`);
+    found.push(`${key} ${pod ? `version ${pod.metadata.resourceVersion}` : 'is gone'}`);
     return undefined;
   };
   const work = () => {
@@ -48,19 +50,22 @@ function createController() {
 export function testScenarios(): void {
   it('scenario: a missed event does no harm, because sync reads the current state', () => {
     const { informer, server, work } = createController();
-    expect(work(), 'Before the first list, rule 14').toEqual([]);
+    expect(work(), `Rule 14: The first list hasn't arrived yet. ${synced}`).toEqual([]);
     informer.poll();
-    expect(work(), 'After the first list').toEqual(['d/a at 1', 'd/b at 2']);
+    expect(
+      work(),
+      `Rules 13 and 15: A worker empties the queue after the first list. ${synced}`,
+    ).toEqual(['d/a version 1', 'd/b version 2']);
     server.disconnect();
     server.put('d/b');
     server.put('d/b');
     server.remove('d/a');
     server.reconnect();
     pollAfterDisconnect(informer);
-    expect(work(), 'After the new list: one sync per object, in its current state').toEqual([
-      'd/a is gone',
-      'd/b at 4',
-    ]);
+    expect(
+      work(),
+      `Rules 13 and 15: A worker empties the queue after the new list. ${synced}`,
+    ).toEqual(['d/a is gone', 'd/b version 4']);
   });
 
   it('scenario: many events for one object lead to a single sync of its latest state', () => {
@@ -69,7 +74,10 @@ export function testScenarios(): void {
     work();
     for (let i = 0; i < 20; i++) server.put('d/a');
     informer.poll();
-    expect(work(), 'What sync found after 20 changes to d/a').toEqual(['d/a at 22']);
+    expect(
+      work(),
+      `Rules 10 and 13: A worker empties the queue after 20 changes to d/a. ${synced}`,
+    ).toEqual(['d/a version 22']);
   });
 
   it('scenario: a controller that starts late gets the keys of all 1,200 objects', () => {
@@ -80,7 +88,10 @@ export function testScenarios(): void {
     const queue = createFastQueue();
     attachCalls(() => ['informer.poll()', 'informer.addEventHandler(enqueueKeys(queue))']);
     informer.addEventHandler(enqueueKeys(queue));
-    expect(queue.length(), 'The length of its queue, rules 3 and 13').toBe(1200);
+    expect(
+      queue.length(),
+      'Rules 3 and 13: The list has 1,200 objects. Compared: queue.length() afterward',
+    ).toBe(1200);
   });
 
   it('scenario: while a server is failing, a key is retried after 5, 10 and 20 ms without blocking others', () => {
@@ -89,7 +100,7 @@ export function testScenarios(): void {
     const clock = shown(unloggedClock, 'clock', queue);
     const attempts: string[] = [];
     const sync = (key: string) => {
-      attempts.push(`${key} at ${clock.now()}`);
+      attempts.push(`${key} at ${clock.now()} ms`);
       if (key === 'd/a' && clock.now() < 30) throw createApiError(500);
       return undefined;
     };
@@ -99,12 +110,9 @@ export function testScenarios(): void {
       clock.advance(ms);
       drainQueue(queue, { sync }, []);
     }
-    expect(attempts, 'rules 15 to 17').toEqual([
-      'd/a at 0',
-      'd/b at 0',
-      'd/a at 5',
-      'd/a at 15',
-      'd/a at 50',
-    ]);
+    expect(
+      attempts,
+      'Rules 15 to 17: Syncing d/a throws until 30 ms. A worker with no informers empties the queue at 0, 5, 15, 30, 50 and 150 ms. Compared: the key and time of each sync',
+    ).toEqual(['d/a at 0 ms', 'd/b at 0 ms', 'd/a at 5 ms', 'd/a at 15 ms', 'd/a at 50 ms']);
   });
 }

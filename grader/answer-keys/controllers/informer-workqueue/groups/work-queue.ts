@@ -45,7 +45,7 @@ export function testWorkQueue(): void {
 
   it("doesn't add a waiting key again or change its position", () => {
     callQueue(queue, add('a'), add('b'), add('a'));
-    expectResults(queue, [length], [2], 'Rules 9 and 10');
+    expectResults(queue, [length], [2], 'Rules 10 and 9');
     expectResults(queue, [get, get, get], ['a', 'b', nothing], 'Rule 10');
   });
 
@@ -57,6 +57,11 @@ export function testWorkQueue(): void {
   it("doesn't hand a key to a second worker if it's added while being processed", () => {
     callQueue(queue, add('a'), get, add('a'));
     expectResults(queue, [get, length], [nothing, 0], 'Rule 11');
+  });
+
+  it("doesn't requeue a key that wasn't added while being processed", () => {
+    callQueue(queue, add('a'), get, done('a'));
+    expectResults(queue, [length, get], [0, nothing], 'Rule 12');
   });
 
   it("requeues a re-added key once when it's done", () => {
@@ -81,12 +86,23 @@ export function testWorkQueue(): void {
 
   it("doesn't let a key that a worker holds block the others", () => {
     callQueue(queue, add('a'), get, add('a'), add('a2'), add('b'));
-    expectResults(queue, [length, get, get, get], [2, 'a2', 'b', nothing], 'Rules 9 and 11');
+    expectResults(queue, [length, get, get, get], [2, 'a2', 'b', nothing], 'Rules 11 and 9');
+  });
+
+  it('ignores done for a waiting or unknown key', () => {
+    callQueue(queue, add('a'), done('a'), done('x'));
+    expectResults(queue, [length], [1], 'Rule 12');
+    expectResults(queue, [get, get], ['a', nothing], 'Rule 12');
   });
 
   it('leaves a waiting key in its place when done is called for it', () => {
     callQueue(queue, get, add('a'), add('b'), done('a'), add('a'));
-    expectResults(queue, [get, get, get], ['a', 'b', nothing], 'Rules 10 and 12');
+    expectResults(
+      queue,
+      [get, get, get],
+      ['a', 'b', nothing],
+      'Rules 12 and 10: No worker holds a when done is called for it',
+    );
   });
 
   it('leaves other keys with their workers when one key is done', () => {
@@ -95,20 +111,9 @@ export function testWorkQueue(): void {
     expectResults(queue, [done('a'), get], [nothing, 'a'], 'Rule 11');
   });
 
-  it("doesn't requeue a key that wasn't added while being processed", () => {
-    callQueue(queue, add('a'), get, done('a'));
-    expectResults(queue, [length, get], [0, nothing], 'Rule 12');
-  });
-
   it("accepts a key again after it's done", () => {
     callQueue(queue, add('a'), get, done('a'), add('a'));
-    expectResults(queue, [get, get], ['a', nothing], 'Rules 9 and 12');
-  });
-
-  it('ignores done for a waiting or unknown key', () => {
-    callQueue(queue, add('a'), done('a'), done('x'));
-    expectResults(queue, [length], [1], 'Rule 12');
-    expectResults(queue, [get, get], ['a', nothing], 'Rule 12');
+    expectResults(queue, [get, get], ['a', nothing], 'Rules 12 and 9');
   });
 
   it('ignores a second call to done', () => {
@@ -123,7 +128,7 @@ export function testWorkQueue(): void {
     expectResults(queue, [...keys.map(add), ...gets], keys, 'Rule 9');
     callQueue(queue, ...keys.map(add));
     const message =
-      'Each of 120 workers holds a key, and all of those keys are added again. Rule 11';
+      'Rule 11: Each of 120 workers holds a key, and all of those keys are added again';
     expectResults(queue, [get, length], [nothing, 0], message);
   });
 
@@ -139,7 +144,7 @@ export function testWorkQueue(): void {
     ]);
     const retained =
       retainedSize < times ? 'almost nothing' : `a map, set or array of size ${retainedSize}`;
-    expect(retained, 'What the queue retains, rule 12').toBe('almost nothing');
+    expect(retained, 'Rule 12. Compared: what the queue retains afterward').toBe('almost nothing');
     adviseOnLeakedKeys();
   });
 
