@@ -12,10 +12,10 @@ export function formatPlanCall(
   newestRevision: string,
   plan?: Plan,
 ): string {
-  const formattedPods = pods.map((pod) => formatPod(pod, newestRevision)).sort();
+  const formattedPods = pods.map((pod) => formatPod(pod, newestRevision));
   const observedRevision = status?.updateRevision ?? newestRevision;
   return [
-    `planPods(web, pods, "${newestRevision}", now)${plan ? ` -> ${JSON.stringify(plan)}` : ''}`,
+    `planPods(web, pods, "${newestRevision}", now)${plan ? ` -> ${formatValue(plan)}` : ''}`,
     `  web.spec: ${formatSpec(spec)}`,
     ...(observedRevision === newestRevision
       ? []
@@ -33,7 +33,7 @@ export function formatSpec(spec: StatefulSet['spec']): string {
     volumeClaimTemplates: ____,
     ...relevant
   } = spec!;
-  return JSON.stringify(relevant);
+  return formatValue(relevant);
 }
 
 /** Formats a Pod, for example `web-1 (old, not ready)`. */
@@ -50,7 +50,7 @@ export function formatPod({ metadata, status }: Stored<Pod>, newestRevision: str
 /** Shortens the old revision to `old`, and shows any other by name. */
 function formatRevision(revision: string | undefined): string {
   if (!revision) return 'without a revision';
-  return revision.startsWith(revisions.old) ? 'old' : `revision ${revision}`;
+  return revision === revisions.old ? 'old' : `revision ${revision}`;
 }
 
 function formatStatus(status: Pod['status']): string {
@@ -59,4 +59,12 @@ function formatStatus(status: Pod['status']): string {
   return conditions.some(({ type, status: value }) => type === 'Ready' && value === 'True')
     ? 'ready'
     : 'not ready';
+}
+
+/** Formats plain data as the brief does: `{ create: [0, 1], delete: [] }`. */
+function formatValue(value: object): string {
+  return String(JSON.stringify(value, null, 1))
+    .replace(/"(\w+)":/g, '$1:')
+    .replace(/(?<=\[)\s+|\s+(?=\])/g, '')
+    .replace(/\s+/g, ' ');
 }

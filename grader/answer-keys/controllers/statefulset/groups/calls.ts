@@ -1,68 +1,104 @@
 import type { Pod, StatefulSet, Stored } from 'course/kit';
+import { expect } from 'vitest';
 import { needOf, type Plan, planPods, revisionFor } from '#exercise/controllers/statefulset';
-import { attachCalls, callAll } from '#suite';
+import { attachCalls, batch } from '#suite';
+import { explainPlan } from '../explain-plan.ts';
 import { formatPlanCall, formatPod, formatSpec } from '../format-calls.ts';
 import { buildPods, now, type PodStates, revisions, web } from '../objects.ts';
 
 /** The spec fields that a test sets. If `replicas` is omitted, the spec doesn't have it either. */
 type SpecOverrides = Partial<NonNullable<StatefulSet['spec']>>;
 
-/**
- * Calls the learner's `planPods` for `web` and these Pods. With `late`, the status doesn't show the
- * newest revision yet. With `back` (a rollback), the newest revision is also the current one.
- */
-export function callPlanPods(
+interface PlanOptions {
+  /** With `late`, the status lacks the newest revision. With `back`, it's also the current one. */
+  readonly status?: 'late' | 'back';
+  readonly anyOrder?: boolean;
+  /** A sentence about something that the call's description doesn't show. */
+  readonly note?: string;
+}
+
+/** Checks the result of the learner's `planPods` for `web` and these Pods. */
+export function expectPlan(
   { replicas, ...overrides }: SpecOverrides,
   pods: PodStates,
-  status?: 'late' | 'back',
-): Plan {
+  expected: Plan,
+  { status, anyOrder, note = '' }: PlanOptions = {},
+): void {
   const [set, list] = [web(replicas, overrides), buildPods(pods)];
   if (status === 'late') set.status!.updateRevision = revisions.old;
   if (status === 'back') set.status!.currentRevision = revisions.new;
   let plan: Plan | undefined;
   attachCalls(() => [formatPlanCall(set, list, revisions.new, plan)]);
   plan = planPods(set, list, revisions.new, now);
-  return plan;
+  const actual = anyOrder ? sortPlan(plan) : plan;
+
+  const compared = `Compared: the result of planPods${anyOrder ? ', with its ordinals sorted' : ''}`;
+  expect(actual, `${explainPlan(set, list, plan)} ${note} ${compared}`).toEqual(expected);
 }
 
-/** Calls the learner's `needOf` for each Pod. `undefined` stands for an ordinal without a Pod. */
-export function callNeedOf(
-  overrides: SpecOverrides,
-  ...pods: readonly (Stored<Pod> | undefined)[]
-): unknown[] {
-  let needs: unknown[] = [];
-  attachCalls(() =>
-    pods.map((pod, i) => {
-      const description = pod ? formatPod(pod, revisions.new) : 'the ordinal has no Pod';
-      return `needOf(web, ${pod ? 'pod' : 'undefined'}, now)${formatResult(needs[i])}\n  ${description}`;
-    }),
+interface Case {
+  readonly args: readonly unknown[];
+  readonly expected: unknown;
+  /** The call, followed by descriptions of its arguments. */
+  readonly lines: readonly string[];
+  readonly message?: string;
+}
+
+/** Makes the calls in one round trip. A failure shows only the call that went wrong. */
+export function expectResults(fn: (...args: never[]) => unknown, cases: readonly Case[]): void {
+  const outcomes = batch(
+    fn,
+    cases.map(({ args }) => args),
   );
+  const show = (i: number) => attachCalls(() => [cases[i]!.lines.join('\n  ')]);
+  const results = outcomes.map((outcome, i) => {
+    show(i);
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
+  });
+  for (const [i, { expected, lines, message = '' }] of cases.entries()) {
+    show(i);
+    expect(results[i], `${message} Compared: the result of ${lines[0]}`).toEqual(expected);
+  }
+}
+
+/** Checks `needOf` for each Pod. `undefined` stands for an ordinal without a Pod. */
+export function expectNeeds(
+  overrides: SpecOverrides,
+  ...cases: readonly [pod: Stored<Pod> | undefined, need: string, message?: string][]
+): void {
   const set = web(3, overrides);
-  needs = callAll(pods.map((pod) => ({ on: needOf, args: [set, pod, now] })));
-  return needs;
-}
-
-/** Calls the learner's `revisionFor` for each ordinal, with `web` set to 4 replicas. */
-export function callRevisionFor(
-  overrides: SpecOverrides,
-  ...ordinals: readonly number[]
-): unknown[] {
-  const set = web(4, overrides);
-  let results: unknown[] = [];
-  attachCalls(() => [
-    ...ordinals.map(
-      (each, i) => `revisionFor(web, ${each}, "${revisions.new}")${formatResult(results[i])}`,
-    ),
-    `web.spec: ${formatSpec(set.spec)}\nweb.status.currentRevision: "${revisions.old}"`,
-  ]);
-  results = callAll(
-    ordinals.map((each) => ({ on: revisionFor, args: [set, each, revisions.new] })),
+  expectResults(
+    needOf,
+    cases.map(([pod, expected, message]) => ({
+      args: [set, pod, now],
+      expected,
+      message,
+      lines: pod
+        ? ['needOf(web, pod, now)', `pod: ${formatPod(pod, revisions.new)}`]
+        : ['needOf(web, undefined, now)'],
+    })),
   );
-  return results;
 }
 
-function formatResult(value: unknown): string {
-  return value === undefined ? '' : ` -> ${JSON.stringify(value)}`;
+/** Checks `revisionFor` for each ordinal, with `web` set to 4 replicas. */
+export function expectRevisions(
+  overrides: SpecOverrides,
+  byOrdinal: Readonly<Record<number, string>>,
+): void {
+  const set = web(4, overrides);
+  const details = [
+    `web.spec: ${formatSpec(set.spec)}`,
+    `web.status.currentRevision: "${revisions.old}"`,
+  ];
+  expectResults(
+    revisionFor,
+    Object.entries(byOrdinal).map(([ordinal, expected]) => ({
+      args: [set, Number(ordinal), revisions.new],
+      expected,
+      lines: [`revisionFor(web, ${ordinal}, "${revisions.new}")`, ...details],
+    })),
+  );
 }
 
 /** Returns a plan that creates the Pods with these ordinals. */

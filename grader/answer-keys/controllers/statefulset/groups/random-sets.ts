@@ -6,6 +6,7 @@ import { planPods } from '#exercise/controllers/statefulset';
 import { oneOf, withGaps } from '#lifelike';
 import { planPods as referencePlanPods } from '#reference/controllers/statefulset';
 import { attachCalls, callAll, copyBack } from '#suite';
+import { explainPlan } from '../explain-plan.ts';
 import { formatPlanCall, formatPod, formatSpec } from '../format-calls.ts';
 import { now, type PodState, pod, revisions, web } from '../objects.ts';
 import { sortPlan } from './calls.ts';
@@ -114,8 +115,8 @@ export function testRandomSets(): void {
     const { args } = copyBack(planPods, set, pods, revisions.new, now);
     const [setAfter, podsAfter] = args as [typeof set, typeof pods];
     attachCalls(() => [formatPlanCall(set, pods, revisions.new)]);
-    expect(setAfter.spec, 'The spec belongs to the cache').toEqual(set.spec);
-    expect(podsAfter, 'The Pods belong to the cache').toEqual(pods);
+    expect(setAfter.spec, 'Compared: web.spec after the call').toEqual(set.spec);
+    expect(podsAfter, 'Compared: the Pods after the call').toEqual(pods);
   });
 }
 
@@ -126,7 +127,10 @@ function checkPlans(cases: readonly PlanInput[]): void {
     const plan = plans[i] as ReturnType<typeof planPods>;
     const expected = sortPlan(referencePlanPods(...argsOf(input)));
     const isCorrect = JSON.stringify(sortPlan(plan)) === JSON.stringify(expected);
-    if (!isCorrect) attachCalls(() => [formatPlanCall(input.set, input.pods, revisions.new, plan)]);
-    expect(sortPlan(plan)).toEqual(expected);
+    const message = isCorrect ? '' : explainPlan(input.set, input.pods, plan);
+    expect(
+      sortPlan(plan),
+      `${message} Compared: the result of planPods, with its ordinals sorted`,
+    ).toEqual(expected);
   }
 }
