@@ -1,5 +1,7 @@
-// Wrappers that call the learner's functions and log each call, to be shown if the test fails.
+// Wrappers that call the learner's functions and describe the last call, to be shown if the test fails.
+
 import type { Pod, Stored } from 'course/kit';
+import { expect } from 'vitest';
 import {
   type DaemonNode,
   type DaemonPod,
@@ -10,39 +12,31 @@ import {
 } from '#exercise/controllers/daemonset';
 import { attachCalls, batch } from '#suite';
 import { describeDaemonPod, describeNode, describePod, nameOf } from './describe.ts';
+import { sortedNames } from './objects.ts';
 
-/** Summaries of the current test's calls. Printing entire Pods would bury the relevant details. */
-let calls: string[] = [];
+/** The end of a message for comparing the `sortedNames` of a result. */
+export const returnedNames = 'Compared: the names of the Pods returned, sorted';
 
-/** Clears the call log. Runs before each test. */
-export function clearCallLog(): void {
-  calls = [];
-}
-
-/**
- * Calls `findSurplus` on each array of Pods in a single round trip to the sandbox, and logs the
- * calls.
- */
-export function callFindSurplus(
-  lists: readonly (readonly Stored<Pod>[])[],
+/** Checks `findSurplus` for each array of Pods, in a single round trip to the sandbox. */
+export function expectSurplus(
   canStay: boolean,
-): Stored<Pod>[][] {
+  ...cases: readonly (readonly [pods: Stored<Pod>[], surplus: readonly string[], note?: string])[]
+): void {
   const outcomes = batch(
     findSurplus,
-    lists.map((pods) => [pods, canStay]),
+    cases.map(([pods]) => [pods, canStay]),
   );
-  return lists.map((pods, i) =>
-    logCall(
-      `findSurplus(${formatPodNames(pods)}, ${canStay})`,
-      pods.map(describePod),
-      formatPodNames,
-      () => {
-        const outcome = outcomes[i]!;
-        if ('error' in outcome) throw outcome.error;
-        return outcome.value as Stored<Pod>[];
-      },
-    ),
-  );
+  for (const [i, [pods, surplus, note]] of cases.entries()) {
+    const call = `findSurplus(${formatPodNames(pods)}, ${canStay})`;
+    const result = logCall(call, pods.map(describePod), formatPodNames, () => {
+      const outcome = outcomes[i]!;
+      if ('error' in outcome) throw outcome.error;
+      return outcome.value as Stored<Pod>[];
+    });
+    expect(sortedNames(result), note ? `${note}. ${returnedNames}` : returnedNames).toEqual(
+      surplus,
+    );
+  }
 }
 
 /** Calls `planPods` and logs the call. */
@@ -66,18 +60,15 @@ export function callPodsToReplace(
   );
 }
 
-/** Runs `invoke` and logs its result or error. A failing test shows the last four calls. */
+/** Runs `invoke` and logs its result or error. Printing entire Pods would bury the details. */
 function logCall<T>(
   call: string,
   details: readonly string[],
   formatResult: (value: T) => string,
   invoke: () => T,
 ): T {
-  const index = calls.length;
-  const record = (outcomeText: string) => {
-    calls[index] = [`${call} ${outcomeText}`, ...details.map((detail) => `  ${detail}`)].join('\n');
-  };
-  attachCalls(() => calls.slice(-4));
+  const record = (outcome: string) =>
+    attachCalls(() => [[`${call} ${outcome}`, ...details].join('\n  ')]);
   try {
     const value = invoke();
     record(`-> ${value === undefined ? 'undefined' : formatResult(value)}`);

@@ -1,5 +1,5 @@
 // @seed 2043389496
-import { beforeEach, describe } from 'vitest';
+import { describe } from 'vitest';
 import { testSurplusPods } from './groups/find-surplus.ts';
 import { testNodeEligibility } from './groups/node-eligibility.ts';
 import { testNodePinning } from './groups/pin-pods.ts';
@@ -8,9 +8,6 @@ import { testRandomPlans } from './groups/random-plans.ts';
 import { testRandomUpdates } from './groups/random-updates.ts';
 import { testRollingUpdates } from './groups/replace-pods.ts';
 import { testScenarios } from './groups/scenarios.ts';
-import { clearCallLog } from './logged-calls.ts';
-
-beforeEach(clearCallLog);
 
 describe('Node eligibility', testNodeEligibility);
 describe('Surplus Pods', testSurplusPods);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeNode } from '#exercise/controllers/daemonset';
+import { type DaemonNode, judgeNode } from '#exercise/controllers/daemonset';
 import { callAll, copyBack } from '#suite';
 import { node, unselectedNode } from '../objects.ts';
 
@@ -11,26 +11,31 @@ export function testNodeEligibility(): void {
   const both = { shouldRun: true, shouldContinue: true };
   const neither = { shouldRun: false, shouldContinue: false };
   const onlyStay = { shouldRun: false, shouldContinue: true };
-  const eligibilityOf = (...nodes: ReturnType<typeof node>[]) =>
-    callAll(nodes.map((each) => ({ on: judgeNode, args: [each] })));
+  const expectVerdicts = (nodes: readonly DaemonNode[], expected: readonly (typeof both)[]) => {
+    const results = callAll(nodes.map((each) => ({ on: judgeNode, args: [each] })));
+    for (const [i, { name, isChosen, taints }] of nodes.entries()) {
+      const taintRule = expected[i] === onlyStay ? 2 : 3;
+      const rule = isChosen && taints.length > 0 ? taintRule : 1;
+      expect(results[i], `Rule ${rule}. Compared: the result of judgeNode for ${name}`).toEqual(
+        expected[i],
+      );
+    }
+  };
 
   it('runs a Pod on a chosen node with no taints, but not on an unchosen one (rule 1)', () => {
-    expect(eligibilityOf(node('n1'), unselectedNode('n2')), 'n1 is chosen, n2 is not').toEqual([
-      both,
-      neither,
-    ]);
+    expectVerdicts([node('n1'), unselectedNode('n2')], [both, neither]);
   });
 
   it('keeps new Pods off a NoSchedule node, but lets an existing one stay (rule 2)', () => {
-    expect(eligibilityOf(node('n1', 'NoSchedule'))).toEqual([onlyStay]);
+    expectVerdicts([node('n1', 'NoSchedule')], [onlyStay]);
   });
 
   it('keeps new Pods off a NoExecute node, and removes an existing one (rule 3)', () => {
-    expect(eligibilityOf(node('n1', 'NoExecute'))).toEqual([neither]);
+    expectVerdicts([node('n1', 'NoExecute')], [neither]);
   });
 
   it('ignores taints with other effects (rule 3)', () => {
-    expect(eligibilityOf(node('n1', 'PreferNoSchedule'))).toEqual([both]);
+    expectVerdicts([node('n1', 'PreferNoSchedule')], [both]);
   });
 
   it('finds the relevant taint among several, in any position (rules 2 and 3)', () => {
@@ -39,7 +44,7 @@ export function testNodeEligibility(): void {
       node('n2', 'NoSchedule', 'NoExecute'),
       node('n3', 'NoExecute', 'NoSchedule'),
     ];
-    expect(eligibilityOf(...nodes)).toEqual([onlyStay, neither, neither]);
+    expectVerdicts(nodes, [onlyStay, neither, neither]);
   });
 
   it("looks only at a taint's effect, not its key (rules 2 and 3)", () => {
@@ -53,16 +58,18 @@ export function testNodeEligibility(): void {
       },
     ];
     const nodes = taints.map((taint, i) => ({ ...node(`n${i + 1}`), taints: [taint] }));
-    expect(eligibilityOf(...nodes)).toEqual([onlyStay, onlyStay, neither]);
+    expectVerdicts(nodes, [onlyStay, onlyStay, neither]);
   });
 
   it('lets no Pod stay on an unchosen node, whatever its taints (rule 1)', () => {
     const nodes = [unselectedNode('n1', 'NoSchedule'), unselectedNode('n2', 'PreferNoSchedule')];
-    expect(eligibilityOf(...nodes)).toEqual([neither, neither]);
+    expectVerdicts(nodes, [neither, neither]);
   });
 
   it("doesn't modify the node", () => {
     const input = node('n1', 'NoSchedule', 'NoExecute', 'PreferNoSchedule');
-    expect(copyBack(judgeNode, input).args).toEqual([input]);
+    expect(copyBack(judgeNode, input).args, 'Compared: the arguments after the call').toEqual([
+      input,
+    ]);
   });
 }

@@ -21,7 +21,10 @@ export function testNodePinning(): void {
   it('accepts a node name with dots (rule 11)', () => {
     const name = 'n2.eu.example';
     const { nodeAffinity } = pinToNode(undefined, name);
-    expect(nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution).toEqual({
+    expect(
+      nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution,
+      "Compared: the result's required node affinity",
+    ).toEqual({
       nodeSelectorTerms: [{ matchFields: [{ ...matchFields[0], values: [name] }] }],
     });
   });
@@ -29,18 +32,21 @@ export function testNodePinning(): void {
   it("replaces the template's terms, since any matching term is enough (rule 11)", () => {
     const terms = { nodeSelectorTerms: [hasDisk, { matchFields }] };
     const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: terms };
-    expect(pinToNode({ nodeAffinity }, 'n2')).toEqual(pinned);
+    expect(
+      pinToNode({ nodeAffinity }, 'n2'),
+      "The template's two terms must give way to the single term for n2",
+    ).toEqual(pinned);
   });
 
   it('keeps everything else in the affinity (rule 12)', () => {
     const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: preferred };
-    expect(pinToNode({ podAntiAffinity }, 'n2'), 'podAntiAffinity').toEqual({
+    expect(pinToNode({ podAntiAffinity }, 'n2')).toEqual({
       ...pinned,
       podAntiAffinity,
     });
     const podAffinity = podAntiAffinity;
-    expect(pinToNode({ podAffinity }, 'n2'), 'podAffinity').toEqual({ ...pinned, podAffinity });
-    expect(pinToNode({ nodeAffinity, podAntiAffinity }, 'n2'), 'preferred nodes').toEqual({
+    expect(pinToNode({ podAffinity }, 'n2')).toEqual({ ...pinned, podAffinity });
+    expect(pinToNode({ nodeAffinity, podAntiAffinity }, 'n2')).toEqual({
       nodeAffinity: { ...pinned.nodeAffinity, ...nodeAffinity },
       podAntiAffinity,
     });
@@ -54,6 +60,9 @@ export function testNodePinning(): void {
       },
       podAntiAffinity,
     };
-    expect(copyBack(pinToNode, affinity, 'n2').args).toEqual([affinity, 'n2']);
+    expect(
+      copyBack(pinToNode, affinity, 'n2').args,
+      'Compared: the arguments after the call',
+    ).toEqual([affinity, 'n2']);
   });
 }

@@ -2,8 +2,9 @@ import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type DaemonNode, planPods } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
+import { comparePlan, type PlanNames } from '../compare-results.ts';
 import { callPlanPods } from '../logged-calls.ts';
-import { node, pod, podsOn, sortedNames, unselectedNode } from '../objects.ts';
+import { node, pod, podsOn, unselectedNode } from '../objects.ts';
 
 /**
  * Tests `planPods`, which finds the nodes that need a DaemonSet Pod and the surplus Pods to delete.
@@ -12,19 +13,16 @@ import { node, pod, podsOn, sortedNames, unselectedNode } from '../objects.ts';
  * brief.md.
  */
 export function testPlanPods(): void {
-  /** Returns the plan with sorted names in place of Pods. */
-  const plan = (nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]) => {
-    const { missing, surplus } = callPlanPods(nodes, pods);
-    return { missing: [...missing].sort(), surplus: sortedNames(surplus) };
-  };
+  const expectPlan = (
+    nodes: readonly DaemonNode[],
+    pods: readonly Stored<Pod>[],
+    expected: PlanNames,
+  ) => comparePlan(nodes, pods, callPlanPods(nodes, pods), expected);
 
   it('lists every node that is missing a Pod (rule 8)', () => {
     const nodes = [node('n1'), node('n2'), node('n3')];
-    expect(plan(nodes, podsOn('n2', 'a'))).toEqual({ missing: ['n1', 'n3'], surplus: [] });
-    expect(plan(nodes, []), 'There are no Pods').toEqual({
-      missing: ['n1', 'n2', 'n3'],
-      surplus: [],
-    });
+    expectPlan(nodes, podsOn('n2', 'a'), { missing: ['n1', 'n3'], surplus: [] });
+    expectPlan(nodes, [], { missing: ['n1', 'n2', 'n3'], surplus: [] });
   });
 
   it("skips nodes that shouldn't run a Pod (rule 8)", () => {
@@ -34,22 +32,25 @@ export function testPlanPods(): void {
       node('n3', 'NoExecute'),
       node('n4'),
     ];
-    expect(plan(nodes, [])).toEqual({ missing: ['n4'], surplus: [] });
+    expectPlan(nodes, [], { missing: ['n4'], surplus: [] });
   });
 
   it('counts an unscheduled Pod toward its target node (rule 8)', () => {
     const waiting = pod('a', { waitsFor: 'n1', phase: 'Pending' });
-    expect(plan([node('n1'), node('n2')], [waiting])).toEqual({ missing: ['n2'], surplus: [] });
+    expectPlan([node('n1'), node('n2')], [waiting], { missing: ['n2'], surplus: [] });
   });
 
   it('waits until the old Pod is gone before replacing it (rule 8)', () => {
     const terminating = pod('a', { on: 'n1', isLeaving: true });
-    expect(plan([node('n1')], [terminating]), 'a is being deleted').toEqual({
-      missing: [],
-      surplus: [],
-    });
+    expectPlan([node('n1')], [terminating], { missing: [], surplus: [] });
     const failed = pod('b', { on: 'n1', phase: 'Failed' });
-    expect(plan([node('n1')], [failed]), 'b has failed').toEqual({ missing: [], surplus: ['b'] });
+    expectPlan([node('n1')], [failed], { missing: [], surplus: ['b'] });
+  });
+
+  it("keeps a Pod on a node where a new one wouldn't start (rule 9)", () => {
+    const nodes = [node('n1', 'NoSchedule')];
+    expectPlan(nodes, podsOn('n1', 'a'), { missing: [], surplus: [] });
+    expectPlan(nodes, podsOn('n1', 'a', 'b'), { missing: [], surplus: ['b'] });
   });
 
   it('collects the surplus Pods from every node (rule 9)', () => {
@@ -60,16 +61,18 @@ export function testPlanPods(): void {
       ...podsOn('n4', 'f', 'g'),
     ];
     const nodes = [node('n1'), node('n2'), unselectedNode('n3'), node('n4', 'NoExecute')];
-    expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['b', 'd', 'e', 'f', 'g'] });
+    expectPlan(nodes, pods, { missing: [], surplus: ['b', 'd', 'e', 'f', 'g'] });
   });
 
-  it("keeps a Pod on a node where a new one wouldn't start (rule 9)", () => {
-    const nodes = [node('n1', 'NoSchedule')];
-    expect(plan(nodes, podsOn('n1', 'a'))).toEqual({ missing: [], surplus: [] });
-    expect(plan(nodes, podsOn('n1', 'a', 'b')), 'One of two Pods stays').toEqual({
-      missing: [],
-      surplus: ['b'],
-    });
+  it('returns the Pods of a deleted node as surplus (rule 10)', () => {
+    const pods = [
+      ...podsOn('n1', 'a'),
+      ...podsOn('n9', 'b', 'c'),
+      pod('d', { waitsFor: 'n8', phase: 'Pending' }),
+      pod('e', { on: 'n9', isLeaving: true }),
+    ];
+    expectPlan([node('n1')], pods, { missing: [], surplus: ['b', 'c', 'd'] });
+    expectPlan([], podsOn('n1', 'a'), { missing: [], surplus: ['a'] });
   });
 
   it('treats unscheduled, finished and terminating Pods the same on every node (rules 8 to 10)', () => {
@@ -80,65 +83,40 @@ export function testPlanPods(): void {
       pod('leaving', { on: 'n1', isLeaving: true }),
     ];
     for (const nodes of [[node('n1')], [node('n1', 'NoSchedule')]])
-      expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['done', 'waiting'] });
+      expectPlan(nodes, pods, { missing: [], surplus: ['done', 'waiting'] });
     for (const nodes of [[unselectedNode('n1')], [node('n1', 'PreferNoSchedule', 'NoExecute')], []])
-      expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['done', 'placed', 'waiting'] });
-    expect(plan([node('n1')], pods.slice(2, 3))).toEqual({ missing: [], surplus: ['done'] });
-    expect(plan([node('n1', 'PreferNoSchedule')], [])).toEqual({ missing: ['n1'], surplus: [] });
-  });
-
-  it('returns the Pods of a deleted node as surplus (rule 10)', () => {
-    const pods = [
-      ...podsOn('n1', 'a'),
-      ...podsOn('n9', 'b', 'c'),
-      pod('d', { waitsFor: 'n8', phase: 'Pending' }),
-      pod('e', { on: 'n9', isLeaving: true }),
-    ];
-    expect(plan([node('n1')], pods), 'n8 and n9 are gone, and e is being deleted').toEqual({
-      missing: [],
-      surplus: ['b', 'c', 'd'],
-    });
-    expect(plan([], podsOn('n1', 'a')), 'There are no nodes').toEqual({
-      missing: [],
-      surplus: ['a'],
-    });
+      expectPlan(nodes, pods, { missing: [], surplus: ['done', 'placed', 'waiting'] });
+    expectPlan([node('n1')], pods.slice(2, 3), { missing: [], surplus: ['done'] });
+    expectPlan([node('n1', 'PreferNoSchedule')], [], { missing: ['n1'], surplus: [] });
   });
 
   it('accepts any node name (rules 8 to 10)', () => {
     const nodes = [node('constructor'), node('n1'), node('n10')];
-    expect(plan(nodes, podsOn('n10', 'a')), 'Only n10 has a Pod').toEqual({
-      missing: ['constructor', 'n1'],
-      surplus: [],
-    });
-    expect(
-      plan([node('n1')], podsOn('constructor', 'a')),
-      'The node named constructor is gone',
-    ).toEqual({
-      missing: ['n1'],
-      surplus: ['a'],
-    });
+    expectPlan(nodes, podsOn('n10', 'a'), { missing: ['constructor', 'n1'], surplus: [] });
+    expectPlan([node('n1')], podsOn('constructor', 'a'), { missing: ['n1'], surplus: ['a'] });
   });
 
   it('handles twelve nodes just like two (rules 8 and 9)', () => {
     const names = Array.from({ length: 12 }, (_, i) => `n${i + 1}`);
     const pods = names.slice(6).flatMap((name) => podsOn(name, `a-${name}`, `b-${name}`));
-    expect(
-      plan(
-        names.map((name) => node(name)),
-        pods,
-      ),
-      'n7 to n12 have two Pods each',
-    ).toEqual({
-      missing: names.slice(0, 6),
-      surplus: names
-        .slice(6)
-        .map((name) => `b-${name}`)
-        .sort(),
-    });
+    expectPlan(
+      names.map((name) => node(name)),
+      pods,
+      {
+        missing: names.slice(0, 6),
+        surplus: names
+          .slice(6)
+          .map((name) => `b-${name}`)
+          .sort(),
+      },
+    );
   });
 
   it("doesn't modify the input arrays", () => {
     const [nodes, pods] = [[node('n2'), node('n1')], podsOn('n1', 'b', 'a')];
-    expect(copyBack(planPods, nodes, pods).args).toEqual([nodes, pods]);
+    expect(copyBack(planPods, nodes, pods).args, 'Compared: the arguments after the call').toEqual([
+      nodes,
+      pods,
+    ]);
   });
 }

@@ -1,13 +1,14 @@
 import type { Pod, Stored } from 'course/kit';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { casesOf } from '#cases';
 import { type DaemonNode, type PodPlan, planPods } from '#exercise/controllers/daemonset';
 import { oneOf } from '#lifelike';
 import { planPods as referencePlanPods } from '#reference/controllers/daemonset';
 import { callAll } from '#suite';
+import { comparePlan, toPlanNames } from '../compare-results.ts';
 import { describeNode, describePod } from '../describe.ts';
-import { pod, sortedNames } from '../objects.ts';
+import { pod } from '../objects.ts';
 
 /** The nodes and one DaemonSet's Pods. Some Pods may be on nodes that no longer exist. */
 type Cluster = readonly [nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]];
@@ -64,11 +65,5 @@ export function testRandomPlans(): void {
 function checkPlans(cases: readonly Cluster[]): void {
   const plans = callAll(cases.map((args) => ({ on: planPods, args })));
   for (const [i, [nodes, pods]] of cases.entries())
-    expect(normalizePlan(plans[i] as PodPlan)).toEqual(
-      normalizePlan(referencePlanPods(nodes, pods)),
-    );
-}
-
-function normalizePlan({ missing, surplus }: PodPlan) {
-  return { missing: [...missing].sort(), surplus: sortedNames(surplus) };
+    comparePlan(nodes, pods, plans[i] as PodPlan, toPlanNames(referencePlanPods(nodes, pods)));
 }

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { casesOf } from '#cases';
 import { type DaemonPod, podsToReplace } from '#exercise/controllers/daemonset';
 import { oneOf } from '#lifelike';
 import { podsToReplace as referencePodsToReplace } from '#reference/controllers/daemonset';
 import { callAll } from '#suite';
+import { compareReplaced } from '../compare-results.ts';
 import { describeDaemonPod } from '../describe.ts';
 import { pod, sortedNames } from '../objects.ts';
 
@@ -52,7 +53,10 @@ function checkUpdates(cases: readonly Update[]): void {
   const results = callAll(cases.map((args) => ({ on: podsToReplace, args })));
   for (const [i, [pods, maxUnavailable]] of cases.entries()) {
     const replaced = results[i] as ReturnType<typeof podsToReplace>;
-    expect(sortedNames(replaced)).toEqual(
+    compareReplaced(
+      pods,
+      maxUnavailable,
+      replaced,
       sortedNames(referencePodsToReplace(pods, maxUnavailable)),
     );
   }
