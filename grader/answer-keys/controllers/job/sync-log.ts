@@ -34,6 +34,6 @@ export function describeWrite({ verb, key, body }: Write): string {
   if (verb === 'delete') return `deletes Pod ${name}`;
   if (verb === 'patch') return `removes the finalizer of ${name}`;
   const { succeeded = 0, failed = 0, uncountedTerminatedPods: uids } = (body as Job).status ?? {};
-  const lists = `[${uids?.succeeded ?? ''}] and [${uids?.failed ?? ''}]`;
-  return `writes the status: succeeded ${succeeded}, failed ${failed}, the lists ${lists}`;
+  const lists = `succeeded [${uids?.succeeded ?? ''}], failed [${uids?.failed ?? ''}]`;
+  return `writes the status: succeeded ${succeeded}, failed ${failed}; uids ${lists}`;
 }

@@ -7,13 +7,19 @@ type Fn<Args extends unknown[], Result> = (...args: Args) => Result;
 
 /**
  * Checks that `graded` and `reference` return the same results for random arguments. `formatCall`
- * summarizes a call for the failure message.
+ * summarizes a call for the failure message, and `explain` returns its note.
  */
 export function compareWithReference<Args extends unknown[], Result>(
   graded: Fn<Args, Result>,
   reference: Fn<Args, Result>,
   anyArgs: fc.Arbitrary<Args>,
-  { rules, formatCall }: { readonly rules: string; readonly formatCall: (...args: Args) => string },
+  {
+    explain,
+    formatCall,
+  }: {
+    readonly explain: (result: unknown, ...args: Args) => string;
+    readonly formatCall: (...args: Args) => string;
+  },
 ): void {
   const anyArgLists = casesOf(anyArgs, 40).map((argLists) => {
     const text = () => argLists.map((args) => formatCall(...args)).join('\n');
@@ -24,7 +30,7 @@ export function compareWithReference<Args extends unknown[], Result>(
     // The property's counterexample already shows the calls.
     attachCalls(() => []);
     for (const [i, args] of argLists.entries())
-      expect(results[i], rules).toEqual(reference(...args));
+      expect(results[i], explain(results[i], ...args)).toEqual(reference(...args));
   });
   fc.assert(property, { numRuns: 1 });
 }

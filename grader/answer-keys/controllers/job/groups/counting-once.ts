@@ -22,32 +22,39 @@ const noFinalizer: PodOptions = { held: false };
 export function testCountingOnce(): void {
   it('lists a finished Pod first, and counts it once its finalizer is gone', () => {
     const listed = callCountPods(counts(0, 0), [pod('a', succeeded), pod('b')]);
-    expect(listed, 'rule 11: a has succeeded, and b is active').toEqual(counts(0, 0, ['a']));
+    expect(
+      listed,
+      'Rule 11: Pod a has succeeded and still has its finalizer. Pod b is active',
+    ).toEqual(counts(0, 0, ['a']));
     expect(
       callCountPods(counts(0, 0, ['a']), [pod('a', { ...succeeded, ...noFinalizer }), pod('b')]),
-      'rule 10: a has lost its finalizer',
+      'Rule 10: Pod a is listed, and has lost its finalizer',
     ).toEqual(counts(1, 0));
   });
 
   it('counts a listed Pod that no longer exists', () => {
-    expect(callCountPods(counts(2, 1, ['a'], ['b']), []), 'rule 10: a and b are gone').toEqual(
-      counts(3, 2),
-    );
+    expect(
+      callCountPods(counts(2, 1, ['a'], ['b']), []),
+      'Rule 10: Pods a and b are listed, but no longer exist',
+    ).toEqual(counts(3, 2));
     expect(
       callCountPods(counts(2, 1, ['a', 'b'], ['c', 'd', 'e']), []),
-      'rule 10: all five are gone',
+      'Rule 10: None of the five listed Pods exists anymore',
     ).toEqual(counts(4, 4));
   });
 
   it('lists a Pod with a finalizer only once, even across repeated calls', () => {
     const pods = [pod('a', succeeded), pod('b', failed)];
-    expect(callCountPods(counts(2, 1, ['a'], ['b']), pods), 'rule 11: both are listed').toEqual(
-      counts(2, 1, ['a'], ['b']),
-    );
+    const result = callCountPods(counts(2, 1, ['a'], ['b']), pods);
+    const rule = result?.succeeded === 2 && result.failed === 1 ? 11 : 10;
+    expect(
+      result,
+      `Rule ${rule}: Both Pods are already listed, and still have their finalizer`,
+    ).toEqual(counts(2, 1, ['a'], ['b']));
     const deleted = [pod('a', { ...succeeded, deleted: true }), pod('b', { deleted: true })];
     expect(
       callCountPods(counts(2, 1, ['a'], ['b']), deleted),
-      'rule 11: both are listed and being deleted',
+      'Rules 10 and 11: Both listed Pods are being deleted, but still have their finalizer',
     ).toEqual(counts(2, 1, ['a'], ['b']));
   });
 
@@ -58,7 +65,7 @@ export function testCountingOnce(): void {
     ];
     expect(
       callCountPods(counts(1, 1), pods),
-      'rule 11: no finalizer, and not in either list',
+      'Rule 11: Neither Pod is listed or has a finalizer, so both were counted earlier',
     ).toEqual(counts(1, 1));
   });
 
@@ -67,7 +74,7 @@ export function testCountingOnce(): void {
     const pods = [pod('a', { ...foreign, ...noFinalizer }), pod('b', foreign)];
     expect(
       callCountPods(counts(0, 0, ['a']), pods),
-      "rules 10 and 11: a has only another program's finalizer, and b has both",
+      "Rules 10 and 11: Pod a has only another program's finalizer, and b has the Job's too",
     ).toEqual(counts(1, 0, ['b']));
   });
 
@@ -77,9 +84,10 @@ export function testCountingOnce(): void {
       pod('b', { ...succeeded, deleted: true }),
       pod('c', { phase: 'Pending', deleted: true }),
     ];
-    expect(callCountPods(counts(0, 0), pods), 'rule 11: all three are being deleted').toEqual(
-      counts(0, 0, ['b'], ['a', 'c']),
-    );
+    expect(
+      callCountPods(counts(0, 0), pods),
+      'Rule 11: For a Pod that is deleted before it succeeds, podOutcome returns "failed"',
+    ).toEqual(counts(0, 0, ['b'], ['a', 'c']));
   });
 
   it('appends new uids after the ones that remain', () => {
@@ -91,7 +99,7 @@ export function testCountingOnce(): void {
     ];
     expect(
       callCountPods(counts(4, 1, ['gone', 'old'], ['away']), pods),
-      'rules 10 and 11: old is listed and still held by its finalizer, but gone and away are no longer held',
+      'Rules 11 and 10: Of the listed Pods, only "old" still has its finalizer. Pods "new" and "bad" have just finished',
     ).toEqual(counts(5, 2, ['old', 'new'], ['bad']));
   });
 
@@ -99,7 +107,7 @@ export function testCountingOnce(): void {
     const pods = [pod('a', succeeded)];
     expect(
       callCountPods(counts(0, 0, [], ['a']), pods),
-      'rule 11: a was listed as failed, but now reports success',
+      'Rule 11: Pod a was listed as failed, but now reports success',
     ).toEqual(counts(0, 0, [], ['a']));
   });
 
@@ -107,7 +115,7 @@ export function testCountingOnce(): void {
     const pods = [pod('a', { ...succeeded, ...noFinalizer })];
     expect(
       callCountPods(counts(0, 0, [], ['a']), pods),
-      'rule 10: a was listed as failed, but now reports success',
+      'Rule 10: Pod a was listed as failed, but now reports success',
     ).toEqual(counts(0, 1));
   });
 
@@ -116,12 +124,14 @@ export function testCountingOnce(): void {
     for (const phase of ['Running', 'Failed']) {
       const createPods = (options: PodOptions) =>
         ['a', 'b'].map((uid) => pod(uid, { phase, ...options }));
-      expect(callCountPods(before, createPods({})), 'rule 11: both have their finalizer').toEqual(
-        before,
-      );
-      expect(callCountPods(before, createPods(noFinalizer)), 'rule 10: both have lost it').toEqual(
-        counts(1, 1),
-      );
+      expect(
+        callCountPods(before, createPods({})),
+        'Rules 10 and 11: Both listed Pods still have their finalizer',
+      ).toEqual(before);
+      expect(
+        callCountPods(before, createPods(noFinalizer)),
+        'Rule 10: Both listed Pods have lost their finalizer',
+      ).toEqual(counts(1, 1));
     }
   });
 
@@ -131,7 +141,7 @@ export function testCountingOnce(): void {
       pod('b', { ...noFinalizer, deleted: true }),
       pod('c', { ...failed, ...noFinalizer, foreign: true }),
     ];
-    expect(callCountPods(counts(0, 0), pods), 'rule 11').toEqual(counts(0, 0));
+    expect(callCountPods(counts(0, 0), pods), 'Rule 11').toEqual(counts(0, 0));
   });
 
   it('keeps the remaining uids in order in both lists', () => {
@@ -142,13 +152,13 @@ export function testCountingOnce(): void {
     ];
     expect(
       callCountPods(counts(0, 0, ['b', 'x', 'y', 'a'], ['e', 'z', 'd']), pods),
-      'rules 10 and 11',
+      'Rules 10 and 11',
     ).toEqual(counts(2, 1, ['b', 'a'], ['e', 'd', 'c']));
   });
 
   it('accepts any string as a uid', () => {
     const pods = [pod('__proto__', succeeded)];
-    expect(callCountPods(counts(0, 0, ['constructor']), pods), 'rules 10 and 11').toEqual(
+    expect(callCountPods(counts(0, 0, ['constructor']), pods), 'Rules 10 and 11').toEqual(
       counts(1, 0, ['__proto__']),
     );
   });
@@ -157,7 +167,7 @@ export function testCountingOnce(): void {
     const pods = [pod('u1', succeeded), pod('u10', succeeded)];
     expect(
       callCountPods(counts(0, 0, ['u10']), pods),
-      'rule 11: u10 is listed, but u1 is not',
+      "Rule 11: Pod u10 is already listed, but u1 isn't",
     ).toEqual(counts(0, 0, ['u10', 'u1']));
   });
 
@@ -166,13 +176,13 @@ export function testCountingOnce(): void {
     const pods = [pod('d', succeeded), pod('b', failed), pod('a', succeeded)];
     attachCalls(() => ['countPods(counts, pods)']);
     const { args } = copyBack(countPods, before, pods);
-    expect(args[0], 'rule 12: `counts` after the call').toEqual(before);
-    expect(args[1], 'rule 12: `pods` after the call').toEqual(pods);
+    expect(args[0], 'Rule 12. Compared: counts after the call').toEqual(before);
+    expect(args[1], 'Rule 12. Compared: pods after the call').toEqual(pods);
   });
 
   it('handles random Pods', () => {
     compareWithReference(countPods, reference.countPods, anyCountArgs, {
-      rules: 'rules 10 and 11',
+      explain: () => 'Rules 10 and 11',
       formatCall: describeCall,
     });
   });
@@ -186,9 +196,12 @@ function callCountPods(before: PodCounts, pods: readonly Stored<Pod>[]): PodCoun
 
 function describeCall(before: PodCounts, pods: readonly Stored<Pod>[]): string {
   const { succeeded, failed } = before.uncountedTerminatedPods;
-  const lists = `uncountedTerminatedPods: { succeeded: [${succeeded}], failed: [${failed}] }`;
-  const call = `countPods({ succeeded: ${before.succeeded}, failed: ${before.failed}, ${lists} }, pods)`;
-  return [call, ...pods.map(describePod)].join('\n  ');
+  return [
+    'countPods(counts, pods)',
+    `counts: succeeded ${before.succeeded}, failed ${before.failed}`,
+    `uids listed: succeeded [${succeeded.join(', ')}], failed [${failed.join(', ')}]`,
+    ...(pods.length > 0 ? pods.map(describePod) : ['pods: none']),
+  ].join('\n  ');
 }
 
 function describePod(pod: Pod): string {

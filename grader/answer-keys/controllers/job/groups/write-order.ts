@@ -4,6 +4,9 @@ import { JobController } from '#exercise/controllers/job';
 import { createJob, pod, startMs } from '../objects.ts';
 import { World } from '../world.ts';
 
+const held = 'Compared: the Pods that still have a finalizer';
+const listed = "Compared: uncountedTerminatedPods in the Job's stored status";
+const active = 'Compared: the number of active Pods';
 const serverError = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
 const conflict = new ApiError({ code: 409, reason: 'Conflict', message: 'not the latest' });
 
@@ -22,48 +25,57 @@ export function testWriteOrder(): void {
   it('writes the uid to the status before removing the finalizer', () => {
     const world = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
     world.sync();
-    expect(world.takeWrites(), 'rule 13: a has succeeded. The writes').toEqual([
-      'writes the status',
-      'removes the finalizer of a',
-    ]);
-    expect(world.status.uncountedTerminatedPods, 'The status').toEqual({ succeeded: ['a'] });
-    expect(world.podsWithFinalizer, 'Pods with a finalizer').toEqual(['b']);
+    expect(
+      world.takeWrites(),
+      "Rule 13: Pod a has succeeded, and b is active. Compared: the sync's writes, in order",
+    ).toEqual(['writes the status', 'removes the finalizer of a']);
+    expect(world.status.uncountedTerminatedPods, `Rule 13: Pod a has succeeded. ${listed}`).toEqual(
+      { succeeded: ['a'] },
+    );
+    expect(
+      world.podsWithFinalizer,
+      `Rule 13: Pod a has succeeded, and b is active. ${held}`,
+    ).toEqual(['b']);
   });
 
   it('writes the status even if no Pod has finished', () => {
     const world = createWorld(createJob({ completions: 1, activeDeadlineSeconds: 60 }));
     world.runFor(1);
     const message =
-      'rule 13: the status records when the Job started, which determines its deadline';
+      "Rule 13: The Job has just started, and no Pod has finished. Compared: the Job's stored status";
     expect(world.status, message).toMatchObject({ startTime: formatTime(startMs), active: 1 });
     world.runFor(59);
-    expect(world.conditions, 'A minute later, with activeDeadlineSeconds 60').toContain(
-      'FailureTarget: DeadlineExceeded',
-    );
+    expect(
+      world.conditions,
+      "Rule 13: The Job's deadline of 60 s has passed. Compared: the conditions in its stored status",
+    ).toContain('FailureTarget: DeadlineExceeded');
   });
 
   it('also lists the Pods of a suspended Job', () => {
     const suspended = createJob({ completions: 5, suspend: true });
     const world = createWorld(suspended, [pod('a', { phase: 'Succeeded' })]);
     world.sync();
-    expect(world.status.uncountedTerminatedPods, 'rule 13: a has succeeded. The status').toEqual({
+    expect(
+      world.status.uncountedTerminatedPods,
+      `Rule 13: The Job is suspended, and Pod a has succeeded. ${listed}`,
+    ).toEqual({
       succeeded: ['a'],
     });
     world.sync();
-    expect(world.status.succeeded, 'The count one sync later').toBe(1);
+    expect(
+      world.status.succeeded,
+      'Rule 13: The Job is suspended, and Pod a has succeeded. Compared: status.succeeded after two syncs',
+    ).toBe(1);
   });
 
   it('removes no finalizers if the status write is rejected', () => {
     for (const error of [conflict, serverError]) {
       const world = createWorld(fiveCompletions, [pod('a', { phase: 'Failed' }), pod('b')]);
       world.cluster.fail({ verb: 'updateStatus', resource: 'jobs', nth: 1, error });
-      expect(
-        world.sync(),
-        `rule 14: the apiserver responds with ${error.code}. The result of sync`,
-      ).toBe(error.code);
+      expectSyncToThrow(world, error, 'the status write');
       expect(
         world.podsWithFinalizer,
-        'rule 14: a is not listed yet. Pods with a finalizer',
+        `Rules 14 and 13: The status write that lists Pod a is rejected. ${held}`,
       ).toEqual(['a', 'b']);
     }
   });
@@ -75,7 +87,7 @@ export function testWriteOrder(): void {
     world.sync();
     expect(
       world.podsWithFinalizer,
-      'rule 13: another controller listed a and b, then stopped. Pods with a finalizer',
+      `Rule 13: An earlier controller listed a as succeeded and b as failed. Pod c is active. ${held}`,
     ).toEqual(['c']);
   });
 
@@ -90,7 +102,7 @@ export function testWriteOrder(): void {
     world.sync();
     expect(
       world.podsWithFinalizer,
-      'rule 13: a10 to a21 have succeeded. Pods with a finalizer',
+      `Rule 13: Pods a10 to a21 have succeeded, while a1 and a101 are active. ${held}`,
     ).toEqual(['a1', 'a101']);
   });
 
@@ -100,7 +112,7 @@ export function testWriteOrder(): void {
     world.sync();
     expect(
       world.takeWrites(),
-      'rule 13: a was counted long ago, and b is active. The writes',
+      "Rule 13: Pod a was counted long ago, and b is active. Compared: the sync's writes",
     ).toEqual(['writes the status']);
   });
 
@@ -108,14 +120,12 @@ export function testWriteOrder(): void {
     for (const error of [conflict, serverError]) {
       const world = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
       world.cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error });
-      expect(world.sync(), 'rule 14: removing the finalizer from a fails. The result of sync').toBe(
-        error.code,
-      );
+      expectSyncToThrow(world, error, 'the removal of the finalizer');
       world.sync();
       world.sync();
       expect(
         { withFinalizer: world.podsWithFinalizer, succeeded: world.status.succeeded },
-        'Pods with a finalizer and the count, two syncs later',
+        'Rule 13: The first attempt to remove the finalizer of a is rejected. Compared: the finalizers and status.succeeded, two syncs later',
       ).toEqual({ withFinalizer: ['b'], succeeded: 1 });
     }
   });
@@ -123,14 +133,23 @@ export function testWriteOrder(): void {
   it('runs a Job to completion', () => {
     const world = createWorld(createJob({ completions: 3, parallelism: 2 }));
     world.runFor(1);
-    expect(world.active, 'At the start').toHaveLength(2);
+    expect(
+      world.active.length,
+      `The Job starts with completions 3 and parallelism 2. ${active}`,
+    ).toBe(2);
     for (const remaining of [2, 1, 0]) {
       world.finishPod(world.active[0]!, 'Succeeded');
       world.runFor(1);
-      expect(world.active, `After ${3 - remaining} of 3 have succeeded`).toHaveLength(remaining);
+      expect(
+        world.active.length,
+        `The Job has ${3 - remaining} of its 3 completions, and parallelism 2. ${active}`,
+      ).toBe(remaining);
     }
-    expect(world.status).toMatchObject({ succeeded: 3, active: 0 });
-    expect(world.conditions).toEqual([
+    expect(
+      world.status,
+      'Compared: the stored status after all 3 Pods have succeeded',
+    ).toMatchObject({ succeeded: 3, active: 0 });
+    expect(world.conditions, 'Compared: the conditions after all 3 Pods have succeeded').toEqual([
       'SuccessCriteriaMet: CompletionsReached',
       'Complete: CompletionsReached',
     ]);
@@ -141,13 +160,22 @@ export function testWriteOrder(): void {
     world.runFor(1);
     world.finishPod(world.active[0]!, 'Failed');
     world.runFor(9);
-    expect(world.active, '9 s after the first failure').toEqual([]);
+    expect(
+      world.active.length,
+      `The first Pod failed 9 s ago, and the back-off is 10 s. ${active}`,
+    ).toBe(0);
     world.runFor(1);
-    expect(world.active, '10 s after the first failure').toHaveLength(1);
+    expect(
+      world.active.length,
+      `The first Pod failed 10 s ago, so the back-off is over. ${active}`,
+    ).toBe(1);
     world.finishPod(world.active[0]!, 'Failed');
     world.runFor(60);
-    expect(world.active, 'A minute after the second failure, with backoffLimit 1').toEqual([]);
-    expect({ failed: world.status.failed, lastCondition: world.conditions.at(-1) }).toEqual({
+    expect(world.active.length, `Two Pods have failed, and backoffLimit is 1. ${active}`).toBe(0);
+    expect(
+      { failed: world.status.failed, lastCondition: world.conditions.at(-1) },
+      'Compared: the stored status after 2 failures, with backoffLimit 1',
+    ).toEqual({
       failed: 2,
       lastCondition: 'Failed: BackoffLimitExceeded',
     });
@@ -163,7 +191,7 @@ export function testWriteOrder(): void {
       world.runFor(1);
       expect(
         { pods: world.pods.length, succeeded: world.status.succeeded },
-        `Remaining Pods and the count after ${done}`,
+        `Rule 13: Pod ${done} of 4 succeeds, and is deleted at once. Compared: the number of Pods left, and status.succeeded`,
       ).toEqual({ pods: done < 4 ? 1 : 0, succeeded: done });
     }
   });
@@ -192,8 +220,16 @@ export function testWriteOrder(): void {
               pods: world.pods.length,
               lastCondition: world.conditions.at(-1),
             },
-            `3 Pods succeed. The controller stops ${when}, and another one takes over`,
+            `Three Pods succeed. The controller crashes ${when}, and another takes over. Compared: the Job's status and number of Pods, 30 s later`,
           ).toEqual({ succeeded: 3, pods: 3, lastCondition: 'Complete: CompletionsReached' });
         }
   });
+}
+
+function expectSyncToThrow(world: World, { code }: ApiError, write: string): void {
+  const thrown = world.sync();
+  expect(
+    thrown === undefined ? 'no error' : `an ApiError ${thrown}`,
+    `Rule 14: The apiserver rejects ${write} with ${code}. Compared: what sync threw`,
+  ).toBe(`an ApiError ${code}`);
 }
