@@ -17,7 +17,8 @@ export function describeReplicaSet({ metadata, spec, status = {} as never }: Rep
   const ready = readyReplicas === availableReplicas ? '' : `, ${readyReplicas} ready`;
   const size = spec?.replicas ?? 'unset';
   const statusReplicas = replicas === size ? '' : `, status.replicas ${replicas}`;
-  return `${metadata?.name ?? 'no name'}: size ${size}, ${availableReplicas} available${ready}${statusReplicas}`;
+  const deletion = metadata?.deletionTimestamp ? ', being deleted' : '';
+  return `${metadata?.name ?? 'no name'}: size ${size}, ${availableReplicas} available${ready}${statusReplicas}${deletion}`;
 }
 
 /** Formats a call, followed by an indented line for each object passed to it. */

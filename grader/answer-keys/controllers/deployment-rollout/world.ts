@@ -63,7 +63,7 @@ export class World {
   readonly queue = this.cluster.queue();
   readonly #controller: Controller;
   readonly #showRevisions: boolean;
-  /** A description of each sync, shown if the test fails. */
+  /** A description of each sync. A failure shows the last one. */
   readonly #syncLog: string[] = [];
 
   constructor(
@@ -96,7 +96,7 @@ export class World {
       replicaSets: informer('replicasets'),
       pods: informer('pods'),
     });
-    attachCalls(() => this.#syncLog);
+    attachCalls(() => this.#syncLog.slice(-1));
   }
 
   /** Brings the informer caches up to date, then runs one sync. */
@@ -113,7 +113,7 @@ export class World {
     try {
       return this.#controller.sync(key);
     } finally {
-      const steps = describeSteps(writes.slice(length)).map((step) => `your code wrote: ${step}`);
+      const steps = describeSteps(writes.slice(length)).map((step) => `the sync wrote: ${step}`);
       this.#syncLog.push(describeCall(`sync('${key}')`, [...objects, ...steps]));
     }
   }

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { expect } from 'vitest';
 import { namesLike, namespaces, oneOf } from '#lifelike';
 import { createDeployment, createReplicaSet, createTemplate } from '../objects.ts';
 import { ownedByDeployment, podOwnedBy, World } from '../world.ts';
@@ -32,30 +33,21 @@ const anyRecreateCase: fc.Arbitrary<RecreateCase> = fc.record({
 /** Generates a sequence of cases for a single controller to handle. */
 export const anyRecreateCases = fc.array(anyRecreateCase, { minLength: 1, maxLength: 3 });
 
-/** Returns what the controller should do in this case. */
-export function expectedAction({ olds, last }: RecreateCase): string {
-  return last.of < olds ? 'waits' : 'creates the new one';
-}
-
-/** Runs the cases in order on one controller and returns what it did in each. */
-export function runRecreateCases(cases: readonly RecreateCase[]): string[] {
+/** Runs the cases in order on one controller, and checks whether it waits in each. */
+export function expectRecreateCases(cases: readonly RecreateCase[]): void {
   const world = new World({});
-  return cases.map((recreateCase, caseIndex) => {
+  const describe = (waits: boolean) => (waits ? 'waits' : 'creates the new ReplicaSet');
+  for (const [caseIndex, recreateCase] of cases.entries()) {
     addObjects(world, recreateCase, caseIndex);
-    const steps = world.step(`${recreateCase.namespace}/${recreateCase.name}`);
-    return steps.length === 0 ? 'waits' : 'creates the new one';
-  });
-}
-
-/**
- * Describes a case: `dev/web has 2 old ReplicaSets; 12 Pods have finished; a Pod of web-v1 is
- * Pending`.
- */
-export function describeRecreateCase({ namespace, name, olds, ended, last }: RecreateCase): string {
-  const sets = olds === 1 ? '1 old ReplicaSet' : `${olds} old ReplicaSets`;
-  const owner = last.of < olds ? `${name}-v${last.of}` : 'another ReplicaSet';
-  const pods = ended === 0 ? '' : `; ${ended} Pods have finished`;
-  return `${namespace}/${name} has ${sets}${pods}; a Pod of ${owner} is ${last.phase}`;
+    const { namespace, name, olds, ended, last } = recreateCase;
+    const steps = world.step(`${namespace}/${name}`);
+    const earlier = caseIndex > 0 ? ' The controller has synced another Deployment before.' : '';
+    const owner = last.of < olds ? 'one of its old ReplicaSets' : 'an unrelated ReplicaSet';
+    const message = `Rule 15: Deployment ${name} is in the namespace ${namespace}, and ${ended} of its Pods have finished. A Pod of ${owner} is ${last.phase}.${earlier}`;
+    expect(describe(steps.length === 0), `${message} Compared: what the sync does`).toBe(
+      describe(last.of < olds),
+    );
+  }
 }
 
 function addObjects({ cluster }: World, recreateCase: RecreateCase, caseIndex: number): void {

@@ -1,5 +1,6 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
 import fc from 'fast-check';
+import { casesOf } from '#cases';
 import { createDeployment, createReplicaSet } from '../objects.ts';
 import { type ModelReplicaSet, type RollingUpdate, totalSize } from './model.ts';
 
@@ -67,6 +68,11 @@ export const anySnapshot: fc.Arbitrary<Snapshot> = fc
     return { rolling: { replicas, surge, unavailable }, young: young!, olds };
   });
 
+/** Generates a batch of snapshots, which a failure prints as short descriptions. */
+export const anySnapshots = casesOf(anySnapshot, 60).map((cases) =>
+  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(describeSnapshot).join('\n') }),
+);
+
 /** Builds the snapshot's Deployment, with a misleading status that must not affect the result. */
 export function deploymentOf({ rolling }: Snapshot): Deployment {
   const replicas = rolling.replicas + 2;
@@ -83,12 +89,9 @@ export function replicaSetsOf({ young, olds }: Snapshot): readonly [ReplicaSet, 
   return [build(young), olds.map(build)];
 }
 
-/**
- * Describes a snapshot: `6 desired, maxSurge 25%, maxUnavailable 1; young: size 2, 1 available,
- * created at second 3; ...`
- */
+/** Describes a snapshot, with a line for the Deployment and for each ReplicaSet. */
 export function describeSnapshot({ rolling, young, olds }: Snapshot): string {
-  return [describeRollingUpdate(rolling), ...[young, ...olds].map(describeCounts)].join('; ');
+  return [describeRollingUpdate(rolling), ...[young, ...olds].map(describeCounts)].join('\n');
 }
 
 function describeCounts({ name, size, available, at, running, ready }: ReplicaSetCounts): string {

@@ -20,7 +20,10 @@ function expectFencePosts(
     attachCalls(() => [describeCall('fencePosts(web)', [line])]);
     const outcome = outcomes[i]!;
     if ('error' in outcome) throw outcome.error;
-    expect(outcome.value, rule).toEqual({ maxSurge, maxUnavailable });
+    expect(outcome.value, `${rule}. Compared: the result of fencePosts`).toEqual({
+      maxSurge,
+      maxUnavailable,
+    });
   }
 }
 
@@ -43,7 +46,7 @@ export function testFencePosts(): void {
 
     it("doesn't turn a floating-point error into an extra Pod", () => {
       expectFencePosts(
-        'Rule 1: multiply before you divide',
+        'Rule 1: Both percentages come to a whole number of Pods, so nothing should be rounded',
         [{ replicas: 100, surge: '7%', unavailable: '29%' }, 7, 29],
         [{ replicas: 100, surge: '14%', unavailable: '57%' }, 14, 57],
       );
@@ -60,7 +63,11 @@ export function testFencePosts(): void {
     });
 
     it('defaults replicas to 1', () => {
-      expectFencePosts('Rule 1: 25 % of 1', [{}, 1, 0]);
+      expectFencePosts('Rule 1: The desired count defaults to 1, and 25% of that is 0.25', [
+        {},
+        1,
+        0,
+      ]);
     });
 
     it('allows one unavailable Pod if both limits are 0, so that the rollout can start', () => {
@@ -95,17 +102,24 @@ export function testFencePosts(): void {
       const results = callAll(
         [4, 8].map((replicas) => ({ on: fencePosts, args: scaleTo(replicas) })),
       );
-      expect(results, 'Rule 1: 25% of 4, then of 8').toEqual([
-        { maxSurge: 1, maxUnavailable: 1 },
-        { maxSurge: 2, maxUnavailable: 2 },
-      ]);
+      expect(results[0], 'Rule 1: Both limits default to 25%, and 4 Pods are desired').toEqual({
+        maxSurge: 1,
+        maxUnavailable: 1,
+      });
+      expect(results[1], 'Rule 1: The same Deployment is scaled from 4 Pods to 8').toEqual({
+        maxSurge: 2,
+        maxUnavailable: 2,
+      });
     });
 
     it('returns 0 for both limits with Recreate', () => {
       expectFencePosts('Rule 3', [{ replicas: 10, recreate: true }, 0, 0]);
       const changed = createDeployment({ replicas: 10, surge: 3, unavailable: 2 });
       changed.spec!.strategy!.type = 'Recreate';
-      expect(fencePosts(changed), 'Rule 3: the strategy used to be RollingUpdate').toEqual({
+      expect(
+        fencePosts(changed),
+        'Rule 3: The strategy is Recreate, although rollingUpdate is still set',
+      ).toEqual({
         maxSurge: 0,
         maxUnavailable: 0,
       });

@@ -2,14 +2,10 @@ import { ApiError } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
-import {
-  anyRecreateCases,
-  describeRecreateCase,
-  expectedAction,
-  runRecreateCases,
-} from '../arbitraries/recreate-cases.ts';
+import { anyRecreateCases, expectRecreateCases } from '../arbitraries/recreate-cases.ts';
 import { createReplicaSet, type DeploymentOptions, progressing, timestampAt } from '../objects.ts';
-import { describeOutcome, imageOf, ownerReferenceTo, podOwnedBy, World } from '../world.ts';
+import { imageOf, ownerReferenceTo, podOwnedBy, World } from '../world.ts';
+import { expectSizes, expectStep, expectSyncToThrow, writes } from './expect-step.ts';
 
 const threeReplicas: DeploymentOptions = { replicas: 3, recreate: true };
 const scaleAnnotations = { desired: 3, max: 3 };
@@ -43,13 +39,24 @@ export function testRecreate(): void {
         oldSet(2),
         createReplicaSet('older', 1, scaleAnnotations),
       ]);
-      expect(world.step().sort(), 'Rule 13').toEqual(['old gets size 0', 'older gets size 0']);
+      expect(world.step().sort(), `Rule 13. ${writes}, sorted`).toEqual([
+        'old gets size 0',
+        'older gets size 0',
+      ]);
     });
 
     it('stops after scaling, even if there are no Pods to wait for', () => {
       const world = new World(threeReplicas, [oldSet(2, { running: 0, available: 0 })]);
-      expect(world.step(), 'Rule 13: nothing else in this sync').toEqual(['old gets size 0']);
-      expect(world.step(), 'Rule 13: the next sync continues').toEqual(created);
+      expectStep(
+        world,
+        ['old gets size 0'],
+        'Rule 13: A size changes, so #endOldPods must return true',
+      );
+      expectStep(
+        world,
+        created,
+        'Rules 13 to 15: No size changes and no Pod is left, so #endOldPods must return false',
+      );
     });
 
     it("waits while an old ReplicaSet's status still counts Pods", () => {
@@ -57,9 +64,17 @@ export function testRecreate(): void {
         oldSet(0, { running: 1 }),
         createReplicaSet('older', 0, scaleAnnotations),
       ]);
-      expect(world.step(), 'Rule 14').toEqual([]);
+      expectStep(
+        world,
+        [],
+        'Rule 14: The status of `old` still counts a Pod, so #endOldPods must return true',
+      );
       world.updateReplicaSetStatuses();
-      expect(world.step(), 'Rule 14: no Pods are left').toEqual(created);
+      expectStep(
+        world,
+        created,
+        'Rule 14: No status counts a Pod anymore, so #endOldPods must return false',
+      );
     });
 
     it('checks the status of every old ReplicaSet', () => {
@@ -67,7 +82,7 @@ export function testRecreate(): void {
         oldSet(0),
         createReplicaSet('older', 0, { ...scaleAnnotations, running: 1 }),
       ]);
-      expect(world.step(), 'Rule 14: `older` has a status.replicas of 1').toEqual([]);
+      expectStep(world, [], 'Rule 14: ReplicaSet `older` has a status.replicas of 1');
     });
 
     it('waits for the Pods of every old ReplicaSet', () => {
@@ -76,7 +91,7 @@ export function testRecreate(): void {
         createReplicaSet('older', 0, scaleAnnotations),
       ]);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'older', 'Running'));
-      expect(world.step(), 'Rule 15: a Pod of `older` is still running').toEqual([]);
+      expectStep(world, [], 'Rule 15: A Pod of `older` is still running');
     });
 
     it('waits for the twelfth old ReplicaSet too', () => {
@@ -85,10 +100,10 @@ export function testRecreate(): void {
       );
       const world = new World(threeReplicas, olds);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'old-11', 'Running'));
-      expect(world.step(), 'Rule 15: a Pod of `old-11` is still running').toEqual([]);
+      expectStep(world, [], 'Rule 15: A Pod of `old-11` is still running');
       const stillRunning = createReplicaSet('old-11', 0, { ...scaleAnnotations, running: 1 });
       const other = new World(threeReplicas, [...olds.slice(0, 11), stillRunning]);
-      expect(other.step(), 'Rule 14: `old-11` has a status.replicas of 1').toEqual([]);
+      expectStep(other, [], 'Rule 14: ReplicaSet `old-11` has a status.replicas of 1');
     });
 
     it('waits for terminating Pods', () => {
@@ -100,9 +115,13 @@ export function testRecreate(): void {
       const { metadata, ...rest } = podOwnedBy('leaving', 'old', 'Running');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
       server.place('pods', { ...rest, metadata: { ...metadata, deletionTimestamp } });
-      expect(world.step(), 'Rule 15: the Pod is still running').toEqual([]);
+      expectStep(world, [], 'Rule 15: The Pod is being deleted, but is still running');
       server.delete('pods', 'default', 'leaving', { gracePeriodSeconds: 0 });
-      expect(world.step(), 'Rule 15: the Pod is gone').toEqual(created);
+      expectStep(
+        world,
+        created,
+        'Rule 15: The last old Pod is gone, so #endOldPods must return false',
+      );
     });
 
     it('waits however long a Pod takes to terminate', () => {
@@ -114,21 +133,25 @@ export function testRecreate(): void {
         status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] },
       });
       const message =
-        "Rule 15: the Pod isn't ready, and all deadlines have passed, but it's still running";
-      expect(world.step(), message).toEqual([]);
+        "Rule 15: The Pod isn't ready, and all deadlines have passed, but it's still running";
+      expectStep(world, [], message);
     });
 
     it('waits even if the new ReplicaSet already exists, as after a rollback', () => {
       const world = new World(threeReplicas, [oldSet(0), newSet(0)]);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'old', 'Running'));
-      expect(world.step(), 'Rule 15: a Pod of `old` is still running').toEqual([]);
+      expectStep(world, [], 'Rule 15: A Pod of `old` is still running');
     });
 
     it("doesn't wait for finished Pods", () => {
       const world = new World(threeReplicas, [oldSet(0)]);
       for (const phase of ['Failed', 'Succeeded'])
         world.cluster.server.place('pods', podOwnedBy(phase.toLowerCase(), 'old', phase));
-      expect(world.step(), 'Rule 15').toEqual(created);
+      expectStep(
+        world,
+        created,
+        'Rule 15: Every old Pod has finished, so #endOldPods must return false',
+      );
     });
 
     it("doesn't wait for a finished Pod that is being deleted", () => {
@@ -136,14 +159,18 @@ export function testRecreate(): void {
       const { metadata, ...rest } = podOwnedBy('ended', 'old', 'Failed');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
       world.cluster.server.place('pods', { ...rest, metadata: { ...metadata, deletionTimestamp } });
-      expect(world.step(), 'Rule 15').toEqual(created);
+      expectStep(
+        world,
+        created,
+        'Rule 15: Every old Pod has finished, so #endOldPods must return false',
+      );
     });
 
     it('waits for a Pod in any other phase, or with no phase', () => {
       for (const phase of ['Running', 'Pending', 'Unknown', undefined]) {
         const world = new World(threeReplicas, [oldSet(0)]);
         world.cluster.server.place('pods', podOwnedBy('a', 'old', phase));
-        expect(world.step(), `Rule 15: ${phase ?? 'no phase'}`).toEqual([]);
+        expectStep(world, [], "Rule 15: Pod a hasn't finished, so #endOldPods must return true");
       }
     });
 
@@ -156,7 +183,11 @@ export function testRecreate(): void {
       const sameName = podOwnedBy('of-an-earlier-old', 'old', 'Running');
       sameName.metadata!.ownerReferences![0]!.uid = 'uid-of-an-earlier-one';
       server.place('pods', sameName);
-      expect(world.step(), 'Rule 15, then rule 9').toEqual(['young gets size 3']);
+      expectStep(
+        world,
+        ['young gets size 3'],
+        "Rule 15: No Pod's controller has the uid of `old`, though one has its name, so #endOldPods must return false",
+      );
     });
 
     it("considers only the controller among a Pod's owners", () => {
@@ -165,12 +196,12 @@ export function testRecreate(): void {
       const other = podOwnedBy('other', 'other', 'Running');
       other.metadata!.ownerReferences!.unshift(ownerReferenceTo('old'));
       server.place('pods', other);
-      expect(world.step(), 'Rule 15: `old` owns the Pod, but does not control it').toEqual(created);
+      expectStep(world, created, 'Rule 15: ReplicaSet `old` owns the Pod, but does not control it');
       const second = new World(threeReplicas, [oldSet(0)]);
       const ownedPod = podOwnedBy('own', 'old', 'Running');
       ownedPod.metadata!.ownerReferences!.unshift(ownerReferenceTo('other'));
       second.cluster.server.place('pods', ownedPod);
-      expect(second.step(), 'Rule 15: `old` controls the Pod').toEqual([]);
+      expectStep(second, [], "Rule 15: The Pod's controller, `old`, is the second of its owners");
     });
 
     it('lets client errors propagate', () => {
@@ -178,47 +209,39 @@ export function testRecreate(): void {
         const world = new World(threeReplicas, [oldSet(2)]);
         const error = new ApiError({ code, reason, message: 'not today' });
         world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
-        const outcome = describeOutcome(() => world.sync());
-        expect(outcome, 'Rule 12').toBe(`${code} ${reason}`);
+        expectSyncToThrow(world, `${code} ${reason}`);
       }
     });
 
     it('waits again on every rollout', () => {
       const world = new World(threeReplicas, [oldSet(0)]);
-      expect(world.step(), 'there are no Pods to wait for').toEqual(created);
+      expectStep(world, created, 'Rules 13 to 15: There are no Pods to wait for');
       const [v2Set] = world.replicaSets().filter((each) => imageOf(each) === 'v2');
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v3';
       });
-      expect(world.step(), 'Rule 13: the next version is released').toEqual([
-        'the new one gets size 0',
-      ]);
+      expectStep(
+        world,
+        ['the new one gets size 0'],
+        'Rule 13: The template changes again, so the ReplicaSet that was just created is now old',
+      );
       const pod = podOwnedBy('slow', v2Set!.metadata.name, 'Running');
       pod.metadata!.ownerReferences![0]!.uid = v2Set!.metadata.uid;
       world.cluster.server.place('pods', pod);
-      expect(world.step(), 'Rule 15: a Pod of v2 is still running').toEqual([]);
+      expectStep(world, [], 'Rule 15: A Pod of v2 is still running');
     });
 
     it('waits in any namespace, even for a Pod listed after many finished ones', () => {
       const baseCase = { namespace: 'dev', name: 'web', olds: 2, ended: 12 };
-      const steps = runRecreateCases([
+      expectRecreateCases([
         { ...baseCase, last: { phase: 'Running', of: 1 } },
         { ...baseCase, last: { phase: 'Running', of: 2 } },
       ]);
-      const message =
-        'Rule 15: at first, an old Pod of dev/web is running. Then dev/web is recreated and has none';
-      expect(steps, message).toEqual(['waits', 'creates the new one']);
     });
 
     it('handles random namespaces, names and numbers of Pods', () => {
       const property = fc.property(casesOf(anyRecreateCases, 8), (cases) => {
-        for (const sequence of cases)
-          for (const [i, step] of runRecreateCases(sequence).entries()) {
-            const descriptions = sequence.slice(0, i + 1).map(describeRecreateCase);
-            expect(step, `Rule 15. ${descriptions.join('. Then ')}`).toBe(
-              expectedAction(sequence[i]!),
-            );
-          }
+        for (const sequence of cases) expectRecreateCases(sequence);
       });
       fc.assert(property, { numRuns: 1 });
     });
@@ -230,10 +253,10 @@ export function testRecreate(): void {
       const { server } = world.cluster;
       server.place('pods', podOwnedBy('slow', 'first', 'Running'));
       world.runRollout();
-      expect(world.sizes(), 'a Pod of v1 still exists').toEqual({ v1: 0 });
+      expectSizes(world, { v1: 0 }, 'Rule 15: A Pod of v1 is still running');
       server.delete('pods', 'default', 'slow', { gracePeriodSeconds: 0 });
       world.runRollout();
-      expect(world.sizes(), 'v1 is gone').toEqual({ v1: 0, v2: 4 });
+      expectSizes(world, { v1: 0, v2: 4 }, 'Rule 15: The last Pod of v1 is gone');
     });
   });
 }

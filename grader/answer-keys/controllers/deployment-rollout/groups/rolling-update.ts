@@ -5,7 +5,8 @@ import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
 import { anyRolloutPlan, Rollout, runRound } from '../arbitraries/rollout.ts';
 import { createReplicaSet, type DeploymentOptions, progressing } from '../objects.ts';
-import { describeOutcome, imageOf, trackLimitViolations, World } from '../world.ts';
+import { imageOf, trackLimitViolations, World } from '../world.ts';
+import { expectSizes, expectStep, expectSyncToThrow, writes } from './expect-step.ts';
 
 /** At least 8 Pods must stay available. */
 const tenReplicas: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
@@ -32,34 +33,45 @@ export function testRollingUpdate(): void {
   describe('Rolling update', () => {
     it('scales up before scaling down, one step per sync', () => {
       const world = new World(tenReplicas, [oldSet(8), newSet(3)]);
-      expect(world.step(), 'Rule 9: the new ReplicaSet comes first').toEqual(['young gets size 5']);
-      expect(world.step(), 'Rule 10: then the old one, 8 + 3 available - 8').toEqual([
-        'old gets size 5',
-      ]);
+      expectStep(
+        world,
+        ['young gets size 5'],
+        'Rule 9: The new ReplicaSet, young, has room to grow by 2',
+      );
+      expectStep(
+        world,
+        ['old gets size 5'],
+        "Rule 10: The new ReplicaSet, young, can't grow. Of the 11 available Pods, 11 - 8 = 3 may go",
+      );
     });
 
     it('can scale down several old ReplicaSets in one step', () => {
       const older = createReplicaSet('older', 2, { ...scaleAnnotations, at: 1 });
       const world = new World(tenReplicas, [oldSet(3), older, newSet(8)]);
-      expect(world.step().sort(), 'Rule 10').toEqual(['old gets size 0', 'older gets size 0']);
+      expect(world.step().sort(), `Rule 10. ${writes}, sorted`).toEqual([
+        'old gets size 0',
+        'older gets size 0',
+      ]);
     });
 
     it('scales the new ReplicaSet even if there are no old ones', () => {
       const world = new World(tenReplicas, [newSet(7)]);
-      expect(world.step(), 'Rule 9').toEqual(['young gets size 10']);
+      expectStep(world, ['young gets size 10'], 'Rule 9');
     });
 
     it('continues a rollout after its progress deadline', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
       const world = new World(tenReplicas, [oldSet(8), newSet(3)], { status });
-      expect(world.step(), 'Rule 9: the status says ProgressDeadlineExceeded').toEqual([
-        'young gets size 5',
-      ]);
+      expectStep(
+        world,
+        ['young gets size 5'],
+        "Rule 9: The Deployment's status says ProgressDeadlineExceeded, which doesn't stop a rollout",
+      );
     });
 
     it('writes nothing if all sizes are correct', () => {
       const world = new World(tenReplicas, [oldSet(8), newSet(5, { available: 0 })]);
-      expect(world.step(), 'Rules 9 and 10: the new Pods do not come up').toEqual([]);
+      expectStep(world, [], "Rules 9 and 10: The new ReplicaSet can't grow, and no old Pod may go");
     });
 
     it('takes no further step in a sync that changed a size', () => {
@@ -70,32 +82,37 @@ export function testRollingUpdate(): void {
         oldSet(2, { running: 0, available: 0 }),
         newSet(10),
       ]);
-      expect(shrinking.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
-        'old gets size 0',
-      ]);
+      expectStep(
+        shrinking,
+        ['old gets size 0'],
+        'Rule 11: A size changes, so #roll must return true. Otherwise, sync goes on to delete `unused`',
+      );
       const growing = new World(options, [unused, newSet(9, { running: 10, available: 10 })]);
-      expect(growing.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
-        'young gets size 10',
-      ]);
+      expectStep(
+        growing,
+        ['young gets size 10'],
+        'Rule 11: A size changes, so #roll must return true. Otherwise, sync goes on to delete `unused`',
+      );
     });
 
     it('lets sync continue to its last step if all sizes are correct', () => {
       const unused = createReplicaSet('unused', 0, { revision: 0 });
       const world = new World({ ...tenReplicas, revisionHistoryLimit: 0 }, [unused, newSet(10)]);
-      expect(world.step(), 'Rule 11: return false, so that `unused` is deleted').toEqual([
-        'unused is deleted',
-      ]);
+      expectStep(
+        world,
+        ['unused is deleted'],
+        'Rule 11: No size changes, so #roll must return false. Then sync goes on to delete `unused`',
+      );
     });
 
     it('lets a client error propagate, and does nothing more', () => {
       const world = new World(tenReplicas, [oldSet(8), newSet(3)]);
       const error = new ApiError({ code: 500, reason: 'InternalError', message: 'not today' });
       world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
-      expect(
-        describeOutcome(() => world.sync()),
-        'Rule 12',
-      ).toBe('500 InternalError');
-      expect(world.takeSteps(), 'Rule 12').toEqual(['young gets size 5, refused with 500']);
+      expectSyncToThrow(world, '500 InternalError');
+      expect(world.takeSteps(), `Rule 12. ${writes}`).toEqual([
+        'young gets size 5, refused with 500',
+      ]);
     });
 
     it('lets a conflict propagate too, so that the next sync rereads', () => {
@@ -106,8 +123,7 @@ export function testRollingUpdate(): void {
         const world = new World(tenReplicas, [oldSet(8), newSet(5)]);
         const error = new ApiError({ code, reason, message: 'read again' });
         world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
-        const outcome = describeOutcome(() => world.sync());
-        expect(outcome, 'Rule 12').toBe(`${code} ${reason}`);
+        expectSyncToThrow(world, `${code} ${reason}`);
       }
     });
 
@@ -115,13 +131,21 @@ export function testRollingUpdate(): void {
       const world = new World({ replicas: 2, surge: 1, unavailable: 0 }, [firstRevision(2)]);
       const { violations, checkLimits } = trackLimitViolations(world, 3, 2);
       world.runRollout(undefined, checkLimits);
-      expect(world.sizes(), 'v2 is rolled out').toEqual({ v1: 0, v2: 2 });
+      expectSizes(
+        world,
+        { v1: 0, v2: 2 },
+        'Rules 9 and 10: The Deployment is updated from v1 to v2',
+      );
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v1';
       });
       world.runRollout(undefined, checkLimits);
-      expect(world.sizes(), 'v1 is back').toEqual({ v1: 2, v2: 0 });
-      expect(violations, 'steps with more than 3 Pods, or fewer than 2 available').toEqual([]);
+      expectSizes(
+        world,
+        { v1: 2, v2: 0 },
+        'Rules 9 and 10: The Deployment is rolled back from v2 to v1',
+      );
+      expect(violations, 'Compared: the states with over 3 Pods, or under 2 available').toEqual([]);
     });
 
     it('scenario: a version that never comes up stalls halfway, and a fixed one takes over', () => {
@@ -129,13 +153,17 @@ export function testRollingUpdate(): void {
       const { violations, checkLimits } = trackLimitViolations(world, 5, 3);
       const isBroken = (set: Parameters<typeof imageOf>[0]) => imageOf(set) === 'v2';
       world.runRollout(isBroken, checkLimits);
-      expect(world.sizes(), 'v2 does not come up').toEqual({ v1: 3, v2: 2 });
+      expectSizes(world, { v1: 3, v2: 2 }, 'Rules 9 and 10: The Pods of v2 never become available');
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v3';
       });
       world.runRollout(isBroken, checkLimits);
-      expect(world.sizes(), 'v3 works').toEqual({ v1: 0, v2: 0, v3: 4 });
-      expect(violations, 'steps with more than 5 Pods, or fewer than 3 available').toEqual([]);
+      expectSizes(
+        world,
+        { v1: 0, v2: 0, v3: 4 },
+        'Rules 9 and 10: A working v3 replaces the broken v2',
+      );
+      expect(violations, 'Compared: the states with over 5 Pods, or under 3 available').toEqual([]);
     });
 
     it('completes random rollouts without ever exceeding the limits', () => {
@@ -144,7 +172,9 @@ export function testRollingUpdate(): void {
         attachCalls(() => rollouts.map((rollout) => rollout.describeHistory()));
         for (let round = 0; round < 24; round++) runRound(rollouts, round);
         for (const rollout of rollouts)
-          expect(rollout.outcome(), 'Rules 4 to 8: how it ends').toBe('complete');
+          expect(rollout.outcome(), 'Rules 4 to 8. Compared: the outcome of the rollout').toBe(
+            'complete',
+          );
       });
       fc.assert(property, { numRuns: 1 });
     });

@@ -1,48 +1,18 @@
 import { type ReplicaSet, replicaSetName } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { casesOf } from '#cases';
 import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
-import { attachCalls, copyBack } from '#suite';
+import { copyBack } from '#suite';
 import { modelOldSizes } from '../arbitraries/model.ts';
-import {
-  anySnapshot,
-  deploymentOf,
-  describeSnapshot,
-  replicaSetsOf,
-} from '../arbitraries/snapshots.ts';
+import { anySnapshots, deploymentOf, replicaSetsOf } from '../arbitraries/snapshots.ts';
 import { callEach } from '../call-each.ts';
-import { describeCall, describeDeployment, describeReplicaSet } from '../describe.ts';
 import {
   applySizes,
   createDeployment,
   createReplicaSet,
   type DeploymentOptions,
 } from '../objects.ts';
-
-/**
- * Calls `oldReplicaSetSizes` and returns every old ReplicaSet's size. Any that the result omits
- * keep their current size.
- */
-function getOldSizes(
-  options: DeploymentOptions,
-  newSet: ReplicaSet,
-  ...olds: ReplicaSet[]
-): Record<string, number> {
-  const deployment = createDeployment(options);
-  const names = olds.map(({ metadata }) => metadata?.name).join(', ');
-  const lines = [
-    describeDeployment(deployment),
-    describeReplicaSet(newSet),
-    ...olds.map(describeOldSet),
-  ];
-  attachCalls(() => [describeCall(`oldReplicaSetSizes(web, young, [${names}])`, lines)]);
-  return applySizes(oldReplicaSetSizes(deployment, newSet, olds), olds);
-}
-
-function describeOldSet(set: ReplicaSet): string {
-  return `${describeReplicaSet(set)}, created at ${set.metadata?.creationTimestamp}`;
-}
+import { expectOldSizes, oldSizes } from './expect-old-sizes.ts';
 
 /**
  * Tests `oldReplicaSetSizes`, which shrinks the old ReplicaSets in a rolling update (rules 6 to 8
@@ -58,66 +28,74 @@ export function testScalingDown(): void {
     const tenReplicas: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 
     it('scales down by as many Pods as may be unavailable', () => {
-      const sizes = getOldSizes(
+      expectOldSizes(
+        'Rules 8 and 6',
         tenReplicas,
-        createReplicaSet('young', 0),
-        createReplicaSet('old', 10),
+        [createReplicaSet('young', 0), createReplicaSet('old', 10)],
+        { old: 8 },
       );
-      expect(sizes, 'Rule 8: 10 are available, and 8 are required').toEqual({ old: 8 });
     });
 
     it('scales down further for each available new Pod', () => {
-      const sizes = getOldSizes(
+      expectOldSizes(
+        'Rules 8 and 6',
         tenReplicas,
-        createReplicaSet('young', 5, { available: 3 }),
-        createReplicaSet('old', 8),
+        [createReplicaSet('young', 5, { available: 3 }), createReplicaSet('old', 8)],
+        { old: 5 },
       );
-      expect(sizes, 'Rule 8: 3 + 8 are available, and 8 are required').toEqual({ old: 5 });
     });
 
     it("doesn't scale down while the new Pods aren't coming up", () => {
       const newSet = createReplicaSet('young', 5, { available: 0 });
-      const message = 'Rule 6: the budget is 8 + 0 - 8';
-      expect(getOldSizes(tenReplicas, newSet, createReplicaSet('old', 8)), message).toEqual({
+      expectOldSizes('Rule 6', tenReplicas, [newSet, createReplicaSet('old', 8)], { old: 8 });
+      const broken = createReplicaSet('old', 8, { available: 7 });
+      expectOldSizes('Rule 6', tenReplicas, [newSet, broken], { old: 8 });
+    });
+
+    it('removes unavailable Pods first, even though that frees no room for others', () => {
+      const broken = createReplicaSet('old', 10, { available: 8 });
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 0), broken], {
         old: 8,
       });
-      const broken = createReplicaSet('old', 8, { available: 7 });
-      expect(
-        getOldSizes(tenReplicas, newSet, broken),
-        `${message}, even though one old Pod is broken`,
-      ).toEqual({
-        old: 8,
+      const worse = createReplicaSet('old', 10, { available: 5 });
+      expectOldSizes('Rule 7', tenReplicas, [createReplicaSet('young', 0), worse], { old: 8 });
+    });
+
+    it('empties the oldest ReplicaSet before the next, breaking ties by name', () => {
+      const olds = [
+        createReplicaSet('c', 3, { at: 9 }),
+        createReplicaSet('b', 3, { at: 1 }),
+        createReplicaSet('a', 2, { at: 1 }),
+      ];
+      expectOldSizes('Rule 8', tenReplicas, [createReplicaSet('young', 4), ...olds], {
+        a: 0,
+        b: 1,
+        c: 3,
       });
     });
 
     it("doesn't count a Pod that is ready but not yet available", () => {
       const newSet = createReplicaSet('young', 5, { ready: 5, available: 1 });
-      expect(
-        getOldSizes(tenReplicas, newSet, createReplicaSet('old', 8)),
-        'Rule 6: the budget is 8 + 1 - 8',
-      ).toEqual({
+      expectOldSizes('Rules 8 and 6', tenReplicas, [newSet, createReplicaSet('old', 8)], {
         old: 7,
       });
       const olds = [
         createReplicaSet('a', 5, { at: 1 }),
         createReplicaSet('b', 5, { at: 2, ready: 5, available: 3 }),
       ];
-      expect(
-        getOldSizes(tenReplicas, createReplicaSet('young', 0), ...olds),
-        'Rule 7: b loses 2',
-      ).toEqual({
+      expectOldSizes('Rule 7', tenReplicas, [createReplicaSet('young', 0), ...olds], {
         a: 5,
         b: 3,
       });
     });
 
     it('never scales an old ReplicaSet up when the budget is negative', () => {
-      const sizes = getOldSizes(
+      expectOldSizes(
+        'Rule 6',
         tenReplicas,
-        createReplicaSet('young', 1),
-        createReplicaSet('old', 5, { available: 3 }),
+        [createReplicaSet('young', 1), createReplicaSet('old', 5, { available: 3 })],
+        { old: 5 },
       );
-      expect(sizes, 'Rule 6: the budget is 5 + 1 - 8').toEqual({ old: 5 });
     });
 
     it('derives the number of unavailable Pods from the size', () => {
@@ -125,10 +103,7 @@ export function testScalingDown(): void {
         createReplicaSet('a', 5, { at: 1 }),
         createReplicaSet('b', 5, { at: 2, running: 8 }),
       ];
-      expect(
-        getOldSizes(tenReplicas, createReplicaSet('young', 0), ...olds),
-        'Rule 7: none; rule 8: 10 - 8',
-      ).toEqual({
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 0), ...olds], {
         a: 3,
         b: 5,
       });
@@ -140,10 +115,7 @@ export function testScalingDown(): void {
           createReplicaSet('a', 0, { at: 1 }),
           createReplicaSet('b', 3, { at: 2, available: 2 }),
         ];
-        expect(
-          getOldSizes(options, createReplicaSet('young', 0), ...olds),
-          'Rules 7 and 8',
-        ).toEqual({
+        expectOldSizes('Rules 7 and 8', options, [createReplicaSet('young', 0), ...olds], {
           a: 0,
           b: 0,
         });
@@ -155,8 +127,7 @@ export function testScalingDown(): void {
         createReplicaSet('a', 5, { at: 1, available: 7, running: 7 }),
         createReplicaSet('b', 4, { at: 2 }),
       ];
-      const message = 'Rule 6: the budget is 9 + 0 - 8; rule 8: 11 - 8';
-      expect(getOldSizes(tenReplicas, createReplicaSet('young', 0), ...olds), message).toEqual({
+      expectOldSizes('Rules 8 and 7', tenReplicas, [createReplicaSet('young', 0), ...olds], {
         a: 2,
         b: 4,
       });
@@ -164,25 +135,14 @@ export function testScalingDown(): void {
 
     it('bases the budget on sizes, not on Pods that are about to be removed', () => {
       const shrinking = createReplicaSet('old', 8, { available: 10, running: 10 });
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 0), shrinking);
-      expect(sizes, 'Rule 6: the budget is 8 + 0 - 8, even though 10 are available').toEqual({
-        old: 8,
-      });
+      expectOldSizes('Rule 6', tenReplicas, [createReplicaSet('young', 0), shrinking], { old: 8 });
     });
 
     it('counts all available Pods of a new ReplicaSet that is shrinking', () => {
       const newSet = createReplicaSet('young', 3, { available: 5, running: 5 });
-      const sizes = getOldSizes(tenReplicas, newSet, createReplicaSet('old', 5));
-      expect(sizes, 'Rule 6: the budget is 5 + 5 - 8; rule 8: 10 - 8').toEqual({ old: 3 });
-    });
-
-    it('removes unavailable Pods first, even though that frees no room for others', () => {
-      const broken = createReplicaSet('old', 10, { available: 8 });
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 0), broken);
-      expect(sizes, 'Rule 7: 2 are unavailable; rule 8: 8 - 8').toEqual({ old: 8 });
-      const worse = createReplicaSet('old', 10, { available: 5 });
-      const fewer = getOldSizes(tenReplicas, createReplicaSet('young', 0), worse);
-      expect(fewer, 'Rule 7: 5 are unavailable, but the budget is 10 - 8').toEqual({ old: 8 });
+      expectOldSizes('Rules 6 and 8', tenReplicas, [newSet, createReplicaSet('old', 5)], {
+        old: 3,
+      });
     });
 
     it('removes broken Pods from every old ReplicaSet before any healthy ones', () => {
@@ -190,25 +150,19 @@ export function testScalingDown(): void {
         createReplicaSet('a', 4, { at: 1 }),
         createReplicaSet('b', 4, { at: 2, available: 1 }),
       ];
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 5), ...olds);
-      expect(sizes, 'Rule 7: b loses 3; rule 8: a loses 10 - 8').toEqual({ a: 2, b: 1 });
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 5), ...olds], {
+        a: 2,
+        b: 1,
+      });
     });
 
     it('spends the budget for broken Pods on the oldest ReplicaSet first', () => {
       const old = createReplicaSet('old', 6, { at: 5, available: 3 });
       const older = createReplicaSet('older', 4, { at: 1, available: 2 });
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 1), old, older);
-      expect(sizes, 'Rule 7: the budget is 10 + 1 - 8').toEqual({ old: 5, older: 2 });
-    });
-
-    it('empties the oldest ReplicaSet before the next, breaking ties by name', () => {
-      const olds = [
-        createReplicaSet('c', 3, { at: 9 }),
-        createReplicaSet('b', 3, { at: 1 }),
-        createReplicaSet('a', 2, { at: 1 }),
-      ];
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 4), ...olds);
-      expect(sizes, 'Rule 8: 12 are available, and 8 are required').toEqual({ a: 0, b: 1, c: 3 });
+      expectOldSizes('Rules 7 and 6', tenReplicas, [createReplicaSet('young', 1), old, older], {
+        old: 5,
+        older: 2,
+      });
     });
 
     it('orders by age, even if a rollback gave the oldest a higher revision', () => {
@@ -216,66 +170,76 @@ export function testScalingDown(): void {
         createReplicaSet('a', 4, { at: 1, revision: 3 }),
         createReplicaSet('b', 4, { at: 2, revision: 2 }),
       ];
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 2), ...olds);
-      expect(sizes, 'Rule 8: a is the oldest, and loses 10 - 8').toEqual({ a: 2, b: 4 });
+      expectOldSizes('Rule 8', tenReplicas, [createReplicaSet('young', 2), ...olds], {
+        a: 2,
+        b: 4,
+      });
     });
 
     it('takes available Pods only from what is left after removing the broken ones', () => {
       const partlyBroken = createReplicaSet('old', 6, { available: 2 });
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 10), partlyBroken);
-      expect(sizes, 'Rule 7: 6 - 4; rule 8: up to 12 - 8 of the other 2').toEqual({ old: 0 });
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 10), partlyBroken], {
+        old: 0,
+      });
     });
 
     it('finds no broken Pods in an old ReplicaSet with more available Pods than its size', () => {
       const shrinking = createReplicaSet('a', 2, { at: 1, available: 4, running: 4 });
       const broken = createReplicaSet('b', 6, { at: 2, available: 3 });
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 3), shrinking, broken);
-      expect(sizes, 'Rule 7: a loses 0, b 3; rule 8: 10 - 8').toEqual({ a: 0, b: 3 });
+      expectOldSizes(
+        'Rules 7 and 8',
+        tenReplicas,
+        [createReplicaSet('young', 3), shrinking, broken],
+        { a: 0, b: 3 },
+      );
     });
 
     it('removes only broken Pods if too few are available', () => {
-      const sizes = getOldSizes(
+      expectOldSizes(
+        'Rules 7 and 8',
         tenReplicas,
-        createReplicaSet('young', 3),
-        createReplicaSet('old', 9, { available: 4 }),
+        [createReplicaSet('young', 3), createReplicaSet('old', 9, { available: 4 })],
+        { old: 5 },
       );
-      expect(sizes, 'Rule 7: the budget is 9 + 3 - 8; rule 8: 7 of 8').toEqual({ old: 5 });
     });
 
     it('handles many old ReplicaSets', () => {
       const names = Array.from({ length: 12 }, (_, i) => `old-${i}`);
       const olds = names.map((name, at) => createReplicaSet(name, 1, { at }));
-      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 10), ...olds);
       const allZero = Object.fromEntries(names.map((name) => [name, 0]));
-      expect(sizes, 'Rule 8: 22 are available, and 8 are required').toEqual(allZero);
+      expectOldSizes('Rule 8', tenReplicas, [createReplicaSet('young', 10), ...olds], allZero);
     });
 
     it('defaults a missing size to 1, and a missing status to no available Pods', () => {
       const olds = ['a', 'b'].map((name) => ({ metadata: { name } }));
       const sizes = oldReplicaSetSizes(createDeployment({ replicas: 1, surge: 1 }), {}, olds);
-      expect(applySizes(sizes, olds), 'Rule 7: the budget is 2 + 0 - 1').toEqual({ a: 0, b: 1 });
+      expect(
+        applySizes(sizes, olds),
+        `Rule 7: Each size defaults to 1 and no Pod is available, so the budget is 2 + 0 - 1 = 1. ${oldSizes}`,
+      ).toEqual({ a: 0, b: 1 });
     });
 
     it("doesn't modify its arguments", () => {
       const olds = [createReplicaSet('b', 6, { at: 2 }), createReplicaSet('a', 3, { at: 1 })];
       const inputs = [createDeployment(tenReplicas), createReplicaSet('young', 4), olds];
       const { args } = copyBack(oldReplicaSetSizes, ...inputs);
-      const message =
-        'Rule 7: your code modified its arguments. Use toSorted instead of sort to sort a copy';
       const [, , after] = args as [unknown, unknown, ReplicaSet[]];
-      expect(after.map(replicaSetName), message).toEqual(['b', 'a']);
-      expect(args, message).toEqual(inputs);
+      expect(
+        after.map(replicaSetName),
+        'Rule 7. Compared: the names in oldSets after the call',
+      ).toEqual(['b', 'a']);
+      expect(args, 'Rule 7. Compared: the arguments after the call').toEqual(inputs);
     });
 
     it('returns the right sizes for random inputs', () => {
-      const property = fc.property(casesOf(anySnapshot, 60), (snapshots) => {
+      const property = fc.property(anySnapshots, (snapshots) => {
         const argLists = snapshots.map((snapshot) => [
           deploymentOf(snapshot),
           ...replicaSetsOf(snapshot),
         ]);
         for (const [i, sizes] of callEach(oldReplicaSetSizes, argLists).entries()) {
           const { rolling, young: newSet, olds } = snapshots[i]!;
-          const message = `Rules 6 to 8. ${describeSnapshot(snapshots[i]!)}`;
+          const message = `Rules 6 to 8. ${oldSizes}`;
           expect(applySizes(sizes, replicaSetsOf(snapshots[i]!)[1]), message).toEqual(
             modelOldSizes(rolling, newSet, olds),
           );

@@ -1,0 +1,49 @@
+import { availablePods, type Deployment, type ReplicaSet, sizeOf, sumOf } from 'course/kit';
+import { expect } from 'vitest';
+import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
+import { fencePosts } from '#reference/controllers/deployment-rollout';
+import { attachCalls } from '#suite';
+import { describeCall, describeDeployment, describeReplicaSet } from '../describe.ts';
+import { applySizes, createDeployment, type DeploymentOptions } from '../objects.ts';
+
+export const oldSizes = "Compared: each old ReplicaSet's size, with your result applied";
+
+/** Checks `oldReplicaSetSizes`. ReplicaSets that its result omits keep their size. */
+export function expectOldSizes(
+  rules: string,
+  options: DeploymentOptions,
+  [newSet, ...olds]: [ReplicaSet, ...ReplicaSet[]],
+  expected: Record<string, number>,
+): void {
+  const deployment = createDeployment(options);
+  const names = olds.map(({ metadata }) => metadata?.name).join(', ');
+  const lines = [
+    describeDeployment(deployment),
+    describeReplicaSet(newSet),
+    ...olds.map(olds.length > 1 ? describeOldSet : describeReplicaSet),
+  ];
+  attachCalls(() => [describeCall(`oldReplicaSetSizes(web, young, [${names}])`, lines)]);
+  const sizes = applySizes(oldReplicaSetSizes(deployment, newSet, olds), olds);
+  expect(sizes, `${rules}: ${explainOldSizes(deployment, newSet, olds)}. ${oldSizes}`).toEqual(
+    expected,
+  );
+}
+
+function explainOldSizes(deployment: Deployment, newSet: ReplicaSet, olds: ReplicaSet[]): string {
+  const needed = (deployment.spec?.replicas ?? 1) - fencePosts(deployment).maxUnavailable;
+  const budget = sumOf(olds, sizeOf) + availablePods(newSet) - needed;
+  const start = `The budget is ${sumOf(olds, sizeOf)} old + ${availablePods(newSet)} new - ${needed} minAvailable = ${budget}`;
+  if (budget <= 0) return `${start}, so nothing shrinks`;
+  const broken = sumOf(olds, (set) => Math.max(0, sizeOf(set) - availablePods(set)));
+  const available = sumOf([newSet, ...olds], availablePods);
+  const first =
+    broken > 0
+      ? `so ${Math.min(broken, budget)} of ${broken} unavailable old Pods go`
+      : 'and no old Pod is unavailable';
+  const order = olds.length > 1 ? '. The oldest ReplicaSet shrinks first' : '';
+  return `${start}, ${first}. Of the ${available} available Pods, ${available > needed ? `${available} - ${needed} = ${available - needed}` : 'none'} may go${order}`;
+}
+
+function describeOldSet(set: ReplicaSet): string {
+  return `${describeReplicaSet(set)}, created at ${set.metadata?.creationTimestamp?.slice(11, 19)}`;
+}
