@@ -100,7 +100,7 @@ export class Election {
     for (let i = 0; i < seconds; i++) {
       this.wait(1);
       for (const replica of this.#running) if (!replica.isBusy) replica.tick();
-      this.expect(this.leaders.length <= 1, 'Rules 5 and 7: two replicas are leading at once.');
+      this.expect(this.leaders.length <= 1, 'Rules 5 and 7: Two replicas are leading at once.');
     }
   }
 

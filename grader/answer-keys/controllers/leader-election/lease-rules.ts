@@ -41,8 +41,9 @@ export class LeaseRules {
     const { holderIdentity, acquireTime, leaseTransitions = 0 } = oldSpec;
     if (holderIdentity === identity)
       return this.#checkSpec(2, call, spec, { acquireTime, leaseTransitions });
+    const isRetry = call.requests.filter((verb) => verb !== 'get').length > 1;
     if (holderIdentity && !this.#hasExpired(oldSpec, this.#settings.clock.now()))
-      return `Rules 2 and 5: ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}`;
+      return `Rules ${isRetry ? '3 and 2' : '5 and 2'}: ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}`;
     return this.#checkSpec(4, call, spec, { leaseTransitions: leaseTransitions + 1 });
   }
 
@@ -50,14 +51,15 @@ export class LeaseRules {
   checkAttempt({ lastRead, hasWritten, requests, startTime }: Call): string | undefined {
     const { identity } = this.#settings;
     if (lastRead === undefined || hasWritten || requests.includes('update')) return undefined;
-    if (lastRead === null) return `Rule 1: there's no Lease, but ${identity} didn't create it.`;
+    if (lastRead === null) return `Rule 1: There's no Lease, but ${identity} didn't create it.`;
     const { spec = {} } = lastRead;
     if (spec.holderIdentity === identity)
       return `Rule 2: ${identity} is the holder, but didn't renew the Lease.`;
     if (!spec.holderIdentity)
-      return `Rule 4: the Lease has no holder, but ${identity} didn't take it.`;
+      return `Rule 4: The Lease has no holder, but ${identity} didn't take it.`;
     if (!this.#hasExpired(spec, startTime)) return undefined;
-    return `Rules 4 and 5: the Lease has expired, but ${identity} didn't take it. ${this.#describeWait(spec)} Only a changed spec restarts the wait.`;
+    const rules = spec.leaseDurationSeconds === undefined ? '4 and 5' : '5 and 4';
+    return `Rules ${rules}: The Lease has expired, but ${identity} didn't take it. ${this.#describeWait(spec)} Only a changed spec restarts the wait.`;
   }
 
   #hasExpired({ leaseDurationSeconds = 0 }: LeaseSpec, time: number): boolean {
@@ -92,7 +94,7 @@ export class LeaseRules {
     if (holderIdentity !== identity)
       return `Rule 10: ${identity} released a Lease that ${holderIdentity || 'nobody'} holds.`;
     if ((spec.leaseDurationSeconds ?? 1) < 1)
-      return 'Rule 10: a real apiserver would reject this release, because leaseDurationSeconds must be positive.';
+      return 'Rule 10: A real apiserver would reject this release, because leaseDurationSeconds must be positive.';
     const actual = { ...spec, holderIdentity: spec.holderIdentity ?? '' };
     return this.#compare(10, actual, { holderIdentity: '', leaseTransitions });
   }

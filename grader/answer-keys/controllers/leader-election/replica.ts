@@ -55,9 +55,10 @@ export class Replica {
     if (requests.length === 0)
       this.#fail('Rules 1 and 2', 'made an attempt without reading the Lease.');
     this.#timeline.check(this.#leaseRules.checkAttempt(call));
+    const rule = hasWritten ? '' : `Rule ${call.lastRead ? 2 : 3}: `;
     if (result !== hasWritten)
       this.#timeline.check(
-        `tryAcquireOrRenew returned ${JSON.stringify(result)}. It should return ${hasWritten}, because ${hasWritten ? 'its write succeeded' : 'no write was confirmed'}.`,
+        `${rule}The call to tryAcquireOrRenew returned ${JSON.stringify(result)}. It should return ${hasWritten}, because ${hasWritten ? 'its write succeeded' : 'no write was confirmed'}.`,
       );
     return hasWritten;
   }

@@ -66,7 +66,8 @@ function countStops(stopper: Callback, atDeadline?: 'stop' | 'tick'): number {
 
   callAfter(0, 'tick');
   if (atDeadline) callAfter(defaults.renewDeadline, atDeadline);
-  if (counts[stopper] === 0) timeline.check(`Rules 6, 7 and 9: web-a didn't call ${stopper}.`);
+  const rule = atDeadline ? { tick: 7, stop: 9 }[atDeadline] : 6;
+  if (counts[stopper] === 0) timeline.check(`Rule ${rule}: web-a didn't call ${stopper}.`);
   counts.requests = 0;
   callAfter(defaults.retryPeriod, 'tick');
   if (counts.requests > 0)
