@@ -329,7 +329,9 @@ export function atWrite(
     const trigger = () => {
       world.fault =
         typeof fault === 'string' ? faultDescriptions[fault] : 'others write just before you';
-      return typeof fault === 'string' ? fault : void fault(world);
+      if (typeof fault === 'string') return fault;
+      world.addToLog("  The operator sends a write, which hasn't arrived yet.");
+      return void fault(world);
     };
     world.pendingFault = { writes, resource, trigger };
   };

@@ -9,6 +9,7 @@ import {
   type Container,
   type Deployment,
   deepEqual,
+  formatTime,
   keyOf,
   matchesLabelSelector,
   type Service,
@@ -112,14 +113,14 @@ function* checkSite(world: World, site: Site): Violations {
   const key = entryKey(site.metadata);
   yield* compare(
     2,
-    `index.html in ${formatObject(page)}`,
+    `The key index.html in ${formatObject(page)}`,
     page.data?.['index.html'],
     site.spec.html,
   );
   yield* checkDeployment(site, deployment, page.metadata.name);
   yield* checkService(world, service, deployment);
   yield* compare(3, `The key ${key} in the directory`, world.directory()?.data?.[key], url);
-  yield* compare(4, `status.url of ${formatObject(site)}`, site.status?.url, url);
+  yield* compare(4, `The status.url of ${formatObject(site)}`, site.status?.url, url);
   yield* checkReadyCondition(site, deployment);
 }
 
@@ -139,7 +140,12 @@ function mountedName(deployment: Deployment): string | undefined {
 function* checkDeployment(site: Site, deployment: Stored<Deployment>, page: string): Violations {
   const subject = formatObject(deployment);
   const { image } = containerOf(deployment);
-  yield* compare(2, `spec.replicas of ${subject}`, deployment.spec?.replicas, site.spec.replicas);
+  yield* compare(
+    2,
+    `The spec.replicas of ${subject}`,
+    deployment.spec?.replicas,
+    site.spec.replicas,
+  );
   yield* compare(2, `The image of ${subject}`, image, site.spec.image);
   yield* compare(
     2,
@@ -162,7 +168,10 @@ function* checkService(
       Object.keys(matchLabels).length > 0 && matchesLabelSelector({ matchLabels }, labels);
     if (selects === (deployment.metadata.uid === ownDeployment.metadata.uid)) continue;
     const verb = selects ? 'selects' : "doesn't select";
-    yield { rule: 2, text: `${subject} ${verb} the Pods of ${formatObject(deployment)}.` };
+    yield {
+      rule: 2,
+      text: `${subject} ${verb} the Pods of ${formatObject(deployment)}. Its selector is ${JSON.stringify(matchLabels)}, and their labels are ${JSON.stringify(labels)}.`,
+    };
   }
   const { targetPort: target, protocol } = ports.find(({ port }) => port === 80) ?? {};
   const named = containerOf(ownDeployment).ports?.find(({ name }) => name && name === target);
@@ -184,18 +193,15 @@ function* checkReadyCondition(site: Site, deployment: Stored<Deployment>): Viola
   const { generation } = site.metadata;
   yield* compare(
     4,
-    `observedGeneration in the Ready condition of ${formatObject(site)}`,
+    `The observedGeneration in the Ready condition of ${formatObject(site)}`,
     ready.observedGeneration,
     generation,
   );
   for (const field of ['reason', 'lastTransitionTime'] as const)
     if (!ready[field]) yield { rule: 4, text: `${subject} has no ${field}.` };
-  yield* compare(
-    5,
-    subject,
-    ready.status,
-    describeIncompleteRollout(site, deployment) ? 'False' : 'True',
-  );
+  const problem = describeIncompleteRollout(site, deployment);
+  for (const { rule, text } of compare(5, subject, ready.status, problem ? 'False' : 'True'))
+    yield { rule, text: `${text} ${problem ?? 'Its Deployment has rolled out.'}` };
 }
 
 /**
@@ -216,7 +222,7 @@ function describeIncompleteRollout(
   const mismatch = counts.find((count) => (status[count] ?? 0) !== spec.replicas);
   return (
     mismatch &&
-    `status.${mismatch} of ${subject} is ${status[mismatch] ?? 0}, not ${spec.replicas}.`
+    `The status.${mismatch} of ${subject} is ${status[mismatch] ?? 0}, not ${spec.replicas}.`
   );
 }
 
@@ -236,7 +242,10 @@ function* findLeftovers(world: World, sites: readonly Site[]): Violations {
     const name = labels?.[websiteLabel];
     if (!name) yield { rule: 1, text: `${formatObject(object)} has no label ${websiteLabel}.` };
     else if (!keys.includes(entryKey({ namespace, name })))
-      yield { rule: 8, text: `${formatObject(object)} was left behind.` };
+      yield {
+        rule: 8,
+        text: `${formatObject(object)} was left behind, although there's no Website ${namespace}/${name}.`,
+      };
   }
   for (const key of Object.keys(world.directory()?.data ?? {}))
     if (!keys.includes(key) && !world.userKeys.has(key))
@@ -260,15 +269,22 @@ function* findDuplicates(world: World, created: Stored | undefined): Violations 
 function* checkChange(world: World, before: Stored, after: Stored | undefined): Violations {
   if (deepEqual(before, after)) return;
   const subject = formatObject(before);
-  if (world.isForeign(before)) yield { rule: 9, text: `${subject} belongs to someone else.` };
+  if (world.isForeign(before))
+    yield {
+      rule: 9,
+      text: `The operator ${after ? 'changed' : 'deleted'} ${subject}, which belongs to someone else.`,
+    };
   if (keyOf(before) === keyOf({ metadata: websiteDirectory })) yield* findLostUserKeys(world);
   if (before.kind !== 'Website') return;
   const [old, site] = [before as Site, after as Site | undefined];
   const hasOtherFinalizer = (it?: Site) => it?.metadata.finalizers?.includes(otherFinalizer);
   if (hasOtherFinalizer(old) && !hasOtherFinalizer(site))
-    yield { rule: 9, text: `${subject} has lost the finalizer ${otherFinalizer}.` };
+    yield {
+      rule: 9,
+      text: `The operator removed another program's finalizer, ${otherFinalizer}, from ${subject}.`,
+    };
   if (!old.metadata.deletionTimestamp && (!site || site.metadata.deletionTimestamp))
-    yield { rule: 9, text: `Only a user may delete ${subject}.` };
+    yield { rule: 9, text: `The operator deleted ${subject}, which only a user may do.` };
   if (site && !deepEqual(old.spec, site.spec))
     yield { rule: 9, text: `The operator overwrote the spec of ${subject}.` };
   if (!site || deepEqual(getReadyCondition(old), getReadyCondition(site))) return;
@@ -306,7 +322,7 @@ function* checkTransitionTime(world: World, old: Site, site: Site): Violations {
   if (isNew && !isNow)
     yield {
       rule: 4,
-      text: `${subject} became ${ready.status}, but lastTransitionTime isn't the clock's current time.`,
+      text: `${subject} became ${ready.status}, but lastTransitionTime is ${ready.lastTransitionTime}, and the clock says ${formatTime(world.clock.now())}.`,
     };
   if (!isNew && before.lastTransitionTime !== ready.lastTransitionTime)
     yield {

@@ -81,7 +81,9 @@ function runScenario(scenario: Scenario, lastRule: number): World {
     if (world.canConverge && world.violation?.rule === 5) recheckPrematureReady(world);
     if (world.canConverge) world.violation ??= checkSettledState(world, lastRule);
     if (world.violation) break;
-    if (world.canConverge) world.needsRepair = false;
+    if (!world.canConverge) continue;
+    world.needsRepair = false;
+    if (!world.fault) world.correctLines = world.log.length;
   }
   return world;
 }
@@ -110,8 +112,12 @@ function minimize(scenario: Scenario, failed: World, lastRule: number): World {
   return failed;
 }
 
-function attachLog({ log }: World): void {
-  attachCalls(() => truncateLog(log));
+/** Leaves out the operator's work on earlier actions, as long as it met the rules. */
+function attachLog(world: World): void {
+  const { log } = world;
+  attachCalls(() =>
+    truncateLog(log.filter((line, i) => i >= world.correctLines || !line.startsWith(' '))),
+  );
   attachTrace(() => log.map((line) => line.trim()));
 }
 

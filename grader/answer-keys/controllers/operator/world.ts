@@ -55,6 +55,8 @@ const maxSyncsWhileLagging = 25;
 export class World extends WebsiteCluster {
   /** The scenario's actions, each followed by its indented consequences. */
   readonly log: string[] = [];
+  /** The length of the log when all rules last held, before any fault. */
+  correctLines = 0;
   readonly lagging = new Set<CacheName>();
   readonly delays = new Set<Delay>();
   /**
