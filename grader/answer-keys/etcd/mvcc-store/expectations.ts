@@ -5,33 +5,30 @@ import {
   type KeyValue,
   type KeyValueEvent,
 } from 'course/kit';
-import { expect } from 'vitest';
+import { type Assertion, expect } from 'vitest';
 
 interface RangeResult {
   readonly kvs: readonly KeyValue[];
 }
 
+/** Starts an assertion on the key-values in a range response. */
+export function expectKvs(result: RangeResult, note = ''): Assertion {
+  return expect(result.kvs, `${note} Compared: the kvs that range returned`);
+}
+
 /** Compares the keys in a range response, in order. */
-export function expectKeys(
-  result: RangeResult,
-  keys: string[],
-  description = 'Keys found, in order',
-): void {
+export function expectKeys(result: RangeResult, keys: string[], note = ''): void {
   expect(
     result.kvs.map(({ key }) => key),
-    description,
+    `${note} Compared: the keys that range found`,
   ).toEqual(keys);
 }
 
 /** Compares the values in a range response, in order. */
-export function expectValues(
-  result: RangeResult,
-  values: string[],
-  description = 'Values found',
-): void {
+export function expectValues(result: RangeResult, values: string[], note = ''): void {
   expect(
     result.kvs.map(({ value }) => value),
-    description,
+    `${note} Compared: the values that range found`,
   ).toEqual(values);
 }
 
@@ -63,18 +60,19 @@ export function expectEtcdError(
   code: EtcdErrorCode,
   description: string,
 ): void {
-  expect(catchErrorCode(request), `${description} must throw EtcdError ${code}`).toBe(code);
+  const message = `${description} must throw. Compared: the error that the call threw`;
+  expect(describeThrown(request), message).toBe(`EtcdError ${code}`);
 }
 
 /**
- * Returns the code of the EtcdError thrown, or `no error`. Other errors propagate so that the
+ * Describes the EtcdError thrown, or returns `no error`. Other errors propagate so that the
  * learner sees them.
  */
-function catchErrorCode(request: () => unknown): string {
+function describeThrown(request: () => unknown): string {
   try {
     request();
   } catch (error) {
-    if (error instanceof EtcdError) return error.code;
+    if (error instanceof EtcdError) return `EtcdError ${error.code}`;
     throw error;
   }
   return 'no error';

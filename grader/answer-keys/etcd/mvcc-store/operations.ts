@@ -8,17 +8,6 @@ export type Operation =
   | readonly ['compact', number]
   | readonly ['changes', number];
 
-/** Describes call `i` and the calls before it, for a failure message. */
-export function describeOperation(operations: readonly Operation[], i: number): string {
-  const call = formatOperation(operations[i]!);
-  if (i === 0) return `${call} on an empty store`;
-  return `${call} after these calls: ${formatOperations(operations.slice(0, i))}`;
-}
-
-export function formatOperations(operations: readonly Operation[]): string {
-  return operations.map(formatOperation).join('; ');
-}
-
-function formatOperation([name, ...args]: Operation): string {
+export function formatOperation([name, ...args]: Operation): string {
   return `${name}(${args.map((arg) => JSON.stringify(arg)).join(', ')})`;
 }

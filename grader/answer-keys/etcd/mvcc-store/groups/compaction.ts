@@ -1,6 +1,6 @@
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
-import { expectEtcdError, expectKeys, expectValues } from '../expectations.ts';
+import { expectEtcdError, expectKeys, expectKvs, expectValues } from '../expectations.ts';
 import { applyCalls, compact, createStore, deleteRange, put, putKeys } from '../harness.ts';
 
 /**
@@ -12,12 +12,27 @@ import { applyCalls, compact, createStore, deleteRange, put, putKeys } from '../
 export function testCompaction(): void {
   it('rejects reads below the compacted revision, and allows the rest (rule 10)', () => {
     const store = createStore(put('a', 'x'), put('a', 'y'), put('a', 'z'));
-    expect(store.compact(3)).toEqual({ revision: 4 });
+    expect(
+      store.compact(3),
+      'The store is at revision 4, and compact creates no new revision',
+    ).toEqual({ revision: 4 });
     const readCompacted = () => store.range('a', { revision: 2 });
     expectEtcdError(readCompacted, 'Compacted', 'A range below the compacted revision');
-    expectValues(store.range('a', { revision: 3 }), ['y'], 'Values at the compacted revision');
-    expectValues(store.range('a', { revision: 4 }), ['z'], 'Values at the next revision');
-    expectValues(store.range('a'), ['z'], 'Current values');
+    expectValues(
+      store.range('a', { revision: 3 }),
+      ['y'],
+      'Rules 12 and 10: Before compact(3), a read at revision 3 found "y".',
+    );
+    expectValues(
+      store.range('a', { revision: 4 }),
+      ['z'],
+      'Rules 12 and 10: The put of "z" at revision 4 is newer than the compacted revision, 3.',
+    );
+    expectValues(
+      store.range('a'),
+      ['z'],
+      'Rules 12 and 10: The put of "z" at revision 4 is newer than the compacted revision, 3.',
+    );
   });
 
   it('keeps a long-unchanged key, with its version and createRevision (rule 12)', () => {
@@ -25,10 +40,13 @@ export function testCompaction(): void {
       ...[put('old', 'x'), put('old', 'y'), ...putKeys('a', 'b')],
       ...[compact(5), put('old', 'z')],
     );
-    expect(store.range('old', { revision: 5 }).kvs, 'Key "old" at the compacted revision').toEqual([
+    expectKvs(
+      store.range('old', { revision: 5 }),
+      'The put at revision 3 is the last change to "old" up to the compacted revision, 5.',
+    ).toEqual([
       { key: 'old', value: 'y', createRevision: 2, modRevision: 3, version: 2, lease: 0 },
     ]);
-    expect(store.range('old').kvs, 'Key "old" after one more put').toEqual([
+    expectKvs(store.range('old'), 'The put at revision 6 is the third put of "old".').toEqual([
       { key: 'old', value: 'z', createRevision: 2, modRevision: 6, version: 3, lease: 0 },
     ]);
   });
@@ -36,14 +54,25 @@ export function testCompaction(): void {
   it('keeps keys whatever their names (rule 12)', () => {
     const names = ['Key', '__proto__', 'constructor', 'key', 'toString'];
     const store = createStore(...putKeys(...names), put('key', 'new'), compact(7));
-    expectKeys(store.range('\0', { rangeEnd: fromKey }), names, 'Keys after the compaction');
+    expectKeys(
+      store.range('\0', { rangeEnd: fromKey }),
+      names,
+      'None of the five keys was deleted.',
+    );
   });
 
   it("doesn't bring back a deleted key, and recreates it on the next put (rule 12)", () => {
     const store = createStore(put('a', 'x'), deleteRange('a'), put('b', 'y'), compact(4));
-    expectKeys(store.range('a', { rangeEnd: fromKey }), ['b'], 'Keys after the compaction');
+    expectKeys(
+      store.range('a', { rangeEnd: fromKey }),
+      ['b'],
+      '"a" was deleted at revision 3, and "b" was put at 4.',
+    );
     store.put('a', 'z');
-    expect(store.range('a').kvs[0], 'Key "a" after it is recreated').toMatchObject({
+    expect(
+      store.range('a').kvs[0],
+      'Rules 8 and 12: The put at revision 5 recreates "a". Compared: kvs[0] from range',
+    ).toMatchObject({
       createRevision: 5,
       version: 1,
     });
@@ -52,8 +81,12 @@ export function testCompaction(): void {
   it("still reads a key at the compacted revision if it's deleted later (rule 12)", () => {
     const store = createStore(...putKeys('a', 'b'), deleteRange('a'), compact(3));
     const readAt = (revision: number) => store.range('a', { rangeEnd: fromKey, revision });
-    expectKeys(readAt(3), ['a', 'b'], 'Keys at revision 3, the compacted one');
-    expectKeys(readAt(4), ['b'], 'Keys at revision 4, where the deletion happened');
+    expectKeys(readAt(3), ['a', 'b'], `"a" isn't deleted until revision 4.`);
+    expectKeys(
+      readAt(4),
+      ['b'],
+      'The deletion of "a" at revision 4 is newer than the compacted revision, 3.',
+    );
   });
 
   it("keeps each key's last change up to the compacted revision (unless it's a deletion) and all later ones (rule 12)", () => {
@@ -64,11 +97,14 @@ export function testCompaction(): void {
       ...putKeys('c', 'c'), // revisions 7, 8
       deleteRange('c'), // revision 9
     );
-    expect(store.versionCount, 'versionCount before the compaction: all changes').toBe(8);
+    expect(
+      store.versionCount,
+      'Six puts and two deletions make 8 changes, and nothing is compacted yet',
+    ).toBe(8);
     store.compact(7);
     expect(
       store.versionCount,
-      'versionCount right after compact(7): the last put to a and the three changes to c',
+      'compact(7) should keep the changes at revisions 4 (to "a") and 7, 8 and 9 (to "c")',
     ).toBe(4);
   });
 
@@ -78,31 +114,46 @@ export function testCompaction(): void {
     applyCalls(txn, put('a', 'x'), put('a', 'y'));
     txn.end();
     store.compact(2);
-    expect(store.versionCount, 'versionCount right after the compaction').toBe(1);
-    expect(store.range('a').kvs).toMatchObject([{ value: 'y', version: 2 }]);
+    expect(store.versionCount, 'Both puts have revision 2, and only the second should remain').toBe(
+      1,
+    );
+    expectKvs(store.range('a'), 'Both puts have revision 2, and "y" came last.').toMatchObject([
+      { value: 'y', version: 2 },
+    ]);
   });
 
   it("doesn't bring back a key that was deleted at the compacted revision (rules 10 and 12)", () => {
     const store = createStore(put('a', 'x'), deleteRange('a'), compact(3));
-    expectKeys(store.range('a'), [], 'Keys after the compaction');
-    expect(store.versionCount, 'versionCount: only the tombstone may remain').toBeLessThanOrEqual(
-      1,
+    expectKeys(
+      store.range('a'),
+      [],
+      'Rule 12: The last change to "a" up to revision 3 is its deletion.',
     );
-    expect(store.put('b', 'x'), 'The next put').toEqual({ revision: 4 });
+    expect(
+      store.versionCount,
+      'Rule 12: Only the tombstone at revision 3 may remain',
+    ).toBeLessThanOrEqual(1);
+    expect(
+      store.put('b', 'x'),
+      "Rule 10: The store was at revision 3, and compact doesn't change that",
+    ).toEqual({ revision: 4 });
   });
 
   it('keeps a key that was deleted and recreated (rule 12)', () => {
     for (const revision of [3, 4]) {
       const store = createStore(put('a', 'x'), deleteRange('a'), put('a', 'y'), compact(revision));
-      expect(store.range('a').kvs, `Key "a" after compact(${revision})`).toMatchObject([
-        { value: 'y', createRevision: 4, version: 1 },
-      ]);
+      expectKvs(
+        store.range('a'),
+        `"a" was recreated at revision 4, and the store is compacted at ${revision}.`,
+      ).toMatchObject([{ value: 'y', createRevision: 4, version: 1 }]);
     }
   });
 
   it('keeps a key with an empty value, along with its lease (rule 12)', () => {
     const store = createStore(put('a', '', { lease: 7 }), put('b', 'x'), compact(3));
-    expect(store.range('a').kvs).toMatchObject([{ value: '', lease: 7 }]);
+    expectKvs(store.range('a'), 'The only change to "a" is a put of an empty value.').toMatchObject(
+      [{ value: '', lease: 7 }],
+    );
   });
 
   it('also discards what an earlier compaction kept (rule 12)', () => {
@@ -114,11 +165,11 @@ export function testCompaction(): void {
       put('d', 'x'),
       compact(7),
     );
-    expect(store.versionCount, 'versionCount: one change each for a, c and d').toBe(3);
+    expect(store.versionCount, 'compact(7) should keep one put each for "a", "c" and "d"').toBe(3);
     expectKeys(
       store.range('a', { rangeEnd: fromKey }),
       ['a', 'c', 'd'],
-      'Keys after both compactions',
+      'Of the four keys, only "b" was deleted.',
     );
   });
 
@@ -128,18 +179,17 @@ export function testCompaction(): void {
       expectEtcdError(
         () => store.range(key, { revision: 3 }),
         'Compacted',
-        `A range for ${key} at revision 3`,
+        `After compact(4), a read at revision 3`,
       );
-    expectKeys(
-      store.range('a', { revision: 0 }),
-      ['a'],
-      'Keys at revision 0, which means the current one',
-    );
+    expectKeys(store.range('a', { revision: 0 }), ['a'], 'Revision 0 means the current revision.');
   });
 
   it('can overwrite and delete keys that survived a compaction (rule 10)', () => {
     const store = createStore(put('a', 'x'), put('b', 'y'), put('c', 'z'), compact(4));
-    expect(store.put('a', 'new', { prevKv: true }).prevKv).toMatchObject({
+    expect(
+      store.put('a', 'new', { prevKv: true }).prevKv,
+      'Rules 10 and 3. Compared: the prevKv that put returned',
+    ).toMatchObject({
       value: 'x',
       modRevision: 2,
     });
@@ -148,20 +198,26 @@ export function testCompaction(): void {
 
   it('reports compactRevision as 0 at first, then as the latest compaction (rule 10)', () => {
     const store = createStore(...putKeys('a', 'b'));
-    expect(store.compactRevision, 'compactRevision before any compaction').toBe(0);
+    expect(store.compactRevision).toBe(0);
     store.compact(1);
-    expect(store.compactRevision, 'compactRevision after compact(1)').toBe(1);
+    expect(store.compactRevision).toBe(1);
     store.compact(3);
-    expect(store.compactRevision, 'compactRevision after compact(3), the current revision').toBe(3);
+    expect(store.compactRevision).toBe(3);
   });
 
   it('rejects compacting an already compacted or future revision (rule 11)', () => {
     const store = createStore(...putKeys('a', 'a', 'a'), compact(3));
-    expectEtcdError(() => store.compact(3), 'Compacted', 'compact at compactRevision');
-    expectEtcdError(() => store.compact(2), 'Compacted', 'compact below compactRevision');
+    expectEtcdError(() => store.compact(3), 'Compacted', 'A compaction at compactRevision');
+    expectEtcdError(() => store.compact(2), 'Compacted', 'A compaction below compactRevision');
     expectEtcdError(() => store.compact(0), 'Compacted', 'compact(0) after a compaction');
-    expectEtcdError(() => store.compact(5), 'FutureRev', "compact above the store's revision");
-    expect(store.compactRevision, 'compactRevision after the rejected calls').toBe(3);
-    expect(store.versionCount, 'versionCount after the rejected calls').toBe(2);
+    expectEtcdError(() => store.compact(5), 'FutureRev', "A compaction above the store's revision");
+    expect(
+      store.compactRevision,
+      'Only the first compact(3) succeeded, and a rejected call changes nothing',
+    ).toBe(3);
+    expect(
+      store.versionCount,
+      'Only the first compact(3) succeeded, and a rejected call changes nothing',
+    ).toBe(2);
   });
 }

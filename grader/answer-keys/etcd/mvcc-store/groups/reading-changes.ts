@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { MvccStore } from '#exercise/etcd/mvcc-store';
-import { batch, batchAll } from '#suite';
+import { attachCalls, batch, batchAll } from '#suite';
 import { expectEtcdError, sortDeletions } from '../expectations.ts';
 import {
   applyCalls,
@@ -16,7 +16,7 @@ import {
 } from '../harness.ts';
 import { anyHistory } from '../histories.ts';
 import { readOutcome, StoreModel } from '../model.ts';
-import { describeOperation, formatOperations, type Operation } from '../operations.ts';
+import { formatOperation, type Operation } from '../operations.ts';
 
 /**
  * Tests `changes`, which returns the events from a revision on (rules 13 and 14 of the exercise's
@@ -26,7 +26,7 @@ import { describeOperation, formatOperations, type Operation } from '../operatio
 export function testReadingChanges(): void {
   it('returns the changes from the given revision on, in order (rule 13)', () => {
     const store = createStore(put('b', 'x'), put('a', 'y', { lease: 7 }), put('b', 'z'));
-    expect(store.changes(3)).toEqual([
+    expect(store.changes(3), 'The puts have revisions 2, 3 and 4').toEqual([
       {
         type: 'PUT',
         kv: { key: 'a', value: 'y', createRevision: 3, modRevision: 3, version: 1, lease: 7 },
@@ -36,7 +36,7 @@ export function testReadingChanges(): void {
         kv: { key: 'b', value: 'z', createRevision: 2, modRevision: 4, version: 2, lease: 0 },
       },
     ]);
-    expect(store.changes(2), 'All three changes, from revision 2 on').toHaveLength(3);
+    expect(store.changes(2), 'The puts have revisions 2, 3 and 4').toHaveLength(3);
   });
 
   it('reports only the key and revision of a deletion (rule 13)', () => {
@@ -45,7 +45,10 @@ export function testReadingChanges(): void {
       deleteRange('a', { rangeEnd: fromKey }),
     );
     const tombstone = { value: '', createRevision: 0, modRevision: 4, version: 0, lease: 0 };
-    expect(sortDeletions(store.changes(4)), 'The changes, in any order').toEqual([
+    expect(
+      sortDeletions(store.changes(4)),
+      'Compared: the result of changes, with deletions sorted by key',
+    ).toEqual([
       { type: 'DELETE', kv: { key: 'a', ...tombstone } },
       { type: 'DELETE', kv: { key: 'b', ...tombstone } },
     ]);
@@ -55,10 +58,13 @@ export function testReadingChanges(): void {
     const store = createStore();
     const txn = store.write();
     applyCalls(txn, put('b', 'x'), put('a', 'y'), deleteRange('b'));
-    expect(store.changes(2), 'Changes before the write ends').toEqual([]);
+    expect(store.changes(2), "The write hasn't ended yet").toEqual([]);
     txn.end();
     store.compact(1);
-    expect(store.changes(2), 'Changes after the write has ended').toMatchObject([
+    expect(
+      store.changes(2),
+      'One write put "b", put "a" and deleted "b", and then compact(1) ran',
+    ).toMatchObject([
       { type: 'PUT', kv: { key: 'b', modRevision: 2 } },
       { type: 'PUT', kv: { key: 'a', modRevision: 2 } },
       { type: 'DELETE', kv: { key: 'b', modRevision: 2 } },
@@ -70,7 +76,7 @@ export function testReadingChanges(): void {
     const txn = store.write();
     applyCalls(txn, put('a', 'x'), put('a', 'y'));
     txn.end();
-    expect(store.changes(2), 'Changes from a write that put "a" twice').toMatchObject([
+    expect(store.changes(2), 'One write put "a" twice').toMatchObject([
       { type: 'PUT', kv: { key: 'a', value: 'x', modRevision: 2, version: 1 } },
       { type: 'PUT', kv: { key: 'a', value: 'y', modRevision: 2, version: 2 } },
     ]);
@@ -87,7 +93,10 @@ export function testReadingChanges(): void {
       deleteRange('a'),
       deleteRange('a', { rangeEnd: 'c' }),
     );
-    expect(store.changes(5)).toMatchObject([{ type: 'DELETE', kv: { key: 'b' } }]);
+    expect(
+      store.changes(5),
+      'Rules 7 and 13: "a" was already gone, so revision 5 deletes only "b"',
+    ).toMatchObject([{ type: 'DELETE', kv: { key: 'b' } }]);
   });
 
   it('keeps the changes after a compaction, in order (rules 12 and 13)', () => {
@@ -106,28 +115,32 @@ export function testReadingChanges(): void {
 
   it('returns no changes for a future revision (rule 13)', () => {
     const store = createStore(put('a', 'x'));
-    expect(store.changes(3), 'Changes from the next revision on').toEqual([]);
-    expect(store.changes(9), 'Changes from revision 9 on, with the store at 2').toEqual([]);
+    expect(store.changes(3), 'The store is only at revision 2').toEqual([]);
+    expect(store.changes(9), 'The store is only at revision 2').toEqual([]);
   });
 
   it('rejects requests for changes at or below the compacted revision (rule 14)', () => {
     const store = createStore();
-    expectEtcdError(() => store.changes(0), 'Compacted', 'changes(0) before any compaction');
+    expectEtcdError(
+      () => store.changes(0),
+      'Compacted',
+      'A new store has compactRevision 0, so changes(0)',
+    );
     applyCalls(store, ...putKeys('a', 'a', 'a'), compact(3));
-    expectEtcdError(() => store.changes(2), 'Compacted', 'changes starting below compactRevision');
-    expectEtcdError(() => store.changes(3), 'Compacted', 'changes starting at compactRevision');
-    expect(store.changes(4), 'Changes after compactRevision').toMatchObject([
+    expectEtcdError(() => store.changes(2), 'Compacted', 'After compact(3), changes(2)');
+    expectEtcdError(() => store.changes(3), 'Compacted', 'After compact(3), changes(3)');
+    expect(store.changes(4), 'Revision 4 is above compactRevision, which is 3').toMatchObject([
       { type: 'PUT', kv: { key: 'a', version: 3 } },
     ]);
   });
 
   it('returns new changes to a reader that asks again, even after a compaction (rule 13)', () => {
     const store = createStore(...putKeys('a', 'a'));
-    expect(store.changes(4), 'Changes from the next revision on').toEqual([]);
+    expect(store.changes(4), 'The store is only at revision 3').toEqual([]);
     applyCalls(store, put('b', 'new'), compact(3));
     expect(
       store.changes(4),
-      'The same call after a put to b and compact(3), rule 13',
+      '"b" was put at revision 4, between the two calls to changes',
     ).toMatchObject([{ type: 'PUT', kv: { key: 'b', modRevision: 4 } }]);
   });
 
@@ -135,9 +148,15 @@ export function testReadingChanges(): void {
     const store = createStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     store.compact(3);
-    expect(store.changes(4).length, 'Number of changes after 1,100 puts and compact(3)').toBe(1098);
+    expect(
+      store.changes(4).length,
+      'Revisions 4 to 1101 have one put each. Compared: the number of changes returned',
+    ).toBe(1098);
     store.compact(1101);
-    expect(store.versionCount, 'versionCount after compact(1101), the last put, rule 12').toBe(1);
+    expect(
+      store.versionCount,
+      'Rule 12: compact(1101) should keep only the last of the 1,100 puts',
+    ).toBe(1);
   });
 
   it('lets a reader that fell behind relist and continue from there (rule 14)', () => {
@@ -146,13 +165,16 @@ export function testReadingChanges(): void {
     expectEtcdError(() => store.changes(3), 'Compacted', description);
 
     const { kvs, revision } = store.range('a', { rangeEnd: fromKey });
-    const versions = kvs.map(({ key, version }) => [key, version]);
-    expect(versions, 'Keys and versions in the new list').toEqual([
-      ['a', 2],
-      ['c', 1],
+    const versions = kvs.map(({ key, version }) => ({ key, version }));
+    expect(versions, 'Rule 12. Compared: the keys and versions that range found').toEqual([
+      { key: 'a', version: 2 },
+      { key: 'c', version: 1 },
     ]);
     store.put('b', 'back');
-    expect(store.changes(revision + 1), 'Changes after the new list').toMatchObject([
+    expect(
+      store.changes(revision + 1),
+      'Rules 13 and 8: "b" was deleted at revision 6, and recreated at 7',
+    ).toMatchObject([
       { type: 'PUT', kv: { key: 'b', value: 'back', createRevision: 7, version: 1 } },
     ]);
   });
@@ -164,6 +186,14 @@ export function testReadingChanges(): void {
     fc.assert(property, { numRuns: 1 });
   });
 }
+
+const rulesByMethod: Record<Operation[0], string> = {
+  put: 'Rules 1 to 3',
+  range: 'Rules 5, 8 and 10',
+  deleteRange: 'Rules 7 and 9',
+  compact: 'Rules 10 and 11',
+  changes: 'Rules 13 and 14',
+};
 
 /**
  * Compares all results with the model at once, which is fast. On a mismatch, reports the first
@@ -181,10 +211,17 @@ function expectToMatchModel(history: readonly Operation[]): void {
   try {
     expect(results).toEqual(expected);
   } catch (error) {
-    for (const [i, result] of results.entries())
-      expect(result, `Call: ${describeOperation(history, i)}`).toEqual(expected[i]);
+    for (const [i, result] of results.entries()) {
+      const [method] = history[i]!;
+      attachCalls(() => history.slice(0, i + 1).map(formatOperation));
+      expect(
+        result,
+        `${rulesByMethod[method]}. Compared: the outcome of the last ${method}`,
+      ).toEqual(expected[i]);
+    }
     throw error;
   }
-  const message = `versionCount after these calls: ${formatOperations(history)}`;
+  if ((count as number) > model.versionCount) attachCalls(() => history.map(formatOperation));
+  const message = 'Rule 12. Compared: versionCount after these calls';
   expect(count, message).toBeLessThanOrEqual(model.versionCount);
 }

@@ -1,8 +1,9 @@
 import { answerRange, fromKey, prefixEnd, type RangeOptions } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch } from '#suite';
-import { expectEtcdError, expectKeys, expectValues } from '../expectations.ts';
+import { expectEtcdError, expectKeys, expectKvs, expectValues } from '../expectations.ts';
 import { applyCalls, createStore, put, putKeys } from '../harness.ts';
+import { readOutcome } from '../model.ts';
 
 const targets = ['key', 'version', 'create', 'mod', 'value'] as const;
 const sorts: RangeOptions['sort'][] = targets.flatMap((target) => [
@@ -20,25 +21,36 @@ export function testReadingPast(): void {
     const store = createStore(put('a', 'x', { lease: 7 }), put('b', 'other'), put('a', 'y'));
     const first = { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 7 };
     const last = { key: 'a', value: 'y', createRevision: 2, modRevision: 4, version: 2, lease: 0 };
-    const readAt = (revision: number) => store.range('a', { revision }).kvs;
-    expect(readAt(1), 'Key "a" at revision 1').toEqual([]);
-    expect(readAt(2), 'Key "a" at revision 2').toEqual([first]);
-    expect(readAt(3), 'Key "a" at revision 3, which changed only b').toEqual([first]);
-    expect(readAt(4), 'Key "a" at revision 4').toEqual([last]);
+    const readAt = (revision: number) => store.range('a', { revision });
+    expectKvs(readAt(1), `"a" isn't put until revision 2.`).toEqual([]);
+    expectKvs(readAt(2), '"a" is set to "x" at revision 2, and to "y" at 4.').toEqual([first]);
+    expectKvs(readAt(3), '"a" is set to "x" at revision 2, and to "y" at 4.').toEqual([first]);
+    expectKvs(readAt(4), '"a" is set to "x" at revision 2, and to "y" at 4.').toEqual([last]);
   });
 
   it('reads a range as it was, and reports the current revision (rule 5)', () => {
     const store = createStore(...putKeys('a', 'b'), put('a', 'new'), ...putKeys('c'));
     const past = store.range('a', { rangeEnd: fromKey, revision: 3 });
-    expectValues(past, ['value of a', 'value of b'], 'Values at revision 3');
-    expect(past.revision, 'revision in the response').toBe(5);
-    expectKeys(store.range('a', { rangeEnd: fromKey, revision: 2 }), ['a'], 'Keys at revision 2');
+    expectValues(
+      past,
+      ['value of a', 'value of b'],
+      'At revision 3, only the first two puts had happened.',
+    );
+    expect(
+      past.revision,
+      'The store is at revision 5. Compared: the revision in the response',
+    ).toBe(5);
+    expectKeys(
+      store.range('a', { rangeEnd: fromKey, revision: 2 }),
+      ['a'],
+      'At revision 2, only the first put had happened.',
+    );
   });
 
   it('treats revision 0 as the current revision (rule 5)', () => {
     const store = createStore(put('a', 'x'), put('a', 'y'));
     const current = store.range('a', { revision: 0 });
-    expectValues(current, ['y'], 'Values at revision 0, which means the current one');
+    expectValues(current, ['y'], 'Revision 0 means the current revision.');
   });
 
   it('sorts, limits and counts a past range like any other (rule 5)', () => {
@@ -53,7 +65,7 @@ export function testReadingPast(): void {
     const store = createStore(...entries.map((entry) => put(...entry)), put('d', 'later'));
     const past = { rangeEnd: fromKey, revision: 7 };
     const { kvs } = store.range('a', past);
-    expectKeys({ kvs }, ['a', 'b', 'c']);
+    expectKeys({ kvs }, ['a', 'b', 'c'], `"d" isn't put until revision 8.`);
     const variants = [
       ...sorts.map((sort) => ({ sort })),
       { limit: 2 },
@@ -65,18 +77,19 @@ export function testReadingPast(): void {
       variants.map((options) => ['range', 'a', { ...past, ...options }]),
     );
     for (const [i, options] of variants.entries())
-      expect(results[i], `A range with ${JSON.stringify(options)}`).toEqual({
-        value: answerRange(kvs, options, 8),
-      });
-    expectEtcdError(() => store.range(''), 'EmptyKey', 'A range with an empty key');
+      expect(
+        readOutcome(results[i]!),
+        `Compared: the result of range at revision 7 with ${JSON.stringify(options)}`,
+      ).toEqual(answerRange(kvs, options, 8));
+    expectEtcdError(() => store.range(''), 'EmptyKey', 'Rule 4: A range with an empty key');
   });
 
   it("rejects a revision that the store hasn't reached (rule 6)", () => {
     const store = createStore(put('a', 'x'));
     const current = store.range('a', { revision: 2 });
-    expectValues(current, ['x'], 'Values at the current revision');
+    expectValues(current, ['x'], "Revision 2 is the store's current revision.");
     const readFuture = () => store.range('a', { revision: 3 });
-    expectEtcdError(readFuture, 'FutureRev', 'A range at a future revision');
+    expectEtcdError(readFuture, 'FutureRev', 'The store is at revision 2, so a read at revision 3');
   });
 
   it('rejects a future revision even if no key matches (rule 6)', () => {
@@ -84,7 +97,7 @@ export function testReadingPast(): void {
     expectEtcdError(
       () => store.range('b', { revision: 3 }),
       'FutureRev',
-      'A range for b, which was never put, at revision 3',
+      'The store is at revision 2, so a read at revision 3',
     );
   });
 
@@ -92,8 +105,14 @@ export function testReadingPast(): void {
     const store = createStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     const [first] = store.range('a', { revision: 2 }).kvs;
-    expect(first?.version, 'Version of "a" at revision 2, after 1,100 puts to it').toBe(1);
-    expect(store.range('a').kvs[0]?.version, 'Current version of "a"').toBe(1100);
+    expect(
+      first?.version,
+      'Revision 2 is the first of 1,100 puts of "a". Compared: kvs[0].version from range',
+    ).toBe(1);
+    expect(
+      store.range('a').kvs[0]?.version,
+      'Rule 2: "a" was put 1,100 times. Compared: kvs[0].version from range',
+    ).toBe(1100);
   });
 
   it('gives a paginated list a consistent snapshot while others write (rule 5)', () => {
@@ -101,14 +120,20 @@ export function testReadingPast(): void {
     const rangeEnd = prefixEnd(pods);
     const store = createStore(...putKeys(...['a', 'b', 'c', 'd'].map((name) => pods + name)));
     const first = store.range(pods, { rangeEnd, limit: 2 });
-    expect(first, 'The first page').toMatchObject({ revision: 5, count: 4, more: true });
+    expect(first).toMatchObject({ revision: 5, count: 4, more: true });
 
     applyCalls(store, put(`${pods}e`, 'too late for this list'), put(`${pods}d`, 'changed'));
 
     const { revision } = first;
     const second = store.range(`${pods}b\0`, { rangeEnd, limit: 2, revision });
     const values = ['value of /registry/pods/c', 'value of /registry/pods/d'];
-    expectValues(second, values, 'Values on the second page, read at revision 5');
-    expect(second, 'The second page').toMatchObject({ revision: 7, count: 2, more: false });
+    expectValues(
+      second,
+      values,
+      'The second page is read at revision 5, before the last two puts.',
+    );
+    expect(second, 'The second page is read at revision 5, before the last two puts').toMatchObject(
+      { revision: 7, count: 2, more: false },
+    );
   });
 }

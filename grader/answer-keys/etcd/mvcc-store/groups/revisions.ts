@@ -1,7 +1,7 @@
 import { fromKey, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll } from '#suite';
-import { expectEtcdError, expectKeys } from '../expectations.ts';
+import { expectEtcdError, expectKeys, expectKvs } from '../expectations.ts';
 import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 
 /**
@@ -15,13 +15,18 @@ export function testRevisions(): void {
     expect(store.revision).toBe(1);
     expect(store.put('a', 'x')).toEqual({ revision: 2 });
     expect(store.put('b', 'y')).toEqual({ revision: 3 });
-    expect(store.put('a', 'z'), 'Rules 1 and 3').toEqual({ revision: 4 });
+    const response = store.put('a', 'z');
+    const note = response?.prevKv === undefined ? '' : "Rule 3: The caller didn't ask for prevKv";
+    expect(response, note).toEqual({ revision: 4 });
     expect(store.revision).toBe(4);
   });
 
   it("gives a new key version 1, and its put's revision as createRevision and modRevision (rule 2)", () => {
     const store = createStore(put('a', 'x'), put('b', 'y'));
-    expect(store.range('b')).toEqual({
+    expect(
+      store.range('b'),
+      '"b" was put once, at revision 3, which is the current revision',
+    ).toEqual({
       revision: 3,
       kvs: [{ key: 'b', value: 'y', createRevision: 3, modRevision: 3, version: 1, lease: 0 }],
       count: 1,
@@ -31,24 +36,34 @@ export function testRevisions(): void {
 
   it('updates modRevision and version but not createRevision on another put, even of the same value (rule 2)', () => {
     const store = createStore(put('a', 'x'), put('b', 'y'));
-    expect(store.put('a', 'x')).toEqual({ revision: 4 });
-    expect(store.range('a').kvs).toEqual([
+    expect(
+      store.put('a', 'x'),
+      'Rule 1: The store is at revision 3, and this put writes the same value again',
+    ).toEqual({ revision: 4 });
+    expectKvs(store.range('a'), '"a" was put at revisions 2 and 4.').toEqual([
       { key: 'a', value: 'x', createRevision: 2, modRevision: 4, version: 2, lease: 0 },
     ]);
     store.put('a', 'x');
-    expect(store.range('a').kvs[0]?.version, 'Version of "a" after its third put').toBe(3);
+    expect(
+      store.range('a').kvs[0]?.version,
+      '"a" was put three times. Compared: kvs[0].version from range',
+    ).toBe(3);
   });
 
   it('gives a key the lease from its latest put, or none (rule 2)', () => {
     const store = createStore(put('a', 'x', { lease: 7 }));
-    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after a put with lease 7').toBe(7);
+    expect(store.range('a').kvs[0]?.lease, 'Compared: kvs[0].lease from range').toBe(7);
     store.put('a', 'y');
-    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after a put without a lease').toBe(0);
+    expect(
+      store.range('a').kvs[0]?.lease,
+      'The latest put had no lease. Compared: kvs[0].lease from range',
+    ).toBe(0);
     const lease = 7_587_000_000_000_001;
     store.put('a', 'z', { lease });
-    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" (a lease id can have 16 digits)').toBe(
-      lease,
-    );
+    expect(
+      store.range('a').kvs[0]?.lease,
+      'A lease id can have 16 digits. Compared: kvs[0].lease from range',
+    ).toBe(lease);
   });
 
   it('returns the replaced key-value when asked, if there was one (rule 3)', () => {
@@ -57,16 +72,19 @@ export function testRevisions(): void {
       store.put('a', 'x', { lease: 7, prevKv: true }),
       'Putting a new key replaces nothing, so there is no prevKv',
     ).toEqual({ revision: 2 });
-    expect(store.put('a', 'y', { prevKv: true })).toEqual({
+    expect(
+      store.put('a', 'y', { prevKv: true }),
+      'The last put asks for prevKv, and replaces the "x" from revision 2',
+    ).toEqual({
       revision: 3,
       prevKv: { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 7 },
     });
-    expect(store.put('a', 'z', { prevKv: false }), "prevKv wasn't requested").toEqual({
+    expect(store.put('a', 'z', { prevKv: false }), 'The last put has prevKv: false').toEqual({
       revision: 4,
     });
     expect(
       store.put('a', 'z', { prevKv: true }).prevKv,
-      'prevKv from a put that writes the same value again',
+      'The last put writes the same value again. Compared: the prevKv that put returned',
     ).toMatchObject({ value: 'z', modRevision: 4, version: 3 });
   });
 
@@ -75,28 +93,37 @@ export function testRevisions(): void {
     expect(store.range('a')).toMatchObject({ count: 1, kvs: [{ key: 'a', value: '' }] });
     expect(
       store.put('a', 'x', { prevKv: true }).prevKv,
-      'prevKv from a put that replaces an empty value',
+      'Rules 3 and 4: "a" exists with an empty value. Compared: the prevKv that put returned',
     ).toMatchObject({ value: '', version: 1 });
   });
 
   it('rejects a put with an empty key, and creates no revision (rule 4)', () => {
     const store = createStore();
     expectEtcdError(() => store.put('', 'x'), 'EmptyKey', 'A put with an empty key');
-    expect(store.revision, 'Revision after the rejected put').toBe(1);
+    expect(store.revision, 'A rejected put creates no revision').toBe(1);
   });
 
   it('handles keys that share a prefix or are named constructor', () => {
     const store = createStore(...putKeys('constructor', 'a', 'ab', '__proto__'));
-    expect(store.range('a').kvs, 'Result for "a"').toMatchObject([{ key: 'a', version: 1 }]);
-    expect(store.range('b').kvs, 'Result for "b", which was never put').toEqual([]);
+    expectKvs(
+      store.range('a'),
+      'Rule 2: "a" and "ab" are different keys, and each was put once.',
+    ).toMatchObject([{ key: 'a', version: 1 }]);
+    expectKvs(store.range('b'), 'Rule 2: "b" was never put.').toEqual([]);
     const all = store.range('\0', { rangeEnd: fromKey });
-    expectKeys(all, ['__proto__', 'a', 'ab', 'constructor']);
+    expectKeys(
+      all,
+      ['__proto__', 'a', 'ab', 'constructor'],
+      'Rule 2: Four different keys were put.',
+    );
     expect(
       all.kvs.map(({ version }) => version),
-      'Versions of the four keys',
+      'Rule 2: Each key was put once. Compared: the versions that range found',
     ).toEqual([1, 1, 1, 1]);
     const first = store.put('toString', 'x', { prevKv: true });
-    expect(first, 'The first put of toString').toEqual({ revision: 6 });
+    expect(first, 'Rule 3: "toString" is a new key, so this put replaces nothing').toEqual({
+      revision: 6,
+    });
   });
 
   it('treats similar strings as different keys, and stores values unchanged', () => {
@@ -104,23 +131,32 @@ export function testRevisions(): void {
     const store = createStore(...strings.map((text) => put(text, text)));
     const results = callAll(strings.map((text) => ({ on: store, method: 'range', args: [text] })));
     for (const [i, text] of strings.entries())
-      expect((results[i] as RangeResponse).kvs, `Result for ${JSON.stringify(text)}`).toMatchObject(
-        [{ key: text, value: text, version: 1 }],
-      );
+      expect(
+        (results[i] as RangeResponse).kvs,
+        `Rule 2: Each of these similar keys was put once. Compared: the kvs from range(${JSON.stringify(text)})`,
+      ).toMatchObject([{ key: text, value: text, version: 1 }]);
   });
 
   it('gives all the puts in one write the same revision (rule 1)', () => {
     const store = createStore(put('a', 'x'));
     const txn = store.write();
-    expect(txn.put('a', 'y'), 'The first put in the write').toEqual({ revision: 3 });
-    expect(txn.put('a', 'z', { prevKv: true }), 'The second put in the write').toMatchObject({
+    expect(txn.put('a', 'y'), 'All the puts in this write share revision 3').toEqual({
+      revision: 3,
+    });
+    expect(
+      txn.put('a', 'z', { prevKv: true }),
+      'Rules 1 and 3: This put replaces "y", which the same write put at revision 3',
+    ).toMatchObject({
       revision: 3,
       prevKv: { value: 'y', version: 2 },
     });
     applyCalls(txn, put('b', 'x'));
-    expect(store.revision, "The store's revision before the write ends").toBe(2);
-    expect(txn.end(), 'The result of end()').toBe(3);
-    expect(store.range('a', { rangeEnd: fromKey }).kvs).toMatchObject([
+    expect(store.revision, "The write hasn't ended yet").toBe(2);
+    expect(txn.end(), 'All the puts in this write share revision 3').toBe(3);
+    expectKvs(
+      store.range('a', { rangeEnd: fromKey }),
+      'Rules 2 and 1: One write put "a" twice and "b" once, all at revision 3.',
+    ).toMatchObject([
       { key: 'a', value: 'z', createRevision: 2, modRevision: 3, version: 3 },
       { key: 'b', createRevision: 3, modRevision: 3, version: 1 },
     ]);
