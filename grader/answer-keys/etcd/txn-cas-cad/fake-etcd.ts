@@ -18,7 +18,8 @@ const maxRequests = 200;
 
 /** A correct in-memory etcd that can run other clients' actions just before a request arrives. */
 export class FakeEtcd {
-  readonly #store: MultiVersionStore;
+  /** The store as assertions read it. These calls don't appear in failure messages. */
+  readonly rawStore: MultiVersionStore;
   /**
    * The store as other clients use it. These calls appear in failure messages alongside the calls
    * to `graded`.
@@ -28,8 +29,8 @@ export class FakeEtcd {
   readonly #interleaved: (() => unknown)[] = [];
 
   constructor(graded: object, store: MultiVersionStore = new MvccStore()) {
-    this.#store = store;
-    this.store = shown(this.#store, 'store', graded);
+    this.rawStore = store;
+    this.store = shown(this.rawStore, 'store', graded);
     shown(this.etcd, 'etcd', graded);
   }
 
@@ -54,14 +55,14 @@ export class FakeEtcd {
       );
     etcdArguments.txn(request);
     this.#interleaved.shift()?.();
-    return txn(this.#store, this.#withLeases(request));
+    return txn(this.rawStore, this.#withLeases(request));
   }
 
   /** Makes a put with ignoreLease keep its key's lease, which the store doesn't do by itself. */
   #withLeases(request: TxnRequest): TxnRequest {
     const keepLease = (operation: RequestOp) =>
       operation.op === 'put' && operation.ignoreLease
-        ? { ...operation, lease: this.#store.range(operation.key).kvs[0]?.lease ?? 0 }
+        ? { ...operation, lease: this.rawStore.range(operation.key).kvs[0]?.lease ?? 0 }
         : operation;
     const { success, failure } = request;
     return { ...request, success: success.map(keepLease), failure: failure.map(keepLease) };

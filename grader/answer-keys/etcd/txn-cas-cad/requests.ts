@@ -16,14 +16,6 @@ export const del = (key: string): RequestOp => ({ op: 'deleteRange', key });
 export const absent = (key: string): Compare => ({ key, target: 'create', result: '=', than: 0 });
 export const present = (key: string): Compare => ({ key, target: 'create', result: '>', than: 0 });
 
-export function formatOperations(operations: readonly RequestOp[]): string {
-  return operations.map((each) => JSON.stringify(each)).join(', ');
-}
-
 export function listKeys(store: FakeEtcd['store']): string[] {
   return store.range('\0', allFromKey).kvs.map(({ key }) => key);
-}
-
-export function getValue({ store }: FakeEtcd, key: string): string | undefined {
-  return store.range(key).kvs[0]?.value;
 }

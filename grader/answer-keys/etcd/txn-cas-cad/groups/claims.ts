@@ -10,8 +10,9 @@ import {
 } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
 import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
+import { expectKeys, expectRequests, expectValue } from '../expectations.ts';
 import { FakeEtcd } from '../fake-etcd.ts';
-import { get, getValue, listKeys, put } from '../requests.ts';
+import { get, put } from '../requests.ts';
 
 /**
  * Tests using and releasing a lock built on etcd transactions (rules 15 to 17 of the exercise's
@@ -38,63 +39,80 @@ export function testClaims(): void {
   it('runs the operations of whileHeld as long as the claim is valid (rule 16)', () => {
     const anna = joinQueue('anna');
     server.store.put('jobs/anna', 'still here');
-    expect(whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')])).toMatchObject({
+    expect(
+      whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')]),
+      "Rules 15 and 16: The claim's key was updated, but its createRevision is still 2",
+    ).toMatchObject({
       revision: 4,
       succeeded: true,
       responses: [{ revision: 4 }, { count: 1 }],
     });
-    expect(getValue(server, 'report'), 'Value of "report" afterward').toBe('by anna');
+    expectValue(server, 'report', 'by anna');
   });
 
   it('releases a claim, whether it is held or waiting (rule 17)', () => {
     const [anna, ben] = [joinQueue('anna'), joinQueue('ben')];
     joinQueue('cleo');
-    expect(release(server.etcd, ben), 'Releasing a waiting claim').toBe(true);
-    expect(release(server.etcd, anna), 'Releasing a held claim').toBe(true);
-    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/cleo']);
+    expect(
+      release(server.etcd, ben),
+      "The claim of ben is valid, although it doesn't hold the lock",
+    ).toBe(true);
+    expect(release(server.etcd, anna), 'The claim is valid').toBe(true);
+    expectKeys(server.rawStore, ['jobs/cleo']);
   });
 
   it('releases only its own key, not others with the same prefix (rule 17)', () => {
     const ann = joinQueue('ann');
     joinQueue('anna');
-    expect(release(server.etcd, ann), "Releasing ann's claim").toBe(true);
-    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/anna']);
+    expect(release(server.etcd, ann), 'The claim is valid').toBe(true);
+    expectKeys(server.rawStore, ['jobs/anna'], 'Only "jobs/ann" was released.');
   });
 
   it("doesn't release a claim that is gone (rule 17)", () => {
     const anna = joinQueue('anna');
     loseClaim('anna');
-    expect(release(server.etcd, anna)).toBe(false);
-    expect(server.store.revision, "The store's revision afterward").toBe(3);
+    expect(release(server.etcd, anna), "The claim's key was deleted").toBe(false);
+    expect(server.store.revision, "Nothing should be written. Compared: the store's revision").toBe(
+      3,
+    );
   });
 
   it("doesn't release a later claim by the same owner (rules 15 and 17)", () => {
     const before = joinQueue('anna');
     loseClaim('anna');
     joinQueue('anna');
-    expect(release(server.etcd, before), 'Releasing the lost claim').toBe(false);
-    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/anna']);
+    expect(
+      release(server.etcd, before),
+      'The claim has createRevision 2, but its key was deleted and recreated at 4',
+    ).toBe(false);
+    expectKeys(server.rawStore, ['jobs/anna']);
   });
 
   it('checks the claim in whileHeld even with only reads, or no operations (rule 16)', () => {
     const anna = joinQueue('anna');
     loseClaim('anna');
     const failed = { succeeded: false };
-    expect(whileHeld(server.etcd, anna, [get('report')]), 'rule 16').toMatchObject(failed);
-    expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(failed);
+    expect(
+      whileHeld(server.etcd, anna, [get('report')]),
+      "The claim's key was deleted",
+    ).toMatchObject(failed);
+    expect(whileHeld(server.etcd, anna, []), "The claim's key was deleted").toMatchObject(failed);
   });
 
   it('sends a single request for whileHeld (rule 17)', () => {
     const anna = joinQueue('anna');
     server.requests = 0;
     whileHeld(server.etcd, anna, [put('report', 'by anna')]);
-    expect(server.requests, 'Requests sent, rule 17').toBe(1);
+    expectRequests(server, 1);
   });
 
   it('treats a claim as valid after its key is updated (rule 15)', () => {
     const anna = joinQueue('anna');
     server.store.put('jobs/anna', 'still here');
-    expect(release(server.etcd, anna), 'The release, rules 15 and 17').toBe(true);
+    expect(
+      release(server.etcd, anna),
+      "Rules 15 and 17: The claim's key was updated, but its createRevision is still 2",
+    ).toBe(true);
   });
 
   it('sends a single request for release (rule 17)', () => {
@@ -104,9 +122,12 @@ export function testClaims(): void {
       loseClaim('anna');
       server.store.put('jobs/anna', 'a new session');
     });
-    expect(release(server.etcd, before), 'Releasing a claim that was just lost').toBe(false);
-    expect(server.requests, 'Requests sent').toBe(1);
-    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/anna']);
+    expect(
+      release(server.etcd, before),
+      "The claim's key is deleted and recreated just before your first request arrives",
+    ).toBe(false);
+    expectRequests(server, 1);
+    expectKeys(server.rawStore, ['jobs/anna']);
   });
 
   it('writes nothing for an owner that has lost the lock without noticing (rules 15 and 16)', () => {
@@ -114,13 +135,19 @@ export function testClaims(): void {
     loseClaim('anna');
     joinQueue('ben');
     const late = [put('report', 'by anna')];
-    expect(whileHeld(server.etcd, anna, late)).toMatchObject({ succeeded: false });
+    expect(
+      whileHeld(server.etcd, anna, late),
+      "Rules 16 and 15: The claim's key was deleted",
+    ).toMatchObject({ succeeded: false });
     joinQueue('anna');
     expect(
       whileHeld(server.etcd, anna, late),
-      'Using the lost claim, after anna has rejoined the queue',
+      'Rule 15: The claim has createRevision 2, but its key was deleted and recreated at 5',
     ).toMatchObject({ succeeded: false });
-    expect(server.store.range('report').count, 'Number of "report" keys afterward').toBe(0);
+    expect(
+      server.rawStore.range('report').count,
+      `Rule 16: The claim isn't valid. Compared: the number of keys named "report"`,
+    ).toBe(0);
   });
 
   it('stops a leader that was replaced while asleep from doing any harm (rules 15 and 16)', () => {
@@ -131,48 +158,75 @@ export function testClaims(): void {
 
     // Anna's lease expires while she's asleep, so etcd deletes the key attached to it.
     const deletionRevision = server.store.deleteRange('leader/anna').revision;
-    expect(ben.waitFor, 'What ben is watching for').toMatchObject({ key: 'leader/anna' });
+    expect(ben.waitFor, 'Rule 14. Compared: waitFor in the claim of ben').toMatchObject({
+      key: 'leader/anna',
+    });
     expect(
       server.store
         .changes(ben.waitFor?.startRevision ?? 1)
         .filter(({ kv }) => kv.key === ben.waitFor?.key),
-      "What ben's watch reports",
+      "Rule 14. Compared: the events that a watch on ben's waitFor receives",
     ).toMatchObject([{ type: 'DELETE', kv: { modRevision: deletionRevision } }]);
     const next = acquire(server.etcd, 'leader', 'ben', 8);
-    expect(next, "ben's current claim").toMatchObject({
+    expect(next, "Rule 13: The key of anna was deleted, so ben's is the oldest").toMatchObject({
       held: true,
       createRevision: ben.createRevision,
     });
     whileHeld(server.etcd, next, [put('plan', 'by ben')]);
 
     const late = whileHeld(server.etcd, anna, [put('plan', 'by anna, too late')]);
-    expect(late.succeeded, 'Whether anna could still write').toBe(false);
-    expect(release(server.etcd, anna), 'Whether anna had anything to release').toBe(false);
-    expect(getValue(server, 'plan'), 'The plan').toBe('by ben');
-    expect(cleo.waitFor?.key, 'The key that cleo has been watching all along').toBe('leader/ben');
-    expect(holder(server.etcd, 'leader'), 'The leader').toBe('ben');
+    expect(
+      late.succeeded,
+      'The key of anna was deleted. Compared: succeeded in the result of whileHeld',
+    ).toBe(false);
+    expect(release(server.etcd, anna), 'Rule 17: The key of anna was deleted').toBe(false);
+    expectValue(server, 'plan', 'by ben', "Rule 16: Only ben's claim is still valid.");
+    expect(cleo.waitFor?.key, 'Rule 14. Compared: waitFor.key in the claim of cleo').toBe(
+      'leader/ben',
+    );
+    expect(
+      holder(server.etcd, 'leader'),
+      'Rule 13: The key of ben should be the oldest one left',
+    ).toBe('ben');
   });
 
   it('handles the large revisions of a long-running etcd', () => {
     server = new FakeEtcd(acquire, new OldStore());
     const anna = acquire(server.etcd, 'jobs', 'anna');
     const ben = acquire(server.etcd, 'jobs', 'ben');
-    expect(ben.waitFor?.startRevision, 'startRevision for ben').toBe(revisionOffset + 4);
+    expect(
+      ben.waitFor?.startRevision,
+      'Rule 14. Compared: waitFor.startRevision in the claim of ben',
+    ).toBe(revisionOffset + 4);
     const swap = compareAndSwap(server.etcd, 'jobs/anna', anna.createRevision, 'busy');
-    expect(swap, "anna's swap").toEqual({ succeeded: true, revision: revisionOffset + 4 });
-    expect(whileHeld(server.etcd, anna, []).succeeded, "Is anna's claim valid?").toBe(true);
-    expect(release(server.etcd, anna), "anna's release").toBe(true);
+    expect(swap, 'Rule 5: The key still has this modRevision').toEqual({
+      succeeded: true,
+      revision: revisionOffset + 4,
+    });
+    expect(
+      whileHeld(server.etcd, anna, []).succeeded,
+      'Rule 15: The claim is valid. Compared: succeeded in the result of whileHeld',
+    ).toBe(true);
+    expect(release(server.etcd, anna), 'Rule 17: The claim is valid').toBe(true);
   });
 
   it("runs a lock on your own txn just as on etcd's", () => {
     const { store } = server;
     const learnerEtcd = { txn: (txnRequest: TxnRequest) => txn(store, txnRequest) };
     const anna = acquire(learnerEtcd, 'jobs', 'anna');
-    expect(acquire(learnerEtcd, 'jobs', 'ben')).toMatchObject({ waitFor: { key: 'jobs/anna' } });
-    expect(compareAndSwap(learnerEtcd, 'jobs/anna', anna.createRevision, 'busy').succeeded).toBe(
+    expect(
+      acquire(learnerEtcd, 'jobs', 'ben'),
+      'Rules 1 and 2: In this test, etcd runs your own txn',
+    ).toMatchObject({ waitFor: { key: 'jobs/anna' } });
+    expect(
+      compareAndSwap(learnerEtcd, 'jobs/anna', anna.createRevision, 'busy').succeeded,
+      'Rules 1 and 5: In this test, etcd runs your own txn. Compared: succeeded in the result of compareAndSwap',
+    ).toBe(true);
+    expect(release(learnerEtcd, anna), 'Rules 1 and 17: In this test, etcd runs your own txn').toBe(
       true,
     );
-    expect(release(learnerEtcd, anna), 'Whether the claim could be released').toBe(true);
-    expect(holder(learnerEtcd, 'jobs')).toBe('ben');
+    expect(holder(learnerEtcd, 'jobs'), 'Rules 1 and 2: In this test, etcd runs your own txn').toBe(
+      'ben',
+    );
   });
 }

@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { acquire } from '#exercise/etcd/txn-cas-cad';
 import { attachCalls } from '#suite';
+import { expectRequests } from '../expectations.ts';
 import { FakeEtcd } from '../fake-etcd.ts';
 import { allFromKey } from '../requests.ts';
 
@@ -22,20 +23,27 @@ export function testLockQueue(): void {
   }
 
   it('gives the lock to the first owner (rules 12 and 13)', () => {
-    expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
+    expect(
+      acquire(server.etcd, 'jobs', 'anna'),
+      "The queue was empty, so anna's key is the oldest",
+    ).toEqual({
       key: 'jobs/anna',
       createRevision: 2,
       held: true,
     });
-    expect(server.store.range('\0', allFromKey).kvs, 'All keys afterward').toMatchObject([
-      { key: 'jobs/anna', value: '', version: 1, lease: 0 },
-    ]);
+    expect(
+      server.rawStore.range('\0', allFromKey).kvs,
+      'Rule 12. Compared: the key-values in the store afterward',
+    ).toMatchObject([{ key: 'jobs/anna', value: '', version: 1, lease: 0 }]);
   });
 
   it('makes the next owner wait, with a key to watch and a start revision (rule 14)', () => {
     enqueue('anna');
     server.store.put('other', 'x');
-    expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
+    expect(
+      acquire(server.etcd, 'jobs', 'ben'),
+      "Rules 14 and 13: The key of anna is older, and ben's is put at revision 4",
+    ).toEqual({
       key: 'jobs/ben',
       createRevision: 4,
       held: false,
@@ -48,64 +56,88 @@ export function testLockQueue(): void {
     const claims = names.map((name) => acquire(server.etcd, 'jobs', name));
     expect(
       claims.map(({ waitFor }) => waitFor?.key),
-      'Keys watched by anna, ben, cleo, dan',
+      'Compared: waitFor.key in the claims of anna, ben, cleo and dan',
     ).toEqual([undefined, 'jobs/anna', 'jobs/ben', 'jobs/cleo']);
   });
 
   it('handles a long queue (rule 14)', () => {
     attachCalls(() => [
       'store.put("jobs/worker-0", ""), and the same up to worker-109',
-      'acquire(etcd, "jobs", "anna"), twice',
+      'acquire(etcd, "jobs", "anna")',
     ]);
     enqueue(...Array.from({ length: 110 }, (_, number) => `worker-${number}`));
     for (const time of ['first', 'second']) {
       const { waitFor } = acquire(server.etcd, 'jobs', 'anna');
-      const description = `Key that anna, the 111th, watches after her ${time} call, rule 14`;
-      expect(waitFor?.key, description).toBe('jobs/worker-109');
+      expect(
+        waitFor?.key,
+        `There are 110 keys ahead of anna's. Compared: waitFor.key from her ${time} acquire`,
+      ).toBe('jobs/worker-109');
     }
   });
 
   it('compares revisions as numbers, so 9 comes before 10 (rules 13 and 14)', () => {
     for (let i = 0; i < 7; i++) server.store.put('other', 'x');
     enqueue('anna');
-    expect(acquire(server.etcd, 'jobs', 'ben').held, 'held for ben, rule 13').toBe(false);
+    expect(
+      acquire(server.etcd, 'jobs', 'ben').held,
+      "Rule 13: The key of anna was created at revision 9, and ben's at 10. Compared: held in the claim of ben",
+    ).toBe(false);
   });
 
   it('orders the queue by arrival, not by name (rules 13 and 14)', () => {
     enqueue('zoe', 'ben');
-    expect(acquire(server.etcd, 'jobs', 'anna').waitFor?.key, 'Key that anna watches').toBe(
-      'jobs/ben',
+    expect(
+      acquire(server.etcd, 'jobs', 'anna').waitFor?.key,
+      'Rule 14: The queue is zoe, ben, anna. Compared: waitFor.key in the claim of anna',
+    ).toBe('jobs/ben');
+  });
+
+  it("changes nothing and keeps the owner's place on a repeated acquire (rule 12)", () => {
+    enqueue('anna', 'ben', 'cleo');
+    const unchanged =
+      "The caller's key exists, so nothing should be written. Compared: the store's revision";
+    const ben = acquire(server.etcd, 'jobs', 'ben');
+    expect(server.rawStore.revision, unchanged).toBe(4);
+    expect(ben, 'Rules 14 and 13: The queue is anna, ben, cleo, and etcd is at revision 4').toEqual(
+      {
+        key: 'jobs/ben',
+        createRevision: 3,
+        held: false,
+        waitFor: { key: 'jobs/anna', startRevision: 5 },
+      },
     );
+    expect(
+      acquire(server.etcd, 'jobs', 'anna'),
+      'Rule 13: The key of anna is the oldest',
+    ).toMatchObject({ createRevision: 2, held: true });
+    expect(server.store.revision, unchanged).toBe(4);
   });
 
   it('orders the queue by creation, even if a key is updated later (rules 13 and 14)', () => {
     enqueue('anna', 'ben');
     server.store.put('jobs/anna', 'still here');
-    expect(acquire(server.etcd, 'jobs', 'anna'), "anna's claim").toMatchObject({
+    expect(
+      acquire(server.etcd, 'jobs', 'anna'),
+      'Rules 13 and 12: The key of anna was created first, at revision 2, and only updated at 4',
+    ).toMatchObject({
       createRevision: 2,
       held: true,
     });
-    expect(acquire(server.etcd, 'jobs', 'ben'), "ben's claim").toMatchObject({
+    expect(
+      acquire(server.etcd, 'jobs', 'ben'),
+      'Rule 14: The key of anna was created first, at revision 2, and only updated at 4',
+    ).toMatchObject({
       waitFor: { key: 'jobs/anna' },
     });
-  });
-
-  it("changes nothing and keeps the owner's place on a repeated acquire (rule 12)", () => {
-    enqueue('anna', 'ben', 'cleo');
-    expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
-      key: 'jobs/ben',
-      createRevision: 3,
-      held: false,
-      waitFor: { key: 'jobs/anna', startRevision: 5 },
-    });
-    expect(acquire(server.etcd, 'jobs', 'anna')).toMatchObject({ createRevision: 2, held: true });
-    expect(server.store.revision, "The store's revision afterward").toBe(4);
   });
 
   it('grants the lock on a repeated acquire once the key ahead is gone (rule 13)', () => {
     enqueue('anna', 'ben');
     server.store.deleteRange('jobs/anna');
-    expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
+    expect(
+      acquire(server.etcd, 'jobs', 'ben'),
+      "The key of anna was deleted, so ben's is the oldest",
+    ).toEqual({
       key: 'jobs/ben',
       createRevision: 3,
       held: true,
@@ -115,7 +147,10 @@ export function testLockQueue(): void {
   it('waits for the next key ahead when someone in the middle gives up (rule 14)', () => {
     enqueue('anna', 'ben', 'cleo');
     server.store.deleteRange('jobs/ben');
-    expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({
+    expect(
+      acquire(server.etcd, 'jobs', 'cleo'),
+      'The queue is now anna, cleo, and etcd is at revision 5',
+    ).toMatchObject({
       held: false,
       waitFor: { key: 'jobs/anna', startRevision: 6 },
     });
@@ -124,7 +159,10 @@ export function testLockQueue(): void {
   it('sends an owner that lost its place to the back of the queue (rules 12 and 14)', () => {
     enqueue('anna', 'ben');
     server.store.deleteRange('jobs/anna');
-    expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
+    expect(
+      acquire(server.etcd, 'jobs', 'anna'),
+      "The key of anna was deleted, so her new key comes after ben's",
+    ).toEqual({
       key: 'jobs/anna',
       createRevision: 5,
       held: false,
@@ -134,7 +172,10 @@ export function testLockQueue(): void {
 
   it('keeps locks separate when their names share a prefix (rules 12 to 14)', () => {
     for (const key of ['jobs2/anna', 'job/ben', 'jobs']) server.store.put(key, '');
-    expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({ held: true });
+    expect(
+      acquire(server.etcd, 'jobs', 'cleo'),
+      'Rule 13: No other key starts with "jobs/"',
+    ).toMatchObject({ held: true });
   });
 
   it('allows slashes in a lock name (rules 12 to 14)', () => {
@@ -150,7 +191,10 @@ export function testLockQueue(): void {
 
   it('keeps owners separate when their names share a prefix or suffix (rules 12 to 14)', () => {
     enqueue('joanna', 'annabel');
-    expect(acquire(server.etcd, 'jobs', 'anna'), "anna's claim").toMatchObject({
+    expect(
+      acquire(server.etcd, 'jobs', 'anna'),
+      'Rules 13 and 14: The queue is joanna, annabel, anna',
+    ).toMatchObject({
       createRevision: 4,
       held: false,
       waitFor: { key: 'jobs/annabel' },
@@ -158,13 +202,21 @@ export function testLockQueue(): void {
     const pod = 'a-pod-whose-name-is-as-long-as-those-of-deployments-can-be-5d8f7c9b6d';
     enqueue('team/ben', `${pod}-x`);
     const claim = acquire(server.etcd, 'jobs', `${pod}-y`);
-    expect(claim.waitFor?.key, "The key ahead of the second Pod's").toBe(`jobs/${pod}-x`);
-    expect(acquire(server.etcd, 'jobs', 'ben').createRevision, "ben's place in the queue").toBe(8);
+    expect(claim.waitFor?.key, 'Rule 14. Compared: waitFor.key in the last claim').toBe(
+      `jobs/${pod}-x`,
+    );
+    expect(
+      acquire(server.etcd, 'jobs', 'ben').createRevision,
+      'Rule 13: "jobs/ben" and "jobs/team/ben" are different keys. Compared: createRevision in the last claim',
+    ).toBe(8);
   });
 
   it("uses the owner's name unchanged (rule 12)", () => {
     enqueue('system:node/web');
-    expect(acquire(server.etcd, 'jobs', 'system:node/Web'), 'rules 12 to 14').toEqual({
+    expect(
+      acquire(server.etcd, 'jobs', 'system:node/Web'),
+      "The two owners' names differ in case",
+    ).toEqual({
       key: 'jobs/system:node/Web',
       createRevision: 3,
       held: false,
@@ -175,36 +227,47 @@ export function testLockQueue(): void {
   it('ignores leases when deciding who waits for whom (rule 14)', () => {
     enqueue('anna');
     const ben = acquire(server.etcd, 'jobs', 'ben', 7);
-    expect(ben.waitFor?.key, 'Key that ben watches (anna has no lease), rule 14').toBe('jobs/anna');
+    expect(
+      ben.waitFor?.key,
+      'Only ben has a lease. Compared: waitFor.key in the claim of ben',
+    ).toBe('jobs/anna');
     server.store.deleteRange('jobs/anna');
     const cleo = acquire(server.etcd, 'jobs', 'cleo', 7);
-    expect(cleo.waitFor?.key, 'Key that cleo watches (she and ben share a lease), rule 14').toBe(
-      'jobs/ben',
-    );
+    expect(
+      cleo.waitFor?.key,
+      'Both ben and cleo use lease 7. Compared: waitFor.key in the claim of cleo',
+    ).toBe('jobs/ben');
   });
 
   it('attaches the claim to the lease, if there is one (rule 12)', () => {
     acquire(server.etcd, 'jobs', 'anna', 7);
-    expect(server.store.range('jobs/anna').kvs[0]?.lease, 'Lease of the key').toBe(7);
+    expect(
+      server.rawStore.range('jobs/anna').kvs[0]?.lease,
+      'Compared: the lease of "jobs/anna" in etcd',
+    ).toBe(7);
     const lease = 7_587_000_000_000_001;
     acquire(server.etcd, 'jobs', 'ben', lease);
-    expect(server.store.range('jobs/ben').kvs[0]?.lease, 'Lease of the key').toBe(lease);
+    expect(
+      server.rawStore.range('jobs/ben').kvs[0]?.lease,
+      'Compared: the lease of "jobs/ben" in etcd',
+    ).toBe(lease);
   });
 
   it('changes nothing on a repeated acquire with a different lease (rule 12)', () => {
     acquire(server.etcd, 'jobs', 'anna', 7);
     acquire(server.etcd, 'jobs', 'anna', 8);
-    expect(server.store.range('jobs/anna').kvs, 'The key afterward, rule 12').toMatchObject([
-      { lease: 7, version: 1 },
-    ]);
+    expect(
+      server.rawStore.range('jobs/anna').kvs,
+      'Compared: the key-values stored for "jobs/anna" afterward',
+    ).toMatchObject([{ lease: 7, version: 1 }]);
   });
 
   it('sends a single request to join the queue, so nobody can act in between (rule 12)', () => {
     server.interleave(() => server.store.put('jobs/ben', ''));
     expect(
       acquire(server.etcd, 'jobs', 'anna'),
-      "anna's claim, when ben joins the queue just before her request arrives",
+      'Another client puts "jobs/ben" just before your first request arrives',
     ).toMatchObject({ held: false, waitFor: { key: 'jobs/ben' } });
-    expect(server.requests, 'Requests sent').toBe(1);
+    expectRequests(server, 1);
   });
 }

@@ -2,8 +2,8 @@ import { EtcdError } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import { acquire, update } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
+import { expectRequests, expectValue } from '../expectations.ts';
 import { FakeEtcd } from '../fake-etcd.ts';
-import { getValue } from '../requests.ts';
 
 function noop(): void {}
 
@@ -51,48 +51,68 @@ export function testUpdate(): void {
       if (error instanceof EtcdError) return;
       throw error;
     }
-    const description = `Value of ${key}: ${reason}, but update returned a revision, rule 9`;
-    expect(getValue(server, key), description).toBe('new');
+    expectValue(server, key, 'new', `Rule 9: ${reason}, but update returned as if it had written.`);
   }
 
   it('writes the result of change, and returns the revision (rules 9 and 11)', () => {
     server.store.put('a', 'x');
-    expect(callUpdate('a', createAppender('+\n'))).toBe(3);
-    expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('x+\n');
-    expect(server.requests, 'Requests: one to read, one to write').toBe(2);
+    expect(
+      callUpdate('a', createAppender('+\n')),
+      'Rules 11 and 9: The store is at revision 2, so the new value gets modRevision 3',
+    ).toBe(3);
+    expectValue(server, 'a', 'x+\n', 'Rule 9.');
+    expectRequests(server, 2, 'Rule 10: It takes one request to read and one to write.');
   });
 
   it('creates a missing key, passing undefined to change (rule 9)', () => {
     const change = createAppender('+');
-    expect(callUpdate('a', change)).toBe(2);
-    expect(change.received, 'Passed to change').toEqual([undefined]);
-    expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('+');
+    expect(
+      callUpdate('a', change),
+      `Rules 9 and 11: "a" doesn't exist, so update should create it at revision 2`,
+    ).toBe(2);
+    expectChangeCalls(change, [undefined], `"a" doesn't exist.`);
+    expectValue(server, 'a', '+');
   });
 
   it('attaches no lease to the key, just like a swap (rule 9)', () => {
     server.store.put('a', 'x', { lease: 7 });
     callUpdate('a', createAppender('+'));
-    expect(server.store.range('a').kvs, 'The key afterward').toMatchObject([
-      { value: 'x+', lease: 0 },
-    ]);
+    expect(
+      server.rawStore.range('a').kvs,
+      'Rules 9 and 5: "a" had lease 7 before the update. Compared: the key-values stored for "a" afterward',
+    ).toMatchObject([{ value: 'x+', lease: 0 }]);
   });
 
   it('reapplies change to a concurrent write instead of overwriting it (rule 9)', () => {
     server.store.put('a', 'x');
     const change = createAppender('+');
     server.interleave(noop, () => server.store.put('a', 'theirs'));
-    expect(callUpdate('a', change)).toBe(4);
-    expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('theirs+');
-    expect(change.received, 'Passed to change, in order').toEqual(['x', 'theirs']);
+    const note = 'Another client sets "a" to "theirs" just before your second request.';
+    const revision = callUpdate('a', change);
+    expectValue(server, 'a', 'theirs+', note);
+    expectChangeCalls(change, ['x', 'theirs'], note);
+    expect(revision, `Rule 11: ${note}`).toBe(4);
   });
 
   it('sends one request per retry, because a failed swap returns the current value (rule 10)', () => {
     server.store.put('a', 'x');
     const interrupt = (value: string) => () => server.store.put('a', value);
     server.interleave(noop, interrupt('1'), interrupt('2'), interrupt('3'));
-    expect(callUpdate('a', createAppender('+'))).toBe(6);
-    expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('3+');
-    expect(server.requests, 'Requests: one read and four write attempts').toBe(5);
+    expect(
+      callUpdate('a', createAppender('+')),
+      'Rules 9 and 10: Another client writes "a" at revisions 3, 4 and 5, so only the fourth attempt can succeed',
+    ).toBe(6);
+    expectValue(
+      server,
+      'a',
+      '3+',
+      'Rule 9: Another client sets "a" to "1", "2" and "3", and change appends "+".',
+    );
+    expectRequests(
+      server,
+      5,
+      'Another client interferes three times, so it takes 1 read and 4 attempts to write.',
+    );
   });
 
   it('retries until it succeeds, however often it loses the race (rule 9)', () => {
@@ -101,7 +121,12 @@ export function testUpdate(): void {
     });
     server.interleave(...others);
     callUpdate('a', createAppender('+'));
-    expect(getValue(server, 'a'), 'Value of "a", which other clients wrote 120 times').toBe('119+');
+    expectValue(
+      server,
+      'a',
+      '119+',
+      'Another client writes "a" before each of your first 120 requests, and change appends "+".',
+    );
   });
 
   it('returns no revision after an error unless it has written (rules 9 and 11)', () => {
@@ -109,10 +134,10 @@ export function testUpdate(): void {
       throw new EtcdError('NoSpace');
     };
     server.interleave(noop, fail);
-    expectWrittenOrThrown('a', () => 'new', 'etcd rejected the first write');
+    expectWrittenOrThrown('a', () => 'new', 'The second request fails with NoSpace');
     let calls = 0;
     const change = () => (calls++ === 0 ? fail() : 'new');
-    expectWrittenOrThrown('b', change, 'the first call to change threw');
+    expectWrittenOrThrown('b', change, 'The first call to change throws');
   });
 
   it('notices a concurrent change that restored the old value (rule 9)', () => {
@@ -122,8 +147,15 @@ export function testUpdate(): void {
       server.store.put('a', 'other');
       server.store.put('a', 'x');
     });
-    expect(callUpdate('a', change)).toBe(5);
-    expect(change.received, 'Passed to change, in order').toEqual(['x', 'x']);
+    expect(
+      callUpdate('a', change),
+      'Before your second request, another client changes "a" and changes it back',
+    ).toBe(5);
+    expectChangeCalls(
+      change,
+      ['x', 'x'],
+      'Before your second request, another client changes "a" and changes it back.',
+    );
   });
 
   it('notices a key being deleted or created concurrently (rule 9)', () => {
@@ -135,8 +167,17 @@ export function testUpdate(): void {
       () => server.store.put('a', 'y'),
     );
     callUpdate('a', change);
-    expect(change.received, 'Passed to change, in order').toEqual(['x', undefined, 'y']);
-    expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('y+');
+    expectChangeCalls(
+      change,
+      ['x', undefined, 'y'],
+      'Another client deletes "a" before your second request, and puts "y" before your third.',
+    );
+    expectValue(
+      server,
+      'a',
+      'y+',
+      'Another client deletes "a" before your second request, and puts "y" before your third.',
+    );
   });
 
   it('writes nothing if change returns the same value (rule 11)', () => {
@@ -144,9 +185,12 @@ export function testUpdate(): void {
     server.store.put('b', 'x');
     expect(
       callUpdate('a', () => 'x'),
-      'Revision at which "a" got its value (it was created at 2)',
+      '"a" already holds "x", with modRevision 3',
     ).toBe(3);
-    expect(server.store.revision, "The store's revision afterward").toBe(4);
+    expect(
+      server.store.revision,
+      `"a" already holds the value that change returns. Compared: the store's revision`,
+    ).toBe(4);
   });
 
   it('writes nothing if another client has just written the same value (rule 11)', () => {
@@ -157,46 +201,61 @@ export function testUpdate(): void {
     });
     expect(
       callUpdate('a', () => 'new'),
-      'Revision at which the other client wrote "a", rule 11',
+      'Another client sets "a" to "new" at revision 3, just before your second request',
     ).toBe(3);
-    expect(server.store.revision, "The store's revision afterward, rule 11").toBe(4);
+    expect(
+      server.store.revision,
+      `"a" already holds the value that change returns. Compared: the store's revision`,
+    ).toBe(4);
   });
 
   it('writes the originally read value if another client has since replaced it (rules 9 and 11)', () => {
     server.store.put('a', 'x');
     server.interleave(noop, () => server.store.put('a', 'theirs'));
     callUpdate('a', (value) => (value === 'x' ? 'y' : 'x'));
-    expect(getValue(server, 'a'), 'Value of "a" afterward, rules 9 and 11').toBe('x');
+    expectValue(
+      server,
+      'a',
+      'x',
+      'Rules 11 and 9: Another client replaces "x" with "theirs", which change turns back into "x".',
+    );
   });
 
   it('reads only the given key, not others with the same prefix (rule 9)', () => {
     server.store.put('web-2', 'x');
     callUpdate('web', createAppender('+'));
-    expect(getValue(server, 'web'), 'Value of "web", which didn\'t exist, rule 9').toBe('+');
+    expectValue(server, 'web', '+', `"web" didn't exist, and change appends "+".`);
   });
 
   it('writes a value that only resembles the old one (rule 11)', () => {
     server.store.put('a', '1e3');
     for (const value of ['1E3', '1E3\n', '1000']) {
       callUpdate('a', () => value);
-      expect(getValue(server, 'a'), 'Value of "a" afterward, rules 9 and 11').toBe(value);
+      expectValue(server, 'a', value, 'The old and the new value are different strings.');
     }
   });
 
   it('distinguishes an empty value from a missing key (rules 9 and 11)', () => {
     const change = () => '';
-    expect(callUpdate('a', change), 'Revision at which "a" was created').toBe(2);
-    expect(callUpdate('a', change), 'Revision at which "a" got its value').toBe(2);
-    expect(server.store.range('a').kvs, 'The key afterward').toMatchObject([
-      { value: '', version: 1 },
-    ]);
+    expect(
+      callUpdate('a', change),
+      `Rules 11 and 9: "a" doesn't exist, so update should create it with an empty value at revision 2`,
+    ).toBe(2);
+    expect(
+      callUpdate('a', change),
+      'Rule 11: "a" already holds the empty value, with modRevision 2',
+    ).toBe(2);
+    expect(
+      server.rawStore.range('a').kvs,
+      'Compared: the key-values stored for "a" afterward',
+    ).toMatchObject([{ value: '', version: 1 }]);
   });
 
   it('passes an empty value to change as is (rule 9)', () => {
     server.store.put('a', '');
     const change = createAppender('+');
     callUpdate('a', change);
-    expect(change.received, 'Passed to change (the key exists)').toEqual(['']);
+    expectChangeCalls(change, [''], '"a" exists with an empty value.');
   });
 
   it('loses no increments when two controllers share a counter (rule 9)', () => {
@@ -209,9 +268,10 @@ export function testUpdate(): void {
     );
     update(server.etcd, 'count', plusOne);
     update(server.etcd, 'count', plusOne);
-    expect(
-      getValue(server, 'count'),
-      'The count after two of your increments and two of theirs',
-    ).toBe('4');
+    expectValue(server, 'count', '4', 'Your update adds 1 twice, and so does another client.');
   });
+}
+
+function expectChangeCalls(change: { received: unknown[] }, values: unknown[], note: string): void {
+  expect(change.received, `${note} Compared: the values passed to change`).toEqual(values);
 }
