@@ -41,18 +41,8 @@ export function formatDeletion(deleted: number, prevKeys: readonly string[] | un
   return `deleted ${deleted}${prevKvs ?? ''}`;
 }
 
-/** Describes call `i` and the calls before it, for a failure message. */
-export function describeCall(calls: readonly Call[], i: number): string {
-  const before = calls.slice(0, i).map(formatCall).join('; ');
-  return `${formatCall(calls[i] as Call)}${before && ` after these calls: ${before}`}`;
-}
-
-/** Formats calls as they would appear in source code. */
-export function formatCalls(calls: readonly Call[]): string {
-  return calls.map(formatCall).join('; ');
-}
-
-function formatCall(call: Call): string {
+/** Formats a call as it would appear in source code. */
+export function formatCall(call: Call): string {
   if (call[0] === 'write') return `write { ${call[1].map(formatCall).join('; ')} }`;
   const [name, ...args] = call;
   return `${name}(${args.map((arg) => JSON.stringify(arg)).join(', ')})`;

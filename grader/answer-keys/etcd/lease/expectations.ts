@@ -1,40 +1,21 @@
-import { EtcdError, type EtcdErrorCode, type KeyValueEvent } from 'course/kit';
+import type { KeyValueEvent, Leases, LeaseTimeToLiveResponse } from 'course/kit';
 import { expect } from 'vitest';
 
-/**
- * Expects `request` to throw an EtcdError. Compares only the code, because that's what the learner
- * writes.
- */
-export function expectEtcdError(
-  request: () => unknown,
-  code: EtcdErrorCode,
-  description: string,
-): void {
-  expect(catchErrorCode(request), `${description} must throw EtcdError ${code}`).toBe(code);
+export { expectEtcdError } from '../mvcc-store/expectations.ts';
+
+export function expectTtl(response: LeaseTimeToLiveResponse, ttl: number, note: string): void {
+  expect(response.ttl, `${note} Compared: the ttl that timeToLive returned`).toBe(ttl);
 }
 
-/**
- * Returns the code of the EtcdError thrown, or `no error`. Other errors propagate so that the
- * learner sees them.
- */
-function catchErrorCode(request: () => unknown): string {
-  try {
-    request();
-  } catch (error) {
-    if (error instanceof EtcdError) return error.code;
-    throw error;
-  }
-  return 'no error';
+export function expectKeysOnLease(lessor: Leases, id: number, keys: string[], note = ''): void {
+  const message = `${note} Compared: the keys that timeToLive lists for lease ${id}`;
+  expect(lessor.timeToLive(id, 0).keys, message).toEqual(keys);
 }
 
-/** Compares watch events in a short form, such as `DELETE a at 4`. */
-export function expectEvents(
-  events: readonly KeyValueEvent[],
-  expected: string[],
-  description: string,
-): void {
-  expect(
-    events.map(({ type, kv }) => `${type} ${kv.key} at ${kv.modRevision}`),
-    description,
-  ).toEqual(expected);
+/** Compares the events of a revoke in a short form, such as `DELETE a at 4`. */
+export function expectEvents(events: readonly KeyValueEvent[], expected: string[]): void {
+  const actual = events.map(({ type, kv }) => `${type} ${kv.key} at ${kv.modRevision}`);
+  const isSameSet = `${actual.toSorted()}` === `${expected.toSorted()}`;
+  const compared = 'Compared: the changes that revoke made, with their revisions';
+  expect(actual, `Rule ${isSameSet ? 8 : 7}. ${compared}`).toEqual(expected);
 }

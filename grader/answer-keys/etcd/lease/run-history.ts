@@ -71,23 +71,20 @@ function appendSteps(
 /**
  * Checks the lessor against the model in both directions: each key's lease, and each lease's keys.
  */
-export function expectAttachments(
-  lessor: Leases,
-  { entries }: KeyLeaseModel,
-  context: string,
-): void {
+export function expectAttachments(lessor: Leases, { entries }: KeyLeaseModel): void {
   const results = batch(lessor, [
     ...keys.map((key) => ['leaseOf', key]),
     ...ids.map((id) => ['timeToLive', id, 0]),
   ]).map(readOutcome);
   const leaseOf = new Map(entries);
-  expect(results.slice(0, keys.length), `leaseOf ${keys.join(', ')} ${context}`).toEqual(
-    keys.map((key) => leaseOf.get(key) ?? 0),
-  );
+  for (const [i, key] of keys.entries())
+    expect(results[i], `Rules 14 and 17. Compared: leaseOf("${key}") afterward`).toEqual(
+      leaseOf.get(key) ?? 0,
+    );
   for (const [i, id] of ids.entries())
     expect(
       getSortedKeys(results[keys.length + i] as LeaseTimeToLiveResponse),
-      `Keys on lease ${id} ${context}`,
+      `Rules 14 and 17. Compared: the keys on lease ${id} afterward, sorted`,
     ).toEqual(entries.filter(([, lease]) => lease === id).map(([key]) => key));
 }
 

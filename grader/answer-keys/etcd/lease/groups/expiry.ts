@@ -1,26 +1,34 @@
-// Tests when etcd leases expire, and how keepAlive and a leader change extend them. The lessor
+// Tests when etcd leases expire, and how a call to keepAlive extends their life. The lessor
 // manages the leases, and only the leader's lessor expires them. TTLs are in seconds and times in
 // milliseconds: `grant(7, 5, 100)` grants lease 7 for 5 s at 100 ms, and `expired(now)` lists the
 // expired ids. `grantAll` takes `[id, ttl]` pairs.
 import { expect, it } from 'vitest';
 import { batch } from '#suite';
-import { expectEtcdError } from '../expectations.ts';
+import { expectEtcdError, expectTtl } from '../expectations.ts';
 import { createFollower, createLeader, grantAll, putAndAttach } from './harness.ts';
 
 export function testExpired(): void {
   it('expires a lease at exactly its expiry time, and not a millisecond earlier (rule 10)', () => {
     const { lessor } = createLeader();
     lessor.grant(7, 5, 100);
-    expect(lessor.expired(5099), 'Granted for 5 s at 100, rule 10').toEqual([]);
-    expect(lessor.expired(5100), 'Granted for 5 s at 100, rule 10').toEqual([7]);
-    expect(lessor.expired(9000), 'Granted for 5 s at 100, not revoked').toEqual([7]);
+    expect(lessor.expired(5099), 'Lease 7 expires at 100 + 5 * 1000 = 5100').toEqual([]);
+    expect(lessor.expired(5100), 'Lease 7 expires at 100 + 5 * 1000 = 5100').toEqual([7]);
+    expect(lessor.expired(9000), "Lease 7 expired at 5100, and the test hasn't revoked it").toEqual(
+      [7],
+    );
   });
 
   it('expires each lease at its own time, and returns them in that order (rule 10)', () => {
     const { lessor } = createLeader();
     grantAll(lessor, [1, 30], [4, 10], [100, 20], [9, 20]);
-    expect(lessor.expired(10_000), 'Only lease 4 was granted for 10 s, rule 10').toEqual([4]);
-    expect(lessor.expired(30_000), 'All have expired, rule 10').toEqual([4, 9, 100, 1]);
+    expect(
+      lessor.expired(10_000),
+      'Lease 4 expires at 10000, leases 9 and 100 at 20000, and lease 1 at 30000',
+    ).toEqual([4]);
+    expect(
+      lessor.expired(30_000),
+      'Lease 4 expires at 10000, leases 9 and 100 at 20000, and lease 1 at 30000',
+    ).toEqual([4, 9, 100, 1]);
   });
 
   it('leaves a lease and its keys in place when expired is called (rule 10)', () => {
@@ -29,23 +37,39 @@ export function testExpired(): void {
     lessor.grant(7, 5, 0);
     putAndAttach(server, 7, 'a');
     lessor.expired(5000);
-    expect(lessor.expired(5000), 'The same call again, rule 10').toEqual([7]);
-    expect(lessor.has(7), 'has(7), which has expired, rule 10').toBe(true);
-    expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 10').toBe(7);
-    expect(store.range('a').count, 'Is "a" in the store? Only revoke deletes it').toBe(1);
+    expect(lessor.expired(5000), "Lease 7 has expired, but the test hasn't revoked it").toEqual([
+      7,
+    ]);
+    expect(lessor.has(7), "Lease 7 has expired, but the test hasn't revoked it").toBe(true);
+    expect(lessor.leaseOf('a'), "Lease 7 has expired, but the test hasn't revoked it").toBe(7);
+    expect(
+      store.range('a').count,
+      `The test hasn't revoked lease 7. Compared: the number of keys named "a" in the store`,
+    ).toBe(1);
     lessor.attach('b', 7);
-    expect(lessor.revoke(7), 'The lease is revoked like any other').toEqual({ revision: 3 });
-    expect(lessor.expired(5000), 'After revoke(7)').toEqual([]);
+    expect(lessor.revoke(7), 'Rules 10 and 7: An expired lease is revoked like any other').toEqual({
+      revision: 3,
+    });
+    expect(lessor.expired(5000), 'Lease 7 was revoked').toEqual([]);
     lessor.grant(7, 5, 6000);
-    expect(lessor.expired(11_000), 'A new lease 7, granted for 5 s at 6000').toEqual([7]);
+    expect(lessor.expired(11_000), 'The new lease 7 expires at 6000 + 5 * 1000 = 11000').toEqual([
+      7,
+    ]);
   });
 
   it("keeps an expired lease's id and keys until revoke (rule 10)", () => {
     const { lessor } = createLeader();
     lessor.grant(7, 5, 0);
     lessor.attach('a', 7);
-    expectEtcdError(() => lessor.grant(7, 5, 9000), 'LeaseExist', 'A grant with id 7 at 9000');
-    expect(lessor.timeToLive(7, 9000), 'rules 4 and 10').toMatchObject({
+    expectEtcdError(
+      () => lessor.grant(7, 5, 9000),
+      'LeaseExist',
+      'Rules 10 and 3: Lease 7 has expired but still exists, so granting it again',
+    );
+    expect(
+      lessor.timeToLive(7, 9000),
+      "Rules 10 and 4: Lease 7 has expired, but the test hasn't revoked it",
+    ).toMatchObject({
       grantedTtl: 5,
       keys: ['a'],
     });
@@ -54,11 +78,14 @@ export function testExpired(): void {
   it('expires nothing on a follower (rule 11)', () => {
     const { lessor } = createFollower();
     lessor.grant(7, 5, 0);
-    expect(lessor.expired(1_000_000), 'This server was never promoted, rule 11').toEqual([]);
+    expect(
+      lessor.expired(1_000_000),
+      'This server was never promoted, so #primary is false',
+    ).toEqual([]);
     lessor.promote(0);
     lessor.demote();
     lessor.grant(8, 5, 0);
-    expect(lessor.expired(1_000_000), 'After promote and demote, rule 11').toEqual([]);
+    expect(lessor.expired(1_000_000), 'This server was demoted, so #primary is false').toEqual([]);
   });
 }
 
@@ -66,31 +93,60 @@ export function testKeepAlive(): void {
   it('resets the full TTL on keepAlive, counting from now (rules 12 and 13)', () => {
     const { lessor } = createLeader();
     lessor.grant(7, 10, 0);
-    expect(lessor.keepAlive(7, 4000), 'rule 13').toEqual({ id: 7, ttl: 10 });
-    expect(lessor.timeToLive(7, 4000).ttl, 'Seconds left after keepAlive(7, 4000)').toBe(10);
-    expect(lessor.expired(13_999), 'Kept alive at 4000 for 10 s, rule 12').toEqual([]);
-    expect(lessor.expired(14_000), 'Kept alive at 4000 for 10 s, rule 12').toEqual([7]);
+    expect(
+      lessor.keepAlive(7, 4000),
+      "Rule 13: Lease 7 has a TTL of 10 seconds, and doesn't expire until 10000",
+    ).toEqual({ id: 7, ttl: 10 });
+    expectTtl(
+      lessor.timeToLive(7, 4000),
+      10,
+      'After keepAlive, lease 7 expires at 4000 + 10 * 1000 = 14000.',
+    );
+    expect(
+      lessor.expired(13_999),
+      'Rule 12: After keepAlive, lease 7 expires at 4000 + 10 * 1000 = 14000',
+    ).toEqual([]);
+    expect(
+      lessor.expired(14_000),
+      'Rule 12: After keepAlive, lease 7 expires at 4000 + 10 * 1000 = 14000',
+    ).toEqual([7]);
   });
 
   it("doesn't accumulate time over repeated keepAlive calls (rule 12)", () => {
     const { lessor } = createLeader();
     lessor.grant(7, 10, 0);
     for (const _ of [1, 2, 3]) lessor.keepAlive(7, 1000);
-    expect(lessor.expired(11_000), 'Kept alive three times at 1000, rule 12').toEqual([7]);
+    expect(
+      lessor.expired(11_000),
+      'After each keepAlive, lease 7 expires at 1000 + 10 * 1000 = 11000',
+    ).toEqual([7]);
   });
 
   it('renews with the granted TTL, not the requested one (rule 12)', () => {
     const { lessor } = createLeader();
     lessor.grant(7, 1, 0);
-    expect(lessor.keepAlive(7, 1500), 'Requested 1 s, granted 2 s').toEqual({ id: 7, ttl: 2 });
-    expect(lessor.expired(3499), 'Kept alive at 1500 for 2 s, rule 12').toEqual([]);
+    expect(lessor.keepAlive(7, 1500), 'Lease 7 was granted the minimum of 2 seconds').toEqual({
+      id: 7,
+      ttl: 2,
+    });
+    expect(
+      lessor.expired(3499),
+      'After keepAlive, lease 7 expires at 1500 + 2 * 1000 = 3500',
+    ).toEqual([]);
   });
 
   it('rejects keepAlive for an expired lease, even if it still exists (rule 13)', () => {
     const { lessor } = createLeader();
     grantAll(lessor, [7, 5], [8, 5]);
-    expect(lessor.keepAlive(8, 4999), 'One millisecond is left').toEqual({ id: 8, ttl: 5 });
-    expectEtcdError(() => lessor.keepAlive(7, 5000), 'LeaseNotFound', 'keepAlive(7, 5000)');
+    expect(lessor.keepAlive(8, 4999), "Lease 8 doesn't expire until 5000").toEqual({
+      id: 8,
+      ttl: 5,
+    });
+    expectEtcdError(
+      () => lessor.keepAlive(7, 5000),
+      'LeaseNotFound',
+      'Lease 7 expired at 5000, so keepAlive',
+    );
     expect(lessor.expired(5000), 'The keepAlive was rejected, so lease 7 is still expired').toEqual(
       [7],
     );
@@ -100,16 +156,28 @@ export function testKeepAlive(): void {
     const { lessor } = createLeader();
     lessor.grant(7, 5, 0);
     lessor.attach('a', 7);
-    expectEtcdError(() => lessor.keepAlive(7, 9000), 'LeaseNotFound', 'keepAlive(7, 9000)');
-    expect(lessor.leaseOf('a'), 'leaseOf("a"), because a rejected call changes nothing').toBe(7);
+    expectEtcdError(
+      () => lessor.keepAlive(7, 9000),
+      'LeaseNotFound',
+      'Lease 7 expired at 5000, so keepAlive',
+    );
+    expect(lessor.leaseOf('a'), 'A rejected keepAlive changes nothing').toBe(7);
   });
 
   it('rejects keepAlive for a nonexistent lease (rule 13)', () => {
     const { lessor } = createLeader();
-    expectEtcdError(() => lessor.keepAlive(7, 0), 'LeaseNotFound', 'keepAlive before the grant');
+    expectEtcdError(
+      () => lessor.keepAlive(7, 0),
+      'LeaseNotFound',
+      'Lease 7 was never granted, so keepAlive',
+    );
     lessor.grant(7, 5, 0);
     lessor.revoke(7);
-    expectEtcdError(() => lessor.keepAlive(7, 0), 'LeaseNotFound', 'keepAlive after the revoke');
+    expectEtcdError(
+      () => lessor.keepAlive(7, 0),
+      'LeaseNotFound',
+      'Lease 7 was revoked, so keepAlive',
+    );
   });
 
   it('renews only the lease that keepAlive names (rules 12 and 13)', () => {
@@ -123,33 +191,54 @@ export function testKeepAlive(): void {
     const { lessor } = createLeader();
     const day = 24 * 3600;
     lessor.grant(7, 30 * day, 0);
-    expect(lessor.expired(day * 1000), 'Granted for 30 days at 0, rule 10').toEqual([]);
+    expect(
+      lessor.expired(day * 1000),
+      'Lease 7 lasts 30 days, and only one day has passed',
+    ).toEqual([]);
   });
 
   it('keeps a one-year lease for a year, including after a renewal (rules 10 and 12)', () => {
     const { lessor } = createLeader();
     const [id, year] = [7_587_000_000_000_001, 31_536_000];
+    const end = (year + 1) * 1000;
     lessor.grant(id, year, 0);
     lessor.attach('a', id);
-    expect(lessor.leaseOf('a'), 'leaseOf("a") (a lease id can have 16 digits)').toBe(id);
-    expect(lessor.timeToLive(id, 1000).ttl, 'One second after the grant').toBe(year - 1);
-    expect(lessor.expired(year * 1000 - 1), 'Granted for a year at 0, rule 10').toEqual([]);
-    expect(lessor.keepAlive(id, 1000), 'rule 13').toEqual({ id, ttl: year });
-    expect(lessor.expired(year * 1000), 'Kept alive at 1000 for a year, rule 12').toEqual([]);
-    const end = (year + 1) * 1000;
-    expect(lessor.expired(end), 'Kept alive at 1000 for a year, rule 12').toEqual([id]);
+    expect(lessor.leaseOf('a'), 'Rule 6: A lease id can have 16 digits').toBe(id);
+    expectTtl(
+      lessor.timeToLive(id, 1000),
+      year - 1,
+      'Rule 4: One second has passed since the grant.',
+    );
+    expect(lessor.expired(year * 1000 - 1), `Rule 10: The lease expires at ${year * 1000}`).toEqual(
+      [],
+    );
+    expect(lessor.keepAlive(id, 1000), 'Rule 13').toEqual({ id, ttl: year });
+    expect(
+      lessor.expired(year * 1000),
+      `Rule 12: After keepAlive, the lease expires at ${end}`,
+    ).toEqual([]);
+    expect(lessor.expired(end), `Rule 12: After keepAlive, the lease expires at ${end}`).toEqual([
+      id,
+    ]);
   });
 
   it('accepts a real 13-digit timestamp as now (rules 4, 10 and 12)', () => {
     const { lessor } = createLeader();
     const now = 1_800_000_000_000;
     lessor.grant(7, 10, now);
-    expect(lessor.timeToLive(7, now + 1000).ttl, 'One second after the grant, rule 4').toBe(9);
+    expectTtl(
+      lessor.timeToLive(7, now + 1000),
+      9,
+      'Rule 4: One second has passed since the grant.',
+    );
     lessor.keepAlive(7, now + 1);
-    const description = `Kept alive at ${now + 1} for 10 s`;
-    expect(lessor.expired(now + 10_000), `${description}, rule 12`).toEqual([]);
-    expect(lessor.expired(now + 10_001), `${description}, rule 12`).toEqual([7]);
-    expect(lessor.expired(2 * now), `${description}, and never revoked, rule 10`).toEqual([7]);
+    const description = `After keepAlive, lease 7 expires at ${now + 10_001}`;
+    expect(lessor.expired(now + 10_000), `Rule 12: ${description}`).toEqual([]);
+    expect(lessor.expired(now + 10_001), `Rule 12: ${description}`).toEqual([7]);
+    expect(
+      lessor.expired(2 * now),
+      "Rule 10: Lease 7 expired long ago, but the test hasn't revoked it",
+    ).toEqual([7]);
   });
 
   it("keeps one client's lease alive while all the others expire (rules 10 and 13)", () => {
@@ -163,51 +252,9 @@ export function testKeepAlive(): void {
       lessor,
       numbers.map((second) => ['keepAlive', 7, second * 1000]),
     );
-    const description =
-      'Of 1,100 leases for 5 s, all but one have expired. Lease 7 was renewed every second';
-    expect(lessor.expired(1_100_000).length, description).toBe(1099);
-  });
-}
-
-export function testPromote(): void {
-  it('gives every lease its full TTL plus an extension on promote (rule 12)', () => {
-    const { lessor } = createFollower();
-    lessor.grant(7, 10, 0);
-    lessor.grant(8, 5, 3000);
-    lessor.promote(9000, 1500);
-    expect(lessor.expired(15_499), 'After promote(9000, 1500), lease 8 has 5 s plus 1.5 s').toEqual(
-      [],
-    );
-    expect(lessor.expired(15_500), 'After promote(9000, 1500), lease 8 has 5 s plus 1.5 s').toEqual(
-      [8],
-    );
     expect(
-      lessor.keepAlive(7, 10_000),
-      'The extra 1.5 s applied only to the leader change',
-    ).toEqual({
-      id: 7,
-      ttl: 10,
-    });
-    expect(lessor.expired(20_000), 'Kept alive at 10000 for 10 s').toEqual([8, 7]);
-  });
-
-  it('revives a lease that expired under the old leader (rule 12)', () => {
-    const { lessor } = createLeader();
-    lessor.grant(7, 5, 0);
-    lessor.expired(6000);
-    lessor.promote(6000);
-    expect(lessor.expired(6000), 'After promote(6000), rule 12').toEqual([]);
-    expect(lessor.expired(11_000), 'After promote(6000), rule 12').toEqual([7]);
-  });
-
-  it("uses only the new leader's clock, even if it shows an earlier time (rule 12)", () => {
-    const { lessor } = createLeader();
-    lessor.grant(7, 5, 500_000);
-    lessor.demote();
-    lessor.promote(20_000);
-    expect(
-      lessor.expired(25_000),
-      'After promote(20000), a 5 s lease expires at 25000, rule 12',
-    ).toEqual([7]);
+      lessor.expired(1_100_000).length,
+      'Of 1,100 leases, only lease 7 was kept alive. Compared: the number of ids from expired',
+    ).toBe(1099);
   });
 }

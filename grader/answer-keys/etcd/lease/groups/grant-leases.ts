@@ -4,54 +4,120 @@
 import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { expectEtcdError } from '../expectations.ts';
+import { expectEtcdError, expectTtl } from '../expectations.ts';
 import { createLeader } from './harness.ts';
 
 export function testGrant(): void {
   it('grants a lease with the requested id and TTL (rule 1)', () => {
     const { lessor } = createLeader();
-    expect(lessor.grant(7, 10, 0), 'rule 1').toEqual({ id: 7, ttl: 10 });
-    expect(lessor.has(7), 'has(7) after grant(7, ...), rule 1').toBe(true);
-    expect(lessor.has(8), 'has(8), which was never granted').toBe(false);
+    expect(lessor.grant(7, 10, 0)).toEqual({ id: 7, ttl: 10 });
+    expect(lessor.has(7), 'The provided has looks for the lease in #leases').toBe(true);
+    expect(lessor.has(8), 'Lease 8 was never granted').toBe(false);
+  });
+
+  it('returns the remaining seconds, rounded down, and the granted TTL (rule 4)', () => {
+    const { lessor } = createLeader();
+    lessor.grant(7, 10, 500);
+    expect(
+      lessor.timeToLive(7, 500),
+      'Rules 4 and 1: Lease 7 expires at 500 + 10 * 1000 = 10500',
+    ).toEqual({
+      id: 7,
+      ttl: 10,
+      grantedTtl: 10,
+      keys: [],
+    });
+    expectTtl(lessor.timeToLive(7, 501), 9, 'Lease 7 expires at 10500, so 9.999 seconds are left.');
+    expectTtl(
+      lessor.timeToLive(7, 1500),
+      9,
+      'Lease 7 expires at 10500, so exactly 9 seconds are left.',
+    );
+    expectTtl(
+      lessor.timeToLive(7, 10_499),
+      0,
+      'Lease 7 expires at 10500, so 0.001 seconds are left.',
+    );
+  });
+
+  it('returns -1 from timeToLive for a nonexistent lease, without throwing (rule 5)', () => {
+    const { lessor } = createLeader();
+    expect(lessor.timeToLive(7, 0), 'Lease 7 was never granted').toEqual({
+      id: 7,
+      ttl: -1,
+      grantedTtl: 0,
+      keys: [],
+    });
+  });
+
+  it('times each lease from its own grant (rules 1 and 4)', () => {
+    const { lessor } = createLeader();
+    lessor.grant(1, 10, 0);
+    lessor.grant(2 ** 32 + 1, 5, 3000);
+    expectTtl(lessor.timeToLive(1, 4000), 6, 'Lease 1 expires at 10000.');
+    expectTtl(
+      lessor.timeToLive(2 ** 32 + 1, 4000),
+      4,
+      'The second lease expires at 3000 + 5 * 1000 = 8000.',
+    );
+  });
+
+  it("doesn't renew a lease on timeToLive (rule 4)", () => {
+    const { lessor } = createLeader();
+    lessor.grant(7, 10, 0);
+    lessor.timeToLive(7, 4000);
+    expectTtl(lessor.timeToLive(7, 8000), 2, 'Lease 7 expires at 10000.');
   });
 
   it('raises a TTL below the minimum to the minimum (rule 2)', () => {
     const { lessor } = createLeader();
-    expect(lessor.grant(1, 1, 0), 'The minimum is 2 s, rule 2').toEqual({ id: 1, ttl: 2 });
-    expect(lessor.grant(2, 2, 0), 'rule 2').toEqual({ id: 2, ttl: 2 });
-    expect(lessor.grant(3, 0, 0), 'Requested 0 s, rule 2').toEqual({ id: 3, ttl: 2 });
-    expect(lessor.timeToLive(1, 0), 'Requested 1 s, granted 2 s, rules 2 and 4').toMatchObject({
-      ttl: 2,
-      grantedTtl: 2,
-    });
+    expect(lessor.grant(1, 1, 0), "This lessor's #minTtl is 2").toEqual({ id: 1, ttl: 2 });
+    expect(lessor.grant(2, 2, 0), "This lessor's #minTtl is 2").toEqual({ id: 2, ttl: 2 });
+    expect(lessor.grant(3, 0, 0), "This lessor's #minTtl is 2").toEqual({ id: 3, ttl: 2 });
+    const response = lessor.timeToLive(1, 0);
+    const rules = response?.grantedTtl === 2 ? 'Rules 1, 4 and 2' : 'Rules 2 and 4';
+    expect(
+      response,
+      `${rules}: Lease 1 was granted 2 seconds, so it expires at 2000`,
+    ).toMatchObject({ ttl: 2, grantedTtl: 2 });
   });
 
   it("uses each lessor's own minimum TTL (rule 2)", () => {
     const lessor = new Lessor(new MvccStore(), 15);
-    expect(lessor.grant(1, 14, 0), 'The minimum is 15 s, rule 2').toEqual({ id: 1, ttl: 15 });
+    expect(lessor.grant(1, 14, 0), "This lessor's #minTtl is 15").toEqual({ id: 1, ttl: 15 });
   });
 
   it('rejects id 0, which means "no lease" (rule 3)', () => {
     const { lessor } = createLeader();
     expectEtcdError(() => lessor.grant(0, 10, 0), 'LeaseNotFound', 'A grant with id 0');
-    expect(lessor.leases(), 'Leases after the rejected grant').toEqual([]);
+    expect(lessor.leases(), 'A rejected grant creates no lease').toEqual([]);
   });
 
   it('grants a TTL of 9,000,000,000 seconds, but rejects one second more (rule 3)', () => {
     const { lessor } = createLeader();
     const maxTtl = 9_000_000_000;
-    expect(lessor.grant(1, maxTtl, 0), 'rule 3').toEqual({ id: 1, ttl: maxTtl });
+    expect(lessor.grant(1, maxTtl, 0), 'This TTL is exactly maxTtl').toEqual({
+      id: 1,
+      ttl: maxTtl,
+    });
     const grantTooLong = () => lessor.grant(2, maxTtl + 1, 0);
     expectEtcdError(grantTooLong, 'LeaseTTLTooLarge', 'A grant for 9,000,000,001 seconds');
-    expect(lessor.leases(), 'Leases after the rejected grant').toEqual([1]);
-    expect(lessor.timeToLive(1, 0).ttl, 'Seconds left on the granted lease').toBe(maxTtl);
+    expect(lessor.leases(), 'A rejected grant creates no lease').toEqual([1]);
+    expectTtl(
+      lessor.timeToLive(1, 0),
+      maxTtl,
+      'Rules 1 and 4: No time has passed since the grant.',
+    );
   });
 
   it('rejects an existing id, and leaves its lease unchanged (rule 3)', () => {
     const { lessor } = createLeader();
     lessor.grant(7, 10, 0);
     expectEtcdError(() => lessor.grant(7, 60, 3000), 'LeaseExist', 'A second grant with id 7');
-    expect(lessor.timeToLive(7, 3000), 'Lease 7 after the rejected grant').toMatchObject({
+    expect(
+      lessor.timeToLive(7, 3000),
+      'Lease 7 should still expire at 10000, because the second grant was rejected',
+    ).toMatchObject({
       ttl: 7,
       grantedTtl: 10,
     });
@@ -72,42 +138,5 @@ export function testGrant(): void {
       'LeaseTTLTooLarge',
       `A grant with an existing id, ${description},`,
     );
-  });
-}
-
-export function testTimeToLive(): void {
-  it('returns the remaining seconds, rounded down, and the granted TTL (rule 4)', () => {
-    const { lessor } = createLeader();
-    lessor.grant(7, 10, 500);
-    const secondsLeftAt = (now: number) => lessor.timeToLive(7, now).ttl;
-    expect(lessor.timeToLive(7, 500), 'rule 4').toEqual({
-      id: 7,
-      ttl: 10,
-      grantedTtl: 10,
-      keys: [],
-    });
-    expect(secondsLeftAt(501), '9.999 seconds are left, rule 4').toBe(9);
-    expect(secondsLeftAt(1500), '9 seconds are left, rule 4').toBe(9);
-    expect(secondsLeftAt(10_499), '0.001 seconds are left, rule 4').toBe(0);
-  });
-
-  it('returns -1 from timeToLive for a nonexistent lease, without throwing (rule 5)', () => {
-    const { lessor } = createLeader();
-    expect(lessor.timeToLive(7, 0), 'rule 5').toEqual({ id: 7, ttl: -1, grantedTtl: 0, keys: [] });
-  });
-
-  it('times each lease from its own grant (rules 1 and 4)', () => {
-    const { lessor } = createLeader();
-    lessor.grant(1, 10, 0);
-    lessor.grant(2 ** 32 + 1, 5, 3000);
-    expect(lessor.timeToLive(1, 4000).ttl, 'Granted for 10 s at 0, rule 4').toBe(6);
-    expect(lessor.timeToLive(2 ** 32 + 1, 4000).ttl, 'Granted for 5 s at 3000, rule 4').toBe(4);
-  });
-
-  it("doesn't renew a lease on timeToLive (rule 4)", () => {
-    const { lessor } = createLeader();
-    lessor.grant(7, 10, 0);
-    lessor.timeToLive(7, 4000);
-    expect(lessor.timeToLive(7, 8000).ttl, 'Granted for 10 s at 0, and queried twice').toBe(2);
   });
 }

@@ -5,15 +5,17 @@
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch, copyBack } from '#suite';
-import { expectEtcdError } from '../expectations.ts';
+import { expectEtcdError, expectKeysOnLease } from '../expectations.ts';
 import { createLeasedStore } from './harness.ts';
+
+const unchangedRevision = "A rejected put changes nothing. Compared: the store's revision";
 
 export function testPut(): void {
   it('attaches a key to the lease that its put specifies (rule 14)', () => {
     const { leased, lessor, store } = createLeasedStore();
-    expect(leased.put('a', 'x', { lease: 7 }), 'rule 14').toEqual({ revision: 2 });
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after a put with lease 7, rule 14').toBe(7);
-    expect(store.range('a').kvs, "The store's contents, rule 14").toMatchObject([
+    expect(leased.put('a', 'x', { lease: 7 })).toEqual({ revision: 2 });
+    expect(lessor.leaseOf('a')).toBe(7);
+    expect(store.range('a').kvs, `Compared: the store's key-values for "a"`).toMatchObject([
       { value: 'x', lease: 7 },
     ]);
   });
@@ -23,9 +25,12 @@ export function testPut(): void {
     lessor.grant(8, 10, 0);
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { lease: 8 });
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after a put with lease 8, rule 14').toBe(8);
+    expect(lessor.leaseOf('a')).toBe(8);
     lessor.revoke(7);
-    expect(store.range('a').kvs, 'What is left after revoke(7)').toMatchObject([{ lease: 8 }]);
+    expect(
+      store.range('a').kvs,
+      `"a" had moved to lease 8. Compared: the store's key-values for "a"`,
+    ).toMatchObject([{ lease: 8 }]);
   });
 
   it('detaches a key when a put specifies no lease (rule 14)', () => {
@@ -33,41 +38,45 @@ export function testPut(): void {
     for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
     leased.put('a', 'y');
     leased.put('b', 'y', { lease: 0 });
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after a put without a lease, rule 14').toBe(0);
-    expect(lessor.leaseOf('b'), 'leaseOf("b") after a put with lease 0, rule 14').toBe(0);
+    expect(lessor.leaseOf('a'), 'The last put of "a" has no lease').toBe(0);
+    expect(lessor.leaseOf('b'), 'The last put of "b" has lease 0').toBe(0);
     lessor.revoke(7);
-    expect(store.range('a', { rangeEnd: fromKey }).count, 'Keys left after revoke(7)').toBe(2);
+    expect(
+      store.range('a', { rangeEnd: fromKey }).count,
+      'Both keys had left lease 7. Compared: the number of keys in the store',
+    ).toBe(2);
   });
 
   it("keeps a key's lease with ignoreLease (rule 15)", () => {
     const { leased, lessor, store } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { ignoreLease: true });
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after a put with ignoreLease, rule 15').toBe(7);
-    expect(store.range('a').kvs, "The store's contents, rule 15").toMatchObject([
-      { value: 'y', lease: 7 },
-    ]);
+    expect(lessor.leaseOf('a'), '"a" had lease 7 before the put with ignoreLease').toBe(7);
+    expect(
+      store.range('a').kvs,
+      `Rules 15 and 14: "a" had lease 7 before the put with ignoreLease. Compared: the store's key-values for "a"`,
+    ).toMatchObject([{ value: 'y', lease: 7 }]);
   });
 
   it('leaves a key without a lease unattached with ignoreLease (rule 15)', () => {
     const { leased, lessor } = createLeasedStore();
     leased.put('a', 'x');
     leased.put('a', 'y', { ignoreLease: true, lease: 0 });
-    expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(0);
+    expect(lessor.leaseOf('a'), '"a" had no lease before the put with ignoreLease').toBe(0);
   });
 
   it('treats ignoreLease: false like no ignoreLease (rule 14)', () => {
     const { leased, lessor } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { ignoreLease: false });
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after a put without a lease, rule 14').toBe(0);
+    expect(lessor.leaseOf('a'), 'The last put of "a" has no lease').toBe(0);
   });
 
   it('treats a put of the same value and lease like any other put (rule 14)', () => {
     const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const again = leased.put('a', 'x', { lease: 7 });
-    expect(again, "The store's response to the second put").toEqual({ revision: 3 });
+    expect(again, 'The store creates a revision for every put').toEqual({ revision: 3 });
   });
 
   it('rejects a put with a nonexistent lease, and changes nothing (rule 16)', () => {
@@ -75,8 +84,8 @@ export function testPut(): void {
     leased.put('a', 'x', { lease: 7 });
     const put = () => leased.put('a', 'y', { lease: 9 });
     expectEtcdError(put, 'LeaseNotFound', 'A put with lease 9, which was never granted,');
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after the rejected put').toBe(7);
-    expect(store.revision, "The store's revision after the rejected put").toBe(2);
+    expect(lessor.leaseOf('a'), 'A rejected put changes nothing').toBe(7);
+    expect(store.revision, unchangedRevision).toBe(2);
   });
 
   it('rejects a put with a revoked lease, and changes nothing (rule 16)', () => {
@@ -85,7 +94,7 @@ export function testPut(): void {
     lessor.revoke(7);
     const put = () => leased.put('a', 'y', { lease: 7 });
     expectEtcdError(put, 'LeaseNotFound', 'A put with lease 7, which was revoked,');
-    expect(store.revision, "The store's revision after the rejected put, rule 16").toBe(3);
+    expect(store.revision, unchangedRevision).toBe(3);
   });
 
   it('handles an empty value and a long lease id (rules 14 and 15)', () => {
@@ -94,7 +103,7 @@ export function testPut(): void {
     lessor.grant(id, 10, 0);
     leased.put('a', '', { lease: id });
     leased.put('a', '', { ignoreLease: true });
-    expect(lessor.leaseOf('a'), `leaseOf("a") after a put with lease ${id}, rule 15`).toBe(id);
+    expect(lessor.leaseOf('a'), 'Rules 15 and 14').toBe(id);
   });
 
   it("rejects ignoreLease for a key that doesn't exist (rule 16)", () => {
@@ -108,7 +117,7 @@ export function testPut(): void {
         'KeyNotFound',
         `A put of "${key}", which doesn't exist, with ignoreLease`,
       );
-    expect(store.revision, "The store's revision after the rejected puts").toBe(4);
+    expect(store.revision, unchangedRevision).toBe(4);
   });
 
   it('throws the first error when a put has two problems (rule 16)', () => {
@@ -122,7 +131,7 @@ export function testPut(): void {
     expectError('EmptyKey', '', { lease: 9 });
     expectError('EmptyKey', '', { lease: 7, ignoreLease: true });
     expectError('LeaseProvided', 'a', { lease: 9, ignoreLease: true });
-    expect(store.revision, "The store's revision after the rejected puts").toBe(1);
+    expect(store.revision, unchangedRevision).toBe(1);
   });
 
   it("rejects ignoreLease combined with a lease, even the key's current one (rule 16)", () => {
@@ -135,12 +144,15 @@ export function testPut(): void {
   it('returns prevKv from a put with ignoreLease only when asked', () => {
     const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
-    expect(leased.put('a', 'y', { ignoreLease: true }), "prevKv wasn't requested").toEqual({
+    expect(
+      leased.put('a', 'y', { ignoreLease: true }),
+      "The last put doesn't ask for prevKv, so its response must not have one",
+    ).toEqual({
       revision: 3,
     });
     expect(
       leased.put('a', 'z', { ignoreLease: true, prevKv: true }).prevKv,
-      'prevKv was requested',
+      'The last put asks for prevKv, so its response must have one. Compared: the prevKv that put returned',
     ).toMatchObject({ value: 'y', lease: 7 });
   });
 
@@ -153,14 +165,23 @@ export function testPut(): void {
 
   it('returns prevKv only when asked', () => {
     const { leased } = createLeasedStore();
-    expect(leased.put('a', 'x', { lease: 7, prevKv: true }), 'There was no "a"').toEqual({
+    expect(
+      leased.put('a', 'x', { lease: 7, prevKv: true }),
+      '"a" is a new key, so the store returns no prevKv',
+    ).toEqual({
       revision: 2,
     });
-    expect(leased.put('a', 'y', { prevKv: true }), 'prevKv was requested').toMatchObject({
+    expect(
+      leased.put('a', 'y', { prevKv: true }),
+      'The last put asks for prevKv, so its response must have one',
+    ).toMatchObject({
       revision: 3,
       prevKv: { value: 'x', lease: 7 },
     });
-    expect(leased.put('a', 'z'), "prevKv wasn't requested").toEqual({ revision: 4 });
+    expect(
+      leased.put('a', 'z'),
+      "The last put doesn't ask for prevKv, so its response must not have one",
+    ).toEqual({ revision: 4 });
   });
 }
 
@@ -168,24 +189,30 @@ export function testDelete(): void {
   it('detaches the keys that deleteRange deletes (rule 17)', () => {
     const { leased, lessor, store } = createLeasedStore();
     for (const key of ['a', 'b', 'c']) leased.put(key, 'x', { lease: 7 });
-    expect(leased.deleteRange('a', { rangeEnd: 'c' }), 'a and b are deleted').toEqual({
+    expect(
+      leased.deleteRange('a', { rangeEnd: 'c' }),
+      `The range holds "a" and "b", and the call doesn't ask for prevKv`,
+    ).toEqual({
       revision: 5,
       deleted: 2,
     });
-    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 17').toEqual(['c']);
+    expectKeysOnLease(lessor, 7, ['c'], '"a" and "b" were deleted.');
     store.put('a', 'a new key');
     lessor.revoke(7);
-    expect(store.range('a').count, 'Is the new "a" in the store? It has no lease').toBe(1);
+    expect(
+      store.range('a').count,
+      'The new "a" has no lease. Compared: the number of keys named "a"',
+    ).toBe(1);
   });
 
   it('detaches only the deleted key from its lease (rule 17)', () => {
     const { leased, lessor } = createLeasedStore();
     for (const key of ['a', 'ab']) leased.put(key, 'x', { lease: 7 });
-    expect(leased.deleteRange('a', { prevKv: false }), "prevKvs wasn't requested").toEqual({
+    expect(leased.deleteRange('a', { prevKv: false }), 'The call has prevKv: false').toEqual({
       revision: 4,
       deleted: 1,
     });
-    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 17').toEqual(['ab']);
+    expectKeysOnLease(lessor, 7, ['ab'], 'Only "a" was deleted.');
   });
 
   it('also detaches deleted keys when the caller asks for prevKvs (rule 17)', () => {
@@ -195,9 +222,7 @@ export function testDelete(): void {
     leased.put('b', 'x');
     leased.put('c', 'x', { lease: 8 });
     leased.deleteRange('a', { rangeEnd: 'z', prevKv: true });
-    expect([lessor.leaseOf('a'), lessor.leaseOf('c')], 'leaseOf "a" and "c", rule 17').toEqual([
-      0, 0,
-    ]);
+    for (const key of ['a', 'c']) expect(lessor.leaseOf(key), `"${key}" was deleted`).toEqual(0);
   });
 
   it('detaches every key in a large range (rule 17)', () => {
@@ -207,22 +232,28 @@ export function testDelete(): void {
       leased,
       keys.map((key) => ['put', key, 'x', { lease: 7 }]),
     );
-    expect(lessor.timeToLive(7, 0).keys.length, 'Keys on lease 7 after 300 puts, rule 4').toBe(300);
+    expect(
+      lessor.timeToLive(7, 0).keys.length,
+      'Rules 14 and 4. Compared: the number of keys on lease 7 after 300 puts',
+    ).toBe(300);
     leased.deleteRange('k', { rangeEnd: fromKey });
     const left = lessor.timeToLive(7, 0).keys.length;
-    expect(left, 'Keys on lease 7 after deleting all 300, rule 17').toBe(0);
+    expect(left, 'All 300 keys were deleted. Compared: the number of keys on lease 7').toBe(0);
   });
 
   it('returns prevKvs only when asked', () => {
     const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const all = { rangeEnd: fromKey, prevKv: true };
-    expect(leased.deleteRange('a', all), 'prevKvs was requested').toMatchObject({
+    expect(
+      leased.deleteRange('a', all),
+      'Rule 17: The call asks for prevKv, so its response must have prevKvs',
+    ).toMatchObject({
       revision: 3,
       deleted: 1,
       prevKvs: [{ key: 'a', value: 'x', lease: 7 }],
     });
-    expect(leased.deleteRange('a', all), 'Nothing is left to delete').toEqual({
+    expect(leased.deleteRange('a', all), 'Rule 17: Nothing is left to delete').toEqual({
       revision: 3,
       deleted: 0,
       prevKvs: [],
@@ -233,49 +264,10 @@ export function testDelete(): void {
     const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const put = copyBack([leased, 'put'], 'a', 'y', { ignoreLease: true });
-    expect(put.args[2], 'The options passed to put, after the call').toEqual({ ignoreLease: true });
+    expect(put.args[2], 'Compared: the options after put').toEqual({ ignoreLease: true });
     const deletion = copyBack([leased, 'deleteRange'], 'a', { rangeEnd: 'c' });
-    expect(deletion.args[1], 'The options passed to deleteRange, after the call').toEqual({
+    expect(deletion.args[1], 'Compared: the options after deleteRange').toEqual({
       rangeEnd: 'c',
     });
-  });
-}
-
-export function testWrite(): void {
-  it('applies the same rules within a write of several changes (rules 14 and 17)', () => {
-    const { leased, lessor, store } = createLeasedStore();
-    leased.put('a', 'x', { lease: 7 });
-    const txn = leased.write();
-    txn.put('b', 'x', { lease: 7 });
-    txn.deleteRange('a');
-    txn.put('c', 'x', { lease: 7 });
-    txn.deleteRange('c');
-    expectEtcdError(() => txn.put('b', 'y', { lease: 9 }), 'LeaseNotFound', 'A put with lease 9');
-    expect(txn.end(), 'The rest of the write still succeeds').toBe(3);
-    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7').toEqual(['b']);
-    expect(store.range('b').kvs, "The store's contents").toMatchObject([{ value: 'x', lease: 7 }]);
-  });
-
-  it('lets ignoreLease find a key created earlier in the same write (rule 15)', () => {
-    const { leased, lessor } = createLeasedStore();
-    const txn = leased.write();
-    txn.put('a', 'x', { lease: 7 });
-    txn.put('a', 'y', { ignoreLease: true });
-    txn.end();
-    expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(7);
-  });
-
-  it('lets ignoreLease see earlier changes in the same write (rule 15)', () => {
-    const { leased, lessor, store } = createLeasedStore();
-    for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
-    const txn = leased.write();
-    txn.put('a', 'y');
-    txn.put('a', 'z', { ignoreLease: true });
-    txn.deleteRange('b');
-    const put = () => txn.put('b', 'y', { ignoreLease: true });
-    expectEtcdError(put, 'KeyNotFound', 'ignoreLease for a key that the write has deleted');
-    txn.end();
-    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 15').toEqual([]);
-    expect(store.range('a').kvs, "The store's contents").toMatchObject([{ value: 'z', lease: 0 }]);
   });
 }

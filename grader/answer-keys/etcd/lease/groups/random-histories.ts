@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { LeasedStore, Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { describeCall, formatCalls, type LessorCall, type StoreCall } from '../calls.ts';
+import { attachCalls } from '#suite';
+import { formatCall, type LessorCall, type StoreCall } from '../calls.ts';
 import { keys, lessorCalls, storeCalls } from '../histories.ts';
 import { KeyLeaseModel } from '../key-lease-model.ts';
 import { LessorModel, normalizeResponse } from '../model.ts';
@@ -33,31 +34,47 @@ export function testRandomStoreCalls(): void {
   });
 }
 
+/** The other methods are provided, and only read what grant, attach and revoke have stored. */
+const rulesByMethod: Partial<Record<LessorCall[0], string>> = {
+  grant: 'Rules 1 to 3',
+  timeToLive: 'Rules 4 and 12',
+  attach: 'Rule 6',
+  revoke: 'Rules 7 and 9',
+  expired: 'Rules 10 to 12',
+  keepAlive: 'Rule 13',
+};
+
 function checkLessorHistory(calls: readonly LessorCall[]): void {
   const store = new MvccStore();
   for (const key of keys) store.put(key, 'x');
   const model = new LessorModel(keys);
+  attachCalls(() => calls.map(formatCall));
   const results = runOnLessor(calls, { new: Lessor, args: [store] });
   for (const [i, call] of calls.entries()) {
-    const description = `What a new lessor returned for ${describeCall(calls, i)}`;
-    expect(normalizeResponse(call, results[i]), description).toEqual(model.run(call));
+    attachCalls(() => calls.slice(0, i + 1).map(formatCall));
+    expect(
+      normalizeResponse(call, results[i]),
+      `${rulesByMethod[call[0]] ?? 'Rules 1, 6 and 9'}. Compared: the outcome of the last ${call[0]}`,
+    ).toEqual(model.run(call));
   }
 }
 
 function checkStoreHistory(calls: readonly StoreCall[]): void {
   const store = new MvccStore();
   const lessor = new Lessor(store);
+  attachCalls(() => calls.map(formatCall));
   const results = runCalls(calls, lessor, new LeasedStore(store, lessor));
   const model = new KeyLeaseModel();
-  for (const [i, call] of calls.entries())
-    expect(results[i], `The outcome of each change in ${describeCall(calls, i)}`).toEqual(
+  for (const [i, call] of calls.entries()) {
+    attachCalls(() => calls.slice(0, i + 1).map(formatCall));
+    expect(results[i], 'Compared: the outcome of each change in the last call').toEqual(
       model.run(call),
     );
+  }
   const { kvs } = store.range('a', { rangeEnd: fromKey });
-  const description = `after ${formatCalls(calls)}`;
   expect(
     kvs.map(({ key, lease }) => [key, lease]),
-    `Keys in the store, each with its lease, ${description}`,
+    'Rules 14 and 15. Compared: [key, lease] for each key in the store afterward',
   ).toEqual(model.entries);
-  expectAttachments(lessor, model, description);
+  expectAttachments(lessor, model);
 }

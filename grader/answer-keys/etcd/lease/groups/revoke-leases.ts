@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { batch, shown } from '#suite';
-import { expectEtcdError, expectEvents } from '../expectations.ts';
+import { expectEtcdError, expectEvents, expectKeysOnLease } from '../expectations.ts';
 import { createLeader, grantAll, putAndAttach } from './harness.ts';
 
 const longKey = `long ${'key/'.repeat(300)}`;
@@ -22,12 +22,11 @@ export function testRevoke(): void {
   it("deletes all of a revoked lease's keys in one revision (rule 7)", () => {
     const server = createLeaderWithLeases();
     putAndAttach(server, 7, 'b', 'a', 'c');
-    expect(server.lessor.revoke(7), 'rule 7').toEqual({ revision: 5 });
-    expectEvents(
-      server.store.changes(5),
-      ['DELETE a at 5', 'DELETE b at 5', 'DELETE c at 5'],
-      'What a watcher sees of the revoke, rules 7 and 8',
-    );
+    expect(
+      server.lessor.revoke(7),
+      'Rules 7 and 6: The store is at revision 4, and "a", "b" and "c" were attached to lease 7',
+    ).toEqual({ revision: 5 });
+    expectEvents(server.store.changes(5), ['DELETE a at 5', 'DELETE b at 5', 'DELETE c at 5']);
   });
 
   it('deletes the keys in byte order (rule 8)', () => {
@@ -37,7 +36,6 @@ export function testRevoke(): void {
     expectEvents(
       server.store.changes(8),
       ['B', 'a', 'ab', 'é', 'Ａ', '😀'].map((key) => `DELETE ${key} at 8`),
-      'What a watcher sees of the revoke, rule 8',
     );
   });
 
@@ -49,8 +47,11 @@ export function testRevoke(): void {
     server.lessor.revoke(7);
     const { kvs } = server.store.range('\0', { rangeEnd: fromKey });
     const keys = kvs.map(({ key }) => key);
-    expect(keys, 'Keys in the store after revoke(7), rule 7').toEqual(['a/', 'b']);
-    expect(server.lessor.timeToLive(8, 0).keys, 'Keys on lease 8').toEqual(['b']);
+    expect(keys, 'Only "a" and "c" were on lease 7. Compared: the keys left in the store').toEqual([
+      'a/',
+      'b',
+    ]);
+    expectKeysOnLease(server.lessor, 8, ['b'], 'Rule 9: Only lease 7 was revoked.');
   });
 
   it('deletes all the keys, however many or long they are (rule 7)', () => {
@@ -65,7 +66,10 @@ export function testRevoke(): void {
     );
     server.lessor.revoke(7);
     const left = server.store.range('k', { rangeEnd: fromKey }).count;
-    expect(left, 'Keys remaining out of the 301 on lease 7, rule 7').toBe(0);
+    expect(
+      left,
+      'All 301 keys were on lease 7. Compared: the number of keys left in the store',
+    ).toBe(0);
   });
 
   it('removes a revoked lease and detaches its keys (rule 9)', () => {
@@ -73,8 +77,8 @@ export function testRevoke(): void {
     const { lessor } = server;
     putAndAttach(server, 7, 'a');
     lessor.revoke(7);
-    expect(lessor.leases(), 'Leases after revoke(7), rule 9').toEqual([8]);
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after revoke(7), rule 9').toBe(0);
+    expect(lessor.leases(), 'Lease 7 was revoked, so only lease 8 should be left').toEqual([8]);
+    expect(lessor.leaseOf('a'), '"a" was on lease 7, which was revoked').toBe(0);
     expectEtcdError(() => lessor.revoke(7), 'LeaseNotFound', 'A second revoke(7)');
   });
 
@@ -85,7 +89,7 @@ export function testRevoke(): void {
     lessor.revoke(7);
     store.put('a', 'a new key');
     lessor.grant(7, 30, 5000);
-    expect(lessor.timeToLive(7, 5000), 'The new lease 7').toEqual({
+    expect(lessor.timeToLive(7, 5000), 'Lease 7 was revoked, and then granted again').toEqual({
       id: 7,
       ttl: 30,
       grantedTtl: 30,
@@ -94,17 +98,22 @@ export function testRevoke(): void {
     lessor.revoke(7);
     expect(
       store.range('a').count,
-      'Is "a" in the store? It wasn\'t attached to the new lease',
+      `"a" isn't attached to the new lease 7. Compared: the number of keys named "a" in the store`,
     ).toBe(1);
   });
 
   it('revokes a lease with no keys in the store without creating a revision (rules 8 and 9)', () => {
     const { lessor, store } = createLeaderWithLeases();
     store.put('a', 'x');
-    expect(lessor.revoke(7), 'No key was attached to lease 7, rule 8').toEqual({ revision: 2 });
+    expect(
+      lessor.revoke(7),
+      'Rules 8 and 7: Lease 7 has no keys, and the store is at revision 2',
+    ).toEqual({ revision: 2 });
     lessor.attach('gone', 8);
-    expect(lessor.revoke(8), "The lease's only key isn't in the store").toEqual({ revision: 2 });
-    expect(lessor.leaseOf('gone'), 'leaseOf("gone") after revoke(8), rule 9').toBe(0);
+    expect(lessor.revoke(8), "Rule 7: The lease's only key isn't in the store").toEqual({
+      revision: 2,
+    });
+    expect(lessor.leaseOf('gone'), 'Rule 9: "gone" was on lease 8, which was revoked').toBe(0);
   });
 
   it('ends every write that revoke opens, exactly once (rules 7 and 8)', () => {
@@ -115,8 +124,11 @@ export function testRevoke(): void {
     lessor.attach('a', 8);
     lessor.revoke(7);
     lessor.revoke(8);
-    expectEtcdError(() => lessor.revoke(8), 'LeaseNotFound', 'A second revoke(8)');
-    expect(store.count(), 'Two leases were revoked, and one call was rejected').toEqual({
+    expectEtcdError(() => lessor.revoke(8), 'LeaseNotFound', 'Rule 9: A second revoke(8)');
+    expect(
+      store.count(),
+      'Rules 8, 7 and 9: Lease 7 had no keys, lease 8 had one, and the third revoke was rejected. Compared: the number of writes opened and ended',
+    ).toEqual({
       opened: 2,
       ended: 2,
     });
@@ -128,16 +140,16 @@ export function testAttach(): void {
     const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after attach("a", 8), rule 6').toBe(8);
-    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 6').toEqual([]);
-    expect(lessor.timeToLive(8, 0).keys, 'Keys on lease 8, rule 6').toEqual(['a']);
+    expect(lessor.leaseOf('a'), '"a" was attached to lease 7, and then to lease 8').toBe(8);
+    expectKeysOnLease(lessor, 7, [], '"a" was attached to lease 7, and then to lease 8.');
+    expectKeysOnLease(lessor, 8, ['a'], '"a" was attached to lease 7, and then to lease 8.');
   });
 
   it('lists a key once when it is attached to the same lease twice (rule 6)', () => {
     const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 7);
-    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 6').toEqual(['a']);
+    expectKeysOnLease(lessor, 7, ['a']);
   });
 
   it("leaves other leases' keys attached after a revoke (rule 9)", () => {
@@ -145,7 +157,7 @@ export function testAttach(): void {
     lessor.attach('a', 7);
     lessor.attach('a', 8);
     lessor.revoke(7);
-    expect(lessor.leaseOf('a'), 'leaseOf("a"), which has moved to lease 8, rule 9').toBe(8);
+    expect(lessor.leaseOf('a'), '"a" had moved to lease 8 before the revoke').toBe(8);
   });
 
   it("doesn't delete a key that has left the revoked lease (rules 6 and 7)", () => {
@@ -155,26 +167,29 @@ export function testAttach(): void {
     lessor.attach('a', 8);
     lessor.detach('b');
     lessor.revoke(7);
-    expect(store.range('a', { rangeEnd: 'c' }).count, 'How many of a and b are left?').toBe(2);
+    expect(
+      store.range('a', { rangeEnd: 'c' }).count,
+      'Both keys had left lease 7. Compared: the number of keys in the store',
+    ).toBe(2);
   });
 
   it('rejects attaching to a nonexistent lease, and leaves the key where it was (rule 6)', () => {
     const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
-    expectEtcdError(() => lessor.attach('a', 9), 'LeaseNotFound', 'attach("a", 9)');
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after the rejected attach, rule 6').toBe(7);
+    expectEtcdError(
+      () => lessor.attach('a', 9),
+      'LeaseNotFound',
+      'Lease 9 was never granted, so attach',
+    );
+    expect(lessor.leaseOf('a'), 'A rejected attach changes nothing').toBe(7);
   });
 
   it('handles keys whatever their names (rules 6 and 7)', () => {
     const server = createLeaderWithLeases();
     putAndAttach(server, 7, '__proto__', 'constructor');
-    expect(server.lessor.leaseOf('toString'), 'leaseOf for a key that has no lease').toBe(0);
+    expect(server.lessor.leaseOf('toString'), 'Rule 6: "toString" was never attached').toBe(0);
     server.lessor.revoke(7);
-    expectEvents(
-      server.store.changes(4),
-      ['DELETE __proto__ at 4', 'DELETE constructor at 4'],
-      'What a watcher sees of the revoke, rule 7',
-    );
+    expectEvents(server.store.changes(4), ['DELETE __proto__ at 4', 'DELETE constructor at 4']);
   });
 }
 

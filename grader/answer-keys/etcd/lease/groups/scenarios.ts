@@ -18,17 +18,26 @@ export function testScenarios(): void {
 
     lessor.keepAlive(2, 6000);
     leased.put('workers/1/load', '90', { ignoreLease: true });
-    expect(lessor.expired(10_000), 'Only worker 2 has sent a keep-alive since 0').toEqual([1]);
+    expect(
+      lessor.expired(10_000),
+      'Rules 10 and 12: Both leases were granted until 10000, and only lease 2 was kept alive',
+    ).toEqual([1]);
     const { revision } = lessor.revoke(1);
-    expectEvents(
-      store.changes(revision),
-      ['DELETE workers/1 at 7', 'DELETE workers/1/load at 7'],
-      'What a watcher sees when worker 1 is gone',
-    );
+    expectEvents(store.changes(revision), ['DELETE workers/1 at 7', 'DELETE workers/1/load at 7']);
     const workers = store.range('workers/', { rangeEnd: prefixEnd('workers/') });
-    expect(workers.kvs, 'Remaining workers').toMatchObject([{ key: 'workers/2' }]);
-    expect(store.range('results/1').count, 'Is the key without a lease still there?').toBe(1);
-    expectEtcdError(() => lessor.keepAlive(1, 10_500), 'LeaseNotFound', 'Worker 1, back at 10500,');
+    expect(
+      workers.kvs,
+      'Rule 7: Only lease 1 was revoked. Compared: the key-values under "workers/"',
+    ).toMatchObject([{ key: 'workers/2' }]);
+    expect(
+      store.range('results/1').count,
+      'Rule 14: "results/1" has no lease. Compared: the number of keys with that name',
+    ).toBe(1);
+    expectEtcdError(
+      () => lessor.keepAlive(1, 10_500),
+      'LeaseNotFound',
+      'Rule 13: Lease 1 was revoked, so keepAlive',
+    );
   });
 
   it('gives two servers the same history for the same calls, whichever is the leader', () => {
@@ -43,10 +52,16 @@ export function testScenarios(): void {
     for (const { leased } of servers) leased.put('lock', 'mine', { lease: 7 });
     lessor.demote();
     otherLessor.promote(1_000_000);
-    expect(lessor.expired(6000), 'The old leader no longer expires leases').toEqual([]);
-    expect(otherLessor.expired(1_005_000), 'The new leader expires leases').toEqual([7]);
+    expect(lessor.expired(6000), 'Rule 11: This lessor was demoted').toEqual([]);
+    expect(
+      otherLessor.expired(1_005_000),
+      'Rules 12 and 10: On the new leader, lease 7 expires at 1000000 + 5 * 1000',
+    ).toEqual([7]);
     for (const server of servers) server.lessor.revoke(7);
-    expectEvents(store.changes(3), ['DELETE lock at 3'], 'What a watcher sees');
-    expect(store.changes(2), 'The changes on both servers').toEqual(otherStore.changes(2));
+    expectEvents(store.changes(3), ['DELETE lock at 3']);
+    expect(
+      store.changes(2),
+      "Rules 7 and 14. Compared: the first server's changes, against the second's",
+    ).toEqual(otherStore.changes(2));
   });
 }
