@@ -18,16 +18,16 @@ interface ResponseHeader {
 export function expectEvents(
   responses: readonly WatchResponse[],
   lines: readonly string[],
-  description = 'Events received, in order',
+  note: string,
   format = formatEvent,
 ): void {
   const events = allEvents(responses);
-  const isCanceled = responses.some(({ canceled }) => canceled);
+  const cancellations = responses.filter(({ canceled }) => canceled);
+  expect(cancellations, `${note} Compared: the responses that cancel the watcher`).toEqual([]);
   expect(
-    isCanceled,
-    "Did drain cancel the watcher? It shouldn't, because the watcher hasn't missed a revision",
-  ).toBe(false);
-  expect(events.map(format), description).toEqual(lines);
+    events.map(format),
+    `${note} Compared: the events from drain, with their revisions`,
+  ).toEqual(lines);
 }
 
 /**
@@ -39,13 +39,13 @@ export function expectValidResponses(
   header: ResponseHeader,
 ): void {
   for (const { watchId, revision, events } of responses) {
-    const description =
-      "A response's watchId and revision (the store's revision at the time of the drain)";
-    expect({ watchId, revision }, description).toEqual({ ...header });
     expect(
-      events.length > 0,
-      'Every response must have events (omit a response that has none)',
-    ).toBe(true);
+      { watchId, revision },
+      `Rule 4: The store is at revision ${header.revision}. Compared: watchId and revision in the response`,
+    ).toEqual({ ...header });
+    expect(events.length, 'Rule 5. Compared: the number of events in a response').toBeGreaterThan(
+      0,
+    );
   }
 }
 
@@ -53,9 +53,10 @@ export function expectValidResponses(
 export function expectWholeRevisions(responses: readonly WatchResponse[]): void {
   const actual = responses.map(({ events }) => events.map(formatEvent));
   const merged = mergeByRevision(responses).map((events) => events.map(formatEvent));
-  expect(actual, 'Events in each response. A revision must not be split across responses').toEqual(
-    merged,
-  );
+  expect(
+    actual,
+    'Rule 4: The events of one revision must stay together. Compared: the events, grouped by response',
+  ).toEqual(merged);
 }
 
 /** Expects no events and no cancellation. */
@@ -94,7 +95,10 @@ export function formatDrainResult(result: DrainResult): string[] {
 
 /** Returns the events of all the responses, in order. */
 export function allEvents(responses: readonly WatchResponse[]): KeyValueEvent[] {
-  expect(Array.isArray(responses), 'drain must return an array of responses').toBe(true);
+  if (!Array.isArray(responses))
+    expect(typeof responses, 'Rules 4 and 5. Compared: the type of the result of drain').toBe(
+      'array',
+    );
   return responses.flatMap(({ events }) => events ?? []);
 }
 

@@ -44,7 +44,7 @@ function expectDrainToMatchModel(
   getResponses: () => WatchResponse[],
 ): void {
   const { expected, responses } = world.drain(watchId, getResponses);
-  const description = `Result of drain(${watchId}), the last step in this scenario`;
+  const description = `Compared: what the last call, drain(${watchId}), delivered`;
   const received = toDrainResult(responses);
   expect(formatDrainResult(received), description).toEqual(formatDrainResult(expected));
   expect(received, description).toEqual(expected);

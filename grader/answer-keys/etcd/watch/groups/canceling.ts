@@ -15,7 +15,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 2 next, and the store is compacted at 4, rule 12',
+      'The watcher needs revision 2 next, and the store is compacted at 4',
     );
   });
 
@@ -23,13 +23,13 @@ export function testCanceledByCompaction(): void {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], 'The drain at revision 2');
+    expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
     putTimes(store, 'a', 3);
     store.compact(4);
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 3 next, and the store is compacted at 4, rule 12',
+      'The watcher needs revision 3 next, and the store is compacted at 4',
     );
   });
 
@@ -43,7 +43,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 7, compactRevision: 4 },
-      'startRevision is 3, and the store is compacted at 4, rule 12',
+      'The watcher needs revision 3 next, and the store is compacted at 4',
     );
   });
 
@@ -55,21 +55,8 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      "The watcher needs revision 2 next, and there's no way to know what it contained, rule 12",
+      'The watcher needs revision 2 next, and the store is compacted at 4',
     );
-  });
-
-  it('sends nothing more after canceling a watcher that fell behind (rule 12)', () => {
-    const { hub, store } = createHub();
-    putTimes(store, 'a', 5);
-    store.compact(4);
-    const id = hub.watch('a', { startRevision: 1 });
-    const other = hub.watch('a');
-    hub.drain(id);
-    expectNoResponses(hub.drain(id), 'The second drain, rule 12');
-    store.put('a', 'new');
-    expectNoResponses(hub.drain(id), 'After one more put, rule 12');
-    expectDrain(hub, other, ['PUT a=new at 7'], 'Another watcher is unaffected');
   });
 
   it('cancels a watcher that needs exactly the compacted revision (rule 12)', () => {
@@ -81,7 +68,7 @@ export function testCanceledByCompaction(): void {
       expectCompacted(
         hub.drain(id),
         { watchId: id, revision: 4, compactRevision: 2 },
-        'The watcher needs revision 2 next, and the store is compacted at 2, rule 12',
+        'The watcher needs revision 2 next, and the store is compacted at 2',
       );
   });
 
@@ -93,7 +80,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 4, compactRevision: 4 },
-      'The watcher needs revision 3 next, and the store is compacted at 4, rule 12',
+      'The watcher needs revision 3 next, and the store is compacted at 4',
     );
   });
 
@@ -102,24 +89,27 @@ export function testCanceledByCompaction(): void {
     putTimes(store, 'a', 5);
     store.compact(4);
     const id = hub.watch('a', { startRevision: 5 });
-    expectDrain(hub, id, ['PUT a=4 at 5', 'PUT a=5 at 6'], 'startRevision 5, compacted at 4');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=4 at 5', 'PUT a=5 at 6'],
+      'The watcher needs revision 5 next, and the store is only compacted at 4.',
+    );
   });
 }
+
+const drainedInTime =
+  'The watcher drained at revision 6, so it needs 7 next. The store is only compacted at 5.';
 
 export function testSurvivingCompaction(): void {
   it("keeps a watcher that drains, even if its key doesn't change for a long time (rule 13)", () => {
     const { hub, store } = createHub();
     const id = hub.watch('quiet');
     putTimes(store, 'busy', 5);
-    expectNoEvents(hub.drain(id), 'Only another key has changed');
+    expectNoEvents(hub.drain(id), 'Rule 2: Only another key has changed.');
     store.compact(5);
     store.put('quiet', 'new');
-    expectDrain(
-      hub,
-      id,
-      ['PUT quiet=new at 7'],
-      'The watcher drained at 6, and the store is compacted at 5, rule 13',
-    );
+    expectDrain(hub, id, ['PUT quiet=new at 7'], drainedInTime);
   });
 
   it('keeps a watcher that drains, even if its last event is old (rule 13)', () => {
@@ -127,30 +117,20 @@ export function testSurvivingCompaction(): void {
     const id = hub.watch('a');
     store.put('a', 'x');
     putTimes(store, 'busy', 4);
-    expectDrain(hub, id, ['PUT a=x at 2'], 'The drain at revision 6');
+    expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
     store.compact(5);
     store.put('a', 'y');
-    expectDrain(
-      hub,
-      id,
-      ['PUT a=y at 7'],
-      'The watcher drained at 6, and the store is compacted at 5, rule 13',
-    );
+    expectDrain(hub, id, ['PUT a=y at 7'], drainedInTime);
   });
 
   it('keeps a watcher that drains, even if its filters skip every event (rule 13)', () => {
     const { hub, store } = createHub();
     const id = hub.watch('a', { filters: ['noput'] });
     putTimes(store, 'a', 5);
-    expectNoEvents(hub.drain(id), 'Only puts, with noput');
+    expectNoEvents(hub.drain(id), 'Rule 8: The watcher has noput, and all the changes are puts.');
     store.compact(5);
     store.deleteRange('a');
-    expectDrain(
-      hub,
-      id,
-      ['DELETE a at 7'],
-      'The watcher drained at 6, and the store is compacted at 5, rule 13',
-    );
+    expectDrain(hub, id, ['DELETE a at 7'], drainedInTime);
   });
 
   it('keeps an up-to-date watcher when the current revision is compacted (rule 13)', () => {
@@ -160,9 +140,19 @@ export function testSurvivingCompaction(): void {
     hub.drain(old);
     store.compact(2);
     const ids = [old, hub.watch('a'), hub.watch('a', { startRevision: 0 })];
-    for (const id of ids) expectNoEvents(hub.drain(id), 'The watcher needs revision 3 next');
+    for (const id of ids)
+      expectNoEvents(
+        hub.drain(id),
+        'Rules 12 and 13: The watcher needs revision 3 next, and the store is only compacted at 2.',
+      );
     store.put('a', 'y');
-    for (const id of ids) expectDrain(hub, id, ['PUT a=y at 3'], 'After one more put, rule 13');
+    for (const id of ids)
+      expectDrain(
+        hub,
+        id,
+        ['PUT a=y at 3'],
+        'Rules 12 and 13: The watcher needs revision 3 next, and the store is only compacted at 2.',
+      );
   });
 
   it('keeps a watcher with a future startRevision through a compaction (rule 7)', () => {
@@ -170,11 +160,22 @@ export function testSurvivingCompaction(): void {
     const id = hub.watch('a', { startRevision: 6 });
     putTimes(store, 'a', 3);
     store.compact(3);
-    expectNoEvents(hub.drain(id), 'At revision 4, with startRevision 6');
+    expectNoEvents(
+      hub.drain(id),
+      'Rules 7 and 12: The watcher starts at revision 6, and the store is only compacted at 3.',
+    );
     const later = hub.watch('a', { startRevision: 10 });
-    expectNoEvents(hub.drain(later), 'With startRevision 10, compacted at 3, rule 12');
+    expectNoEvents(
+      hub.drain(later),
+      'Rule 12: The watcher starts at revision 10, and the store is only compacted at 3.',
+    );
     putTimes(store, 'a', 2);
-    expectDrain(hub, id, ['PUT a=2 at 6'], 'At revision 6, with startRevision 6');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=2 at 6'],
+      'Rules 7 and 12: The watcher starts at revision 6, and the store is only compacted at 3.',
+    );
   });
 }
 
@@ -184,10 +185,15 @@ export function testCancel(): void {
     const [id, other] = [hub.watch('a'), hub.watch('a')];
     store.put('a', 'x');
     hub.cancel(id);
-    expectNoResponses(hub.drain(id), 'The put of x came before cancel, rule 10');
+    expectNoResponses(hub.drain(id), 'The watcher was canceled');
     store.put('a', 'y');
-    expectNoResponses(hub.drain(id), 'After one more put, rule 10');
-    expectDrain(hub, other, ['PUT a=x at 2', 'PUT a=y at 3'], 'Another watcher is unaffected');
+    expectNoResponses(hub.drain(id), 'The watcher was canceled');
+    expectDrain(
+      hub,
+      other,
+      ['PUT a=x at 2', 'PUT a=y at 3'],
+      'The test canceled a different watcher.',
+    );
   });
 
   it("doesn't report a compaction to a watcher after cancel (rule 10)", () => {
@@ -196,7 +202,7 @@ export function testCancel(): void {
     putTimes(store, 'a', 3);
     store.compact(4);
     hub.cancel(id);
-    expectNoResponses(hub.drain(id), 'The compaction came before cancel, rule 10');
+    expectNoResponses(hub.drain(id), 'The watcher was canceled');
   });
 
   it('cancels one watcher without changing the ids of later ones (rule 10)', () => {
@@ -204,21 +210,45 @@ export function testCancel(): void {
     const [first, second, third] = [hub.watch('a'), hub.watch('b'), hub.watch('c')];
     hub.cancel(first);
     for (const key of ['b', 'c']) store.put(key, 'x');
-    expectDrain(hub, second, ['PUT b=x at 2'], 'The watcher on b');
-    expectDrain(hub, third, ['PUT c=x at 3'], 'The watcher on c');
+    expectDrain(hub, second, ['PUT b=x at 2'], 'The test canceled a different watcher.');
+    expectDrain(hub, third, ['PUT c=x at 3'], 'The test canceled a different watcher.');
   });
 
   it('does nothing when drain or cancel gets an unknown id (rule 11)', () => {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     for (const other of [id - 1, id + 1000])
-      expectNoResponses(hub.drain(other), 'No watcher has this id, rule 11');
+      expectNoResponses(hub.drain(other), 'No watcher has this id');
     hub.cancel(id + 1000);
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], 'The only watcher is unaffected');
+    expectDrain(hub, id, ['PUT a=x at 2'], 'The test only canceled an unknown id.');
     hub.cancel(id);
     hub.cancel(id);
-    expectNoResponses(hub.drain(id), 'After two calls to cancel, rule 11');
+    expectNoResponses(hub.drain(id), 'The watcher was canceled twice');
+  });
+
+  it('sends nothing more after canceling a watcher that fell behind (rule 12)', () => {
+    const { hub, store } = createHub();
+    putTimes(store, 'a', 5);
+    store.compact(4);
+    const id = hub.watch('a', { startRevision: 1 });
+    const other = hub.watch('a');
+    hub.drain(id);
+    expectNoResponses(
+      hub.drain(id),
+      'The watcher fell behind a compaction, so its first drain should have ended it',
+    );
+    store.put('a', 'new');
+    expectNoResponses(
+      hub.drain(id),
+      'The watcher fell behind a compaction, so its first drain should have ended it',
+    );
+    expectDrain(
+      hub,
+      other,
+      ['PUT a=new at 7'],
+      "This watcher started after the compaction, so it hasn't missed anything.",
+    );
   });
 
   it("doesn't end a later watcher when an unused id is canceled (rule 11)", () => {
@@ -226,7 +256,7 @@ export function testCancel(): void {
     hub.cancel(hub.watch('a') + 1);
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], 'The watcher that started after the cancel, rule 11');
+    expectDrain(hub, id, ['PUT a=x at 2'], 'This watcher started after the call to cancel.');
   });
 
   it('never reuses the id of a watcher that has ended (rule 1)', () => {
@@ -234,12 +264,15 @@ export function testCancel(): void {
     const ids = [hub.watch('a'), hub.watch('a'), hub.watch('b')];
     for (const id of [ids[2], ids[0]]) hub.cancel(id as number);
     ids.push(hub.watch('a'), hub.watch('c'));
-    expect(new Set(ids).size, 'Number of distinct ids among five watchers, rule 1').toBe(5);
+    expect(
+      new Set(ids).size,
+      `The calls to watch returned ${ids.join(', ')}. Compared: the number of distinct ids`,
+    ).toBe(5);
     for (const id of ids) hub.cancel(id);
     ids.push(hub.watch('a'));
     expect(
       new Set(ids).size,
-      'Number of distinct ids with a sixth watcher, started after the others ended',
+      `The calls to watch returned ${ids.join(', ')}. Compared: the number of distinct ids`,
     ).toBe(6);
   });
 }

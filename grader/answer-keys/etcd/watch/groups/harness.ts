@@ -35,11 +35,6 @@ export function writeTogether(store: MvccStore, ...changes: [key: string, value:
 }
 
 /** Drains a watcher and compares the events that it receives. */
-export function expectDrain(
-  hub: WatchHub,
-  watchId: number,
-  lines: string[],
-  description?: string,
-): void {
-  expectEvents(hub.drain(watchId), lines, description);
+export function expectDrain(hub: WatchHub, watchId: number, lines: string[], note: string): void {
+  expectEvents(hub.drain(watchId), lines, note);
 }

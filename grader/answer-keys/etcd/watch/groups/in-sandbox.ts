@@ -18,8 +18,18 @@ export function testSharedOptions(): void {
     ]);
     const [first, second] = runBeside(hub, watchTwice, hub);
     store.put('a', 'x');
-    expectDrain(hub, first, ['PUT a=x at 2'], 'The first watcher, rule 2');
-    expectDrain(hub, second, ['PUT a=x at 2'], 'The second watcher, rule 3');
+    expectDrain(
+      hub,
+      first,
+      ['PUT a=x at 2'],
+      'Rule 2: This is the first of two watchers that share an options object.',
+    );
+    expectDrain(
+      hub,
+      second,
+      ['PUT a=x at 2'],
+      'Rule 3: Two watchers share an options object, and the other one has just drained.',
+    );
   });
 }
 
@@ -36,7 +46,7 @@ export function testSharedEvents(): void {
     expectEvents(
       responses,
       ['PUT a=y at 3'],
-      'The second watcher, rules 3 and 9',
+      'Rules 9 and 3: Only the first watcher asks for prevKv, but changes returns the same event objects for both.',
       formatEventWithPrevKv,
     );
   });
@@ -53,7 +63,12 @@ export function testManyEmptyDrains(): void {
       'watchHub.drain',
     ]);
     const id = runBeside(hub, watchAndDrainRepeatedly, hub, history);
-    expectDrain(hub, id, ['PUT a=y at 3'], 'After 1,100 drains with no events, rules 2 and 13');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=y at 3'],
+      'Rules 13 and 2: The watcher drained 1,100 times before "a" changed.',
+    );
   });
 }
 

@@ -24,16 +24,21 @@ export function testLargeStores(): void {
     expectEvents(
       hub.drain(past),
       expectedEvents,
-      'The watcher with startRevision',
+      'Rules 6 and 9: The watcher starts at the revision of the first put.',
       formatEventWithPrevKv,
     );
-    expectDrain(hub, present, [`PUT a=y at ${revisionOffset + 3}`], 'The watcher without options');
+    expectDrain(
+      hub,
+      present,
+      [`PUT a=y at ${revisionOffset + 3}`],
+      'Rule 2: This watcher started between the two puts.',
+    );
     store.put('a', 'z');
     expectDrain(
       hub,
       present,
       [`PUT a=z at ${revisionOffset + 4}`],
-      'The same watcher, after one more put',
+      'Rule 3: The watcher has already received the put of "y".',
     );
   });
 
@@ -51,8 +56,13 @@ export function testLargeStores(): void {
     for (const letter of ['a', 'b', 'c', 'd']) store.put(`${path}${letter}`, letter);
     const drainValues = (watcher: number) =>
       allEvents(hub.drain(watcher)).map(({ kv }) => kv.value);
-    expect(drainValues(id), 'Values for the watched key, rule 2').toEqual(['b']);
-    expect(drainValues(range), 'Values for the watched range, rule 2').toEqual(['b', 'c']);
+    expect(drainValues(id), 'Rule 2. Compared: the values that the first watcher received').toEqual(
+      ['b'],
+    );
+    expect(
+      drainValues(range),
+      'Rule 2. Compared: the values that the second watcher received',
+    ).toEqual(['b', 'c']);
   });
 
   it('supports many watchers', () => {
@@ -60,9 +70,11 @@ export function testLargeStores(): void {
     const first = hub.watch('a');
     const others = batch(hub, Array(1100).fill(['watch', 'a']));
     const ids = new Set([first, ...others.map((each) => 'value' in each && each.value)]);
-    expect(ids.size, 'Number of distinct ids among 1,101 watchers, rule 1').toBe(1101);
+    expect(ids.size, 'Rule 1. Compared: the number of distinct ids among 1,101 watchers').toBe(
+      1101,
+    );
     store.put('a', 'x');
-    expectDrain(hub, first, ['PUT a=x at 2'], 'The first watcher');
+    expectDrain(hub, first, ['PUT a=x at 2'], 'Rule 2: This is the first of 1,101 watchers.');
   });
 
   it('delivers everything that a watcher missed during a long absence', () => {
@@ -70,13 +82,17 @@ export function testLargeStores(): void {
     attachCalls(() => [
       'watchHub.watch("a")',
       'store.put("a", ...), 1,101 times, in 1,052 revisions',
+      'watchHub.drain',
     ]);
     const id = hub.watch('a');
     putTimes(rawStore, 'a', 1050);
     writeTogether(rawStore, ...Array(50).fill(['a', 'x']));
     store.put('a', 'last');
     const events = allEvents(hub.drain(id));
-    expect(events.length, 'Number of events that the watcher received, rule 2').toBe(1101);
-    expect(events.at(-1)?.kv.value, 'Value of the last event').toBe('last');
+    expect(events.length, 'Rule 2. Compared: the number of events from drain').toBe(1101);
+    expect(
+      events.at(-1)?.kv.value,
+      'Rule 3. Compared: the value in the last event from drain',
+    ).toBe('last');
   });
 }

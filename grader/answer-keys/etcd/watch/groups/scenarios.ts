@@ -30,7 +30,10 @@ export function testScenarios(): void {
     store.put(`${prefix}b`, '2');
     applyEvents(copy, hub, id);
     const present = copyKeys(store.range(prefix, podRange));
-    expect(copy, "The client's copy must match the store").toEqual(present);
+    expect(
+      copy,
+      "Rules 6 and 2. Compared: the client's list of Pods, after it applied your events",
+    ).toEqual(present);
   });
 
   it('lets a client that fell too far behind relist and watch from there', () => {
@@ -41,7 +44,7 @@ export function testScenarios(): void {
     expectCompacted(
       hub.drain(lagging),
       { watchId: lagging, revision: 5, compactRevision: 4 },
-      'The client needs revision 2 next, and the store is compacted at 4',
+      'Rule 12: The watcher needs revision 2 next, and the store is compacted at 4',
     );
     const list = store.range(prefix, podRange);
     const copy = copyKeys(list);
@@ -49,6 +52,9 @@ export function testScenarios(): void {
     store.deleteRange(`${prefix}b`);
     applyEvents(copy, hub, id);
     const present = copyKeys(store.range(prefix, podRange));
-    expect(copy, "The client's copy must match the store").toEqual(present);
+    expect(
+      copy,
+      "Rules 6 and 2. Compared: the client's list of Pods, after it applied your events",
+    ).toEqual(present);
   });
 }

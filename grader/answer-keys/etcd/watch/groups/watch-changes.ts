@@ -17,9 +17,17 @@ export function testNewChanges(): void {
     const { hub, store } = createHub();
     store.put('a', 'old');
     const id = hub.watch('a');
-    expectNoResponses(hub.drain(id), 'The put of "old" came before the call to watch, rule 2');
+    const responses = hub.drain(id);
+    const note = 'The only put came before the call to watch.';
+    if (Array.isArray(responses)) expectNoEvents(responses, `Rule 2: ${note}`);
+    expectNoResponses(responses, `Rules 5 and 2: ${note}`);
     store.put('a', 'new');
-    expectDrain(hub, id, ['PUT a=new at 3'], 'After the put of "new", rule 2');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=new at 3'],
+      'Rules 2 and 4: The watcher started and drained at revision 2, and "new" was put at 3.',
+    );
   });
 
   it("doesn't lose writes between the call to watch and the first drain", () => {
@@ -27,27 +35,53 @@ export function testNewChanges(): void {
     const id = hub.watch('a');
     store.put('a', 'x');
     store.put('a', 'y');
-    expectDrain(hub, id, ['PUT a=x at 2', 'PUT a=y at 3'], 'The first drain, rule 2');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=x at 2', 'PUT a=y at 3'],
+      'Rules 2 and 3: Both puts came after the call to watch.',
+    );
   });
 
   it('delivers each event exactly once across drains', () => {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], 'The first drain, rule 3');
-    expectNoResponses(hub.drain(id), 'A second drain right after the first, rules 3 and 5');
+    expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
+    expectNoResponses(hub.drain(id), 'Rule 3: The first drain already returned the only event');
     store.put('a', 'y');
-    expectDrain(hub, id, ['PUT a=y at 3'], 'After one more put, rule 3');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=y at 3'],
+      'Rule 3: The watcher has already received the put of "x".',
+    );
+  });
+
+  it('tracks a separate position for each watcher', () => {
+    const { hub, store } = createHub();
+    const [quick, slow] = [hub.watch('a'), hub.watch('a')];
+    store.put('a', 'x');
+    expectDrain(hub, quick, ['PUT a=x at 2'], 'Rule 2.');
+    store.put('a', 'y');
+    expectDrain(
+      hub,
+      quick,
+      ['PUT a=y at 3'],
+      'Rule 3: The watcher has already received the put of "x".',
+    );
+    const expectedEvents = ['PUT a=x at 2', 'PUT a=y at 3'];
+    expectDrain(hub, slow, expectedEvents, 'Rule 3: Only the other watcher has drained before.');
   });
 
   it('sends a single-key watcher only the events for that key', () => {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     for (const key of ['aa', 'A', 'b', 'a', 'a\0']) store.put(key, 'x');
-    expectDrain(hub, id, ['PUT a=x at 5'], 'Five keys were put, rule 2');
+    expectDrain(hub, id, ['PUT a=x at 5'], 'Rule 2: The watcher has the key "a" and no rangeEnd.');
     const folder = hub.watch('a/');
     store.put('a/b', 'x');
-    expectNoResponses(hub.drain(folder), "A put to a/b isn't an event for the key a/, rule 2");
+    expectNoResponses(hub.drain(folder), 'Rule 2: The watcher has the key "a/" and no rangeEnd');
   });
 
   it('sends a range watcher the events for its keys, in order', () => {
@@ -57,9 +91,19 @@ export function testNewChanges(): void {
     for (const key of ['a', 'c', 'd', 'b']) store.put(key, 'x');
     store.deleteRange('c');
     const expectedEvents = ['PUT c=x at 3', 'PUT b=x at 5', 'DELETE c at 6'];
-    expectDrain(hub, range, expectedEvents, 'From b up to d, rules 2 and 3');
+    expectDrain(
+      hub,
+      range,
+      expectedEvents,
+      `Rules 2 and 3: The watcher's range is from "b" up to, but not including, "d".`,
+    );
     const openRangeEvents = ['PUT c=x at 3', 'PUT d=x at 4', 'PUT b=x at 5', 'DELETE c at 6'];
-    expectDrain(hub, open, openRangeEvents, 'From b on, with no end');
+    expectDrain(
+      hub,
+      open,
+      openRangeEvents,
+      `Rules 2 and 3: The watcher's range is every key from "b" on.`,
+    );
   });
 
   it("includes the watcher's id and the store's revision in a response", () => {
@@ -69,7 +113,7 @@ export function testNewChanges(): void {
     store.put('a', 'x');
     store.put('b', 'not watched');
     const responses = hub.drain(id);
-    expectEvents(responses, ['PUT a=x at 2'], 'rule 3');
+    expectEvents(responses, ['PUT a=x at 2'], 'Rule 2.');
     expectValidResponses(responses, { watchId: id, revision: 3 });
   });
 
@@ -79,7 +123,10 @@ export function testNewChanges(): void {
     const id = hub.watch('a');
     store.put('a', 'y', { lease: 7 });
     const kv = { key: 'a', value: 'y', createRevision: 2, modRevision: 3, version: 2, lease: 7 };
-    expect(allEvents(hub.drain(id)), 'The event for the put of y').toEqual([{ type: 'PUT', kv }]);
+    expect(
+      allEvents(hub.drain(id)),
+      "Rules 3 and 9: The watcher doesn't ask for prevKv. Compared: the events from drain",
+    ).toEqual([{ type: 'PUT', kv }]);
   });
 }
 
@@ -97,7 +144,11 @@ export function testWholeRevisions(): void {
       'DELETE b at 3',
       'PUT c=2 at 3',
     ];
-    expectEvents(responses, expectedEvents, 'Two writes with several changes each, rule 3');
+    expectEvents(
+      responses,
+      expectedEvents,
+      'Rule 3: Revision 2 has two changes, and revision 3 has three.',
+    );
     expectWholeRevisions(responses);
   });
 
@@ -106,7 +157,7 @@ export function testWholeRevisions(): void {
     const early = hub.watch('a', allFromKey);
     const txn = store.write();
     txn.put('a', 'x');
-    expectNoEvents(hub.drain(early), 'While the write is open, rule 2');
+    expectNoEvents(hub.drain(early), "Rule 2: The write hasn't ended yet.");
     const late = hub.watch('a', allFromKey);
     txn.put('b', 'y');
     txn.end();
@@ -115,30 +166,29 @@ export function testWholeRevisions(): void {
       hub,
       early,
       expectedEvents,
-      'This watcher drained while the write was open, rule 2',
+      'Rule 2: This watcher drained while the write was open.',
     );
-    expectDrain(hub, late, expectedEvents, 'This watcher started while the write was open, rule 2');
+    expectDrain(
+      hub,
+      late,
+      expectedEvents,
+      'Rule 2: This watcher started while the write was open.',
+    );
   });
 }
 
 export function testManyWatchers(): void {
-  it('tracks a separate position for each watcher', () => {
-    const { hub, store } = createHub();
-    const [quick, slow] = [hub.watch('a'), hub.watch('a')];
-    store.put('a', 'x');
-    expectDrain(hub, quick, ['PUT a=x at 2'], 'The first watcher');
-    store.put('a', 'y');
-    expectDrain(hub, quick, ['PUT a=y at 3'], 'The first watcher again');
-    const expectedEvents = ['PUT a=x at 2', 'PUT a=y at 3'];
-    expectDrain(hub, slow, expectedEvents, 'The second watcher, on its first drain, rule 3');
-  });
-
   it("keeps each hub's watchers separate", () => {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     createHub().hub.watch('b');
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], "The first hub's watcher, rule 2");
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=x at 2'],
+      'Rule 2: The watcher on "b" belongs to a different hub.',
+    );
   });
 
   it('watches a key whatever its name', () => {
@@ -146,6 +196,6 @@ export function testManyWatchers(): void {
     const id = hub.watch('__proto__');
     store.put('constructor', 'x');
     store.put('__proto__', 'y');
-    expectDrain(hub, id, ['PUT __proto__=y at 3'], 'rule 2');
+    expectDrain(hub, id, ['PUT __proto__=y at 3'], 'Rule 2.');
   });
 }

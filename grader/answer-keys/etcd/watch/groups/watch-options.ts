@@ -7,6 +7,7 @@ import type { WatchHub } from '#exercise/etcd/watch';
 import {
   allEvents,
   expectEvents,
+  expectNoEvents,
   expectNoResponses,
   formatEventWithPrevKv,
 } from '../expectations.ts';
@@ -25,29 +26,41 @@ function watchThreeChanges(filters: WatchOptions['filters']) {
 export function testFilters(): void {
   it('skips puts with noput', () => {
     const { hub, id } = watchThreeChanges(['noput']);
-    expectDrain(hub, id, ['DELETE a at 3'], 'Two puts and a deletion, rule 8');
+    expectDrain(hub, id, ['DELETE a at 3'], 'Rule 8: The watcher has noput.');
   });
 
   it('skips deletions with nodelete', () => {
     const { hub, id } = watchThreeChanges(['nodelete']);
-    expectDrain(hub, id, ['PUT a=x at 2', 'PUT a=y at 4'], 'Two puts and a deletion, rule 8');
+    expectDrain(hub, id, ['PUT a=x at 2', 'PUT a=y at 4'], 'Rule 8: The watcher has nodelete.');
   });
 
   it('skips everything with both noput and nodelete', () => {
     const { hub, id } = watchThreeChanges(['noput', 'nodelete']);
-    expectNoResponses(hub.drain(id), 'Two puts and a deletion, rules 5 and 8');
+    const responses = hub.drain(id);
+    expectNoEvents(responses, 'Rule 8: The watcher has both filters.');
+    expectNoResponses(responses, "Rule 5: The watcher's filters skip every event");
   });
 
   it('treats a put of an empty value as a put, even in a replay', () => {
     const { hub, store } = createHub();
     store.put('a', '');
     const id = hub.watch('a', { startRevision: 2, filters: ['nodelete'] });
-    expectDrain(hub, id, ['PUT a= at 2'], 'The put of an empty value, rule 8');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a= at 2'],
+      'Rule 8: The watcher has nodelete, and the only change is a put of an empty value.',
+    );
   });
 
   it('skips nothing when filters is empty', () => {
     const { hub, id } = watchThreeChanges([]);
-    expectDrain(hub, id, ['PUT a=x at 2', 'DELETE a at 3', 'PUT a=y at 4'], 'rule 8');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=x at 2', 'DELETE a at 3', 'PUT a=y at 4'],
+      'Rule 8: The watcher has filters: [].',
+    );
   });
 }
 
@@ -71,7 +84,7 @@ export function testPreviousValues(): void {
       hub,
       id,
       [...expectedEvents, 'PUT a=z at 5'],
-      'Rule 9: the prevKv of an event at revision 3 is the key as it was at revision 2',
+      'Rule 9: The watcher has prevKv: true.',
     );
   });
 
@@ -81,7 +94,7 @@ export function testPreviousValues(): void {
     const id = hub.watch('a', { prevKv: true });
     store.put('a', 'y');
     const [event] = allEvents(hub.drain(id));
-    expect(event?.prevKv, 'prevKv of the put of y, rule 9').toEqual({
+    expect(event?.prevKv, 'Rule 9. Compared: prevKv in the event for the put of "y"').toEqual({
       key: 'a',
       value: 'x',
       createRevision: 2,
@@ -101,7 +114,7 @@ export function testPreviousValues(): void {
       'PUT b=3 at 5, with prevKv b=2 at 4',
       'DELETE a at 5, with prevKv a=x at 2',
     ];
-    expectPrevious(hub, id, expectedEvents, 'One write changes a and b, rule 9');
+    expectPrevious(hub, id, expectedEvents, 'Rule 9: Revision 5 changes both "a" and "b".');
   });
 
   it('omits prevKv for a new key, even if other keys exist', () => {
@@ -109,7 +122,7 @@ export function testPreviousValues(): void {
     store.put('b', 'other');
     const id = hub.watch('a', { ...allFromKey, prevKv: true });
     store.put('a', 'x');
-    expectPrevious(hub, id, ['PUT a=x at 3'], 'There was a "b" but no "a", rule 9');
+    expectPrevious(hub, id, ['PUT a=x at 3'], 'Rule 9: At revision 2, there was a "b" but no "a".');
   });
 
   it('returns an empty value as a previous value', () => {
@@ -118,7 +131,10 @@ export function testPreviousValues(): void {
     const id = hub.watch('a', { prevKv: true });
     store.deleteRange('a');
     const [event] = allEvents(hub.drain(id));
-    expect(event?.prevKv, 'prevKv of the deletion, rule 9').toMatchObject({ key: 'a', value: '' });
+    expect(event?.prevKv, 'Rule 9. Compared: prevKv in the event for the deletion').toMatchObject({
+      key: 'a',
+      value: '',
+    });
   });
 
   it("doesn't confuse key web1 at revision 3 with key web at revision 13", () => {
@@ -134,7 +150,7 @@ export function testPreviousValues(): void {
       'PUT web=v at 12',
       'PUT web=w at 13, with prevKv web=v at 12',
     ];
-    expectPrevious(hub, id, expectedEvents, 'Revisions 4 to 11 changed another key, rule 9');
+    expectPrevious(hub, id, expectedEvents, 'Rule 9: Revisions 4 to 11 changed another key.');
   });
 
   it('reads prevKv at the compacted revision', () => {
@@ -146,7 +162,7 @@ export function testPreviousValues(): void {
       hub,
       id,
       ['PUT a=3 at 4, with prevKv a=2 at 3'],
-      'The store is compacted at 3, rule 9',
+      'Rule 9: The store is compacted at 3, so revision 3 can still be read.',
     );
   });
 
@@ -160,9 +176,9 @@ export function testPreviousValues(): void {
       hub,
       withPrevKv,
       ['PUT a=y at 3, with prevKv a=x at 2'],
-      'This watcher asks for prevKv',
+      'This watcher asks for prevKv.',
     );
-    expectPrevious(hub, withoutPrevKv, ['PUT a=y at 3'], "This watcher doesn't ask for prevKv");
+    expectPrevious(hub, withoutPrevKv, ['PUT a=y at 3'], "This watcher doesn't ask for prevKv.");
   });
 
   it('treats prevKv: false like no prevKv', () => {
@@ -170,7 +186,7 @@ export function testPreviousValues(): void {
     store.put('a', 'x');
     const id = hub.watch('a', { prevKv: false });
     store.put('a', 'y');
-    expectPrevious(hub, id, ['PUT a=y at 3'], 'This watcher has prevKv: false, rule 9');
+    expectPrevious(hub, id, ['PUT a=y at 3'], 'Rule 9: This watcher has prevKv: false.');
   });
 
   it("gives each deletion in a range its own key's prevKv", () => {
@@ -182,7 +198,7 @@ export function testPreviousValues(): void {
       hub,
       id,
       ['DELETE a at 3, with prevKv a=x at 2', 'DELETE b at 3, with prevKv b=y at 2'],
-      'rule 9',
+      'Rule 9: Revision 3 deletes both "a" and "b".',
     );
   });
 
@@ -191,14 +207,19 @@ export function testPreviousValues(): void {
     const other = hub.watch('a', { prevKv: true });
     const id = hub.watch('a', { prevKv: true, filters: ['noput'] });
     store.put('a', 'x');
-    expectPrevious(hub, other, ['PUT a=x at 2'], 'Another watcher, which drains in between');
+    expectPrevious(
+      hub,
+      other,
+      ['PUT a=x at 2'],
+      'Rules 8 and 9: This watcher has prevKv, but no filters.',
+    );
     store.put('a', 'y');
     store.deleteRange('a');
     expectPrevious(
       hub,
       id,
       ['DELETE a at 4, with prevKv a=y at 3'],
-      'noput and prevKv, rules 8 and 9',
+      'Rules 9 and 8: This watcher has both prevKv and noput.',
     );
   });
 }
