@@ -20,7 +20,7 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { Election } from '#exercise/etcd/raft-leader-election';
-import { attachTrace, batchAll } from '#suite';
+import { attachCalls, attachTrace, batchAll } from '#suite';
 import { createConfig, emptyLog, unwrapOutcomes, voterIds } from './nodes.ts';
 
 /**
@@ -82,9 +82,10 @@ export function startClusters(options: readonly ClusterOptions[]): ObservedClust
   return started;
 }
 
-/** Attaches this cluster's history, which `course trace` shows if the test fails. */
-function attachClusterTrace({ cluster }: ObservedCluster): void {
+/** Makes a failure show this cluster's latest events, and `course trace` all of them. */
+export function attachClusterTrace({ cluster }: ObservedCluster): void {
   attachTrace(() => cluster.trace.sentences(0, isNotDelivery));
+  attachCalls(() => cluster.trace.sentences(0, isNotDelivery).slice(-maxTraceLines));
 }
 
 /**
@@ -216,10 +217,12 @@ export function runUntilElected(clusters: readonly ObservedCluster[], leaders = 
     attachClusterTrace(observed);
     expect(
       observed.leaders.size,
-      `Number of leaders ${maxElectionTicks} ticks later. ${formatRecentEvents(observed)}`,
+      `The cluster had ${maxElectionTicks} ticks to hold an election. Compared: the number of leaders`,
     ).toBe(leaders);
-    const description = `The leader after ${maxElectionTicks} ticks. ${formatRecentEvents(observed)}`;
-    expect('deposed repeatedly', description).toBe('stable');
+    expect(
+      'deposed repeatedly',
+      `Rules 11 and 12. Compared: the leader after ${maxElectionTicks} ticks`,
+    ).toBe('stable');
   }
 }
 
@@ -256,8 +259,11 @@ export const fastTimers = { electionTick: 3, heartbeatTick: 1 };
 export function expectLeaderKnown(observed: ObservedCluster): void {
   const { cluster } = observed;
   const reads = cluster.running.map((id) => ({ on: cluster.node(id), get: 'leader' }));
-  const description = `The leader according to each node. ${formatRecentEvents(observed)}`;
-  expect([...new Set(unwrapOutcomes(batchAll(reads)))], description).toEqual([getLeader(observed)]);
+  attachClusterTrace(observed);
+  expect(
+    [...new Set(unwrapOutcomes(batchAll(reads)))],
+    'Rule 12. Compared: the distinct values of leader on the running nodes',
+  ).toEqual([getLeader(observed)]);
 }
 
 /** Fails if a safety property was violated, showing the events that led to it. */
@@ -267,26 +273,12 @@ export function expectSafe(observed: ObservedCluster): void {
   if (!violation) return;
   attachClusterTrace(observed);
   const { property, term, seen } = violation;
-  const description = [
-    `${property} is violated: ${safetyProperties[property]}. Here, ${seen}.`,
-    `What happened around term ${term} in a cluster of ${cluster.ids.length} nodes:`,
-    ...formatNumberedLines(
-      cluster.trace.sentences(0, createTermFilter(term, cluster.trace.events)),
-    ),
-  ];
+  attachCalls(() => cluster.trace.sentences(0, createTermFilter(term, cluster.trace.events)));
+  const rules = property === 'One vote' ? 'Rules 4 and 1' : 'Rules 7, 8 and 4';
   expect(
-    safety.violations.map((each) => each.seen),
-    description.join('\n'),
-  ).toEqual([]);
-}
-
-/** Formats the end of a cluster's trace for a failure message. */
-export function formatRecentEvents({ cluster }: ObservedCluster): string {
-  const description = `The latest events in a cluster of ${cluster.ids.length} nodes:`;
-  return [
-    description,
-    ...formatNumberedLines(cluster.trace.sentences(0, isNotDelivery).slice(-maxTraceLines)),
-  ].join('\n');
+    safety.violations.length,
+    `${rules}: In Raft, ${safetyProperties[property]}. In this cluster of ${cluster.ids.length} nodes, ${seen}. Compared: the number of safety violations`,
+  ).toBe(0);
 }
 
 /**
@@ -311,9 +303,3 @@ function isNotDelivery({ what }: TracedEvent): boolean {
 }
 
 const maxTraceLines = 12;
-
-function formatNumberedLines(sentences: readonly string[]): string[] {
-  const lines = sentences.map((sentence, i) => `${i + 1}. ${sentence}`);
-  if (lines.length <= maxTraceLines) return lines;
-  return [...lines.slice(0, maxTraceLines / 2), '...', ...lines.slice(-maxTraceLines / 2)];
-}

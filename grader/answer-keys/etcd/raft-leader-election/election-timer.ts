@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { attachCalls } from '#suite';
 import { checkScripts, type NodeScript, runScripts, type ScriptResult } from './node-scripts.ts';
 import { type Call, electionTick, maxTimeoutTicks, repeatTick } from './nodes.ts';
 import { getMessageKinds, getVoteRequests } from './sent-messages.ts';
@@ -10,20 +11,20 @@ const seeds = [1, 2, 3, 4, 5, 6];
  * Expects the script's last call to reset the election timer: no timeout may expire in the next 4
  * ticks, and every timeout must expire within 9.
  */
-export function expectTimerReset({ options, calls }: NodeScript, when: string): void {
+export function expectTimerReset({ options, calls }: NodeScript, note: string): void {
   const createScripts = (ticks: number) =>
     seeds.map((seed) => ({
       options: { ...options, seed },
       calls: [...calls, ...repeatTick(ticks)],
     }));
   const requestsAfterScript = ({ sent }: ScriptResult) => getVoteRequests(sent.slice(calls.length));
-  const earlyMessage = `Vote requests in the 4 ticks after ${when} (electionTick is 5)`;
+  const earlyMessage = `${note} The next timeout takes at least 5 ticks. Compared: the vote requests in the next 4 ticks`;
   checkScripts(createScripts(electionTick - 1), (result) => {
     expect(getMessageKinds(requestsAfterScript(result)), earlyMessage).toEqual([]);
   });
-  const lateMessage = `Does the node request votes within 9 ticks after ${when} (electionTick is 5)?`;
+  const lateMessage = `${note} The next timeout takes at most 9 ticks. Compared: the number of vote requests in the next 9 ticks`;
   checkScripts(createScripts(maxTimeoutTicks), (result) => {
-    expect(requestsAfterScript(result).length > 0, lateMessage).toBe(true);
+    expect(requestsAfterScript(result).length, lateMessage).toBeGreaterThan(0);
   });
 }
 
@@ -38,11 +39,10 @@ export function expectTimerNotReset(
   checkScripts(
     scripts.map(([, script]) => script),
     ({ sent }, i) => {
-      const description = `Vote requests from ${scripts[i]![0]} before each of ${maxTimeoutTicks} ticks`;
-      const actualKind = getMessageKinds(getVoteRequests(sent)).includes(expectedKind)
-        ? expectedKind
-        : 'nothing';
-      expect(actualKind, description).toBe(expectedKind);
+      const kinds = getMessageKinds(getVoteRequests(sent));
+      if (kinds.includes(expectedKind)) return;
+      const note = `${scripts[i]![0]} before each of ${maxTimeoutTicks} ticks, and should still time out`;
+      expect(kinds, `${note}. Compared: the vote requests that it sent`).toEqual([expectedKind]);
     },
   );
 }
@@ -52,6 +52,10 @@ export function expectTimerNotReset(
  * tick.
  */
 export function tickInIsolation(seeds: readonly number[], ticks: number) {
+  attachCalls(() => [
+    `new Election(config), with electionTick ${electionTick}`,
+    `election.tick(), ${ticks} times for each node`,
+  ]);
   const calls: Call[] = repeatTick(ticks);
   return runScripts(seeds.map((seed) => ({ options: { seed }, calls }))).map(({ sent }) => [
     ...sent,

@@ -54,9 +54,12 @@ function expectToMatchModel({ log, messages }: History, result: ScriptResult): v
     const sent = result.sent[i]!;
     const [response] = sent;
     const expected = model.step(message, response && 'reject' in response ? response.reject : null);
-    const description = `The response to message ${i + 1}, a ${message.type} from node ${message.from} in term ${message.term}`;
+    const description = `Rules 13, 14 and 4: Message ${i + 1} is a ${message.type} from node ${message.from} in term ${message.term}. Compared: the response to that message`;
     const envelope = { from: 1, to: message.from, term: model.state.term };
     expect(sent, description).toMatchObject(expected ? [{ ...envelope, ...expected }] : []);
   }
-  expect(result.state, `After ${messages.length} messages`).toEqual(model.state);
+  expect(
+    result.state,
+    "Rules 13, 14 and 12. Compared: the node's state after all the messages",
+  ).toEqual(model.state);
 }

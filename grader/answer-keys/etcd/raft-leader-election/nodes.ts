@@ -122,12 +122,8 @@ export function readState(node: ElectionHalf): NodeState {
 }
 
 /** Expects the node's state to include these fields. */
-export function expectState(
-  node: ElectionHalf,
-  expected: Partial<NodeState>,
-  description: string,
-): void {
-  expect(readState(node), description).toMatchObject(expected);
+export function expectState(node: ElectionHalf, expected: Partial<NodeState>, note: string): void {
+  expect(readState(node), `${note} Compared: the node's state afterward`).toMatchObject(expected);
 }
 
 export function voteRequest(from: number, term: number, end: LogEnd = emptyLog): Message {

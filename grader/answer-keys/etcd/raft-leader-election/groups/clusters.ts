@@ -3,10 +3,10 @@ import { calm, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { seed } from '#suite';
 import {
+  attachClusterTrace,
   expectLeaderKnown,
   expectSafe,
   fastTimers,
-  formatRecentEvents,
   type ObservedCluster,
   runClusters,
   runUntilElected,
@@ -39,9 +39,12 @@ function expectLeaderUpToDate(
   const rank = ({ lastTerm, lastIndex }: LogEnd) => 10 * lastTerm + lastIndex;
   const leaderLog = logs[id - 1]!;
   const notAheadCount = logs.filter((log) => rank(log) <= rank(leaderLog)).length;
-  const actual = notAheadCount > logs.length / 2 ? 'a majority' : `only ${notAheadCount}`;
-  const description = `Leader ${id}'s log ends with entry ${leaderLog.lastIndex} of term ${leaderLog.lastTerm}. How many of the ${logs.length} logs are no more up to date than that? ${formatRecentEvents(observed)}`;
-  expect(actual, description).toBe('a majority');
+  attachClusterTrace(observed);
+  const note = `Node ${id} leads a cluster of ${logs.length}, and its log ends with entry ${leaderLog.lastIndex} of term ${leaderLog.lastTerm}`;
+  expect(
+    notAheadCount,
+    `Rules 5 and 4: ${note}. Compared: the number of logs that aren't ahead of the leader's`,
+  ).toBeGreaterThan(logs.length / 2);
 }
 
 /**
@@ -80,10 +83,12 @@ export function testClusters(): void {
     for (const observed of clusters) expectLeaderKnown(observed);
     const elected = clusters.map(({ leaders }) => [...leaders]);
     runClusters(clusters, 2 * fastTimers.electionTick);
-    for (const [i, observed] of clusters.entries())
+    for (const [i, observed] of clusters.entries()) {
+      attachClusterTrace(observed);
       expect(
         [...observed.leaders],
-        `The leader and its term, 2 timeouts later. ${formatRecentEvents(observed)}`,
+        'Rules 11 and 12: A healthy cluster keeps its leader. Compared: [id, term] of each leader, 6 ticks later',
       ).toEqual(elected[i]);
+    }
   });
 }

@@ -32,9 +32,11 @@ export function testElectionTimeout(): void {
     const node = createNode();
     const requests = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
     const request = { type: 'MsgVote', from: 1, term: 1, index: 0, logTerm: 0 };
+    const rules =
+      new Set(requests.map((each) => each?.term)).size === 1 ? 'Rule 2' : 'Rules 3 and 2';
     expect(
       requests,
-      `All messages in the first ${maxTimeoutTicks} ticks (electionTick is 5)`,
+      `${rules}: With electionTick 5, exactly one timeout should expire in 9 ticks. Compared: the messages from those ticks, by recipient`,
     ).toEqual([
       { ...request, to: 2 },
       { ...request, to: 3 },
@@ -43,40 +45,55 @@ export function testElectionTimeout(): void {
       createNode({ voters: voterIds(9) }),
       ...repeatTick(maxTimeoutTicks),
     ).flat();
-    expect(large.length, 'Messages from one node in a cluster of nine').toBe(8);
+    expect(
+      large.length,
+      'The cluster has 9 nodes. Compared: the number of messages sent in 9 ticks',
+    ).toBe(8);
   });
 
   it('becomes a candidate in the next term and votes for itself after a timeout (rule 2)', () => {
     expectState(
       createCandidate(),
       { role: 'candidate', term: 1, vote: 1, leader: 0 },
-      'After an election timeout in term 0',
+      'Node 1 starts in term 0, and times out once in 9 ticks.',
     );
   });
 
   it('starts as a follower in term 0, with no vote and no leader (rule 1)', () => {
     const fresh = { role: 'follower', term: 0, vote: 0, leader: 0 };
-    expect(readState(createNode()), 'The state of a new node').toEqual(fresh);
+    expect(readState(createNode()), 'Compared: the state of a new node').toEqual(fresh);
   });
 
   it('requests votes and votes for itself, whatever its id (rule 2)', () => {
     const node = createNode({ id: 2 });
     const requests = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
-    expect(requests, 'The requests from node 2, rule 2').toMatchObject([
+    expect(
+      requests,
+      'This is node 2. Compared: the messages from its first 9 ticks, by recipient',
+    ).toMatchObject([
       { from: 2, to: 1 },
       { from: 2, to: 3 },
     ]);
-    expectState(node, { role: 'candidate', vote: 2 }, 'Node 2 after its election timeout');
+    expectState(
+      node,
+      { role: 'candidate', vote: 2 },
+      'This is node 2, and it times out once in 9 ticks.',
+    );
   });
 
   it('restores its term and vote after a restart, and continues with the next term (rules 1 and 2)', () => {
     const hardState = { term: 4, vote: 3 };
     const expected = { role: 'follower', term: 4, vote: 3, leader: 0 };
-    expect(readState(createNode({ hardState })), 'After a restart with term 4 and vote 3').toEqual(
-      expected,
-    );
+    expect(
+      readState(createNode({ hardState })),
+      'Rule 1: config.hardState has term 4 and vote 3. Compared: the state of the new node',
+    ).toEqual(expected);
     const next = { role: 'candidate', term: 5, vote: 1 } as const;
-    expectState(createCandidate({ hardState }), next, 'After its next election timeout');
+    expectState(
+      createCandidate({ hardState }),
+      next,
+      'Rule 2: Node 1 restarts in term 4, and times out once in 9 ticks.',
+    );
   });
 
   it('reports the current end of its log in a vote request (rule 2)', () => {
@@ -85,12 +102,12 @@ export function testElectionTimeout(): void {
     log.end = { lastIndex: 9, lastTerm: 2 };
     expect(
       applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat()[0],
-      'The log was empty at startup, and ended with entry 9 of term 2 when the node requested votes',
+      'After the constructor ran, config.log grew to lastIndex 9 and lastTerm 2. Compared: the first message in the next 9 ticks',
     ).toMatchObject({ type: 'MsgVote', index: 9, logTerm: 2 });
     log.end = { lastIndex: 7, lastTerm: 3 };
     expect(
       applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat()[0],
-      'The log shrank before the next election, and now ends with entry 7 of term 3, rule 2',
+      'After the first election, config.log changed to lastIndex 7 and lastTerm 3. Compared: the first message in the next 9 ticks',
     ).toMatchObject({ type: 'MsgVote', index: 7, logTerm: 3 });
   });
 
@@ -99,52 +116,56 @@ export function testElectionTimeout(): void {
     const first = tickInIsolation(seeds, maxTimeoutTicks + 1).map(
       (sent) => getSendingTicks(sent)[0] ?? 0,
     );
-    const description = `Ticks at which ${seeds.length} nodes with different seeds first requested votes (electionTick is 5, and 0 means not within ${maxTimeoutTicks + 1} ticks)`;
+    const description = `The test starts ${seeds.length} nodes with electionTick 5 and different seeds. Compared: the distinct ticks on which they first timed out`;
     const seen = sortUnique(first);
     // One or two of the five values may be missing by chance. A later test checks that all of them
     // occur.
     const isPlausible = seen.length >= 3 && seen.every((tick) => possibleTimeouts.includes(tick));
-    expect(isPlausible ? possibleTimeouts : seen, description).toEqual(possibleTimeouts);
+    if (isPlausible) return;
+    const ticks = seen.map((tick) => tick || `later than ${maxTimeoutTicks + 1}`);
+    expect(ticks.join(', '), description).toBe(possibleTimeouts.join(', '));
   });
 
   it('uses the configured electionTick (rule 3)', () => {
     const node = createNode({ electionTick: 20 });
     expect(
       applyCalls(node, ...repeatTick(19)).flat(),
-      'Sent in 19 ticks, with electionTick 20',
+      'With electionTick 20, a timeout takes 20 to 39 ticks. Compared: the messages sent in the first 19 ticks',
     ).toEqual([]);
     const requests = applyCalls(node, ...repeatTick(20)).flat().length;
-    expect(requests, 'Vote requests in the next 20 ticks').toBe(2);
+    expect(
+      requests,
+      'With electionTick 20, a timeout takes 20 to 39 ticks. Compared: the number of messages sent on ticks 20 to 39',
+    ).toBe(2);
     const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
     const scripts = runScripts(
       seeds.map((seed) => ({ options: { seed, electionTick: 20 }, calls: repeatTick(29) })),
     );
-    const hasLongTimeout = scripts.some(({ sent }) => sent.flat().length === 0);
-    const description =
-      'Did any of 20 such nodes stay silent for 29 ticks? A timeout can be up to 39';
-    expect(hasLongTimeout, description).toBe(true);
+    const waiting = scripts.filter(({ sent }) => sent.flat().length === 0);
+    expect(
+      waiting.length,
+      'With electionTick 20, a timeout takes 20 to 39 ticks. Compared: how many of 20 nodes are still waiting after 29 ticks',
+    ).toBeGreaterThan(0);
   });
 
   it('picks a new timeout for each election (rule 3)', () => {
     const [sent] = tickInIsolation([8], 560);
     const description =
-      'How many ticks one node waited before each of its elections, over 560 ticks';
-    expect(sortUnique(getIntervals(getSendingTicks(sent!))), description).toEqual(possibleTimeouts);
+      'A node with electionTick 5 hears from nobody for 560 ticks. Compared: the distinct numbers of ticks between its elections';
+    const timeouts = sortUnique(getIntervals(getSendingTicks(sent!)));
+    expect(timeouts.join(', '), description).toBe(possibleTimeouts.join(', '));
   });
 
   it('picks the same timeouts for the same seed, and different ones for another seed (rule 3)', () => {
     const [baseline, sameSeed, ...others] = tickInIsolation([41, 41, 42, 43, 44], 60).map(
       getSendingTicks,
     );
-    const ticks = 'Which of its first 60 ticks a node requested votes on';
+    const compared = 'Compared: the ticks on which each node requested votes';
     expect(
       sameSeed,
-      `${ticks}. The expected ticks are from another node with the same seed`,
+      `Two nodes have the same seed, so this.#random gives them the same numbers. ${compared}`,
     ).toEqual(baseline);
     for (const other of others)
-      expect(
-        other,
-        `${ticks}. They must differ from those of a node with another seed`,
-      ).not.toEqual(baseline);
+      expect(other, `Two nodes have different seeds. ${compared}`).not.toEqual(baseline);
   });
 }

@@ -6,7 +6,6 @@ import {
   expectLeaderKnown,
   expectSafe,
   fastTimers,
-  formatRecentEvents,
   getLeader,
   type ObservedCluster,
   runClusters,
@@ -33,9 +32,9 @@ const elect = (observed: ObservedCluster): { id: number; term: number } => {
   return { id, term: observed.leaders.get(id)! };
 };
 
-const expectLaterTerm = (term: number, before: number, observed: ObservedCluster) => {
-  const actual = term > before ? 'later' : `not later: ${before} before, ${term} now`;
-  expect(actual, `The term of the new leader. ${formatRecentEvents(observed)}`).toBe('later');
+const expectLaterTerm = (term: number, before: number) => {
+  const note = `Rules 2 and 13: The previous leader had term ${before}`;
+  expect(term, `${note}. Compared: the new leader's term`).toBeGreaterThan(before);
 };
 
 /**
@@ -50,13 +49,13 @@ export function testScenarios(): void {
     const old = elect(observed);
     cluster.stop(old.id);
     const next = elect(observed);
-    expectLaterTerm(next.term, old.term, observed);
+    expectLaterTerm(next.term, old.term);
     cluster.start(old.id);
     runClusters([observed], 4);
     expectState(
       cluster.node(old.id),
       { role: 'follower', leader: next.id, term: next.term },
-      `The old leader, after rejoining. ${formatRecentEvents(observed)}`,
+      `Rules 13 and 12: Node ${old.id}, the old leader, restarts after node ${next.id} has won term ${next.term}.`,
     );
     expectSafe(observed);
   });
@@ -72,11 +71,11 @@ export function testScenarios(): void {
     runUntilElected([observed], 2);
     expect(
       observed.leaders.get(old.id),
-      `The term of the partitioned node. ${formatRecentEvents(observed)}`,
+      `Rule 11: The leader, node ${old.id}, is cut off from the others. Compared: the term of its heartbeats`,
     ).toBe(old.term);
     cluster.network.mendAll();
     const next = elect(observed);
-    const description = `The leader, which must not be the partitioned node ${old.id}. ${formatRecentEvents(observed)}`;
+    const description = `Rule 13: Node ${old.id} was cut off while the others elected a new leader. Compared: the leader after it reconnects`;
     expect(next.id, description).not.toBe(old.id);
     expectLeaderKnown(observed);
     expectSafe(observed);
@@ -124,7 +123,7 @@ export function testScenarios(): void {
     const roles = unwrapOutcomes(batchAll(nodes.slice(0, 2).map((on) => ({ on, get: 'role' }))));
     expect(
       roles.map((role) => (role === 'leader' ? 'leader' : 'no leader')),
-      'Roles of nodes 1 and 2, each with two of the four votes',
+      'Rules 7 and 4: Nodes 1 and 2 should each get only 2 of the 4 votes. Compared: whether each of them is the leader',
     ).toEqual(['no leader', 'no leader']);
     const nextRequests = applyCalls(firstNode, ...timeout).flat();
     deliver(
@@ -133,7 +132,7 @@ export function testScenarios(): void {
     expectState(
       firstNode,
       { role: 'leader', term: 2 },
-      'Node 1, with votes from nodes 3 and 4 in term 2',
+      'Rules 13 and 9: After a split vote, node 1 asks nodes 3 and 4 for their votes in term 2.',
     );
   });
 
@@ -146,7 +145,7 @@ export function testScenarios(): void {
     runClusters([observed], 12);
     expect(
       observed.leaders.size,
-      `Number of leaders among the last two of five nodes. ${formatRecentEvents(observed)}`,
+      'Rule 7: Only 2 of the 5 nodes are running. Compared: the number of leaders',
     ).toBe(0);
     observed.cluster.start(1);
     elect(observed);
@@ -165,9 +164,9 @@ export function testScenarios(): void {
     const after = elect(observed);
     expect(
       after.id,
-      `The leader (node 1 is missing entries 3 to 5). ${formatRecentEvents(observed)}`,
+      'Rule 5: Node 1 is missing entries 3 to 5. Compared: the id of the elected leader',
     ).not.toBe(1);
-    expectLaterTerm(after.term, before.term, observed);
+    expectLaterTerm(after.term, before.term);
     expectLeaderKnown(observed);
     expectSafe(observed);
   });

@@ -53,9 +53,11 @@ const expectInEachRole = (
     cases.map(({ script }) => script),
     ({ sent, state }, index) => {
       const { role, message, i } = cases[index]!;
-      const description = `${role} in term ${term} receives a ${message.type} from term ${message.term}`;
-      expect(sent.at(-1), `The response when a ${description}`).toMatchObject(expectedResponse);
-      expect(state, `The node's state after a ${description}`).toMatchObject(
+      const description = `A ${role} in term ${term} receives a ${message.type} from term ${message.term}`;
+      expect(sent.at(-1), `${description}. Compared: the node's response`).toMatchObject(
+        expectedResponse,
+      );
+      expect(state, `${description}. Compared: the node's state afterward`).toMatchObject(
         expectedState ?? before[i]!.state,
       );
     },
@@ -109,7 +111,7 @@ export function testTerms(): void {
       expectState(
         createFollower({}, heartbeat(3, 1), message),
         { term: 2, leader: 0 },
-        `After a heartbeat from term 1 and a ${message.type} from term 2, rule 13`,
+        `A follower of node 3 in term 1 receives a ${message.type} from term 2.`,
       );
   });
 
@@ -120,15 +122,24 @@ export function testTerms(): void {
       ...repeatTick(maxTimeoutTicks),
       voteGranted(2, 3),
     );
-    expectState(node, { role: 'candidate', term: 3 }, 'With two of five votes in term 3, rule 9');
+    expectState(
+      node,
+      { role: 'candidate', term: 3 },
+      'A former leader is a candidate again in term 3, and has only 2 of the 5 votes.',
+    );
   });
 
   it('has a fresh vote in each term (rule 13)', () => {
     const node = createFollower({}, voteRequest(3, 1));
-    expect(node.step(voteRequest(2, 2)), 'The response to node 2 in term 2').toEqual([
-      voteResponse(2, 2, false),
-    ]);
-    expectState(node, { term: 2, vote: 2 }, 'After voting for node 2 in term 2');
+    expect(
+      node.step(voteRequest(2, 2)),
+      'The node voted for node 3 in term 1, and now node 2 asks in term 2',
+    ).toEqual([voteResponse(2, 2, false)]);
+    expectState(
+      node,
+      { term: 2, vote: 2 },
+      'The node voted for node 3 in term 1, and now node 2 asks in term 2.',
+    );
   });
 
   it('rejects a candidate from an older term, and reports the current term (rule 14)', () => {
@@ -139,7 +150,7 @@ export function testTerms(): void {
     const node = createFollower({}, voteRequest(2, 4), heartbeat(3, 5));
     expect(
       node.step(voteRequest(2, 4)),
-      'The response in term 5 to a late request from term 4',
+      'The node has heard from the leader of term 5, and this request is from term 4',
     ).toEqual([voteResponse(2, 5, true)]);
   });
 
@@ -159,7 +170,7 @@ export function testTerms(): void {
   it('stops sending heartbeats after stepping down, and later requests votes again (rules 2 and 13)', () => {
     const node = createLeader({}, heartbeat(2, 2));
     const sent = applyCalls(node, ...repeatTick(2 * maxTimeoutTicks)).flat();
-    const description = `The first message in the ${2 * maxTimeoutTicks} ticks after it started following node 2 in term 2`;
+    const description = `The leader of term 1 gets a heartbeat from term 2. Compared: its first message in the next ${2 * maxTimeoutTicks} ticks`;
     expect(getMessageKinds(sent)[0], description).toBe('MsgVote of term 3');
   });
 
@@ -171,14 +182,14 @@ export function testTerms(): void {
       'tick' as const,
       voteRejected(2, 5),
     ];
-    expectTimerReset({ calls }, 'a leader received a response from term 5');
+    expectTimerReset({ calls }, 'The leader of term 1 gets a response from term 5.');
   });
 
   it("doesn't reset the election timer on messages from an older term (rule 14)", () => {
     const staleMessages = [heartbeat(2, 4), append(2, 4), voteRequest(2, 4)];
     expectTimerNotReset(
       staleMessages.map((message) => [
-        `a node in term 5 that receives a ${message.type} from term 4`,
+        `A node in term 5 receives a ${message.type} from term 4`,
         {
           options: { hardState: { term: 5, vote: 0 } },
           calls: ticksWith(maxTimeoutTicks, message),
@@ -194,16 +205,23 @@ export function testTerms(): void {
       { hardState: { term: term - 1, vote: 3 } },
       heartbeat(2, term),
     );
-    expectState(node, { term, vote: 0, leader: 2 }, `After a heartbeat from term ${term}`);
+    expectState(
+      node,
+      { term, vote: 0, leader: 2 },
+      `Rule 13: A node in term ${term - 1} gets a heartbeat from term ${term}.`,
+    );
     applyCalls(node, ...repeatTick(maxTimeoutTicks));
     const next = { role: 'candidate', term: term + 1, vote: 1 } as const;
-    expectState(node, next, 'After its election timeout');
+    expectState(node, next, `Rule 2: A follower in term ${term} times out.`);
   });
 
   it('jumps to the current term after missing many terms (rule 13)', () => {
     const node = createFollower({}, heartbeat(2, 5_000_000));
-    const description = 'A node in term 1, after a heartbeat from term 5000000, rule 13';
-    expectState(node, { term: 5_000_000, leader: 2 }, description);
+    expectState(
+      node,
+      { term: 5_000_000, leader: 2 },
+      'A node in term 1 gets a heartbeat from term 5000000.',
+    );
   });
 
   it('responds to random messages according to the rules', () => {

@@ -40,9 +40,13 @@ function expectVotes(shouldGrant: boolean): void {
   const options = { log: voterLog, hardState: { term: 5, vote: 0 } };
   const scripts = cases.map(([, end]) => ({ options, calls: [voteRequest(2, 5, end)] }));
   checkScripts(scripts, ({ sent, state: { vote } }, i) => {
-    const scenario = `A candidate with ${cases[i]![0]} asks a node whose log ends with entry 4 of term 3`;
-    expect(sent, scenario).toEqual([[voteResponse(2, 5, !shouldGrant)]]);
-    expect(vote, `The vote afterward. ${scenario}`).toBe(shouldGrant ? 2 : 0);
+    const scenario = `The node's log ends with entry 4 of term 3, and the candidate has ${cases[i]![0]}`;
+    expect(sent[0], `Rules 5 and 4: ${scenario}. Compared: the node's response`).toEqual([
+      voteResponse(2, 5, !shouldGrant),
+    ]);
+    expect(vote, `Rule 4: ${scenario}. Compared: the node's vote afterward`).toBe(
+      shouldGrant ? 2 : 0,
+    );
   });
 }
 
@@ -54,41 +58,50 @@ function expectVotes(shouldGrant: boolean): void {
 export function testVotes(): void {
   it('grants its vote to the first candidate that asks (rule 4)', () => {
     const node = createFollower();
-    expect(node.step(voteRequest(3, 1))).toEqual([voteResponse(3, 1, false)]);
-    expectState(node, { role: 'follower', vote: 3 }, 'After voting for node 3');
+    expect(
+      node.step(voteRequest(3, 1)),
+      "Rules 4 and 5: The node hasn't voted in term 1, and both logs are empty",
+    ).toEqual([voteResponse(3, 1, false)]);
+    expectState(node, { role: 'follower', vote: 3 }, 'The node grants its vote to node 3.');
   });
 
   it('rejects every other candidate in that term (rule 4)', () => {
     const node = createFollower({}, voteRequest(3, 1));
-    expect(node.step(voteRequest(2, 1)), 'The response to node 2 after a vote for node 3').toEqual([
-      voteResponse(2, 1, true),
-    ]);
-    expectState(node, { vote: 3 }, 'The vote stays with node 3');
+    expect(node.step(voteRequest(2, 1)), 'The node has already voted for node 3 in term 1').toEqual(
+      [voteResponse(2, 1, true)],
+    );
+    expectState(node, { vote: 3 }, 'The node votes for node 3, and then rejects node 2.');
   });
 
   it('grants its vote to the same candidate again, in case the first response was lost (rule 4)', () => {
     const node = createFollower({}, voteRequest(3, 1));
-    expect(
-      node.step(voteRequest(3, 1)),
-      'The response to a second request from node 3, which already has the vote',
-    ).toEqual([voteResponse(3, 1, false)]);
+    expect(node.step(voteRequest(3, 1)), 'The node has already voted for node 3 in term 1').toEqual(
+      [voteResponse(3, 1, false)],
+    );
   });
 
   it('rejects other candidates as a candidate, having voted for itself (rule 4)', () => {
     const node = createCandidate();
     const request = voteRequest(2, 1, { lastIndex: 9, lastTerm: 1 });
-    const description = 'The response from a candidate in term 1 to a node with a longer log';
+    const description = 'Node 1 is a candidate in term 1, so it has voted for itself';
     expect(node.step(request), description).toEqual([voteResponse(2, 1, true)]);
-    expectState(node, { role: 'candidate', vote: 1 }, 'After rejecting node 2');
+    expectState(node, { role: 'candidate', vote: 1 }, 'A candidate in term 1 rejects node 2.');
   });
 
   it("doesn't treat the candidate it voted for as the leader (rule 4)", () => {
-    expectState(createFollower({}, voteRequest(3, 1)), { leader: 0 }, 'After voting for node 3');
+    expectState(
+      createFollower({}, voteRequest(3, 1)),
+      { leader: 0 },
+      'The node grants its vote to node 3.',
+    );
   });
 
   it('votes for a candidate with entries when its own log is empty (rule 5)', () => {
     const request = voteRequest(3, 1, { lastIndex: 2, lastTerm: 1 });
-    expect(createFollower().step(request), 'rule 5').toEqual([voteResponse(3, 1, false)]);
+    expect(
+      createFollower().step(request),
+      "The candidate's log ends with entry 2 of term 1, and the node's log is empty",
+    ).toEqual([voteResponse(3, 1, false)]);
   });
 
   it('votes for a candidate whose log is at least as up to date, by last term and then length (rule 5)', () => {
@@ -113,7 +126,9 @@ export function testVotes(): void {
     checkScripts(scripts, ({ sent }, i) => {
       const { lastIndex, lastTerm } = requests[i]!;
       const description = `The candidate's log ends with entry ${lastIndex} of term ${lastTerm}, and the voter's with entry 9 of term 9`;
-      expect(sent, description).toEqual([[voteResponse(2, term, lastTerm < 9)]]);
+      expect(sent[0], `${description}. Compared: the voter's response`).toEqual([
+        voteResponse(2, term, lastTerm < 9),
+      ]);
     });
   });
 
@@ -131,7 +146,7 @@ export function testVotes(): void {
     ]);
     log.end = { lastIndex: 5, lastTerm: 5 };
     const retryDescription =
-      "The voter's log has grown to entry 5 of term 5. The candidate asks again with entry 4 of term 3, rule 4";
+      "Rule 4: The voter's log has grown to entry 5 of term 5. The candidate asks again with entry 4 of term 3";
     expect(node.step(voteRequest(3, 5, voterLog)), retryDescription).toEqual([
       voteResponse(3, 5, true),
     ]);
@@ -144,51 +159,64 @@ export function testVotes(): void {
     );
     expect(
       node.step(voteRequest(3, 5, voterLog)),
-      'The response to node 3, after node 2 was rejected',
+      "The node has only rejected node 2, and node 3's log is the same as its own",
     ).toEqual([voteResponse(3, 5, false)]);
   });
 
   it("doesn't vote for another candidate after restarting right after a vote (rules 1 and 4)", () => {
     const { term, vote } = readState(createFollower({}, voteRequest(3, 1)));
     const restarted = createNode({ hardState: { term, vote } });
-    const description = 'The node voted for node 3 before the restart. Its response to node';
-    expect(restarted.step(voteRequest(2, 1)), `${description} 2`).toEqual([
-      voteResponse(2, 1, true),
-    ]);
-    expect(restarted.step(voteRequest(3, 1)), `${description} 3`).toEqual([
-      voteResponse(3, 1, false),
-    ]);
+    const description = 'The node voted for node 3 before the restart';
+    expect(restarted.step(voteRequest(2, 1)), description).toEqual([voteResponse(2, 1, true)]);
+    expect(restarted.step(voteRequest(3, 1)), description).toEqual([voteResponse(3, 1, false)]);
   });
 
   it('keeps a vote for a node with a long id intact, even after a restart (rules 1 and 4)', () => {
     const longId = 2 ** 32 + 2;
     const voters = [1, 2, longId];
     const { term, vote } = readState(createFollower({ voters }, voteRequest(longId, 1)));
-    expect(vote, 'The vote, rule 4').toBe(longId);
+    expect(vote, `Rule 4. Compared: the node's vote after a request from node ${longId}`).toBe(
+      longId,
+    );
     const restarted = createNode({ voters, hardState: { term, vote } });
-    expectState(restarted, { vote: longId }, 'After a restart, rule 1');
+    expectState(
+      restarted,
+      { vote: longId },
+      `Rule 1: The node restarts with a vote for node ${longId}.`,
+    );
   });
 
   it('restarts as a follower after being a candidate, and keeps its vote for itself (rules 1 and 4)', () => {
     const { term, vote } = readState(createCandidate());
     const restarted = createNode({ hardState: { term, vote } });
     const expected = { role: 'follower', term: 1, vote: 1, leader: 0 } as const;
-    expectState(restarted, expected, 'After a candidate in term 1 restarts');
-    expect(restarted.step(voteRequest(2, 1)), 'Its response to node 2 after the restart').toEqual([
-      voteResponse(2, 1, true),
-    ]);
+    expectState(
+      restarted,
+      expected,
+      'Rule 1: The node restarts with term 1 and a vote for itself.',
+    );
+    expect(
+      restarted.step(voteRequest(2, 1)),
+      'Rule 4: The node restarts with term 1 and a vote for itself',
+    ).toEqual([voteResponse(2, 1, true)]);
   });
 
   const termOne = { hardState: { term: 1, vote: 0 } };
 
   it('resets the election timer when it grants its vote (rule 6)', () => {
     const calls = [...repeatTick(4), voteRequest(2, 1)];
-    expectTimerReset({ options: termOne, calls }, 'a node granted its vote');
+    expectTimerReset(
+      { options: termOne, calls },
+      'The node ticks 4 times, and then grants its vote.',
+    );
   });
 
   it('resets the election timer when it votes for the same candidate again (rule 6)', () => {
     const calls = [voteRequest(2, 1), ...repeatTick(4), voteRequest(2, 1)];
-    expectTimerReset({ options: termOne, calls }, 'a node voted for the same candidate again');
+    expectTimerReset(
+      { options: termOne, calls },
+      'The node votes for node 2, ticks 4 times and votes for it again.',
+    );
   });
 
   it("doesn't reset the election timer when it rejects a candidate (rules 4 and 6)", () => {
@@ -197,11 +225,11 @@ export function testVotes(): void {
     expectTimerNotReset(
       [
         [
-          'a node that has voted for node 3 and rejects node 2',
+          'A node that has voted for node 3 rejects node 2',
           { options: termOne, calls: [voteRequest(3, 1, log), ...rejections] },
         ],
         [
-          'a node that rejects a candidate whose log is behind',
+          'A node rejects a candidate whose log is behind',
           { options: { ...termOne, log }, calls: rejections },
         ],
       ],

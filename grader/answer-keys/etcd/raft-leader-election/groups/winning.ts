@@ -57,12 +57,12 @@ const expectElectionResults = (cases: readonly VoteCase[]) => {
   }));
   checkScripts(scripts, ({ state: { role } }, i) => {
     const [size, grants, rejections, wins] = cases[i]!;
-    const votes = `its own vote, ${grants.length} more and ${rejections.length} rejections`;
+    const votes = `${grants.length + 1} of ${size} votes, counting its own, and ${rejections.length} against`;
     const majority = Math.floor(size / 2) + 1;
     expect(
-      role === 'leader' ? 'leader' : 'no leader',
-      `Role of one of ${size} nodes after ${votes} (a majority is ${majority})`,
-    ).toBe(wins ? 'leader' : 'no leader');
+      role === 'leader' ? 'leader' : 'not the leader',
+      `The candidate has ${votes}. A quorum is ${majority}. Compared: its role afterward`,
+    ).toBe(wins ? 'leader' : 'not the leader');
   });
 };
 
@@ -76,13 +76,13 @@ export function testWinning(): void {
     const node = createCandidate();
     expect(
       sortByRecipient(node.step(voteGranted(3, 1))),
-      'Messages sent after the deciding vote',
+      "With its own vote and node 3's, node 1 has 2 of 3. Compared: the messages from step, by recipient",
     ).toEqual([
       { type: 'MsgHeartbeat', from: 1, to: 2, term: 1, commit: 0 },
       { type: 'MsgHeartbeat', from: 1, to: 3, term: 1, commit: 0 },
     ]);
     const expected = { role: 'leader', term: 1, leader: 1 } as const;
-    expectState(node, expected, 'After the deciding vote');
+    expectState(node, expected, "With its own vote and node 3's, node 1 has 2 of 3.");
   });
 
   it('wins with votes from more than half of all nodes, counting its own (rule 7)', () => {
@@ -95,7 +95,10 @@ export function testWinning(): void {
 
   it("does nothing on a vote that isn't the deciding one (rule 7)", () => {
     const node = createCandidate({ voters: voterIds(5) });
-    expect(node.step(voteGranted(2, 1)), 'The second of three votes needed').toEqual([]);
+    expect(
+      node.step(voteGranted(2, 1)),
+      'The candidate has 2 of 5 votes, and a quorum is 3',
+    ).toEqual([]);
   });
 
   it('counts repeated responses from one node as one vote (rule 8)', () => {
@@ -105,39 +108,47 @@ export function testWinning(): void {
       voteGranted(2, 1),
       voteGranted(2, 1),
     );
-    expect(node.role, "Role after its own vote and three copies of node 2's").toBe('candidate');
+    expect(node.role, "Node 2's vote arrives three times, so the candidate has 2 of 5 votes").toBe(
+      'candidate',
+    );
   });
 
   it('counts only votes from voters (rule 8)', () => {
     const node = createCandidate();
     expect(
       node.step(voteGranted(8, 1)),
-      'Messages sent after a vote from node 8, in a cluster of nodes 1 to 3',
+      'The vote is from node 8, but the voters are 1, 2 and 3',
     ).toEqual([]);
-    expect(node.role, 'Role afterward').toBe('candidate');
+    expect(node.role, 'The vote is from node 8, but the voters are 1, 2 and 3').toBe('candidate');
   });
 
   it('supports arbitrary node ids (rules 7 and 8)', () => {
     const node = createCandidate({ voters: [1, 4, 30] }, voteGranted(2, 1), voteGranted(3, 1));
-    const description = 'Role of one node in the cluster 1, 4, 30, after votes from nodes';
-    expect(node.role, `${description} 2 and 3`).toBe('candidate');
+    const description = 'The voters are 1, 4 and 30, and node 1 gets votes from nodes';
+    expect(node.role, `Rule 8: ${description} 2 and 3`).toBe('candidate');
     const heartbeats = sortByRecipient(node.step(voteGranted(30, 1)));
     expect(node.role, `${description} 2, 3 and 30`).toBe('leader');
-    expect(heartbeats, 'Its first heartbeats').toMatchObject([{ to: 4 }, { to: 30 }]);
+    expect(
+      heartbeats,
+      "Rule 7. Compared: the new leader's first messages, by recipient",
+    ).toMatchObject([{ to: 4 }, { to: 30 }]);
   });
 
   it('counts a node with a long id as a separate voter (rule 7)', () => {
     const longId = 2 ** 32 + 1;
     const node = createCandidate({ voters: [1, 2, longId] }, voteGranted(longId, 1));
-    expect(
-      node.role,
-      `Role of node 1, in a cluster of three, after a vote from node ${longId}, rule 7`,
-    ).toBe('leader');
+    expect(node.role, `With its own vote and that of node ${longId}, node 1 has 2 of 3`).toBe(
+      'leader',
+    );
   });
 
   it('wins the same way whatever its id (rule 7)', () => {
     const node = createCandidate({ id: 2 }, { ...voteGranted(1, 1), to: 2 });
-    expectState(node, { role: 'leader', leader: 2 }, 'Node 2 after a vote from node 1, rule 7');
+    expectState(
+      node,
+      { role: 'leader', leader: 2 },
+      "With its own vote and node 1's, node 2 has 2 of 3.",
+    );
   });
 
   it("doesn't carry votes over to the next election (rule 9)", () => {
@@ -150,36 +161,44 @@ export function testWinning(): void {
     node.step(voteGranted(3, term));
     expect(
       node.role,
-      `Role in term ${term} after votes from node 2 in term 1 and node 3 in term ${term}`,
+      'Node 2 voted before the last timeout. Since then, only nodes 1 and 3 of the 5 have voted',
     ).toBe('candidate');
     node.step(voteGranted(4, term));
-    expect(node.role, `Role in term ${term} with votes from nodes 1, 3 and 4 in that term`).toBe(
+    expect(node.role, `Nodes 1, 3 and 4 have voted in term ${term}, which is 3 of 5`).toBe(
       'leader',
     );
   });
 
   it('ignores votes that arrive after it has won (rule 8)', () => {
     const node = createCandidate({}, voteGranted(2, 1));
-    expect(node.step(voteGranted(3, 1)), 'Messages sent after the third of three votes').toEqual(
-      [],
-    );
-    expect(node.role, 'Role afterward').toBe('leader');
+    expect(
+      node.step(voteGranted(3, 1)),
+      "Node 1 has already won when node 3's vote arrives",
+    ).toEqual([]);
+    expect(node.role, "Node 1 has already won when node 3's vote arrives").toBe('leader');
   });
 
   it('ignores a rejection that arrives after it has won (rule 8)', () => {
     const node = createCandidate({}, voteGranted(2, 1));
     expect(
       node.step(voteRejected(3, 1)),
-      'Messages that the leader sent after a late rejection',
+      "Node 1 has already won when node 3's rejection arrives",
     ).toEqual([]);
-    expectState(node, { role: 'leader', leader: 1 }, 'After a late rejection');
+    expectState(
+      node,
+      { role: 'leader', leader: 1 },
+      "Node 1 has already won when node 3's rejection arrives.",
+    );
   });
 
   it("doesn't win as a follower, whatever responses it gets (rule 8)", () => {
     const node = createFollower();
     const sent = applyCalls(node, voteGranted(2, 1), voteGranted(3, 1));
-    expect(sent.flat(), 'Messages that a follower sent after two votes').toEqual([]);
-    expect(node.role, 'Role of a follower that got two votes').toBe('follower');
+    expect(
+      sent.flat(),
+      'A follower gets two votes. Compared: the messages sent in response',
+    ).toEqual([]);
+    expect(node.role, 'A follower gets two votes').toBe('follower');
   });
 
   it('tries again in the next term if nobody responds (rule 9)', () => {
@@ -187,15 +206,14 @@ export function testWinning(): void {
     const requests = applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat();
     expect(
       getMessageKinds(requests),
-      'Messages from a candidate in term 1 over 9 more ticks',
+      'A candidate in term 1 gets no responses. Compared: the kinds of message sent in the next 9 ticks',
     ).toEqual(['MsgVote of term 2']);
-    expectState(node, { role: 'candidate', term: 2 }, 'After the second timeout');
+    expectState(node, { role: 'candidate', term: 2 }, 'A candidate in term 1 times out.');
   });
 
   it('never stops starting new elections as a candidate (rule 9)', () => {
     const node = createNodeWithCalls({ electionTick: 1 }, ...repeatTick(120));
-    const description =
-      'After 120 ticks with electionTick 1, where each timeout is one tick, rule 9';
+    const description = "With electionTick 1, each of the test's 120 ticks is a timeout.";
     expectState(node, { role: 'candidate', term: 120 }, description);
   });
 
@@ -203,11 +221,19 @@ export function testWinning(): void {
     const node = createNode({ voters: [1] });
     expect(
       applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat(),
-      'Messages in a single-node cluster',
+      'Compared: the messages sent in the first 9 ticks',
     ).toEqual([]);
-    expectState(node, { role: 'leader', term: 1, leader: 1 }, 'After its first timeout');
+    expectState(
+      node,
+      { role: 'leader', term: 1, leader: 1 },
+      'Node 1 is the only voter, and times out within 9 ticks.',
+    );
     const restarted = createCandidate({ voters: [1], hardState: { term: 1, vote: 1 } });
-    expectState(restarted, { role: 'leader', term: 2, leader: 1 }, 'The same after a restart');
+    expectState(
+      restarted,
+      { role: 'leader', term: 2, leader: 1 },
+      'The only voter restarts in term 1, and times out within 9 ticks.',
+    );
   });
 
   it("doesn't reset the election timer on a vote response, as a follower or a candidate (rules 2 and 9)", () => {
@@ -215,7 +241,7 @@ export function testWinning(): void {
     const responses = [voteGranted(3, 1), voteRejected(3, 1), ...nonVoteResponses(3, 1)];
     expectTimerNotReset(
       responses.map((message) => [
-        `a follower that receives a ${message.type}`,
+        `Rule 2: A follower receives a ${message.type}`,
         { options: termOne, calls: ticksWith(maxTimeoutTicks, message) },
       ]),
       'MsgVote of term 2',
@@ -227,7 +253,7 @@ export function testWinning(): void {
     expectTimerNotReset(
       [
         [
-          'a candidate in term 1 that is rejected by node 2',
+          'Rule 9: A candidate in term 1 is rejected by node 2',
           { options: { voters: voterIds(5) }, calls },
         ],
       ],
