@@ -11,7 +11,7 @@ import {
   seededRandom,
   type TracedEvent,
 } from 'course/kit';
-import { attachTrace } from '#suite';
+import { attachCalls, attachTrace } from '#suite';
 import { BatchedNode, type Turn } from './batched-node.ts';
 
 /**
@@ -38,8 +38,9 @@ export interface ClusterOptions {
 export class ClusterRun {
   readonly cluster: Cluster<BatchedNode>;
   readonly #safety = new Safety();
-  /** The first violation, with the events that led to it. */
+  /** The first violation, and the events that led to it. */
   #violation: string | undefined;
+  #latestEvents: string[] = [];
   readonly #random: Random;
   #proposals = 0;
   #maxEntriesPerMessage = 1;
@@ -152,11 +153,13 @@ export class ClusterRun {
   }
 
   /**
-   * Describes the first violation, including the broken property and the events that led to it.
+   * Describes the first violation, and attaches the events that led to it to the test.
    * Returns undefined if there was none.
    */
   findViolation(): string | undefined {
     this.#checkConvergence();
+    attachTrace(() => this.cluster.trace.sentences(0, isNotDelivery));
+    attachCalls(() => this.#latestEvents);
     return this.#violation;
   }
 
@@ -173,14 +176,10 @@ export class ClusterRun {
   }
 
   #reportViolation(description: string): void {
-    const size = this.cluster.ids.length;
+    if (this.#violation !== undefined) return;
     const { trace } = this.cluster;
-    if (this.#violation === undefined) attachTrace(() => trace.sentences(0, isNotDelivery));
-    this.#violation ??= [
-      description,
-      `The latest events in a cluster of ${size} nodes:`,
-      ...trace.sentences(0, isNotDelivery).slice(-maxTraceLines),
-    ].join('\n');
+    this.#violation = description;
+    this.#latestEvents = trace.sentences(0, isNotDelivery).slice(-maxTraceLines);
   }
 }
 

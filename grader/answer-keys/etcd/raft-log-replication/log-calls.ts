@@ -80,5 +80,5 @@ export function expectResultShape(call: LogCall, result: unknown): void {
     typeof (item as Record<string, unknown> | null)?.[requiredField] === 'number';
   if (Array.isArray(result) && result.every(isItem)) return;
   const description = `${name} must return an array of ${requiredField === 'to' ? 'messages' : 'entries'}, or [] for none`;
-  expect(result, description).toEqual([]);
+  expect(result, `${description}. Compared: the result of ${name}`).toEqual([]);
 }

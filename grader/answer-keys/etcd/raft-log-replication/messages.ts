@@ -67,19 +67,38 @@ export function heartbeat(commit: number): Message {
 }
 
 /** Compares messages, ignoring the order of their recipients. */
-export function expectMessages(actual: Message[], expected: Message[], description: string): void {
-  expect(sortByRecipient(actual), description).toEqual(sortByRecipient(expected));
+export function expectMessages(actual: Message[], expected: Message[], note: string): void {
+  const [sent, wanted] = [sortByRecipient(actual), sortByRecipient(expected)];
+  const message = `${note} Compared: the messages sent, by recipient`;
+  // A missing or extra message is easier to see without the contents.
+  if (Array.isArray(sent) && sent.length !== wanted.length && sent.every((each) => each?.type))
+    expect(sent.map(summarize), message).toEqual(wanted.map(summarize));
+  expect(sent, message).toEqual(wanted);
 }
 
 /**
  * Expects a single response that accepts the entries up to `index`. Its hint is unspecified and
  * isn't checked.
  */
-export function expectAccepted(actual: Message[], index: number, description: string): void {
-  expect(actual, description).toMatchObject([
+export function expectAccepted(actual: Message[], index: number, note: string): void {
+  const [response] = Array.isArray(actual) ? actual : [];
+  const rule = response?.type === 'MsgAppResp' && response.reject ? 2 : 4;
+  expect(actual, `Rule ${rule}: ${note}`).toMatchObject([
     { type: 'MsgAppResp', from: 2, to: 1, term: 5, index, reject: false },
   ]);
-  expect(actual, `${description}, and nothing else`).toHaveLength(1);
+}
+
+/** Compares a log's terms, which is how the brief describes a log, and then its whole entries. */
+export function expectLog(
+  actual: readonly Entry[],
+  expected: readonly Entry[],
+  note: string,
+): void {
+  if (Array.isArray(actual) && actual.every((entry) => entry?.term))
+    expect(termsOf(actual), `${note} Compared: the terms in the log afterward`).toEqual(
+      termsOf(expected),
+    );
+  expect(actual, `${note} Compared: the entries in the log afterward`).toEqual(expected);
 }
 
 export function termsOf(entries: readonly Entry[]): number[] {
@@ -88,4 +107,8 @@ export function termsOf(entries: readonly Entry[]): number[] {
 
 function sortByRecipient(messages: Message[]): Message[] {
   return Array.isArray(messages) ? [...messages].sort((a, b) => a?.to - b?.to) : messages;
+}
+
+function summarize({ type, to }: Message): string {
+  return `${type} to node ${to}`;
 }

@@ -1,6 +1,7 @@
 import type { Message, MsgAppResp } from 'course/kit';
 import { expect } from 'vitest';
 import { Replication as Reference } from '#reference/etcd/raft-log-replication';
+import { attachCalls } from '#suite';
 import type { BatchedNode, NodeStart } from './batched-node.ts';
 import { ChaosSimulation } from './chaos-simulation.ts';
 import type { ClusterOptions } from './cluster-run.ts';
@@ -64,9 +65,11 @@ function expectSameResults(recording: Recording, results: readonly unknown[]): v
       serializeResult(results[i]) === serializeResult(recording.results[i])
     )
       continue;
-    expect(normalizeResult(results[i]), describeCall(recording, i)).toEqual(
-      normalizeResult(recording.results[i]),
-    );
+    attachCalls(() => listCalls(recording, i));
+    expect(
+      normalizeResult(results[i]),
+      "The test replays one node's calls from a simulated cluster. Compared: the result of the last call",
+    ).toEqual(normalizeResult(recording.results[i]));
   }
 }
 
@@ -89,20 +92,17 @@ const comparedFields = [
   'rejectHint',
 ];
 
-/** Describes the call that failed and the calls before it. */
-function describeCall({ start, calls }: Recording, failedIndex: number): string {
+/** Lists the call that failed and the calls before it, without earlier reads. */
+function listCalls({ start, calls }: Recording, failedIndex: number): string[] {
   const { id, voters, saved } = start;
   const before = calls
     .slice(0, failedIndex)
     .filter(([name]) => name !== 'get' && name !== 'takeCommitted');
-  const shown = before.slice(-maxCallsShown).map(formatCall);
-  const omittedCount = before.length - shown.length;
-  const construction = `new Replication(${id}, ${JSON.stringify(voters)}, a saved log of ${saved.entries.length} entries)`;
-  const omitted = omittedCount > 0 ? `, then ${omittedCount} more calls` : '';
-  return `The result of ${formatCall(calls[failedIndex]!)}. Earlier calls: ${[construction + omitted, ...shown].join('; ')}`;
+  return [
+    `new Replication(${id}, ${JSON.stringify(voters)}, a saved log of ${saved.entries.length} entries)`,
+    ...[...before, calls[failedIndex]!].map(formatCall),
+  ];
 }
-
-const maxCallsShown = 6;
 
 function formatCall([name, ...args]: LogCall): string {
   if (name === 'get') return String(args[0]);

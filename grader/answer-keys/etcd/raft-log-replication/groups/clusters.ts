@@ -22,7 +22,12 @@ export function testClusters(): void {
     ];
     const simulation = new ChaosSimulation(seed(), options, Replication);
     simulation.run();
-    const violations = simulation.runs.flatMap((run) => run.findViolation() ?? []);
-    expect(violations.length, violations[0]).toBe(0);
+    for (const run of simulation.runs) {
+      const note = `A cluster of ${run.cluster.ids.length} nodes runs your code through crashes and network faults`;
+      expect(
+        run.findViolation() ?? 'none',
+        `${note}. Compared: the first problem in that cluster`,
+      ).toBe('none');
+    }
   });
 }

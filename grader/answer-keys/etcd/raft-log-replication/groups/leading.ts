@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
 import { callAll } from '#suite';
-import { emptyEntry, expectMessages, logOf, msgApp } from '../messages.ts';
+import { emptyEntry, expectLog, expectMessages, logOf, msgApp } from '../messages.ts';
 import { startLeader } from '../nodes.ts';
 
 /** Covers rules 7 to 9 of the brief. */
@@ -12,10 +12,14 @@ export function testLeading(): void {
     expectMessages(
       node.becomeLeader(5),
       [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
-      'Sent by node 1, the leader of term 5',
+      "Rules 7 and 9: Node 1 of 3 wins term 5 with an empty log, so each peer's next should be 1.",
     );
-    expect(node.entries, 'Entries').toEqual([emptyEntry(1, 5)]);
-    expect(node.commit, 'Commit index before any response').toBe(0);
+    expectLog(
+      node.entries,
+      [emptyEntry(1, 5)],
+      'Rule 7: The leader of term 5 appends one empty entry.',
+    );
+    expect(node.commit, 'Rule 13: Only the leader has entry 1, and that is 1 of 3 voters').toBe(0);
   });
 
   it("starts its first appends after its existing log, and identifies that log's last entry (rules 7 and 9)", () => {
@@ -25,9 +29,13 @@ export function testLeading(): void {
     expectMessages(
       node.becomeLeader(5),
       [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
-      'Sent by a new leader whose log has 2 entries, the last from term 3',
+      "Rules 9 and 7: Node 1 wins term 5 with commit 1 and the terms 1, 3 in its log, so each peer's next should be 3.",
     );
-    expect(node.entries, 'Entries').toEqual([...entries, emptyEntry(3, 5)]);
+    expectLog(
+      node.entries,
+      [...entries, emptyEntry(3, 5)],
+      'Rule 7: The leader of term 5 appends one empty entry.',
+    );
   });
 
   it('appends a proposal in the current term, and sends it to all the others (rules 8 and 9)', () => {
@@ -37,10 +45,15 @@ export function testLeading(): void {
     expectMessages(
       node.propose('x'),
       [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
-      'Sent after the proposal (the new entry and all unacknowledged ones)',
+      'Rules 9 and 8: No peer has responded, so next should still be 2 when "x" becomes entry 3.',
     );
-    expect(node.entries, 'Entries').toEqual([...logOf(1), ...entries]);
-    expect([node.lastIndex, node.lastTerm], 'Last index and its term').toEqual([3, 5]);
+    expectLog(
+      node.entries,
+      [...logOf(1), ...entries],
+      'Rule 8: The leader of term 5 appends an empty entry, and then "x".',
+    );
+    expect(node.lastIndex, 'Rule 8').toBe(3);
+    expect(node.lastTerm, 'Rule 8').toBe(5);
   });
 
   it('resends unacknowledged entries with the next proposal (rule 9)', () => {
@@ -55,7 +68,7 @@ export function testLeading(): void {
     expectMessages(
       node.propose('y'),
       [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
-      'Sent after the second proposal, with no responses so far',
+      'No peer has responded, so next should still be 2 when "y" becomes entry 4.',
     );
   });
 
@@ -66,7 +79,7 @@ export function testLeading(): void {
     );
     expect(
       node.entries.map(({ data }) => data),
-      'The data in the entries',
+      'Compared: the data of each entry in the log afterward',
     ).toEqual(['', 'x', 'x', '', '', ' X\n']);
   });
 
@@ -76,7 +89,7 @@ export function testLeading(): void {
     expectMessages(
       node.becomeLeader(5),
       [msgApp({ to: 3, ...fields }), msgApp({ to: 2 ** 32 + 7, ...fields })],
-      'Sent by node 7, the leader of term 5',
+      'The leader is node 7, and the other voters are 3 and 4294967303.',
     );
   });
 
@@ -89,7 +102,7 @@ export function testLeading(): void {
     expectMessages(
       node.becomeLeader(7),
       [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
-      'Sent by node 1, the leader again in term 7',
+      "Node 1 wins again in term 7 with 4 entries, so each peer's next should be 5.",
     );
   });
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { committedIndex } from '#exercise/etcd/raft-log-replication';
-import { batch, copyBack } from '#suite';
+import { callAll, copyBack } from '#suite';
 
 const match = (...indexes: number[]) => new Map(indexes.map((index, i) => [i + 1, index]));
 
@@ -16,51 +16,57 @@ function expectedMajorityIndex(indexes: number[]): number {
 /** Covers rule 1 of the brief. */
 export function testMajority(): void {
   it('returns the second highest index of three voters (rule 1)', () => {
-    expect(committedIndex([1, 2, 3], match(12, 5, 6)), 'Three voters at 12, 5 and 6').toBe(6);
-    expect(committedIndex([1, 2, 3], match(4, 12, 5)), 'Three voters at 4, 12 and 5').toBe(5);
+    expect(committedIndex([1, 2, 3], match(12, 5, 6)), 'A majority of 3 voters is 2').toBe(6);
+    expect(committedIndex([1, 2, 3], match(4, 12, 5)), 'A majority of 3 voters is 2').toBe(5);
   });
 
   it('returns the third highest index of five voters (rule 1)', () => {
     expect(
       committedIndex([1, 2, 3, 4, 5], match(7, 3, 6, 4, 5)),
-      'Five voters at 7, 3, 6, 4 and 5',
+      'A majority of 5 voters is 3',
     ).toBe(5);
   });
 
   it('returns the fifth highest index of nine voters (rule 1)', () => {
     const voters = [1, 2, 3, 4, 5, 6, 7, 8, 9];
     const indexes = match(9, 2, 3, 8, 5, 6, 7, 4, 1);
-    expect(committedIndex(voters, indexes), 'Nine voters at 1 to 9').toBe(5);
+    expect(committedIndex(voters, indexes), 'A majority of 9 voters is 5').toBe(5);
   });
 
   it('needs more than half of an even number: two of two, or three of four (rule 1)', () => {
-    expect(committedIndex([1, 2], match(12, 5)), 'Two voters at 12 and 5').toBe(5);
-    expect(committedIndex([1, 2, 3, 4], match(9, 8, 3, 2)), 'Four voters at 9, 8, 3 and 2').toBe(3);
+    expect(committedIndex([1, 2], match(12, 5)), 'A majority of 2 voters is 2').toBe(5);
+    expect(committedIndex([1, 2, 3, 4], match(9, 8, 3, 2)), 'A majority of 4 voters is 3').toBe(3);
   });
 
   it('counts voters at the same index separately (rule 1)', () => {
-    expect(committedIndex([1, 2, 3], match(7, 7, 3)), 'Three voters at 7, 7 and 3').toBe(7);
+    expect(committedIndex([1, 2, 3], match(7, 7, 3)), 'A majority of 3 voters is 2').toBe(7);
     expect(
       committedIndex([1, 2, 3, 4, 5], match(2, 2, 2, 8, 9)),
-      'Five voters at 2, 2, 2, 8 and 9',
+      'A majority of 5 voters is 3',
     ).toBe(2);
-    expect(committedIndex([1, 2, 3], match(0, 0, 4)), 'Three voters at 0, 0 and 4').toBe(0);
+    expect(committedIndex([1, 2, 3], match(0, 0, 4)), 'A majority of 3 voters is 2').toBe(0);
   });
 
   it('returns the fourth highest index of six voters (rule 1)', () => {
     expect(
       committedIndex([1, 2, 3, 4, 5, 6], match(6, 5, 4, 3, 2, 1)),
-      'Six voters at 1 to 6',
+      'A majority of 6 voters is 4',
     ).toBe(3);
   });
 
   it('treats a single voter as a majority (rule 1)', () => {
-    expect(committedIndex([1], match(12)), 'One voter at 12').toBe(12);
+    expect(committedIndex([1], match(12))).toBe(12);
   });
 
   it('treats a voter that is missing from match as being at 0 (rule 1)', () => {
-    expect(committedIndex([1, 2, 3], match(12)), 'Three voters, with one at 12').toBe(0);
-    expect(committedIndex([1, 2, 3], match(12, 5)), 'Three voters, with two at 12 and 5').toBe(5);
+    expect(
+      committedIndex([1, 2, 3], match(12)),
+      'Voters 2 and 3 are missing from match, so the voters are at 12, 0 and 0',
+    ).toBe(0);
+    expect(
+      committedIndex([1, 2, 3], match(12, 5)),
+      'Voter 3 is missing from match, so the voters are at 12, 5 and 0',
+    ).toBe(5);
   });
 
   it("ignores a node that isn't a voter (rule 1)", () => {
@@ -72,29 +78,30 @@ export function testMajority(): void {
     ]);
     expect(
       committedIndex([2, 4, 7], matchIndexes),
-      'Voters at 3, 1 and 2, and a non-voter at 8',
+      "The voters are at 3, 1 and 2, and node 9 isn't a voter",
     ).toBe(2);
   });
 
   it('compares indexes as numbers, so 9 comes before 10 (rule 1)', () => {
-    expect(committedIndex([1, 2, 3], match(100, 9, 10)), 'Three voters at 100, 9 and 10').toBe(10);
+    expect(committedIndex([1, 2, 3], match(100, 9, 10)), 'A majority of 3 voters is 2').toBe(10);
   });
 
   it("doesn't modify the voters or their indexes (rule 1)", () => {
     const voters = [3, 4, 1, 2];
     const { args } = copyBack(committedIndex, voters, match(5, 7, 6));
-    expect(args, 'The arguments after the call').toEqual([voters, match(5, 7, 6)]);
+    expect(args, 'Compared: the arguments after the call').toEqual([voters, match(5, 7, 6)]);
   });
 
   it('returns the highest index that a majority has reached, for random indexes', () => {
     const indexes = fc.array(fc.nat(20), { minLength: 1, maxLength: 7 });
     const property = fc.property(casesOf(indexes, 80), (cases) => {
       const calls = cases.map((indexes) => [indexes.map((_, i) => i + 1), match(...indexes)]);
-      const results = batch(committedIndex, calls);
+      const results = callAll(calls.map((args) => ({ on: committedIndex, args })));
       for (const [i, indexes] of cases.entries())
-        expect(results[i], `${indexes.length} voters at ${indexes.join(', ')}`).toEqual({
-          value: expectedMajorityIndex(indexes),
-        });
+        expect(
+          results[i],
+          `Rule 1: The voters are at ${indexes.join(', ')}. Compared: the result of committedIndex`,
+        ).toEqual(expectedMajorityIndex(indexes));
     });
     fc.assert(property, { numRuns: 1 });
   });

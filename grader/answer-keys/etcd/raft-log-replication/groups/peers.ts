@@ -8,6 +8,7 @@ import {
   appendRejected,
   emptyEntry,
   entriesFrom,
+  expectLog,
   expectMessages,
   heartbeatResponse,
   logOf,
@@ -20,6 +21,7 @@ import { startFollower, startLeader } from '../nodes.ts';
 const startLeaderOfFive = (entries: Entry[], commit = 0) =>
   startLeader(entries, commit, [1, 2, 3, 4, 5]);
 const sentTo2 = (messages: Message[]) => messages.filter(({ to }) => to === 2);
+const proposedTo2 = 'Compared: the messages to node 2 from the last propose';
 
 /**
  * Tests how a Raft leader tracks each peer's log and brings it up to date (rules 10 to 12 of the
@@ -33,11 +35,10 @@ export function testPeerProgress(): void {
     const node = startLeaderOfFive([]);
     node.step(appendAccepted(1));
     const entry = { index: 2, term: 5, data: 'x' };
-    expectMessages(
+    expect(
       sentTo2(node.propose('x')),
-      [msgApp({ index: 1, logTerm: 5, entries: [entry] })],
-      'Sent to node 2, which has accepted entry 1',
-    );
+      `Node 2 has accepted entry 1, so its next should be 2. ${proposedTo2}`,
+    ).toEqual([msgApp({ index: 1, logTerm: 5, entries: [entry] })]);
   });
 
   it('immediately sends a responding peer the entries it is still missing (rule 11)', () => {
@@ -47,14 +48,18 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendAccepted(1)),
       [msgApp({ index: 1, logTerm: 5, entries: [entry] })],
-      'Sent after node 2 has accepted entry 1 of 2',
+      'Rules 11 and 10: The leader has 2 entries, and node 2 accepts only the first.',
     );
   });
 
   it('sends nothing to a peer that has everything (rule 11)', () => {
     const node = startLeaderOfFive([]);
     node.propose('x');
-    expectMessages(node.step(appendAccepted(2)), [], 'Sent after node 2 has accepted both entries');
+    expectMessages(
+      node.step(appendAccepted(2)),
+      [],
+      'Rules 11 and 10: The leader has 2 entries, and node 2 accepts both.',
+    );
   });
 
   it('handles a response that reports less than the leader assumed (rule 10)', () => {
@@ -62,18 +67,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendAccepted(1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), emptyEntry(3, 5)] })],
-      'Sent after node 2 has accepted entry 1 of 3, rule 10',
-    );
-  });
-
-  it('tracks match and next separately for each peer (rule 10)', () => {
-    const node = startLeaderOfFive(logOf(1));
-    node.step(appendAccepted(2));
-    node.step(appendRejected(1, 0, 0, { from: 4 }));
-    expectMessages(
-      node.step(heartbeatResponse(3)),
-      [msgApp({ to: 3, index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
-      'Sent to node 3, after responses from nodes 2 and 4',
+      'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2.',
     );
   });
 
@@ -82,14 +76,19 @@ export function testPeerProgress(): void {
     node.propose('x');
     node.step(appendAccepted(2));
     node.propose('y');
-    expectMessages(node.step(appendAccepted(2)), [], 'Sent after a duplicate response');
-    expectMessages(node.step(appendAccepted(1)), [], 'Sent after a response that was overtaken');
-    const entry = { index: 4, term: 5, data: 'z' };
+    expectMessages(node.step(appendAccepted(2)), [], 'Node 2 accepts index 2 a second time.');
     expectMessages(
-      sentTo2(node.propose('z')),
-      [msgApp({ index: 2, logTerm: 5, entries: [{ index: 3, term: 5, data: 'y' }, entry] })],
-      'Sent to node 2, which still has entries 1 and 2',
+      node.step(appendAccepted(1)),
+      [],
+      'Node 2 has already accepted index 2 when its acceptance of index 1 arrives.',
     );
+    const entry = { index: 4, term: 5, data: 'z' };
+    expect(
+      sentTo2(node.propose('z')),
+      `Node 2's next should still be 3 after its stale responses. ${proposedTo2}`,
+    ).toEqual([
+      msgApp({ index: 2, logTerm: 5, entries: [{ index: 3, term: 5, data: 'y' }, entry] }),
+    ]);
   });
 
   it('backs up to the hinted entry after a rejection (rule 12)', () => {
@@ -97,7 +96,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(3, 1, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1, 1), emptyEntry(4, 5)] })],
-      'Sent to node 2, whose log ends at index 1',
+      'Node 2 rejects index 3. lastUpTo(1, 1) is 1, so its next should go from 4 to 2.',
     );
   });
 
@@ -112,7 +111,7 @@ export function testPeerProgress(): void {
           entries: [...entriesFrom(2, 3, 3, 3, 4, 4, 4), emptyEntry(8, 5)],
         }),
       ],
-      'Sent to node 2, which has term 2 at index 6 (from index 2 on, the leader has terms 3 and 4)',
+      'Node 2 rejects index 7. lastUpTo(6, 2) is 1, so its next should go from 8 to 2.',
     );
   });
 
@@ -121,7 +120,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(2, 0, 0)),
       [msgApp({ index: 0, logTerm: 0, entries: [...logOf(1, 1), emptyEntry(3, 5)] })],
-      'Sent to node 2, whose log is empty',
+      'Node 2 rejects index 2. lastUpTo(0, 0) is 0, so its next should go from 3 to 1.',
     );
   });
 
@@ -131,24 +130,51 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(3, 2, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 2, 3, 4), emptyEntry(5, 5)] })],
-      'Sent to node 2, which has rejected index 3 as well',
+      'Node 2 rejects index 4, and then index 3, so its next should go from 5 to 4 to 2.',
+    );
+  });
+
+  it('resends missing entries to a peer that responds to a heartbeat (rule 11)', () => {
+    const node = startLeaderOfFive(logOf(1));
+    expectMessages(
+      node.step(heartbeatResponse()),
+      [msgApp({ index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
+      "Node 2 responds to a heartbeat, and has accepted neither of the leader's 2 entries.",
+    );
+    node.step(appendAccepted(2));
+    expectMessages(
+      node.step(heartbeatResponse()),
+      [],
+      'Node 2 responds to a heartbeat, and has accepted both entries.',
+    );
+  });
+
+  it('tracks match and next separately for each peer (rule 10)', () => {
+    const node = startLeaderOfFive(logOf(1));
+    node.step(appendAccepted(2));
+    node.step(appendRejected(1, 0, 0, { from: 4 }));
+    expectMessages(
+      node.step(heartbeatResponse(3)),
+      [msgApp({ to: 3, index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
+      "Rules 10 and 7: Only nodes 2 and 4 have responded to a MsgApp, so node 3's next should still be 2.",
     );
   });
 
   it('ignores a rejection of anything but the latest append (rule 12)', () => {
     const node = startLeaderOfFive(logOf(1, 1, 1, 1));
     node.step(appendRejected(4, 2, 1));
-    expectMessages(node.step(appendRejected(4, 2, 1)), [], 'Sent after a duplicate rejection');
+    const note = "A rejection of index 4 should move node 2's next to 3.";
     expectMessages(
-      node.step(appendRejected(1, 0, 0)),
+      node.step(appendRejected(4, 2, 1)),
       [],
-      'Sent after a rejection of an append that was never sent',
+      `${note} Then the same rejection arrives again.`,
     );
+    expectMessages(node.step(appendRejected(1, 0, 0)), [], `${note} Then it rejects index 1.`);
     const entries = [...entriesFrom(3, 1, 1), emptyEntry(5, 5)];
     expectMessages(
       node.step(heartbeatResponse()),
       [msgApp({ index: 2, logTerm: 1, entries })],
-      'Sent to node 2 after the ignored rejections, which should change nothing',
+      `${note} The two later rejections are stale.`,
     );
   });
 
@@ -158,24 +184,13 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(2, 1, 1)),
       [],
-      'Sent after a rejection of index 2, which node 2 has accepted',
+      "Node 2 rejects index 2 after accepting it, so the index isn't above its match.",
     );
     expectMessages(
       node.step(heartbeatResponse()),
       [msgApp({ index: 2, logTerm: 1, entries: [emptyEntry(3, 5)] })],
-      'Sent to node 2, which has accepted 2 entries',
+      'Node 2 accepted index 2 before its stale rejection, so its next should still be 3.',
     );
-  });
-
-  it('resends missing entries to a peer that responds to a heartbeat (rule 11)', () => {
-    const node = startLeaderOfFive(logOf(1));
-    expectMessages(
-      node.step(heartbeatResponse()),
-      [msgApp({ index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
-      "Sent to node 2, which is alive but hasn't responded to the append",
-    );
-    node.step(appendAccepted(2));
-    expectMessages(node.step(heartbeatResponse()), [], 'Sent to node 2, which has everything');
   });
 
   it('backs up as many times as a peer rejects (rule 12)', () => {
@@ -187,45 +202,35 @@ export function testPeerProgress(): void {
       .map((index) => appendRejected(index, index - 1, index - 1, { term: 13 }));
     const results = callAll(rejections.map((each) => ({ on: node, method: 'step', args: [each] })));
     const indexes = (results as Message[][]).flat().map((sent) => 'index' in sent && sent.index);
-    const description = 'index of each MsgApp after rejections of indexes 12 down to 1, rule 12';
+    const description = 'Node 2 rejects indexes 12 down to 1. Compared: the index of each MsgApp';
     expect(indexes, description).toEqual(rejections.map(({ rejectHint }) => rejectHint));
   });
 
   it("sends nothing to a node that isn't a voter", () => {
     const node = startLeaderOfFive(logOf(1));
-    expectMessages(
-      node.step(appendAccepted(1, { from: 9 })),
-      [],
-      "Sent to node 9, which isn't a voter",
-    );
-    expectMessages(
-      node.step(appendRejected(1, 0, 0, { from: 9 })),
-      [],
-      "Sent to node 9, which isn't a voter",
-    );
-    expectMessages(node.step(heartbeatResponse(9)), [], "Sent to node 9, which isn't a voter");
+    const note = "Node 9 isn't in this.#peers, so its responses must be ignored.";
+    expectMessages(node.step(appendAccepted(1, { from: 9 })), [], note);
+    expectMessages(node.step(appendRejected(1, 0, 0, { from: 9 })), [], note);
+    expectMessages(node.step(heartbeatResponse(9)), [], note);
   });
 
   it("doesn't act as the leader after a restart", () => {
     const node = new Replication(1, [1, 2, 3], { entries: logOf(5), commit: 0, applied: 0 });
-    expectMessages(node.step(heartbeatResponse()), [], 'Sent after a heartbeat response');
+    expectMessages(
+      node.step(heartbeatResponse()),
+      [],
+      'A node that has just started has no peers, so it must ignore responses.',
+    );
   });
 
   it('ignores responses once it is no longer the leader', () => {
     const node = startLeader(logOf(1));
     node.becomeFollower(6, 0);
     const late = { term: 6 };
-    expectMessages(
-      node.step(appendRejected(1, 0, 0, late)),
-      [],
-      'Sent after a rejection that reported term 6',
-    );
-    expectMessages(
-      node.step({ ...heartbeatResponse(), term: 6 }),
-      [],
-      'Sent after a late heartbeat response',
-    );
-    expect(node.commit, 'Commit index').toBe(0);
+    const note = 'After becomeFollower, the node has no peers, so it must ignore responses.';
+    expectMessages(node.step(appendRejected(1, 0, 0, late)), [], note);
+    expectMessages(node.step({ ...heartbeatResponse(), term: 6 }), [], note);
+    expect(node.commit, note).toBe(0);
   });
 
   it('skips a whole term per rejection, in either log (rule 12)', () => {
@@ -254,12 +259,11 @@ export function testPeerProgress(): void {
       });
       const follower = startFollower(logOf(...followerTerms));
       const sent = exchangeMessages(node.becomeLeader(6), node, follower);
-      expect(follower.entries, `Log of the follower that had terms ${followerTerms}`).toEqual(
-        node.entries,
-      );
+      const note = `The leader starts with the terms ${leaderTerms}, and the follower with ${followerTerms}.`;
+      expectLog(follower.entries, node.entries, note);
       expect(
         countRejections(sent),
-        `Rejections until the logs with terms ${leaderTerms} and ${followerTerms} match (at most ${maxRejections})`,
+        `${note} Compared: the number of rejections`,
       ).toBeLessThanOrEqual(maxRejections);
     }
   });
@@ -273,13 +277,17 @@ export function testPeerProgress(): void {
       });
       const follower = startFollower(logOf(...terms));
       const sent = exchangeMessages(node.becomeLeader(8), node, follower);
-      expect(termsOf(follower.entries), `Terms of the follower, which were ${terms}`).toEqual([
-        ...figure7.leader,
-        8,
-      ]);
-      expect(follower.entries, 'Log of the follower, compared with the leader’s').toEqual(
-        node.entries,
-      );
-      expect(countRejections(sent), 'Rejections before the logs match').toBeLessThanOrEqual(1);
+      expect(
+        termsOf(follower.entries),
+        `Rules 12 and 3: The follower starts with the terms ${terms}. Compared: the terms in its log afterward`,
+      ).toEqual([...figure7.leader, 8]);
+      expect(
+        follower.entries,
+        "Rules 9 and 3. Compared: the follower's log, against the leader's",
+      ).toEqual(node.entries);
+      expect(
+        countRejections(sent),
+        'Rule 12. Compared: the number of rejections',
+      ).toBeLessThanOrEqual(1);
     });
 }

@@ -29,26 +29,40 @@ function createFigure8() {
 export function testScenarios(): void {
   it("doesn't commit a term 2 entry on three of five nodes, which may still be overwritten (Figure 8 c, d)", () => {
     const { s1, s3, s5 } = createFigure8();
-    expect(termsOf(s3.entries), 'Terms of S3, which received entry 2 from S1').toEqual([1, 2]);
-    expect(s1.commit, 'Commit index of S1, leader of term 4, when three of five have entry 2').toBe(
-      1,
-    );
+    expect(
+      termsOf(s3.entries),
+      "Rules 12 and 3: Node 1 sends entry 2 to node 3. Compared: the terms in node 3's log",
+    ).toEqual([1, 2]);
+    expect(
+      s1.commit,
+      "Rule 13: Three of 5 voters have entry 2, but it's from term 2, and the leader's term is 4",
+    ).toBe(1);
     s5.becomeLeader(5);
     const [retry] = s5.step(appendRejected(2, 2, 2, { from: 3, to: 5, term: 5 }));
     s3.step(retry!);
-    expect(s3.entries, 'Log of S3 after S5 wins term 5 (entry 2 is the one from term 3)').toEqual(
-      s5.entries,
-    );
-    expect(s3.takeCommitted(), 'What S3 was told to apply in the meantime').toEqual([]);
+    expect(
+      s3.entries,
+      "Rules 12 and 3: Node 5 wins term 5, and sends node 3 a different entry 2. Compared: node 3's log, against node 5's",
+    ).toEqual(s5.entries);
+    expect(s3.takeCommitted(), 'Rule 5: No leader has committed anything past entry 1').toEqual([]);
   });
 
   it('commits all earlier entries once a term 4 entry is on three of five nodes (Figure 8 e)', () => {
     const { s1 } = createFigure8();
     s1.step(appendAccepted(3, { term: 4 }));
-    expect(s1.commit, 'Commit index of S1 when two of five have entry 3, from term 4').toBe(1);
+    expect(
+      s1.commit,
+      "Rule 13: Only 2 of 5 voters have entry 3, the first from the leader's term",
+    ).toBe(1);
     s1.step(appendAccepted(3, { from: 3, term: 4 }));
-    expect(s1.commit, 'Commit index of S1 when three of five have it').toBe(3);
-    expect(termsOf(s1.takeCommitted()), 'Terms of the entries that S1 applies').toEqual([2, 4]);
+    expect(
+      s1.commit,
+      "Rule 13: Three of 5 voters have entry 3, which is from the leader's term",
+    ).toBe(3);
+    expect(
+      termsOf(s1.takeCommitted()),
+      'Rule 13. Compared: the terms of the entries from takeCommitted',
+    ).toEqual([2, 4]);
   });
 
   it("replaces a returning leader's uncommitted entries with those from the later term", () => {
@@ -61,18 +75,22 @@ export function testScenarios(): void {
     newLeader.becomeLeader(6);
     newLeader.propose('agreed');
     newLeader.step(appendAccepted(3, { from: 3, to: 2, term: 6 }));
-    expect(newLeader.commit, 'Commit index of the new leader').toBe(3);
+    expect(
+      newLeader.commit,
+      "Rule 13: Two of 3 voters have entry 3, which is from the new leader's term",
+    ).toBe(3);
 
     oldLeader.becomeFollower(6, 2);
     const appends = newLeader.step({ type: 'MsgHeartbeatResp', from: 1, to: 2, term: 6 });
     for (const message of appends)
       for (const response of oldLeader.step(message)) newLeader.step(response);
-    expect(oldLeader.entries, "The old leader's log, compared with the new leader's").toEqual(
-      newLeader.entries,
-    );
+    expect(
+      oldLeader.entries,
+      "Rules 3 and 11. Compared: the old leader's log, against the new leader's",
+    ).toEqual(newLeader.entries);
     expect(
       oldLeader.takeCommitted().map(({ data }) => data),
-      'Data that the old leader applies',
+      'Rule 5. Compared: the data of the entries that the old leader committed',
     ).toEqual(['', 'agreed']);
   });
 
@@ -88,9 +106,13 @@ export function testScenarios(): void {
     const responses = sent.flatMap((message) => laggingFollower.step(message));
     for (const response of responses)
       for (const append of node.step(response)) laggingFollower.step(append);
-    expect(laggingFollower.entries, 'Log of the follower, compared with the leader’s').toEqual(
-      node.entries,
-    );
-    expect(laggingFollower.commit, "The follower's commit index, with the leader at 21").toBe(21);
+    expect(
+      laggingFollower.entries,
+      "Rules 9 and 11: Node 3 missed 21 entries, and then responds to a heartbeat. Compared: node 3's log, against the leader's",
+    ).toEqual(node.entries);
+    expect(
+      laggingFollower.commit,
+      'Rules 5 and 9: Node 3 has caught up with a leader whose commit should be 21',
+    ).toBe(21);
   });
 }
