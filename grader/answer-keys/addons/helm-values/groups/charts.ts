@@ -17,7 +17,7 @@ export function testChartValues(): void {
 
   it("merges the user's values over the chart's", () => {
     const web = chart('web', { image: { name: 'web', tag: 1 }, replicas: 1 });
-    expect(chartValues(web, { image: { tag: 2 } }), 'rule 8').toEqual({
+    expect(chartValues(web, { image: { tag: 2 } }), 'Rule 8').toEqual({
       image: { name: 'web', tag: 2 },
       replicas: 1,
     });
@@ -25,19 +25,25 @@ export function testChartValues(): void {
 
   it("removes a chart's value when it's set to null, even a nested one", () => {
     const web = chart('web', { a: 1, b: { c: 2, d: 3 }, e: { f: 4 } });
-    expect(chartValues(web, { a: null, b: { c: null }, e: null }), 'rule 11').toEqual({
+    expect(chartValues(web, { a: null, b: { c: null }, e: null }), 'Rule 11').toEqual({
       b: { d: 3 },
     });
   });
 
   it('keeps null in an array', () => {
-    expect(chartValues(chart('web', { a: [null, 1] }), {}), 'rule 11').toEqual({ a: [null, 1] });
+    expect(
+      chartValues(chart('web', { a: [null, 1] }), {}),
+      "Rule 11: An array's entries aren't fields",
+    ).toEqual({ a: [null, 1] });
   });
 
   it("gives a subchart its own values and its parent's overrides", () => {
     const db = chart('db', { size: 1, user: 'admin', port: 5432 });
     const shop = chart('shop', { color: 'red', db: { size: 5, user: 'shop' } }, db);
-    expect(chartValues(shop, { db: { user: 'me' } }), 'rules 8 and 9').toEqual({
+    expect(
+      chartValues(shop, { db: { user: 'me' } }),
+      'Rules 9 and 10: In the subchart db, port comes from its defaults, size from shop, and user from the caller. The parent has no global',
+    ).toEqual({
       color: 'red',
       db: { size: 5, user: 'me', port: 5432, global: {} },
     });
@@ -46,7 +52,10 @@ export function testChartValues(): void {
   it('gives a subchart its defaults when nothing overrides them', () => {
     const shop = chart('shop', {}, chart('db', { size: 1 }), chart('constructor', { size: 2 }));
     const result = chartValues(shop, {});
-    expect(new Map(Object.entries(result)), 'rule 9').toEqual(
+    expect(
+      new Map(Object.entries(result)),
+      'Rule 9. Compared: the fields of the result, as a Map',
+    ).toEqual(
       new Map([
         ['db', { size: 1, global: {} }],
         ['constructor', { size: 2, global: {} }],
@@ -56,7 +65,10 @@ export function testChartValues(): void {
 
   it("computes a subchart's values even if they say enabled: false", () => {
     const shop = chart('shop', {}, chart('db', { size: 1 }));
-    expect(chartValues(shop, { db: { enabled: false } }), 'rule 9').toEqual({
+    expect(
+      chartValues(shop, { db: { enabled: false } }),
+      'Rule 9: The field enabled is a value like any other',
+    ).toEqual({
       db: { size: 1, enabled: false, global: {} },
     });
   });
@@ -64,7 +76,10 @@ export function testChartValues(): void {
   it("starts from {} if a subchart's field isn't a table", () => {
     const shop = chart('shop', { db: { size: 5 } }, chart('db', { size: 1 }));
     for (const db of [null, false])
-      expect(chartValues(shop, { db }), 'rule 9').toEqual({ db: { size: 1, global: {} } });
+      expect(
+        chartValues(shop, { db }),
+        `Rule 9: The user sets db to ${db}, which replaces the table in shop's values`,
+      ).toEqual({ db: { size: 1, global: {} } });
     // A solution that passed in an earlier release spreads strings and arrays into fields. It has
     // to keep passing, so this only shows advice.
     const fields = ['off', [1]].flatMap((db) => Object.keys(chartValues(shop, { db }).db ?? {}));
@@ -81,31 +96,18 @@ export function testChartValues(): void {
       { a: null, ...emptyValues },
       chart('db', { b: null, ...emptyValues }),
     );
-    expect(chartValues(shop, {}), 'rule 11').toEqual({
+    expect(chartValues(shop, {}), 'Rule 11: Only a and db.b are null').toEqual({
       ...emptyValues,
       db: { ...emptyValues, global: {} },
     });
   });
 
-  it('passes values and nulls down to nested subcharts', () => {
-    const disk = chart('disk', { kind: 'ssd', size: 1, global: { zone: 'disk' } });
-    const shop = chart('shop', {}, chart('db', { disk: { size: 2 }, global: { team: 't' } }, disk));
-    expect(chartValues(shop, { db: { disk: { kind: null } } }), 'rules 9 to 11').toEqual({
-      db: { global: { team: 't' }, disk: { size: 2, global: { team: 't', zone: 'disk' } } },
-    });
-  });
-
-  it("removes a subchart's global value when it's set to null", () => {
-    const shop = chart('shop', {}, chart('db', { global: { zone: 'a' } }));
-    expect(chartValues(shop, { global: { zone: null } }), 'rules 10 and 11').toEqual({
-      global: {},
-      db: { global: {} },
-    });
-  });
-
   it("removes a subchart's value when it's set to null", () => {
     const shop = chart('shop', { db: { size: null } }, chart('db', { size: 1, user: 'a', x: 1 }));
-    expect(chartValues(shop, { db: { user: null } }), 'rules 7 and 11').toEqual({
+    expect(
+      chartValues(shop, { db: { user: null } }),
+      'Rules 11 and 7: The parent sets db.size to null, and the user sets db.user to null. The subchart has defaults for both',
+    ).toEqual({
       db: { x: 1, global: {} },
     });
   });
@@ -114,7 +116,10 @@ export function testChartValues(): void {
     const disk = chart('disk', { kind: 'ssd' });
     const shop = chart('shop', { global: { zone: 'a', team: 't' } }, chart('db', {}, disk));
     const global = { zone: 'b', team: 't' };
-    expect(chartValues(shop, { global: { zone: 'b' } }), 'rule 10').toEqual({
+    expect(
+      chartValues(shop, { global: { zone: 'b' } }),
+      'Rule 10: The chart shop sets global.zone and global.team, and the user overrides the zone',
+    ).toEqual({
       global,
       db: { global, disk: { kind: 'ssd', global } },
     });
@@ -127,7 +132,10 @@ export function testChartValues(): void {
       { global: { zone: 'shop' }, db: { global: { zone: 'x', y: 2 } } },
       db,
     );
-    expect(chartValues(shop, {}), 'rule 10').toEqual({
+    expect(
+      chartValues(shop, {}),
+      `Rule 10: The zone is "shop" in the parent's global, "x" in its db.global, and "db" in the subchart`,
+    ).toEqual({
       global: { zone: 'shop' },
       db: { global: { zone: 'shop', port: 1, y: 2 } },
     });
@@ -136,7 +144,10 @@ export function testChartValues(): void {
   it('merges tables inside the global values', () => {
     const db = { global: { disk: { size: 1, kind: 'ssd' } } };
     const shop = chart('shop', { global: { disk: { size: 5 } }, db }, chart('db', {}));
-    expect(chartValues(shop, {}), 'rules 6 and 10').toEqual({
+    expect(
+      chartValues(shop, {}),
+      "Rules 10 and 6: Both the parent's global and its db.global have a table named disk",
+    ).toEqual({
       global: { disk: { size: 5 } },
       db: { global: { disk: { size: 5, kind: 'ssd' } } },
     });
@@ -144,10 +155,35 @@ export function testChartValues(): void {
 
   it("hides the parent's other values and a sibling's values from a subchart", () => {
     const shop = chart('shop', { color: 'red' }, chart('a', { x: 1 }), chart('b', { y: 2 }));
-    expect(chartValues(shop, { a: { global: { only: 'a' } } }), 'rule 10').toEqual({
+    expect(
+      chartValues(shop, { a: { global: { only: 'a' } } }),
+      'Rule 10: The user sets global only for the subchart a',
+    ).toEqual({
       color: 'red',
       a: { x: 1, global: { only: 'a' } },
       b: { y: 2, global: {} },
+    });
+  });
+
+  it("removes a subchart's global value when it's set to null", () => {
+    const shop = chart('shop', {}, chart('db', { global: { zone: 'a' } }));
+    expect(
+      chartValues(shop, { global: { zone: null } }),
+      'Rules 10 and 11: The user sets global.zone to null, and db has a default for it',
+    ).toEqual({
+      global: {},
+      db: { global: {} },
+    });
+  });
+
+  it('passes values and nulls down to nested subcharts', () => {
+    const disk = chart('disk', { kind: 'ssd', size: 1, global: { zone: 'disk' } });
+    const shop = chart('shop', {}, chart('db', { disk: { size: 2 }, global: { team: 't' } }, disk));
+    expect(
+      chartValues(shop, { db: { disk: { kind: null } } }),
+      'Rules 9, 10 and 11: The chart disk is inside db, which is inside shop. The user sets db.disk.kind to null',
+    ).toEqual({
+      db: { global: { team: 't' }, disk: { size: 2, global: { team: 't', zone: 'disk' } } },
     });
   });
 
@@ -158,6 +194,6 @@ export function testChartValues(): void {
         { db: { c: { d: 2 } }, global: { e: 1 } },
       ] as const;
     const { args } = copyBack(chartValues, ...createArgs());
-    expect(args, 'rule 5').toEqual(createArgs());
+    expect(args, 'Rule 5. Compared: the arguments after the call').toEqual(createArgs());
   });
 }

@@ -38,7 +38,9 @@ export function testRandomCharts(): void {
     const property = fc.property(casesOf(fc.tuple(shop, anyTable(2)), 10), (cases) => {
       const results = callAll(cases.map((args) => ({ on: chartValues, args })));
       for (const [i, args] of cases.entries())
-        expect(results[i], 'rules 6 to 11').toEqual(reference.chartValues(...args));
+        expect(results[i], 'Rules 8, 9 and 10. Compared: the result of chartValues').toEqual(
+          reference.chartValues(...args),
+        );
     });
     fc.assert(property, { numRuns: 1 });
   });
@@ -70,7 +72,9 @@ export function testRandomReleases(): void {
     const property = fc.property(casesOf(fc.tuple(objects, objects), 12), (cases) => {
       const plans = callAll(cases.map((args) => ({ on: planUpgrade, args })));
       for (const [i, args] of cases.entries())
-        expect(plans[i], 'rules 12 to 14').toEqual(reference.planUpgrade(...args));
+        expect(plans[i], 'Rules 12, 13 and 14. Compared: the result of planUpgrade').toEqual(
+          reference.planUpgrade(...args),
+        );
     });
     fc.assert(property, { numRuns: 1 });
   });

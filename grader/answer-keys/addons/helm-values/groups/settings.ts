@@ -1,4 +1,4 @@
-import type { JsonObject } from 'course/kit';
+import { isObject, type JsonObject } from 'course/kit';
 import { expect, it } from 'vitest';
 import { applySettings, putValue, readValue } from '#exercise/addons/helm-values';
 import { attachCalls, callAll, copyBack } from '#suite';
@@ -11,7 +11,11 @@ import { attachCalls, callAll, copyBack } from '#suite';
 export function testSettings(): void {
   it('changes one value and keeps the others', () => {
     const values = { image: { name: 'web', tag: 1 }, color: 'red' };
-    expect(applySettings(values, 'image.tag=2'), 'rules 2 and 3').toEqual({
+    const result = applySettings(values, 'image.tag=2');
+    const isText = isObject(result?.image) && result.image.tag === '2';
+    const note =
+      'The provided applySettings calls readValue("2"), then putValue with the path ["image", "tag"]';
+    expect(result, `${isText ? 'Rule 2' : 'Rules 3 and 2'}: ${note}`).toEqual({
       image: { name: 'web', tag: 2 },
       color: 'red',
     });
@@ -21,12 +25,12 @@ export function testSettings(): void {
     const values = callAll(cases.map(([text]) => ({ on: readValue, args: [text] })));
     for (const [i, [text, value]] of cases.entries()) {
       attachCalls(() => [`readValue(${JSON.stringify(text)})`]);
-      expect(values[i], `${rule}: ${JSON.stringify(text)}`).toEqual(value);
+      expect(values[i], `${rule}. Compared: the result of readValue`).toEqual(value);
     }
   };
 
   it('parses true, false and null, regardless of case', () => {
-    expectParsed('rule 1', [
+    expectParsed('Rule 1', [
       ['true', true],
       ['false', false],
       ['null', null],
@@ -37,7 +41,7 @@ export function testSettings(): void {
   });
 
   it('parses integers as numbers', () => {
-    expectParsed('rule 2', [
+    expectParsed('Rule 2', [
       ['0', 0],
       ['80', 80],
       ['-5', -5],
@@ -62,13 +66,14 @@ export function testSettings(): void {
       'trueish',
       '-',
       ' true',
+      'constructor',
+      '__proto__',
+      'undefined',
     ];
     expectParsed(
-      'rule 2',
+      'Rule 2',
       texts.map((text) => [text, text]),
     );
-    for (const text of ['constructor', '__proto__', 'undefined'])
-      expect(readValue(text), `rule 2: ${text}`).toBe(text);
   });
 
   it('keeps a string even if YAML would parse it as something else', () => {
@@ -85,76 +90,92 @@ export function testSettings(): void {
       '1\n2',
     ];
     expectParsed(
-      'rule 2',
+      'Rule 2',
       texts.map((text) => [text, text]),
     );
   });
 
   it('returns the value itself for an empty path', () => {
-    expect(putValue({ a: 1 }, [], 2), 'rule 3').toBe(2);
-    expect(putValue({ a: 1 }, [], { b: 2 }), 'rule 3: a table').toEqual({ b: 2 });
+    expect(putValue({ a: 1 }, [], 2), 'Rule 3').toBe(2);
+    expect(putValue({ a: 1 }, [], { b: 2 }), 'Rule 3').toEqual({ b: 2 });
   });
 
   it('creates missing tables along the path', () => {
-    expect(putValue({ a: 1 }, ['b', 'c', 'd'], 2), 'rule 4').toEqual({ a: 1, b: { c: { d: 2 } } });
+    expect(putValue({ a: 1 }, ['b', 'c', 'd'], 2), 'Rule 4').toEqual({ a: 1, b: { c: { d: 2 } } });
   });
 
   it('treats a number in a path as an array index', () => {
     const ports = [{ port: 80 }, { port: 443, name: 'tls' }];
-    expect(putValue({ ports }, ['ports', 1, 'port'], 8443), 'rule 3').toEqual({
+    expect(putValue({ ports }, ['ports', 1, 'port'], 8443), 'Rule 3').toEqual({
       ports: [{ port: 80 }, { port: 8443, name: 'tls' }],
     });
-    expect(putValue({ ports: [1, 2, 3] }, ['ports', 0], 9), 'rule 3: index 0').toEqual({
+    expect(putValue({ ports: [1, 2, 3] }, ['ports', 0], 9), 'Rule 3').toEqual({
       ports: [9, 2, 3],
     });
   });
 
   it('fills the gap before a new entry with null', () => {
-    expect(putValue({}, ['a', 3], 'x'), 'rule 4').toEqual({ a: [null, null, null, 'x'] });
-    expect(putValue({ a: ['w'] }, ['a', 2], 'x'), 'rule 4: an existing entry').toEqual({
+    expect(putValue({}, ['a', 3], 'x'), 'Rule 4').toEqual({ a: [null, null, null, 'x'] });
+    expect(putValue({ a: ['w'] }, ['a', 2], 'x'), 'Rule 4').toEqual({
       a: ['w', null, 'x'],
     });
-    expect(putValue({}, ['a', 1, 1], 'x'), 'rule 4: nested arrays').toEqual({
+    expect(putValue({}, ['a', 1, 1], 'x'), 'Rule 4').toEqual({
       a: [null, [null, 'x']],
     });
   });
 
   it('treats null, 0, false and empty strings like any other value', () => {
-    expect(putValue({ a: 1 }, ['a'], null), 'rule 3').toEqual({ a: null });
-    expect(putValue([0, false, ''], [3], 0), 'rules 3 and 4').toEqual([0, false, '', 0]);
+    expect(putValue({ a: 1 }, ['a'], null), 'Rule 3').toEqual({ a: null });
+    expect(putValue([0, false, ''], [3], 0), 'Rules 3 and 4').toEqual([0, false, '', 0]);
   });
 
   it('replaces a value when the path needs a table or an array there', () => {
     for (const old of ['text', 5, null, ['x']])
-      expect(putValue({ a: old }, ['a', 'b'], 1), 'rule 4: a table').toEqual({ a: { b: 1 } });
+      expect(putValue({ a: old }, ['a', 'b'], 1), 'Rule 4: The path needs a table in a').toEqual({
+        a: { b: 1 },
+      });
     for (const old of ['text', 5, null, { x: 1 }])
-      expect(putValue({ a: old }, ['a', 0], 1), 'rule 4: an array').toEqual({ a: [1] });
+      expect(putValue({ a: old }, ['a', 0], 1), 'Rule 4: The path needs an array in a').toEqual({
+        a: [1],
+      });
   });
 
   it("doesn't modify the input values", () => {
     const values = { a: { b: [1, { c: 2 }] } };
     const { args } = copyBack(putValue, values, ['a', 'b', 1, 'c'], 3);
-    expect(args[0], 'rule 5').toEqual({ a: { b: [1, { c: 2 }] } });
+    expect(args[0], 'Rule 5. Compared: the first argument after the call').toEqual({
+      a: { b: [1, { c: 2 }] },
+    });
   });
 
   it('allows any field name', () => {
+    const compared = 'Compared: Object.entries of the result';
     const entries = (...path: string[]) => Object.entries(putValue({}, path, 1) as JsonObject);
-    expect(entries('constructor', 'name'), 'rule 5').toEqual([['constructor', { name: 1 }]]);
-    expect(entries('__proto__', 'a'), 'rule 5').toEqual([['__proto__', { a: 1 }]]);
-    expect(entries('codes', '2'), 'rule 3: a string of digits is a field name').toEqual([
-      ['codes', { 2: 1 }],
+    expect(entries('constructor', 'name'), `Rule 5. ${compared}`).toEqual([
+      ['constructor', { name: 1 }],
     ]);
-    expect(entries('', 'a'), 'rule 5: an empty name').toEqual([['', { a: 1 }]]);
+    expect(entries('__proto__', 'a'), `Rule 5. ${compared}`).toEqual([['__proto__', { a: 1 }]]);
+    expect(
+      entries('codes', '2'),
+      `Rule 3: A string of digits is a field name. ${compared}`,
+    ).toEqual([['codes', { 2: 1 }]]);
+    expect(entries('', 'a'), `Rule 5. ${compared}`).toEqual([['', { a: 1 }]]);
   });
 
   it('handles arrays, escaped characters and strings together', () => {
     const text = 'a={x,1},b\\.c=1\\,2,d[0].e=true';
-    expect(applySettings({}, text), 'rules 1 to 4').toEqual({
+    expect(
+      applySettings({}, text),
+      'Rules 3 and 4: The provided applySettings puts values at ["a"], ["b.c"] and ["d", 0, "e"]',
+    ).toEqual({
       a: ['x', 1],
       'b.c': '1,2',
       d: [{ e: true }],
     });
-    expect(applySettings({ a: 1 }, 'a=2,b=null', true), '--set-string').toEqual({
+    expect(
+      applySettings({ a: 1 }, 'a=2,b=null', true),
+      'Rule 3: With asText, applySettings passes the strings straight to putValue',
+    ).toEqual({
       a: '2',
       b: 'null',
     });

@@ -20,7 +20,10 @@ export function testUpgrades(): void {
       createObject('Pod', 'cache'),
     ];
     const newWeb = createObject('Pod', 'web', { spec: { image: 'web:2' } });
-    expect(planUpgrade([web, job], [newWeb, cache]), 'rule 13').toEqual({
+    expect(
+      planUpgrade([web, job], [newWeb, cache]),
+      'Rules 13 and 12: The Pod web is in both arrays, job is only installed, and cache is only wanted',
+    ).toEqual({
       created: [cache],
       changed: [{ from: web, to: newWeb }],
       deleted: [job],
@@ -29,20 +32,23 @@ export function testUpgrades(): void {
 
   it('creates everything on first install, and deletes everything for an empty release', () => {
     const objects = [createObject('Service', 'web'), createObject('Pod', 'web')];
-    expect(planUpgrade([], objects), 'rule 13').toEqual({ ...emptyPlan, created: objects });
-    expect(planUpgrade(objects, []), 'rule 13').toEqual({ ...emptyPlan, deleted: objects });
+    expect(planUpgrade([], objects), 'Rule 13').toEqual({ ...emptyPlan, created: objects });
+    expect(planUpgrade(objects, []), 'Rule 13').toEqual({ ...emptyPlan, deleted: objects });
   });
 
   it('lists an object as changed even if it looks equal', () => {
     const web = createObject('Pod', 'web');
-    expect(planUpgrade([web], [web]), 'rule 13').toEqual({
+    expect(planUpgrade([web], [web]), 'Rule 13').toEqual({
       ...emptyPlan,
       changed: [{ from: web, to: web }],
     });
   });
 
-  const expectDistinct = (rule: string, from: ReleaseObject, to: ReleaseObject) =>
-    expect(planUpgrade([from], [to]), rule).toEqual({
+  const expectDistinct = (difference: string, from: ReleaseObject, to: ReleaseObject) =>
+    expect(
+      planUpgrade([from], [to]),
+      `Rule 12: The two objects have different ${difference}`,
+    ).toEqual({
       ...emptyPlan,
       created: [to],
       deleted: [from],
@@ -50,20 +56,20 @@ export function testUpgrades(): void {
 
   it('distinguishes objects by kind, name and namespace', () => {
     const web = createObject('Pod', 'web');
-    expectDistinct('rule 12: kind', web, createObject('Service', 'web'));
-    expectDistinct('rule 12: name', web, createObject('Pod', 'web2'));
+    expectDistinct('kinds', web, createObject('Service', 'web'));
+    expectDistinct('names', web, createObject('Pod', 'web2'));
     const inOtherNamespace = createObject('Pod', 'web', {
       metadata: { name: 'web', namespace: 'test' },
     });
-    expectDistinct('rule 12: namespace', web, inOtherNamespace);
+    expectDistinct('namespaces', web, inOtherNamespace);
     const withoutNamespace = createObject('Pod', 'web', { metadata: { name: 'web' } });
-    expectDistinct('rule 12: no namespace', web, withoutNamespace);
+    expectDistinct('namespaces', web, withoutNamespace);
     const first = createObject('Pod', 'a', { metadata: { name: 'a', namespace: 'shop' } });
     const second = createObject('Pod', 'hopa', { metadata: { name: 'hopa', namespace: 's' } });
-    expectDistinct('rule 12: namespace and name are separate fields', first, second);
+    expectDistinct('names and namespaces', first, second);
     const third = createObject('Pod', 'a-b', { metadata: { name: 'a-b', namespace: 'dev' } });
     const fourth = createObject('Pod', 'b', { metadata: { name: 'b', namespace: 'dev-a' } });
-    expectDistinct('rule 12: namespace and name are separate fields', third, fourth);
+    expectDistinct('names and namespaces', third, fourth);
   });
 
   it('distinguishes objects by group, but not by version', () => {
@@ -72,28 +78,30 @@ export function testUpgrades(): void {
       'networking.k8s.io/v1',
       'networking.mesh.io/v1',
     ].map((apiVersion) => createObject('Ingress', 'web', { apiVersion }));
-    expect(planUpgrade([beta!], [stable!]), 'rule 12: another version').toEqual({
+    expect(
+      planUpgrade([beta!], [stable!]),
+      'Rule 12: The two objects differ only in their version',
+    ).toEqual({
       ...emptyPlan,
       changed: [{ from: beta, to: stable }],
     });
-    expectDistinct('rule 12: another group', stable!, different!);
+    expectDistinct('API groups', stable!, different!);
   });
 
   it('distinguishes similar groups and kinds, and matches objects with no namespace', () => {
     const podWithApiVersion = (apiVersion: string) => createObject('Pod', 'web', { apiVersion });
-    expectDistinct('rule 12: no group', podWithApiVersion('v1'), podWithApiVersion('apps/v1'));
-    expectDistinct(
-      'rule 12: another group',
-      podWithApiVersion('my-apps/v1'),
-      podWithApiVersion('apps/v1'),
-    );
-    expectDistinct('rule 12: kind', createObject('PodSet', 'web'), createObject('Pod', 'web'));
+    expectDistinct('API groups', podWithApiVersion('v1'), podWithApiVersion('apps/v1'));
+    expectDistinct('API groups', podWithApiVersion('my-apps/v1'), podWithApiVersion('apps/v1'));
+    expectDistinct('kinds', createObject('PodSet', 'web'), createObject('Pod', 'web'));
     const clusterScoped = createObject('Namespace', 'x', { metadata: { name: 'constructor' } });
-    expect(planUpgrade([], [clusterScoped]), 'rule 13').toEqual({
+    expect(planUpgrade([], [clusterScoped]), 'Rule 13').toEqual({
       ...emptyPlan,
       created: [clusterScoped],
     });
-    expect(planUpgrade([clusterScoped], [clusterScoped]), 'rule 12').toEqual({
+    expect(
+      planUpgrade([clusterScoped], [clusterScoped]),
+      'Rule 12: The object has no namespace',
+    ).toEqual({
       ...emptyPlan,
       changed: [{ from: clusterScoped, to: clusterScoped }],
     });
@@ -104,9 +112,18 @@ export function testUpgrades(): void {
     const plan = planUpgrade(pods('zbyax'), pods('dxcbae'));
     const namesOf = (objects: readonly ReleaseObject[]) =>
       objects.map(({ metadata }) => metadata.name);
-    expect(namesOf(plan.created), 'rule 13: created').toEqual(['d', 'c', 'e']);
-    expect(namesOf(plan.changed.map(({ to }) => to)), 'rule 13: changed').toEqual(['x', 'b', 'a']);
-    expect(namesOf(plan.deleted), 'rule 13: deleted').toEqual(['z', 'y']);
+    expect(
+      namesOf(plan.created),
+      'Rule 13: The names in wanted are d, x, c, b, a, e. Compared: the names in created',
+    ).toEqual(['d', 'c', 'e']);
+    expect(
+      namesOf(plan.changed.map(({ to }) => to)),
+      'Rule 13: The names in wanted are d, x, c, b, a, e. Compared: the names in changed',
+    ).toEqual(['x', 'b', 'a']);
+    expect(
+      namesOf(plan.deleted),
+      'Rule 13: The names in installed are z, b, y, a, x. Compared: the names in deleted',
+    ).toEqual(['z', 'y']);
   });
 
   it('handles a release with many objects', () => {
@@ -114,7 +131,7 @@ export function testUpgrades(): void {
     const { created, changed, deleted } = planUpgrade(pods, structuredClone(pods));
     expect(
       { created: created.length, changed: changed.length, deleted: deleted.length },
-      'rule 13',
+      'Rule 13: Both arrays hold the same 12 Pods. Compared: the lengths of the arrays in the result',
     ).toEqual({ created: 0, changed: 12, deleted: 0 });
   });
 
@@ -123,9 +140,15 @@ export function testUpgrades(): void {
       createObject('Pod', value, {
         metadata: { name: 'disk', annotations: { 'helm.sh/resource-policy': value } },
       });
-    expect(planUpgrade([withPolicy('keep')], []), 'rule 14').toEqual(emptyPlan);
+    expect(
+      planUpgrade([withPolicy('keep')], []),
+      `Rule 14: The Pod's resource-policy annotation is "keep"`,
+    ).toEqual(emptyPlan);
     const different = withPolicy('delete');
-    expect(planUpgrade([different], []), 'rule 14: another value').toEqual({
+    expect(
+      planUpgrade([different], []),
+      `Rule 14: The Pod's resource-policy annotation is "delete", not "keep"`,
+    ).toEqual({
       ...emptyPlan,
       deleted: [different],
     });
@@ -133,11 +156,17 @@ export function testUpgrades(): void {
       withPolicy('keep'),
       createObject('Pod', 'x', { metadata: { name: 'disk' } }),
     ];
-    expect(planUpgrade([from], [to]), 'rule 14: it can still be changed').toEqual({
+    expect(
+      planUpgrade([from], [to]),
+      'Rules 14 and 13: The annotation only prevents deletion',
+    ).toEqual({
       ...emptyPlan,
       changed: [{ from, to }],
     });
-    expect(planUpgrade([], [from]), 'rule 14: it can still be created').toEqual({
+    expect(
+      planUpgrade([], [from]),
+      'Rules 14 and 13: The annotation only prevents deletion',
+    ).toEqual({
       ...emptyPlan,
       created: [from],
     });
@@ -146,7 +175,10 @@ export function testUpgrades(): void {
   it("doesn't keep an object because of other annotations or labels", () => {
     const [annotations, labels] = [{ backup: 'keep' }, { 'helm.sh/resource-policy': 'keep' }];
     const web = createObject('Pod', 'web', { metadata: { name: 'web', annotations, labels } });
-    expect(planUpgrade([web], []), 'rule 14').toEqual({ ...emptyPlan, deleted: [web] });
+    expect(
+      planUpgrade([web], []),
+      'Rule 14: The Pod has resource-policy as a label, and its only annotation is backup: keep',
+    ).toEqual({ ...emptyPlan, deleted: [web] });
   });
 
   it('applies the same rules to all kinds', () => {
@@ -162,11 +194,11 @@ export function testUpgrades(): void {
     const { created, deleted } = planUpgrade(named('old'), named('new'));
     expect(
       created.map(({ kind }) => kind),
-      'rule 13: the kinds in created',
+      'Rule 13. Compared: the kinds in created',
     ).toEqual(kinds);
     expect(
       deleted.map(({ kind }) => kind),
-      'rules 13 and 14: the kinds in deleted',
+      'Rules 13 and 14: No object has an annotation. Compared: the kinds in deleted',
     ).toEqual(kinds);
   });
 
@@ -177,6 +209,6 @@ export function testUpgrades(): void {
         [createObject('Pod', 'c'), createObject('Pod', 'b')],
       ] as const;
     const { args } = copyBack(planUpgrade, ...createLists());
-    expect(args, 'rule 5').toEqual(createLists());
+    expect(args, 'Rule 5. Compared: the arguments after the call').toEqual(createLists());
   });
 }
