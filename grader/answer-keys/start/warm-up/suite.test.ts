@@ -60,7 +60,9 @@ describe('Pods go to the node with the fewest Pods', () => {
     for (const [i, nodes] of lists.entries()) {
       showCall(nodes);
       const best = nodes.find(({ pods }) => pods === 0)!.name;
-      expect(results[i], `${best} has the fewest Pods`).toBe(best);
+      expect(results[i], `${best} has the fewest Pods. Compared: the result of chooseNode`).toBe(
+        best,
+      );
     }
   });
 });
@@ -72,12 +74,14 @@ describe('A node that is not ready gets no Pods', () => {
     const first = choose(ready('node-1', 3), notReady('node-2', 0));
     expect(first, "node-2 isn't ready, so node-1 gets the Pod").toBe('node-1');
     const fewest = choose(ready('node-1', 5), ready('node-2', 4), notReady('node-3', 0));
-    expect(fewest, 'node-1 and node-2 are ready, and node-2 has fewer Pods').toBe('node-2');
+    expect(fewest, 'Rules 1 and 2: node-1 and node-2 are ready, and node-2 has fewer Pods').toBe(
+      'node-2',
+    );
   });
 
   it('picks the ready node when it ties with one that is not ready (rules 1 and 2)', () => {
     const chosen = choose(notReady('node-1', 2), ready('node-2', 2));
-    expect(chosen, 'Both have 2 Pods, but only node-2 is ready').toBe('node-2');
+    expect(chosen, 'Rule 2: Both have 2 Pods, but only node-2 is ready').toBe('node-2');
   });
 });
 
@@ -92,8 +96,7 @@ describe('If no node is ready, the Pod waits', () => {
     const nodes = [notReady('node-1', 4), ready('node-2', 3), ready('node-3', 1)];
     showCall(nodes);
     const { args } = copyBack(chooseNode, nodes);
-    const message =
-      'Your code modified the array. Use toSorted instead of sort to get a sorted copy';
+    const message = 'Your code modified the array. Compared: the array after the call';
     expect(args[0], message).toEqual(nodes);
   });
 });
