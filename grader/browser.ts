@@ -25,7 +25,6 @@ export { type EntryFile, type SandboxProvider, Session } from './boundary/sessio
 export { escapedTagMarker } from './boundary/wire.ts';
 export { readBuilt } from './bundle/built-file.ts';
 export { hashText } from './bundle/hash.ts';
-export { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';
 export { declaredTypes } from './engine/declared/declared-types.ts';
 export type { RunOptions, RunOutcome } from './engine/grading-run.ts';
 export type { MappedCode } from './engine/submission/align-to-source-lines.ts';
@@ -50,5 +49,6 @@ export { SimulationClosedError, SimulationInternalError } from './simulation/sim
 export { createFailureFrame, withLocation } from './simulation/simulation-frame.ts';
 export { SimulationRunner } from './simulation/simulation-runner.ts';
 export { type SimulationRequest, Simulator } from './simulation/simulator.ts';
+export { addSourceContext, type TypeErrors } from './type-error-context.ts';
 export { printBriefly } from './verdict/print-briefly.ts';
 export { printValue } from './verdict/print-value.ts';

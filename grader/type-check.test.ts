@@ -84,3 +84,15 @@ it('checks several files in one run without their names clashing', async () => {
   ]);
   rmSync(root, { recursive: true, force: true });
 });
+
+it.each(['broken.ts', 'importer.ts'])(
+  "finds a file's type errors although %s doesn't parse",
+  async (other) => {
+    const root = mkdtempSync(join(tmpdir(), 'course types '));
+    writeFileSync(join(root, 'broken.ts'), 'export const a = (;');
+    writeFileSync(join(root, 'importer.ts'), "export { a } from './broken.ts';");
+    writeFileSync(join(root, 'a.ts'), "const wrong: number = '';");
+    expect((await findTypeErrors(root, [other, 'a.ts']))?.get('a.ts')).toHaveLength(1);
+    rmSync(root, { recursive: true, force: true });
+  },
+);

@@ -12,13 +12,12 @@ import { createRequire } from 'node:module';
 import { setPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { isWindows } from '../platform/index.ts';
-import { escapeControlChars } from '../text/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
-import { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';
 import { kitTypes } from './kit-types.ts';
 import { maxFileBytes } from './max-file-size.ts';
 import { findOnPath } from './sandbox/host.ts';
+import { addSourceContext, type TypeErrors } from './type-error-context.ts';
 
 /** Type errors by file. Files that weren't checked have no entry. */
 export type CheckedFiles = ReadonlyMap<string, TypeErrors>;
@@ -48,15 +47,38 @@ export async function findTypeErrors(
       root,
     );
     if (compilerOutput === null) return null;
+    if (checked.length > 1 && syntaxErrorPattern.test(compilerOutput))
+      return await checkSeparately(root, checked, compilerOutput);
     return new Map(
       checked.map((file) => [
         file,
-        addEnclosingFunctions(parseTypeErrors(compilerOutput, file), join(root, file)),
+        addSourceContext(parseTypeErrors(compilerOutput, file), join(root, file)),
       ]),
     );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+const syntaxErrorPattern = /: error TS1\d{3}:/;
+
+/**
+ * After a syntax error in any file, the compiler reports no type errors at all. This checks the
+ * files that had errors apart from the rest, or each half if that doesn't divide them.
+ */
+async function checkSeparately(
+  root: string,
+  files: readonly string[],
+  compilerOutput: string,
+): Promise<CheckedFiles> {
+  const broken = files.filter((file) => parseTypeErrors(compilerOutput, file).length > 0);
+  const first =
+    broken.length > 0 && broken.length < files.length ? broken : files.slice(0, files.length >> 1);
+  const rest = files.filter((file) => !first.includes(file));
+  return new Map([
+    ...((await findTypeErrors(root, first)) ?? []),
+    ...((await findTypeErrors(root, rest)) ?? []),
+  ]);
 }
 
 function isTooLarge(path: string): boolean {
@@ -110,16 +132,16 @@ function findNativeCompiler(packageRoot: string): readonly string[] | null {
   }
 }
 
-/** Parses `file(line,column): error TS2322: message` lines, ignoring those about other files. */
+/** Parses `file(line,column): error TS2322: message` and its indented details, ignoring other files. */
 export function parseTypeErrors(text: string, file: string): TypeErrors {
   const errors: TypeErrors = [];
-  for (const line of text.split(/\r?\n/)) {
+  for (const entry of text.replaceAll('\r', '').split(/\n(?! )/)) {
     const [, path, row, column, message] =
-      /^(.+)\((\d+),(\d+)\): error (TS\d+: .*)$/.exec(line) ?? [];
+      /^(.+)\((\d+),(\d+)\): error (TS\d+: [\s\S]*)$/.exec(entry) ?? [];
     if (path && (path === file || path.endsWith(`/${file}`)))
       errors.push({
         at: { file, line: Number(row), column: Number(column) },
-        message: escapeControlChars(message!),
+        message: message!,
       });
   }
   return errors;

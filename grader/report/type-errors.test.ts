@@ -1,56 +1,89 @@
-import { expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { type CheckedFiles, findTypeErrors } from '../type-check.ts';
+import type { Failure } from '../verdict/symptoms.ts';
 import { findLikelyTypeError } from './type-errors.ts';
 
-const at = (line: number) => ({ file: 'a.ts', line, column: 1 });
-const unknownProperty = "TS2339: Property 'x' does not exist on type 'Pod'.";
-const possiblyUndefined = "TS18048: 'pod.spec' is possibly 'undefined'.";
-const undefinedArgument =
-  "TS2345: Argument of type 'string | undefined' is not assignable to parameter of type 'string'.";
-const implicitAny = "TS7006: Parameter 'p' implicitly has an 'any' type.";
-const wrongValue = { at: null, did: ['store.put("a") -> 1'], message: '' };
-const thrown = { ...wrongValue, at: at(9), message: 'Cannot read properties of undefined.' };
+const differs = (at: string, expected: string, received: string | null) => ({
+  differences: [{ at, expected, received }],
+});
+const threw = (error: string) => ({ message: `Your code threw ${error}.` });
+const read = (field: string) =>
+  threw(`TypeError: Cannot read properties of undefined (reading '${field}')`);
 
-it('ignores harmless errors and still finds a serious one on the same line', () => {
-  const harmless = [possiblyUndefined, undefinedArgument, implicitAny].map((message) => ({
-    at: at(9),
-    message,
-  }));
-  expect(findLikelyTypeError(wrongValue, harmless)).toBeUndefined();
-  for (const test of [wrongValue, thrown])
-    expect(
-      findLikelyTypeError(test, [...harmless, { at: at(9), message: unknownProperty }])?.message,
-    ).toBe(unknownProperty);
+const harmless = [
+  'const total = {}; total[key] = 1;',
+  'const total = {}; total.pods = 1; return total.pods;',
+  'const best = { row: null }; best.row = row;',
+  "let kind = 'PUT'; row.kind = kind;",
+  'const all: Row[] = [row] as readonly Row[];',
+  'return row.spec.size;',
+  'const { size } = row.spec;',
+  'return (x) => x;',
+  'row.seen = true; return row.seen;',
+  'type Op = Row | { id: 1 }; return (op: Op) => op.pods;',
+  'function add(a, b) { return a + (b ?? 0); } return add(1);',
+  'return key.trim(1);',
+];
+const bugs = [
+  'return row.podCount;',
+  'return row.Pods;',
+  'return key.startsWith();',
+  'return Math.abs(Date.now);',
+];
+const withSymptom: [string, Partial<Failure>][] = [
+  ['return row.spec.size + 1;', read('size')],
+  ['return key.strip();', threw('TypeError: key.strip is not a function')],
+  ['return total;', threw('ReferenceError: total is not defined')],
+  ["row = { kind: 'PUT' };", differs('[0].pods', '1', null)],
+  ['row = { ...row, pods: row.spec?.size };', differs('pods', '0', 'undefined')],
+  ['row = { ...row, pods: key };', differs('pods', '1', '"1"')],
+  ['return { pods: row.spec?.size + 1 };', differs('pods', '1', 'NaN')],
+  ["return row.kind === 'Put';", { did: ['run({ kind: "PUT" })'] }],
+];
+
+const snippets = [...harmless, ...bugs, ...withSymptom.map(([code]) => code)];
+const getFile = (code: string) => `${snippets.indexOf(code)}.ts`;
+const wrap = (code: string) => `function helper(row: Row, key: string) {
+  ${code}
+}
+export const run = (row: Row) => helper(row, '');
+interface Row { pods: number; kind: 'PUT' | 'DELETE'; spec?: { size: number } }`;
+let checked: CheckedFiles | null;
+
+beforeAll(async () => {
+  const root = mkdtempSync(join(tmpdir(), 'course types '));
+  for (const code of snippets) writeFileSync(join(root, getFile(code)), wrap(code));
+  checked = await findTypeErrors(root, snippets.map(getFile));
+  rmSync(root, { recursive: true, force: true });
 });
 
-it('prefers the line that threw, then the function that was called', () => {
-  const errors = [
-    { at: at(1), message: unknownProperty, within: 'get' },
-    { at: at(5), message: unknownProperty, within: 'put' },
-    { at: at(9), message: unknownProperty, within: 'find' },
-  ];
-  expect(findLikelyTypeError(thrown, errors)).toBe(errors[2]);
-  expect(findLikelyTypeError(wrongValue, errors)).toBe(errors[1]);
+function isBlamed(code: string, failure: Partial<Failure>): boolean {
+  const file = getFile(code);
+  const errors = checked!.get(file)!;
+  expect(errors).not.toEqual([]);
+  const at = failure.message ? { file, line: 2, column: 1 } : null;
+  return !!findLikelyTypeError({ message: '', did: ['run(row)'], at, code, ...failure }, errors);
+}
+
+it.each(harmless)("doesn't blame the loose types in %s", (code) => {
+  for (const failure of [
+    differs('pods', '1', '2'),
+    differs('pods', '1', 'NaN'),
+    differs('kind', '"DELETE"', '"PUT"'),
+    read('name'),
+  ])
+    expect(isBlamed(code, failure)).toBe(false);
 });
 
-it('blames a possibly undefined value on the line that threw because of it', () => {
-  const errors = [
-    { at: at(1), message: unknownProperty },
-    { at: at(9), message: possiblyUndefined },
-  ];
-  expect(findLikelyTypeError(thrown, errors)).toBe(errors[1]);
+it.each(bugs)('blames %s only if the test could have run it', (code) => {
+  expect(isBlamed(code, {})).toBe(true);
+  expect(isBlamed(code, { did: ['other()'] })).toBe(false);
 });
 
-it('blames a possibly undefined value for NaN or an undefined field, unless another error is likelier', () => {
-  const nullable = { at: at(3), message: possiblyUndefined };
-  const serious = { at: at(5), message: unknownProperty };
-  for (const received of ['NaN', 'undefined']) {
-    const test = { ...wrongValue, differences: [{ at: 'lease', expected: '0', received }] };
-    expect(findLikelyTypeError(test, [nullable])).toBe(nullable);
-    expect(findLikelyTypeError(test, [nullable, serious])).toBe(serious);
-  }
-});
-
-it.each([7015, 7052, 7053])('reports the wrong index behind TS%i', (code) => {
-  const error = { at: at(1), message: `TS${code}: Element implicitly has an 'any' type because` };
-  expect(findLikelyTypeError(wrongValue, [error])).toBe(error);
+it.each(withSymptom)('blames %s only if the failure shows its effect', (code, failure) => {
+  expect(isBlamed(code, failure)).toBe(true);
+  expect(isBlamed(code, differs('pods', '1', '2'))).toBe(false);
 });

@@ -114,6 +114,10 @@ const recordSchema = v.object({
         message: v.string(),
         /** The name of the enclosing function or method. */
         within: v.exactOptional(v.string()),
+        /** The line of source, with its indentation and without its comment. */
+        code: v.exactOptional(v.string()),
+        /** The functions that can run this line. Only set if the error is a bug at run time too. */
+        affects: v.exactOptional(v.array(v.string())),
       }),
     ),
   ),

@@ -1,7 +1,6 @@
 // The browser's replacement for grader/type-check.ts, which uses a native binary.
 import { join } from 'node:path';
-import { addEnclosingFunctions, type TypeErrors } from '../../grader/browser.ts';
-import { escapeControlChars } from '../../text/index.ts';
+import { addSourceContext, type TypeErrors } from '../../grader/browser.ts';
 import { typeWorker } from '../types/type-worker.ts';
 
 /**
@@ -29,9 +28,9 @@ export async function findTypeErrors(
     if (!problems) return null;
     const errors = problems.map(({ line, column, code, message }) => ({
       at: { file, line, column },
-      message: escapeControlChars(`TS${code}: ${message.split('\n')[0]}`),
+      message: `TS${code}: ${message}`,
     }));
-    checked.set(file, addEnclosingFunctions(errors, path));
+    checked.set(file, addSourceContext(errors, path));
   }
   return checked;
 }
