@@ -1,36 +1,40 @@
 import { escapeControlChars } from '../../text/index.ts';
 import { findConflictMarker } from '../solution/find-conflict.ts';
-import type { ResultRecord, TestResult, Trap } from '../verdict/record.ts';
+import type { ResultRecord, Trap } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
+import { type Failure, getSymptoms } from '../verdict/symptoms.ts';
 import { callRules } from './call-rules.ts';
+import { callbackRules } from './callback-rules.ts';
 import { collectionRules } from './collection-rules.ts';
-import { findSyntaxFix, foreignSyntaxMessage } from './foreign-syntax.ts';
+import { divisionRules } from './division-rules.ts';
+import { evidenceKinds, threwAt } from './evidence.ts';
+import { findSyntaxFix, foreignSyntaxMessage, hidesClosingBracket } from './foreign-syntax.ts';
+import { loopRules } from './loop-rules.ts';
 import { missingValueRules } from './missing-value-rules.ts';
 import { nameRules } from './name-rules.ts';
 import { operatorRules } from './operator-rules.ts';
+import { measureDistance } from './reachability.ts';
 import type { Rule } from './rule.ts';
-import {
-  contains,
-  findAncestor,
-  listDescendants,
-  type Node,
-  parseSource,
-  type SourceFile,
-} from './syntax-tree.ts';
+import { statementRules } from './statement-rules.ts';
+import { type Node, parseSource, type SourceFile } from './syntax-tree.ts';
+import { truthinessRules } from './truthiness-rules.ts';
 
-const rules = [
+export const rules: readonly Rule[] = [
   ...nameRules,
+  ...loopRules,
   ...collectionRules,
+  ...callbackRules,
   ...callRules,
+  ...divisionRules,
   ...operatorRules,
+  ...statementRules,
   ...missingValueRules,
+  ...truthinessRules,
 ];
 
 /** Longer lines are generated rather than written, and would slow the patterns down. */
 const maxLineLength = 500;
 const maxQuotedLength = 120;
-
-type Failure = Pick<TestResult, 'message' | 'at'> & Partial<TestResult>;
 
 /** Returns the record with the likeliest trap, if any, added to its problem and to each failure. */
 export function addTraps(record: ResultRecord, source: string, stub: string): ResultRecord {
@@ -50,8 +54,12 @@ export function addTraps(record: ResultRecord, source: string, stub: string): Re
   };
 }
 
-function findSyntaxTrap(source: string, line: number): Trap | undefined {
-  const code = source.split('\n')[line - 1]?.slice(0, maxLineLength) ?? '';
+function findSyntaxTrap(source: string, errorLine: number): Trap | undefined {
+  const lines = source.split('\n', errorLine).map((each) => each.slice(0, maxLineLength));
+  // The compiler only misses a closing bracket when it reaches the next line of code.
+  const previous = lines.slice(0, -1).findLastIndex((each) => !/^\s*(\/\/|$)/.test(each));
+  const line = hidesClosingBracket(lines[previous] ?? '') ? previous + 1 : errorLine;
+  const code = lines[line - 1] ?? '';
   // A conflict marker may quote a commit's subject, which isn't code in any language.
   const fix = !findConflictMarker(code) && findSyntaxFix(code);
   return fix
@@ -65,23 +73,33 @@ export function createTrapFinder(
   stub: string,
 ): (failure: Failure) => Trap | undefined {
   const file = parseSource(source);
-  // Dozens of tests may fail, so rules that don't take the failure see each node only once.
-  const candidates = listCandidates(file, stub).filter(
-    ({ rule, node }) => rule.test.length > 1 || rule.test(node, ''),
-  );
+  const candidates = listCandidates(file, stub);
   return (failure) => {
-    const text = describeFailure(failure);
-    const found = candidates.filter(
-      ({ rule, node }) => rule.symptom?.test(text) !== false && rule.test(node, text),
-    );
-    if (found.length === 0) return undefined;
-    const [best] = rankCandidates(found, failure, file);
+    const best = findBestCandidate(candidates, failure);
     if (!best) return undefined;
-    const { rule, node, line, code } = best;
-    const fix = rule.test(node, text);
-    const values = { name: quote(node.text), fix: typeof fix === 'string' ? quote(fix) : '' };
+    const { rule, node, line, code, fix } = best;
+    const values = { name: quote(node.text), fix: quote(fix) };
     return { line, code: quote(code), message: rule.message, values };
   };
+}
+
+/** Picks the candidate with the strongest evidence, and among equals, the one nearest to the failure. */
+export function findBestCandidate(
+  candidates: readonly Candidate[],
+  failure: Failure,
+): Candidate | undefined {
+  const symptoms = getSymptoms(failure);
+  const supported = candidates.filter(({ rule, node }) => rule.evidence.holds(symptoms, node));
+  if (!supported[0]) return undefined;
+  const getDistance = measureDistance(supported[0].node.file, symptoms);
+  return supported
+    .map((candidate) => ({
+      candidate,
+      rank: evidenceKinds.indexOf(candidate.rule.evidence.kind),
+      distance: threwAt(symptoms, candidate.node) ? -1 : getDistance(candidate.node),
+    }))
+    .filter(({ distance }) => distance < Infinity)
+    .sort((a, b) => a.rank - b.rank || a.distance - b.distance)[0]?.candidate;
 }
 
 interface Candidate {
@@ -89,10 +107,11 @@ interface Candidate {
   readonly node: Node;
   readonly line: number;
   readonly code: string;
+  readonly fix: string;
 }
 
-/** Pairs the nodes on the learner's own lines with the rules that apply to them. */
-function listCandidates({ text, nodes }: SourceFile, stub: string): Candidate[] {
+/** Pairs the nodes on the learner's own lines with the rules that find them suspicious. */
+export function listCandidates({ text, nodes }: SourceFile, stub: string): Candidate[] {
   const lines = text.split('\n');
   const lineByOffset = lines.flatMap((line, index) =>
     Array<number>(line.length + 1).fill(index + 1),
@@ -111,67 +130,11 @@ function listCandidates({ text, nodes }: SourceFile, stub: string): Candidate[] 
     const line = lineByOffset[(anchor ?? node).from]!;
     const code = lines[line - 1]!.trim();
     if (provided.has(code) || misread.has(line) || code.length > maxLineLength) return [];
-    return rulesByName.get(node.name)!.map((rule) => ({ rule, node, line, code }));
+    return rulesByName.get(node.name)!.flatMap((rule) => {
+      const found = rule.test(node);
+      return found ? { rule, node, line, code, fix: typeof found === 'string' ? found : '' } : [];
+    });
   });
-}
-
-function describeFailure({
-  message,
-  code = '',
-  differences,
-  expected,
-  received,
-  did = [],
-}: Failure): string {
-  const sides = differences?.[0] ?? { expected, received };
-  return [
-    ` ${message}`,
-    code,
-    `expected: ${sides.expected ?? ''}`,
-    `received: ${sides.received ?? ''}`,
-    did.at(-1) ?? '',
-  ]
-    .map((part) => part.replaceAll('\n', ' '))
-    .join('\n');
-}
-
-/**
- * Orders traps by the line that threw, then by what the last call and the earlier ones can reach.
- * Drops those in functions that the test can't have run, but keeps those in methods, because the
- * call that damaged an object may no longer be listed.
- */
-function rankCandidates(
-  found: readonly Candidate[],
-  { at, did = [] }: Failure,
-  file: SourceFile,
-): Candidate[] {
-  const called = did.flatMap((call) => /^[^("'{]*?(\w+)\(/.exec(call)?.[1] ?? []);
-  const byLastCall = listReachable(file, called.slice(-1));
-  const byAnyCall = listReachable(file, called);
-  const score = ({ node, line, rule }: Candidate): number => {
-    const isIn = (declarations: Node[]) => declarations.some((each) => contains(each, node));
-    const weight = rule.symptom ? 1 : 4;
-    if (line === at?.line) return 3 * weight;
-    if (isIn(byLastCall)) return 2 * weight;
-    if (isIn(byAnyCall)) return weight;
-    return byLastCall.length === 0 || findAncestor(node, /^ClassBody$/) ? weight / 8 : 0;
-  };
-  return found.filter((each) => score(each) > 0).sort((a, b) => score(b) - score(a));
-}
-
-/** Lists the declarations with these names, and those that they mention, directly or not. */
-function listReachable({ definitions }: SourceFile, roots: readonly string[]): Node[] {
-  const names = new Set(roots);
-  const reached: Node[] = [];
-  for (const name of names)
-    for (const { parent } of definitions.get(name) ?? []) {
-      if (!parent || !/^(Script|ExportDeclaration|ClassBody)$/.test(parent.parent?.name ?? ''))
-        continue;
-      reached.push(parent);
-      for (const each of listDescendants(parent))
-        if (/(Variable|Property)Name$/.test(each.name)) names.add(each.text);
-    }
-  return reached;
 }
 
 function quote(code: string): string {

@@ -13,12 +13,13 @@ const patterns: readonly (readonly [RegExp, string])[] = [
     'for (const item of items) { ... }`, `for (const [i, item] of items.entries()) { ... }',
   ],
   [/^for (\w+ :=|\(int )/, 'for (let i = 0; i < n; i++) { ... }'],
-  [/^(const )?\w+, \w+ :?=/, 'const [a, b] = pair'],
+  [/^(const |let |var )?\w+(, ?\w+)+ ?:?=/, 'const [a, b] = pair`, `const { a, b } = result'],
   [/:=/, 'let name = value'],
   [/\belif\b/, 'else if (condition) { ... }'],
   [/ not in /, '!items.includes(item)'],
+  [/ is not (None|null|undefined)/, 'a != null'],
   [/ is not /, 'a !== b'],
-  [/ is (None|null|undefined)/, 'a === null'],
+  [/ is (None|null|undefined)/, 'a == null'],
   [/ and\b/, 'a && b'],
   [/ or\b/, 'a || b'],
   [/\bnot[ (]/, '!condition'],
@@ -51,6 +52,13 @@ const patterns: readonly (readonly [RegExp, string])[] = [
 export function findSyntaxFix(line: string): string | undefined {
   const code = line.replace(/(['"`]).*?\1/g, "''").trim();
   if (/\$\{[^{}?]*:\.\d+f\}/.test(line)) return 'x.toFixed(digits)';
-  if (/\([^)]*\w \/\/ .*\)/.test(code)) return 'Math.floor(a / b)';
+  if (hidesClosingBracket(code)) return 'Math.floor(a / b)';
   return patterns.find(([pattern]) => pattern.test(code.replace(/\s*\/\/.*/, '')))?.[1];
+}
+
+/** Detects `f(a // b)`, where the comment swallows the end of an expression. */
+export function hidesClosingBracket(line: string): boolean {
+  const [, code, comment] = /^(.*?[\w)\]!]) ?\/\/(.*)/.exec(line) ?? [];
+  const countOpen = (text = '') => text.split(/[([{]/).length - text.split(/[)\]}]/).length;
+  return countOpen(code) > 0 && countOpen(comment) < 0;
 }

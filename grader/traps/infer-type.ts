@@ -2,9 +2,11 @@
 // it's optional, and the terminal's compiler only prints diagnostics.
 import {
   findChild,
+  findInitializer,
   functionPattern,
   listDefinitions,
   listResults,
+  listUses,
   type Node,
   resolveVariable,
   splitAccess,
@@ -16,13 +18,13 @@ import {
 const kitFields: readonly (readonly [RegExp, string])[] = [
   [/^(kvs|sandboxes|status\.containers|nodeInfo\.pods)$/, 'object[]'],
   [
-    /^(containers|initContainers|containerStatuses|tolerations|taints|conditions|ownerReferences|matchExpressions|nodeSelectorTerms|ports|endpoints|volumes|items|events|pods|nodes)$/,
+    /^(containers|initContainers|containerStatuses|tolerations|taints|conditions|ownerReferences|matchExpressions|nodeSelectorTerms|ports|endpoints|volumes)$|(list|List|response|[iI]nfo|\))\.(items|events)$|[iI]nfo\.pods$/,
     'object[] | undefined',
   ],
   [/^(finalizers|verbs|apiGroups|accessModes)$/, 'string[] | undefined'],
   [/^(labels|annotations|matchLabels|nodeSelector)$/, 'Record<string, string> | undefined'],
   [
-    /^(deletionTimestamp|creationTimestamp|nodeName|resourceVersion|namespace|phase)$/,
+    /^(deletionTimestamp|creationTimestamp|nodeName|resourceVersion|phase)$|metadata[?!]?\.namespace$/,
     'string | undefined',
   ],
   [/^(replicas|priority)$/, 'number | undefined'],
@@ -63,6 +65,19 @@ export function isOption(node: Node | undefined): boolean {
   return declaration && declaration.name === 'PatternProperty'
     ? !findChild(declaration, 'Equals') && /\} = options;?$/.test(declaration.parent!.parent!.text)
     : /^options\??\.\w+$/.test(node?.text ?? '');
+}
+
+/** Detects a Map that's only ever used like a plain object, which works. */
+export function isUsedAsObject(node: Node): boolean {
+  const uses = listUses(node, node.file.nodes[0]);
+  const isIndexed = ({ parent }: Node) => splitAccess(parent).index !== undefined;
+  const isObjectUse = (use: Node) =>
+    isIndexed(use) ||
+    findChild(use.parent, 'in') ||
+    use.parent!.text.startsWith(`${use.text} = new `) ||
+    /^Object\.(keys|values|entries)$/.test(splitCall(use.parent?.parent).callee);
+  const isOwn = node.text.startsWith('this.') || findInitializer(node)?.text.endsWith('()');
+  return !!isOwn && uses.some(isIndexed) && uses.every(isObjectUse);
 }
 
 const cache = new WeakMap<Node, string>();
@@ -115,6 +130,9 @@ function computeType(node: Node): string {
     case 'ArrayExpression':
       if (is(second, 'map')) return '[][]';
       return `${first?.name === 'Spread' ? inferElementType(second) : stripNullish(inferType(first))}[]`;
+    // Whoever writes `(a, b)` means a tuple.
+    case 'SequenceExpression':
+      return '[]';
     case 'NewExpression':
       return second?.text ?? '';
     case 'ArrowFunction':
@@ -129,7 +147,9 @@ function computeType(node: Node): string {
       if (second?.name === 'CompareOp') return 'boolean';
       if (second?.text === 'as') return third?.text ?? '';
       if (/^(\?\?|\|\|)$/.test(second?.text ?? ''))
-        return third?.text === '[]' ? `${inferElementType(first)}[]` : inferType(third);
+        return third?.text === '[]'
+          ? stripNullish(inferType(first)).replace(/^(any)?$/, '[]')
+          : inferType(third);
       return /^[-*/%]$/.test(second?.text ?? '') ? 'number' : '';
     default:
       return '';
@@ -169,7 +189,8 @@ function getDeclaredType(definition: Node | undefined): string {
 
 function getMemberType(node: Node): string {
   const { object, index, property } = splitAccess(node);
-  if (index) return `${inferElementType(object)} | undefined`;
+  const isRecord = /^(Readonly<)?Record</.test(inferType(object));
+  if (index || isRecord) return `${inferElementType(object)} | undefined`;
   return property ? getFieldType(node.children[1]!) : '';
 }
 
@@ -182,6 +203,8 @@ function getFieldType(name: Node): string {
     .filter((each) => each.parent?.name !== 'PropertyDeclaration' || isOwn)
     .map((each) => getDeclaredType(each).replace(/^readonly /, ''));
   if (types.length > 0) return new Set(types).size === 1 ? types[0]! : '';
+  // An untyped field of the learner's own class has nothing to do with the kit.
+  if (isOwn) return '';
   const spellings = [name.text, name.parent?.text ?? ''];
   return kitFields.find(([pattern]) => spellings.some((text) => pattern.test(text)))?.[1] ?? '';
 }

@@ -134,3 +134,46 @@ export function isCondition(node: Node): boolean {
     return /^(filter|find\w*|some|every)$/.test(splitCall(parent.parent?.parent).property);
   return /^(If|While|Do)Statement$/.test(parent.name);
 }
+
+/** Returns the number of the line that contains an offset. */
+export function getLine({ text }: SourceFile, offset: number): number {
+  return text.slice(0, offset).split('\n').length;
+}
+
+export function getStatement(node: Node): Node {
+  return findAncestor(node, /Statement|Declaration/) ?? node;
+}
+
+/** Returns a variable's name, or the last name in `a.b.c`. */
+export function getName(node: Node): string {
+  return splitAccess(unwrap(node)).property || node.text;
+}
+
+const usesByScope = new WeakMap<Node, Map<string, Node[]>>();
+
+/** Lists the occurrences of an expression, by default in its function. `a?.b` and `a!.b` count as `a.b`. */
+export function listUses(
+  node: Node,
+  scope: Node | undefined = findAncestor(node, /^(Function|Method)Declaration$|^Script$/),
+): Node[] {
+  const normalize = ({ text }: Node) => text.replace(/[?!]\./g, '.');
+  if (!scope) return [];
+  if (!usesByScope.has(scope)) {
+    const uses = new Map<string, Node[]>();
+    for (const each of listDescendants(scope))
+      if (/^(VariableName|(Member|Call)Expression)$/.test(each.name))
+        uses.set(normalize(each), [...(uses.get(normalize(each)) ?? []), each]);
+    usesByScope.set(scope, uses);
+  }
+  return usesByScope.get(scope)!.get(normalize(node)) ?? [];
+}
+
+/** Finds the expression that a variable is declared with. */
+export function findInitializer(node: Node | undefined): Node | undefined {
+  const definition = node?.name === 'VariableName' ? resolveVariable(node) : undefined;
+  if (definition?.parent?.name !== 'VariableDeclaration') return undefined;
+  const [next, value] = definition.parent.children.filter(
+    ({ name, from }) => from > definition.from && name !== 'TypeAnnotation',
+  );
+  return next?.name === 'Equals' ? unwrap(value) : undefined;
+}
