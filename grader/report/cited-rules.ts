@@ -21,6 +21,11 @@ export function listCitedRules({ name, message }: TestResult): number[] {
   );
 }
 
+/** Returns whether the suite has named the rules that this very case breaks. */
+export function citesRulesInNote({ message }: TestResult): boolean {
+  return leading.test(message);
+}
+
 export function stripRulesFromName(name: string): string {
   return name.replace(inName, '');
 }

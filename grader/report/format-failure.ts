@@ -60,8 +60,8 @@ const foldedDetails: readonly Detail[] = [
   { rules: 1, differences: 1, rowsEach: 2, hasBlankLines: false },
 ];
 
-/** The rows that the calls get at the expense of further differences, and of anything else. */
-const [preferredCallRows, minCallRows] = [8, 4];
+/** The rows that the calls get at the expense of further rules, and of anything else. */
+const [preferredCallRows, minCallRows] = [7, 4];
 
 /** What `grade` leaves for a failure in a terminal with 24 rows. */
 const defaultRows = 19;
@@ -101,7 +101,7 @@ export function formatFailure(test: TestResult, options: FailureOptions = {}): s
     rows - countRows(format(detail, allCalls, plainPaint)) + allCalls.length;
   const fits = (detail: Detail): boolean =>
     getRoom(detail) >=
-    Math.min(allCalls.length, detail.differences > 1 ? preferredCallRows : minCallRows);
+    Math.min(allCalls.length, detail.rules > 1 ? preferredCallRows : minCallRows);
   const detail = foldedDetails.find(fits) ?? foldedDetails.at(-1)!;
   const isOutputCut = printed.length > Math.min(maxOutputLines, detail.rowsEach);
   return joinBlocks(fullDetail, [

@@ -1,7 +1,7 @@
 import type { TestResult } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 import type { Rule } from './brief-rules.ts';
-import { listCitedRules } from './cited-rules.ts';
+import { citesRulesInNote, listCitedRules } from './cited-rules.ts';
 
 const maxQuotedRules = 3;
 
@@ -20,11 +20,16 @@ export function rankRules(
   const getFailureRate = measureFailureRates(tests.filter(({ id }) => id !== test.id));
   const isPlausible = (rule: Rule): boolean =>
     mentioned.length <= maxQuotedRules || mentionsField(rule) || getFailureRate(rule) > unknownRate;
+  const score = (rule: Rule): number =>
+    getFailureRate(rule) + (rule === mentioned[0] && citesRulesInNote(test) ? headStart : 0);
   return mentioned
     .filter(isPlausible)
-    .sort((a, b) => getFailureRate(b) - getFailureRate(a) || +mentionsField(b) - +mentionsField(a))
+    .sort((a, b) => score(b) - score(a) || +mentionsField(b) - +mentionsField(a))
     .slice(0, maxQuotedRules);
 }
+
+/** A note cites the likeliest rule first, so only a clearly higher failure rate overrules it. */
+const headStart = 0.4;
 
 /** The failure rate of a rule that no other test cites. */
 const unknownRate = 0.25;

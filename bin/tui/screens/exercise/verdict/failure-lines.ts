@@ -24,6 +24,7 @@ import { createValueRenderer, fullValueRows, minValueRows } from './value-rows.t
 import type { VerdictOptions } from './verdict-options.ts';
 
 const margin = '    ';
+const preferredCallRows = 7;
 
 /** The maximum number of rows for each section of a failure. */
 interface RowBudget {
@@ -63,12 +64,13 @@ export function failureLines(
   visibleRows: number,
 ): Line[] {
   const width = options.width - margin.length - labelWidth;
-  const { all, needed } = countFailedRows(test.did, width);
+  const needed = countFailedRows(test.did, width);
   const values = createValueRenderer(test, width);
   const fits = (...rows: Line[][]) => rows.flat().length + needed <= visibleRows;
-  const chooseLayout = (maxDifferences: number) => {
+  const chooseLayout = (maxEach: number) => {
+    const shown = { ...parts, mostRelevant: parts.mostRelevant.slice(0, maxEach) };
     const layouts = rowBudgets.map((budget) =>
-      layOutSummary(test, parts, values(budget.values, maxDifferences), options, budget),
+      layOutSummary(test, shown, values(budget.values, maxEach), options, budget),
     );
     return (
       layouts.slice(0, -1).find(({ summary, note }) => fits(summary, note)) ??
@@ -77,9 +79,9 @@ export function failureLines(
     );
   };
   const fullLayout = chooseLayout(Infinity);
-  // If the failing call would be cut off, show only one difference, because the call's arguments
-  // are more useful.
-  const cutsOffCall = all > needed && fullLayout.summary.length + all > visibleRows;
+  // The calls are more useful than a second rule or difference.
+  const cutsOffCall =
+    fullLayout.summary.length + callRows(test, width, preferredCallRows).length > visibleRows;
   const { summary, note, fullLog } = cutsOffCall ? chooseLayout(1) : fullLayout;
   const optionalSections = [
     note,

@@ -7,10 +7,8 @@ import type { FoldState } from './fold-page.ts';
 import { isSelected, typeErrorsId } from './fold-page.ts';
 import { truncateRows } from './label-lines.ts';
 
-/**
- * Rows reserved at the bottom of the verdict, so that nothing moves when type errors arrive later.
- */
-export const typeErrorNoteRows = 2;
+/** The note covers the verdict's last rows, so that nothing moves when it arrives later. */
+const typeErrorNoteRows = 2;
 
 /**
  * Renders the type error that most likely caused the selected failure, or else the first failure.

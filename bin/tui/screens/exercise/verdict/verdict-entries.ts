@@ -40,7 +40,6 @@ import {
 import { groupEntries } from './group-entries.ts';
 import { offersScene } from './group-summaries.ts';
 import { wrapRecordText } from './label-lines.ts';
-import { typeErrorNoteRows } from './type-error-note.ts';
 import type { VerdictOptions } from './verdict-options.ts';
 
 /**
@@ -65,7 +64,7 @@ export function verdictEntries(
   ];
   return [
     ...above,
-    ...groupEntries(record, folds, options, height - typeErrorNoteRows - countRows(above)),
+    ...groupEntries(record, folds, options, height - countRows(above)),
     ...withBlankAbove([
       ...outputEntries(record, folds, options),
       ...typeErrorEntries(record, folds, options),
