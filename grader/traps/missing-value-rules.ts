@@ -8,7 +8,6 @@ import {
   findInitializer,
   functionPattern,
   getName,
-  getStatement,
   isCondition,
   listDescendants,
   listUses,

@@ -147,6 +147,8 @@ function showsEmptyResult(
 function showsEmptyInput({ calls, called, expected, received }: Symptoms, node: Node): boolean {
   const showsEmpty = (text: string) =>
     ['[]', '{}'].some((empty) => text.includes(`${getName(node)}: ${empty}`));
+  // The empty collection on the screen may be the one that this guard returned.
+  if (showsEmpty(getStatement(node).text)) return false;
   if (showsEmpty(`${calls} ${received}`) && !expected.includes(`${getName(node)}: `)) return true;
   const parameters = resolveVariable(node)?.parent;
   const name = findChild(parameters?.parent, 'VariableDefinition')?.text;

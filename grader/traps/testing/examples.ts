@@ -200,6 +200,7 @@ export const correctExamples: readonly string[] = [
   'for (const each of map) { const [k, v] = each; use(k, v) }',
   'const seen = new Map()\nseen[key] = true\nreturn key in seen',
   'return map.get(1) == null',
+  'const tolerations = use()\nif (!tolerations) return { tolerations: [] }',
   'return options.limit !== null && options.limit > 0',
   'const x = map.get(1)\nif (x === null || key || x === undefined) return',
   'const n = xs.length // 2',
