@@ -8,7 +8,6 @@ import {
   createNode,
   maxTimeoutTicks,
   type NodeState,
-  readState,
   repeatTick,
   stateFields,
   toBatchSteps,
@@ -53,15 +52,11 @@ export function checkScripts(
     try {
       check(result, i);
     } catch (failure) {
-      check(runScript(nodeScripts[i]!), i);
+      const { options, calls } = nodeScripts[i]!;
+      check({ ...result, sent: applyCalls(createNode(options), ...calls) }, i);
       throw failure;
     }
   }
-}
-
-function runScript({ options, calls }: NodeScript): ScriptResult {
-  const node = createNode(options);
-  return { sent: applyCalls(node, ...calls), state: readState(node) };
 }
 
 /** Converts a script to batch steps. `first` is the index of its first step within the batch. */

@@ -73,6 +73,9 @@ export function expectMessages(actual: Message[], expected: Message[], note: str
   // A missing or extra message is easier to see without the contents.
   if (Array.isArray(sent) && sent.length !== wanted.length && sent.every((each) => each?.type))
     expect(sent.map(summarize), message).toEqual(wanted.map(summarize));
+  if (Array.isArray(sent) && sent.length === wanted.length)
+    for (const [i, each] of wanted.entries())
+      expect(sent[i], `${note} Compared: the ${summarize(each)}`).toEqual(each);
   expect(sent, message).toEqual(wanted);
 }
 

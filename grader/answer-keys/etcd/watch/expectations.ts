@@ -24,9 +24,12 @@ export function expectEvents(
   const events = allEvents(responses);
   const cancellations = responses.filter(({ canceled }) => canceled);
   expect(cancellations, `${note} Compared: the responses that cancel the watcher`).toEqual([]);
+  const actual = events.map(format);
+  const isReordered =
+    `${actual}` !== `${lines}` && `${actual.toSorted()}` === `${lines.toSorted()}`;
   expect(
-    events.map(format),
-    `${note} Compared: the events from drain, with their revisions`,
+    actual,
+    `${isReordered ? 'Rule 3.' : note} Compared: the events from drain, with their revisions`,
   ).toEqual(lines);
 }
 

@@ -1,5 +1,5 @@
 // @seed 654878553
-import { describe, expect, it } from 'vitest';
+import { type Assertion, describe, expect, it } from 'vitest';
 import { chooseNode, type NodeLoad } from '#exercise/start/warm-up';
 import { attachCalls, callAll, copyBack } from '#suite';
 
@@ -12,6 +12,10 @@ const notReady = (name: string, pods: number): NodeLoad => ({ name, pods, ready:
 function choose(...nodes: NodeLoad[]): string | null {
   showCall(nodes);
   return chooseNode(nodes);
+}
+
+function expectChoice(chosen: unknown, note: string): Assertion {
+  return expect(chosen, `${note}. Compared: the result of chooseNode`);
 }
 
 function showCall(nodes: readonly NodeLoad[]): void {
@@ -32,24 +36,26 @@ function permutations(numbers: readonly number[]): number[][] {
 describe('Pods go to the node with the fewest Pods', () => {
   it('picks the node with the fewest Pods (rule 1)', () => {
     const first = choose(ready('node-1', 6), ready('node-2', 1), ready('node-3', 4));
-    expect(first, 'node-2 has the fewest Pods').toBe('node-2');
+    expectChoice(first, 'node-2 has the fewest Pods').toBe('node-2');
     const second = choose(ready('node-1', 10), ready('node-2', 9));
-    expect(second, 'node-2 has the fewest Pods').toBe('node-2');
+    expectChoice(second, 'node-2 has the fewest Pods').toBe('node-2');
     const third = choose(ready('node-1', 2), ready('node-2', 3));
-    expect(third, 'node-1 has the fewest Pods').toBe('node-1');
+    expectChoice(third, 'node-1 has the fewest Pods').toBe('node-1');
   });
 
   it('picks one of the tied nodes when there is a tie (rule 1)', () => {
     const chosen = choose(ready('node-1', 5), ready('node-2', 2), ready('node-3', 2));
     const expected = chosen === 'node-3' ? 'node-3' : 'node-2';
-    expect(chosen, 'node-2 and node-3 tie for the fewest Pods, so either will do').toBe(expected);
+    expectChoice(chosen, 'node-2 and node-3 tie for the fewest Pods, so either will do').toBe(
+      expected,
+    );
   });
 
   it('handles empty nodes and very large Pod counts (rule 1)', () => {
     const empty = choose(ready('node-1', 0), ready('node-2', 3));
-    expect(empty, 'node-1 has no Pods, so it has the fewest').toBe('node-1');
+    expectChoice(empty, 'node-1 has no Pods, so it has the fewest').toBe('node-1');
     const full = choose(ready('node-1', 1200), ready('node-2', 1100));
-    expect(full, 'node-2 has the fewest Pods').toBe('node-2');
+    expectChoice(full, 'node-2 has the fewest Pods').toBe('node-2');
   });
 
   it('finds the best node wherever it is in the array (rule 1)', () => {
@@ -60,9 +66,7 @@ describe('Pods go to the node with the fewest Pods', () => {
     for (const [i, nodes] of lists.entries()) {
       showCall(nodes);
       const best = nodes.find(({ pods }) => pods === 0)!.name;
-      expect(results[i], `${best} has the fewest Pods. Compared: the result of chooseNode`).toBe(
-        best,
-      );
+      expectChoice(results[i], `${best} has the fewest Pods`).toBe(best);
     }
   });
 });
@@ -70,26 +74,27 @@ describe('Pods go to the node with the fewest Pods', () => {
 describe('A node that is not ready gets no Pods', () => {
   it('skips nodes that are not ready (rule 2)', () => {
     const second = choose(notReady('node-1', 0), ready('node-2', 3));
-    expect(second, "node-1 isn't ready, so node-2 gets the Pod").toBe('node-2');
+    expectChoice(second, "node-1 isn't ready, so node-2 gets the Pod").toBe('node-2');
     const first = choose(ready('node-1', 3), notReady('node-2', 0));
-    expect(first, "node-2 isn't ready, so node-1 gets the Pod").toBe('node-1');
+    expectChoice(first, "node-2 isn't ready, so node-1 gets the Pod").toBe('node-1');
     const fewest = choose(ready('node-1', 5), ready('node-2', 4), notReady('node-3', 0));
-    expect(fewest, 'Rules 1 and 2: node-1 and node-2 are ready, and node-2 has fewer Pods').toBe(
-      'node-2',
-    );
+    expectChoice(
+      fewest,
+      'Rules 1 and 2: node-1 and node-2 are ready, and node-2 has fewer Pods',
+    ).toBe('node-2');
   });
 
   it('picks the ready node when it ties with one that is not ready (rules 1 and 2)', () => {
     const chosen = choose(notReady('node-1', 2), ready('node-2', 2));
-    expect(chosen, 'Rule 2: Both have 2 Pods, but only node-2 is ready').toBe('node-2');
+    expectChoice(chosen, 'Rule 2: Both have 2 Pods, but only node-2 is ready').toBe('node-2');
   });
 });
 
 describe('If no node is ready, the Pod waits', () => {
   it('returns null if no node is ready (rule 3)', () => {
     const chosen = choose(notReady('node-1', 0), notReady('node-2', 3));
-    expect(chosen, 'No node is ready, so return null').toBeNull();
-    expect(choose(), 'There are no nodes at all, so return null').toBeNull();
+    expectChoice(chosen, 'No node is ready, so return null').toBeNull();
+    expectChoice(choose(), 'There are no nodes at all, so return null').toBeNull();
   });
 
   it('does not modify the array of nodes (rule 4)', () => {

@@ -70,7 +70,7 @@ export function testHeadlessServices(): void {
     const { query } = createDnsServer({ services: [db], endpointSlices });
     expectAnswer(
       query(name),
-      'Rule 7: The ready condition is true for 10.244.1.5 and 10.244.1.7, and no other condition matters',
+      'Rule 7: The ready condition is false for 10.244.1.4 and 10.244.1.6, and true for 10.244.1.5 and the terminating 10.244.1.7',
     ).toBe('NOERROR, A 10.244.1.5, A 10.244.1.7');
   });
 
@@ -106,10 +106,11 @@ export function testHeadlessServices(): void {
   it('resolves an endpoint by its hostname', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4 db-1, 10.244.1.5 db-10, 10.244.1.6 db-0')];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expectAnswer(
-      query(`db-1.${name}`),
-      'Rules 9 and 8: One endpoint has exactly the label db-1',
-    ).toBe('NOERROR, A 10.244.1.4');
+    const answer = query(`db-1.${name}`);
+    const rules = answer === 'NXDOMAIN' ? 'Rules 8 and 9' : 'Rule 9';
+    expectAnswer(answer, `${rules}: Only 10.244.1.4 has exactly the hostname db-1`).toBe(
+      'NOERROR, A 10.244.1.4',
+    );
     expectAnswer(query(`db-0.${name}`), 'Rules 9 and 8: One endpoint has the label db-0').toBe(
       'NOERROR, A 10.244.1.6',
     );

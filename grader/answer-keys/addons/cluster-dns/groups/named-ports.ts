@@ -1,4 +1,4 @@
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createDnsServer, expectAnswer } from '../harness.ts';
 import { service, servicePorts, slice } from '../objects.ts';
 
@@ -61,10 +61,10 @@ export function testNamedPorts(): void {
     ];
     const { query } = createDnsServer({ services, endpointSlices });
     const expected = `NOERROR, SRV port 8080 target 10-244-1-5.${db}, SRV port 8080 target db-0.${db}, SRV port 9090 target db-2.${db}`;
-    expectAnswer(
-      query(`_http._tcp.${db}`, 'SRV'),
-      'Rule 11: Three ready endpoints are in slices with the port http',
-    ).toBe(expected);
+    expect(
+      query(`_http._tcp.${db}`, 'SRV').split(', '),
+      'Rule 11: The port http is 8080 for db-0 and 10.244.1.5, and 9090 for db-2. The slice of db-3 has no ports, and db-9 is not ready. Compared: the status, then the records (sorted)',
+    ).toEqual(expected.split(', '));
     const admin = `NOERROR, SRV port 9091 target db-2.${db}`;
     expectAnswer(
       query(`_admin._tcp.${db}`, 'SRV'),

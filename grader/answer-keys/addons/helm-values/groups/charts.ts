@@ -40,10 +40,13 @@ export function testChartValues(): void {
   it("gives a subchart its own values and its parent's overrides", () => {
     const db = chart('db', { size: 1, user: 'admin', port: 5432 });
     const shop = chart('shop', { color: 'red', db: { size: 5, user: 'shop' } }, db);
-    expect(
-      chartValues(shop, { db: { user: 'me' } }),
-      'Rules 9 and 10: In the subchart db, port comes from its defaults, size from shop, and user from the caller. The parent has no global',
-    ).toEqual({
+    const result = chartValues(shop, { db: { user: 'me' } });
+    const { size, user, port } = (result?.db ?? {}) as JsonObject;
+    const note =
+      size === 5 && user === 'me' && port === 5432
+        ? 'Rule 10: The chart shop has the subchart db, and nobody sets global'
+        : 'Rule 9: The subchart db defaults to size 1 and port 5432. Its parent sets db.size to 5, and the caller sets db.user to "me"';
+    expect(result, note).toEqual({
       color: 'red',
       db: { size: 5, user: 'me', port: 5432, global: {} },
     });
@@ -54,7 +57,7 @@ export function testChartValues(): void {
     const result = chartValues(shop, {});
     expect(
       new Map(Object.entries(result)),
-      'Rule 9. Compared: the fields of the result, as a Map',
+      'Rule 9: Nobody sets values for the subcharts db and constructor. Compared: the fields of the result, as a Map',
     ).toEqual(
       new Map([
         ['db', { size: 1, global: {} }],
@@ -118,7 +121,7 @@ export function testChartValues(): void {
     const global = { zone: 'b', team: 't' };
     expect(
       chartValues(shop, { global: { zone: 'b' } }),
-      'Rule 10: The chart shop sets global.zone and global.team, and the user overrides the zone',
+      'Rule 10: The chart shop sets global.zone and global.team, and the user sets the zone to "b". It contains db, which contains disk',
     ).toEqual({
       global,
       db: { global, disk: { kind: 'ssd', global } },
@@ -134,7 +137,7 @@ export function testChartValues(): void {
     );
     expect(
       chartValues(shop, {}),
-      `Rule 10: The zone is "shop" in the parent's global, "x" in its db.global, and "db" in the subchart`,
+      `Rule 10: The parent's global is { zone: "shop" }, its db.global is { zone: "x", y: 2 }, and the subchart's is { zone: "db", port: 1 }`,
     ).toEqual({
       global: { zone: 'shop' },
       db: { global: { zone: 'shop', port: 1, y: 2 } },

@@ -126,7 +126,10 @@ export function testSettings(): void {
 
   it('treats null, 0, false and empty strings like any other value', () => {
     expect(putValue({ a: 1 }, ['a'], null), 'Rule 3').toEqual({ a: null });
-    expect(putValue([0, false, ''], [3], 0), 'Rules 3 and 4').toEqual([0, false, '', 0]);
+    expect(
+      putValue([0, false, ''], [3], 0),
+      'Rule 4: The array has three entries, so there is no gap before index 3',
+    ).toEqual([0, false, '', 0]);
   });
 
   it('replaces a value when the path needs a table or an array there', () => {

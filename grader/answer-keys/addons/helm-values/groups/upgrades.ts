@@ -194,11 +194,11 @@ export function testUpgrades(): void {
     const { created, deleted } = planUpgrade(named('old'), named('new'));
     expect(
       created.map(({ kind }) => kind),
-      'Rule 13. Compared: the kinds in created',
+      'Rule 13: All six objects in wanted are new, and should keep their order. Compared: the kinds in created',
     ).toEqual(kinds);
     expect(
       deleted.map(({ kind }) => kind),
-      'Rules 13 and 14: No object has an annotation. Compared: the kinds in deleted',
+      'Rules 13 and 14: None of the six installed objects is wanted or has an annotation. Compared: the kinds in deleted',
     ).toEqual(kinds);
   });
 

@@ -16,18 +16,6 @@ export function testHosts(): void {
     ).toBe(false);
   });
 
-  it("ignores the case of the request's host (rule 1)", () => {
-    expect(fitsHost('shop.example', 'Shop.EXAMPLE')).toBe(true);
-    expect(fitsHost('*.shop.example', 'WWW.Shop.Example')).toBe(true);
-  });
-
-  it("ignores the request's port (rule 1)", () => {
-    expect(fitsHost('shop.example', 'shop.example:80')).toBe(true);
-    expect(fitsHost('shop.example', 'shop.example:18080')).toBe(true);
-    expect(fitsHost('*.shop.example', 'www.shop.example:8080')).toBe(true);
-    expect(fitsHost('shop.example', 'blog.example:80')).toBe(false);
-  });
-
   it('matches a wildcard with exactly one label (rule 2)', () => {
     expect(fitsHost('*.shop.example', 'www.shop.example')).toBe(true);
     expect(
@@ -56,6 +44,24 @@ export function testHosts(): void {
     ).toBe(false);
     expect(fitsHost('*.shop.example', 'www.blog.example')).toBe(false);
     expect(fitsHost('*.example', 'shop.example')).toBe(true);
+  });
+
+  it("ignores the case of the request's host (rule 1)", () => {
+    expect(fitsHost('shop.example', 'Shop.EXAMPLE')).toBe(true);
+    expect(
+      fitsHost('*.shop.example', 'WWW.Shop.Example'),
+      'The wildcard matches the label www',
+    ).toBe(true);
+  });
+
+  it("ignores the request's port (rule 1)", () => {
+    expect(fitsHost('shop.example', 'shop.example:80')).toBe(true);
+    expect(fitsHost('shop.example', 'shop.example:18080')).toBe(true);
+    expect(
+      fitsHost('*.shop.example', 'www.shop.example:8080'),
+      'The wildcard matches the label www',
+    ).toBe(true);
+    expect(fitsHost('shop.example', 'blog.example:80')).toBe(false);
   });
 
   it('matches every request with an empty host (rule 3)', () => {

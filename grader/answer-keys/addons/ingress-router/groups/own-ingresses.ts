@@ -11,7 +11,7 @@ export function testOwnIngresses(): void {
     ).toBe(true);
     expect(
       isOwn(ingress('shop', [], { className: 'office' }), classes),
-      'The class names another router',
+      'The class office names another router',
     ).toBe(false);
   });
 

@@ -68,7 +68,7 @@ export function testRouting(): void {
     ];
     expect(
       routeTo({ ingresses }, 'shop.example/')?.ingress,
-      'Compared: the ingress that route returned',
+      'The Ingress first has only a default backend, and second has a matching rule. Compared: the ingress that route returned',
     ).toBe('default/second');
   });
 
@@ -82,7 +82,7 @@ export function testRouting(): void {
     for (const order of [ingresses, ingresses.toReversed()])
       expect(
         routeTo({ ingresses: order }, 'blog.example/')?.ingress,
-        'No rule matches. The class office belongs to another router, and plain has no default backend. Compared: the ingress that route returned',
+        'No rule matches. From oldest to newest, the Ingresses are foreign (not yours), plain (no default backend), old and young. Compared: the ingress that route returned',
       ).toBe('default/old');
   });
 
@@ -121,7 +121,7 @@ export function testRouting(): void {
     ];
     expect(
       routeTo({ ingresses }, 'shop.example/')?.ingress,
-      'Compared: the ingress that route returned',
+      'The older Ingress, bucket, has a defaultBackend without a service. Compared: the ingress that route returned',
     ).toBe('default/old');
     expectTarget(routeTo({ ingresses: ingresses.slice(0, 1) }, 'shop.example/'), undefined);
   });

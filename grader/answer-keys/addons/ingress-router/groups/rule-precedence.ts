@@ -219,7 +219,7 @@ function describeChoice(chosen: Rule | undefined, url: string): string {
     return "Rule 7: Your winner's host doesn't match the request.";
   if (!reference.fitsPath(chosen.pathType, chosen.path, path))
     return "Rule 7: Your winner's path doesn't match the request.";
-  return 'Both of these rules match the request.';
+  return 'The expected winner and yours both match the request.';
 }
 
 /** Calls the learner's `findRule` and attaches a summary of the arguments to any failure. */

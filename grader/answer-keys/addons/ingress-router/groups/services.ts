@@ -22,7 +22,7 @@ export function testServices(): void {
     ).toBe(8080);
     expect(
       routeTo({ ingresses }, 'shop.example/name')?.port,
-      'The rule asks for the port named admin. Compared: the port that route returned',
+      'The rule asks for the port named admin, which is 8080 in the Service web. Compared: the port that route returned',
     ).toBe(8080);
     expect(
       routeTo({ ingresses }, 'shop.example/first')?.port,
@@ -35,7 +35,7 @@ export function testServices(): void {
         service: 'default/web',
         port: 8080,
       },
-      'The default backend asks for the port named admin',
+      'The default backend asks for the port named admin, which is 8080 in the Service web',
     );
   });
 
@@ -207,7 +207,7 @@ export function testServices(): void {
     ];
     expect(
       routeTo({ ingresses, services }, 'shop.example/')?.port,
-      'Compared: the port that route returned',
+      'Rules 14 and 13: The rule asks for the port http of dev/web, which is 80. Ports 81 to 85 belong to dev2/web, dev/web2, dev/we, http2 and htt. Compared: the port that route returned',
     ).toBe(80);
   });
 

@@ -125,7 +125,10 @@ export function testKeepAlive(): void {
   it('renews with the granted TTL, not the requested one (rule 12)', () => {
     const { lessor } = createLeader();
     lessor.grant(7, 1, 0);
-    expect(lessor.keepAlive(7, 1500), 'Lease 7 was granted the minimum of 2 seconds').toEqual({
+    expect(
+      lessor.keepAlive(7, 1500),
+      'Lease 7 asked for 1 second and was granted the minimum of 2 seconds',
+    ).toEqual({
       id: 7,
       ttl: 2,
     });
@@ -184,7 +187,10 @@ export function testKeepAlive(): void {
     const { lessor } = createLeader();
     grantAll(lessor, [1, 10], [2, 10], [3, 10]);
     lessor.keepAlive(1, 2000);
-    expect(lessor.expired(10_000), 'Only lease 1 was kept alive').toEqual([2, 3]);
+    expect(
+      lessor.expired(10_000),
+      'Leases 1, 2 and 3 were due to expire at 10000, and only lease 1 was kept alive',
+    ).toEqual([2, 3]);
   });
 
   it("doesn't expire a 30-day lease after one day (rule 10)", () => {

@@ -18,10 +18,9 @@ export function testGrant(): void {
   it('returns the remaining seconds, rounded down, and the granted TTL (rule 4)', () => {
     const { lessor } = createLeader();
     lessor.grant(7, 10, 500);
-    expect(
-      lessor.timeToLive(7, 500),
-      'Rules 4 and 1: Lease 7 expires at 500 + 10 * 1000 = 10500',
-    ).toEqual({
+    const response = lessor.timeToLive(7, 500);
+    const rules = response?.ttl < 10 ? 'Rules 1 and 4' : 'Rules 4 and 1';
+    expect(response, `${rules}: Lease 7 expires at 500 + 10 * 1000 = 10500`).toEqual({
       id: 7,
       ttl: 10,
       grantedTtl: 10,
@@ -74,11 +73,9 @@ export function testGrant(): void {
     expect(lessor.grant(1, 1, 0), "This lessor's #minTtl is 2").toEqual({ id: 1, ttl: 2 });
     expect(lessor.grant(2, 2, 0), "This lessor's #minTtl is 2").toEqual({ id: 2, ttl: 2 });
     expect(lessor.grant(3, 0, 0), "This lessor's #minTtl is 2").toEqual({ id: 3, ttl: 2 });
-    const response = lessor.timeToLive(1, 0);
-    const rules = response?.grantedTtl === 2 ? 'Rules 1, 4 and 2' : 'Rules 2 and 4';
     expect(
-      response,
-      `${rules}: Lease 1 was granted 2 seconds, so it expires at 2000`,
+      lessor.timeToLive(1, 0),
+      'At time 0, lease 1 asked for 1 second and was granted 2, so it expires at 2000',
     ).toMatchObject({ ttl: 2, grantedTtl: 2 });
   });
 

@@ -25,7 +25,7 @@ export function testPromote(): void {
     });
     expect(
       lessor.expired(20_000),
-      'Lease 8 expires at 15500, and lease 7 at 10000 + 10 * 1000 = 20000',
+      'Lease 8 expires at 15500. The keepAlive moves lease 7 from 20500 to 10000 + 10 * 1000 = 20000',
     ).toEqual([8, 7]);
   });
 

@@ -8,7 +8,8 @@ import { batch, copyBack } from '#suite';
 import { expectEtcdError, expectKeysOnLease } from '../expectations.ts';
 import { createLeasedStore } from './harness.ts';
 
-const unchangedRevision = "A rejected put changes nothing. Compared: the store's revision";
+const unchangedRevision =
+  "The last put was rejected, so it must not reach the store. Compared: the store's revision";
 
 export function testPut(): void {
   it('attaches a key to the lease that its put specifies (rule 14)', () => {
@@ -196,7 +197,12 @@ export function testDelete(): void {
       revision: 5,
       deleted: 2,
     });
-    expectKeysOnLease(lessor, 7, ['c'], '"a" and "b" were deleted.');
+    expectKeysOnLease(
+      lessor,
+      7,
+      ['c'],
+      '"a", "b" and "c" were on lease 7, and then "a" and "b" were deleted.',
+    );
     store.put('a', 'a new key');
     lessor.revoke(7);
     expect(

@@ -51,7 +51,12 @@ export function testRevoke(): void {
       'a/',
       'b',
     ]);
-    expectKeysOnLease(server.lessor, 8, ['b'], 'Rule 9: Only lease 7 was revoked.');
+    expectKeysOnLease(
+      server.lessor,
+      8,
+      ['b'],
+      'Rules 4 and 9: "b" is on lease 8, and only lease 7 was revoked.',
+    );
   });
 
   it('deletes all the keys, however many or long they are (rule 7)', () => {
@@ -125,9 +130,11 @@ export function testRevoke(): void {
     lessor.revoke(7);
     lessor.revoke(8);
     expectEtcdError(() => lessor.revoke(8), 'LeaseNotFound', 'Rule 9: A second revoke(8)');
+    const count = store.count();
+    const rule = count.opened > 2 ? 9 : count.ended < 2 ? 8 : 7;
     expect(
-      store.count(),
-      'Rules 8, 7 and 9: Lease 7 had no keys, lease 8 had one, and the third revoke was rejected. Compared: the number of writes opened and ended',
+      count,
+      `Rule ${rule}: Lease 7 had no keys, lease 8 had one, and the third revoke was rejected. Compared: the number of writes opened and ended`,
     ).toEqual({
       opened: 2,
       ended: 2,

@@ -18,7 +18,12 @@ export function testWrite(): void {
       'Rule 16: A put with lease 9, which was never granted,',
     );
     expect(txn.end(), 'The changes made through on all share revision 3').toBe(3);
-    expectKeysOnLease(lessor, 7, ['b'], 'The write put "b" and "c", and deleted "a" and "c".');
+    expectKeysOnLease(
+      lessor,
+      7,
+      ['b'],
+      'Rules 17 and 14: "a" was on lease 7. One write put "b" and "c" on it, and deleted "a" and "c".',
+    );
     expect(
       store.range('b').kvs,
       `Rules 14 and 16. Compared: the store's key-values for "b"`,

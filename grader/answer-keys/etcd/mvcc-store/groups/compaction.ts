@@ -17,21 +17,21 @@ export function testCompaction(): void {
       'The store is at revision 4, and compact creates no new revision',
     ).toEqual({ revision: 4 });
     const readCompacted = () => store.range('a', { revision: 2 });
-    expectEtcdError(readCompacted, 'Compacted', 'A range below the compacted revision');
+    expectEtcdError(readCompacted, 'Compacted', 'After compact(3), a read at revision 2');
     expectValues(
       store.range('a', { revision: 3 }),
       ['y'],
-      'Rules 12 and 10: Before compact(3), a read at revision 3 found "y".',
+      'Rule 12: "a" is set to "y" at revision 3, and to "z" at 4. Then compact(3) runs.',
     );
     expectValues(
       store.range('a', { revision: 4 }),
       ['z'],
-      'Rules 12 and 10: The put of "z" at revision 4 is newer than the compacted revision, 3.',
+      'Rule 12: The put of "z" at revision 4 is newer than the compacted revision, 3.',
     );
     expectValues(
       store.range('a'),
       ['z'],
-      'Rules 12 and 10: The put of "z" at revision 4 is newer than the compacted revision, 3.',
+      'Rule 12: The put of "z" at revision 4 is newer than the compacted revision, 3.',
     );
   });
 
@@ -104,7 +104,7 @@ export function testCompaction(): void {
     store.compact(7);
     expect(
       store.versionCount,
-      'compact(7) should keep the changes at revisions 4 (to "a") and 7, 8 and 9 (to "c")',
+      '"a" is put at revisions 2 to 4, "b" is put at 5 and deleted at 6, and "c" changes at 7 to 9. Only 4, 7, 8 and 9 should remain',
     ).toBe(4);
   });
 
@@ -165,7 +165,10 @@ export function testCompaction(): void {
       put('d', 'x'),
       compact(7),
     );
-    expect(store.versionCount, 'compact(7) should keep one put each for "a", "c" and "d"').toBe(3);
+    expect(
+      store.versionCount,
+      'After compact(4), "a" was put again, "b" deleted and "d" created. So compact(7) should keep one put each for "a", "c" and "d"',
+    ).toBe(3);
     expectKeys(
       store.range('a', { rangeEnd: fromKey }),
       ['a', 'c', 'd'],
@@ -207,10 +210,14 @@ export function testCompaction(): void {
 
   it('rejects compacting an already compacted or future revision (rule 11)', () => {
     const store = createStore(...putKeys('a', 'a', 'a'), compact(3));
-    expectEtcdError(() => store.compact(3), 'Compacted', 'A compaction at compactRevision');
-    expectEtcdError(() => store.compact(2), 'Compacted', 'A compaction below compactRevision');
+    expectEtcdError(() => store.compact(3), 'Compacted', 'After compact(3), another compact(3)');
+    expectEtcdError(() => store.compact(2), 'Compacted', 'After compact(3), compact(2)');
     expectEtcdError(() => store.compact(0), 'Compacted', 'compact(0) after a compaction');
-    expectEtcdError(() => store.compact(5), 'FutureRev', "A compaction above the store's revision");
+    expectEtcdError(
+      () => store.compact(5),
+      'FutureRev',
+      'The store is at revision 4, so compact(5)',
+    );
     expect(
       store.compactRevision,
       'Only the first compact(3) succeeded, and a rejected call changes nothing',

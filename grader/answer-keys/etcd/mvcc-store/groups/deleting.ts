@@ -43,7 +43,7 @@ export function testDeleting(): void {
       store.deleteRange('b', { rangeEnd: fromKey }),
       'This rangeEnd means every key from "b" on, and two of those are left',
     ).toEqual({ revision: 8, deleted: 2 });
-    expect(store.put('e', 'x')).toEqual({ revision: 9 });
+    expect(store.put('e', 'x'), 'The last deletion created revision 8').toEqual({ revision: 9 });
   });
 
   it('deletes every key in a large range (rule 7)', () => {
@@ -95,7 +95,10 @@ export function testDeleting(): void {
     store.deleteRange('a');
     const again = store.deleteRange('a');
     expect(again, '"a" was already deleted at revision 3').toEqual({ revision: 3, deleted: 0 });
-    expect(store.put('c', 'y')).toEqual({ revision: 4 });
+    expect(
+      store.put('c', 'y'),
+      'The last deleteRange deleted nothing, so the store should still be at revision 3',
+    ).toEqual({ revision: 4 });
   });
 
   it('deletes only the key itself when there is no rangeEnd (rule 7)', () => {
@@ -115,9 +118,11 @@ export function testDeleting(): void {
 
   it('counts each key in a range once, and only if it currently exists (rules 7 and 9)', () => {
     const store = createStore(put('a', 'old'), put('a', ''), put('b', 'x'), deleteRange('b'));
+    const response = store.deleteRange('a', { rangeEnd: 'c', prevKv: true });
+    const rule = response?.revision === 6 && response.deleted === 1 ? 9 : 7;
     expect(
-      store.deleteRange('a', { rangeEnd: 'c', prevKv: true }),
-      '"a" was put twice, and "b" is already deleted',
+      response,
+      `Rule ${rule}: "a" was put twice, last with an empty value, and "b" is already deleted`,
     ).toMatchObject({
       revision: 6,
       deleted: 1,

@@ -93,7 +93,7 @@ export function testRevisions(): void {
     expect(store.range('a')).toMatchObject({ count: 1, kvs: [{ key: 'a', value: '' }] });
     expect(
       store.put('a', 'x', { prevKv: true }).prevKv,
-      'Rules 3 and 4: "a" exists with an empty value. Compared: the prevKv that put returned',
+      'Rules 4 and 3: "a" exists with an empty value. Compared: the prevKv that put returned',
     ).toMatchObject({ value: '', version: 1 });
   });
 

@@ -105,10 +105,15 @@ export function testElectionTimeout(): void {
       'After the constructor ran, config.log grew to lastIndex 9 and lastTerm 2. Compared: the first message in the next 9 ticks',
     ).toMatchObject({ type: 'MsgVote', index: 9, logTerm: 2 });
     log.end = { lastIndex: 7, lastTerm: 3 };
-    expect(
-      applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat()[0],
-      'After the first election, config.log changed to lastIndex 7 and lastTerm 3. Compared: the first message in the next 9 ticks',
-    ).toMatchObject({ type: 'MsgVote', index: 7, logTerm: 3 });
+    const [request] = applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat();
+    const note = request
+      ? 'After the first election, config.log changed to lastIndex 7 and lastTerm 3'
+      : 'Rules 9 and 3: The candidate gets no votes, so it should time out again';
+    expect(request, `${note}. Compared: the first message in the next 9 ticks`).toMatchObject({
+      type: 'MsgVote',
+      index: 7,
+      logTerm: 3,
+    });
   });
 
   it('picks a timeout from electionTick up to, but not including, twice that (rule 3)', () => {

@@ -95,31 +95,34 @@ export function testLeading(): void {
     ).toEqual([12, 24]);
   });
 
-  it.each(leaderMessages)("learns the leader from a %s, and doesn't respond", (_, buildMessage) => {
-    const node = createFollower();
-    expect(
-      node.step(buildMessage(2, 1)),
-      "Rule 12: A follower in term 1 hears from node 2, that term's leader",
-    ).toEqual([]);
-    expectState(
-      node,
-      { role: 'follower', term: 1, leader: 2 },
-      "Rule 12: A follower in term 1 hears from node 2, that term's leader.",
-    );
-  });
+  it.each(leaderMessages)(
+    "learns the leader from a %s, and doesn't respond",
+    (name, buildMessage) => {
+      const node = createFollower();
+      expect(
+        node.step(buildMessage(2, 1)),
+        `Rule 12: A follower in term 1 gets a ${name} from node 2, that term's leader`,
+      ).toEqual([]);
+      expectState(
+        node,
+        { role: 'follower', term: 1, leader: 2 },
+        `Rule 12: A follower in term 1 gets a ${name} from node 2, that term's leader.`,
+      );
+    },
+  );
 
   it.each(leaderMessages)(
     'gives up its candidacy and follows on a %s from its own term',
-    (_, buildMessage) => {
+    (name, buildMessage) => {
       const node = createCandidate();
       expect(
         node.step(buildMessage(3, 1)),
-        "Rule 12: A candidate in term 1 hears from node 3, that term's leader",
+        `Rule 12: A candidate in term 1 gets a ${name} from node 3, that term's leader`,
       ).toEqual([]);
       expectState(
         node,
         { role: 'follower', term: 1, leader: 3 },
-        "Rule 12: A candidate in term 1 hears from node 3, that term's leader.",
+        `Rule 12: A candidate in term 1 gets a ${name} from node 3, that term's leader.`,
       );
     },
   );

@@ -53,7 +53,12 @@ const expectInEachRole = (
     cases.map(({ script }) => script),
     ({ sent, state }, index) => {
       const { role, message, i } = cases[index]!;
-      const description = `A ${role} in term ${term} receives a ${message.type} from term ${message.term}`;
+      const vote = role === 'follower' ? 'node 3' : 'itself';
+      const logs =
+        message.type === 'MsgVote'
+          ? `. The sender's log is ${message.index < log.lastIndex ? 'behind' : 'up to date'}`
+          : '';
+      const description = `A ${role} that voted for ${vote} in term ${term} receives node ${message.from}'s ${message.type} from term ${message.term}${logs}`;
       expect(sent.at(-1), `${description}. Compared: the node's response`).toMatchObject(
         expectedResponse,
       );

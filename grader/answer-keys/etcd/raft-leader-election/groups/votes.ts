@@ -41,7 +41,7 @@ function expectVotes(shouldGrant: boolean): void {
   const scripts = cases.map(([, end]) => ({ options, calls: [voteRequest(2, 5, end)] }));
   checkScripts(scripts, ({ sent, state: { vote } }, i) => {
     const scenario = `The node's log ends with entry 4 of term 3, and the candidate has ${cases[i]![0]}`;
-    expect(sent[0], `Rules 5 and 4: ${scenario}. Compared: the node's response`).toEqual([
+    expect(sent[0], `Rule 5: ${scenario}. Compared: the node's response`).toEqual([
       voteResponse(2, 5, !shouldGrant),
     ]);
     expect(vote, `Rule 4: ${scenario}. Compared: the node's vote afterward`).toBe(
@@ -60,7 +60,7 @@ export function testVotes(): void {
     const node = createFollower();
     expect(
       node.step(voteRequest(3, 1)),
-      "Rules 4 and 5: The node hasn't voted in term 1, and both logs are empty",
+      "Rules 4 and 5: The node hasn't voted in term 1, and both logs are empty, so they're equally up to date",
     ).toEqual([voteResponse(3, 1, false)]);
     expectState(node, { role: 'follower', vote: 3 }, 'The node grants its vote to node 3.');
   });

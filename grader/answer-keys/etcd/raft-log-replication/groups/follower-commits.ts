@@ -21,14 +21,20 @@ export function testFollowerCommits(): void {
   it("follows the leader's commit index (rule 5)", () => {
     const node = startFollower(logOf(5));
     node.step(msgApp({ index: 1, logTerm: 5, entries: entriesFrom(2, 5, 5), commit: 2 }));
-    expect(node.commit, 'The MsgApp covers the log up to index 3, and its commit is 2').toBe(2);
+    expect(
+      node.commit,
+      'The MsgApp has commit 2, index 1 and two entries, so it covers the log up to index 3',
+    ).toBe(2);
     expect(node.takeCommitted()).toEqual(logOf(5, 5));
   });
 
   it("doesn't commit past the last entry that the message covers (rule 5)", () => {
     const node = startFollower(logOf(5));
     node.step(msgApp({ index: 1, logTerm: 5, entries: entriesFrom(2, 5), commit: 9 }));
-    expect(node.commit, 'The MsgApp covers the log up to index 2, and its commit is 9').toBe(2);
+    expect(
+      node.commit,
+      'The MsgApp has commit 9, index 1 and one entry, so it covers the log up to index 2',
+    ).toBe(2);
   });
 
   it("doesn't commit its own entries past the message, because they may be wrong (rule 5)", () => {
@@ -36,19 +42,23 @@ export function testFollowerCommits(): void {
     node.step(msgApp({ index: 2, logTerm: 1, commit: 4 }));
     expect(
       node.commit,
-      'The log has 4 entries. The MsgApp has commit 4, but only covers the log up to index 2',
+      'The log has 4 entries. The MsgApp has commit 4, index 2 and no entries, so it only covers the log up to index 2',
     ).toBe(2);
     node.step(msgApp({ index: 2, logTerm: 1, entries: entriesFrom(3, 3), commit: 4 }));
-    expect(node.commit, 'The last MsgApp covers the log up to index 3, and its commit is 4').toBe(
-      3,
-    );
+    expect(
+      node.commit,
+      'The last MsgApp has commit 4, index 2 and one entry, so it covers the log up to index 3',
+    ).toBe(3);
     expect(node.takeCommitted()).toEqual(logOf(1, 1, 3));
   });
 
   it('commits on an append whose entries it already has (rule 5)', () => {
     const node = startFollower(logOf(5, 5, 5));
     node.step(msgApp({ index: 0, logTerm: 0, entries: logOf(5, 5), commit: 3 }));
-    expect(node.commit, 'The MsgApp covers the log up to index 2, and its commit is 3').toBe(2);
+    expect(
+      node.commit,
+      'The MsgApp has commit 3, index 0 and two entries, so it covers the log up to index 2',
+    ).toBe(2);
   });
 
   it('never decreases the commit index (rules 5 and 6)', () => {
@@ -68,7 +78,10 @@ export function testFollowerCommits(): void {
   it('commits nothing on a rejected append (rules 2 and 5)', () => {
     const node = startFollower(logOf(1, 2));
     node.step(msgApp({ index: 2, logTerm: 4, commit: 2 }));
-    expect(node.commit, "Rules 5 and 2: The MsgApp has commit 2, but doesn't fit the log").toBe(0);
+    expect(
+      node.commit,
+      "Rules 5 and 2: The MsgApp has commit 2, but must be rejected: its logTerm is 4, and the log's entry has term 2",
+    ).toBe(0);
   });
 
   it("commits up to a heartbeat's commit index, and responds (rule 6)", () => {
@@ -86,7 +99,10 @@ export function testFollowerCommits(): void {
     const node = startFollower(logOf(1, 4, 4));
     node.step(msgApp({ index: 1, logTerm: 1 }));
     node.step(heartbeat(3));
-    expect(node.commit, 'The heartbeat has commit 3').toBe(3);
+    expect(
+      node.commit,
+      'The log has the terms 1, 4, 4, and the heartbeat of term 5 has commit 3',
+    ).toBe(3);
   });
 
   it('applies each entry once, even when committing in several steps (rules 5 and 6)', () => {

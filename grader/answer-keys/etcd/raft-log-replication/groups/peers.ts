@@ -67,7 +67,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendAccepted(1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), emptyEntry(3, 5)] })],
-      'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2.',
+      'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2, just after index 1.',
     );
   });
 
@@ -96,7 +96,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(3, 1, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1, 1), emptyEntry(4, 5)] })],
-      'Node 2 rejects index 3. lastUpTo(1, 1) is 1, so its next should go from 4 to 2.',
+      'Node 2 rejects index 3. lastUpTo(1, 1) is 1, so its next should go from 4 to 2, just after index 1.',
     );
   });
 
@@ -111,7 +111,7 @@ export function testPeerProgress(): void {
           entries: [...entriesFrom(2, 3, 3, 3, 4, 4, 4), emptyEntry(8, 5)],
         }),
       ],
-      'Node 2 rejects index 7. lastUpTo(6, 2) is 1, so its next should go from 8 to 2.',
+      'Node 2 rejects index 7. lastUpTo(6, 2) is 1, so its next should go from 8 to 2, just after index 1.',
     );
   });
 
@@ -120,7 +120,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(2, 0, 0)),
       [msgApp({ index: 0, logTerm: 0, entries: [...logOf(1, 1), emptyEntry(3, 5)] })],
-      'Node 2 rejects index 2. lastUpTo(0, 0) is 0, so its next should go from 3 to 1.',
+      'Node 2 rejects index 2. lastUpTo(0, 0) is 0, so its next should go from 3 to 1, just after index 0.',
     );
   });
 
@@ -130,7 +130,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(3, 2, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 2, 3, 4), emptyEntry(5, 5)] })],
-      'Node 2 rejects index 4, and then index 3, so its next should go from 5 to 4 to 2.',
+      'Node 2 rejects index 4, and then index 3, so its next should go from 5 to 4 to 2, just after index 1.',
     );
   });
 

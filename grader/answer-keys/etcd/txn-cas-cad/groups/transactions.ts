@@ -72,7 +72,10 @@ export function testTransactions(): void {
       success: [put('yes')],
       failure: [put('no', 'y'), get('a')],
     });
-    expect(txn(rawStore, txnRequest), `"a" exists, so the condition doesn't hold`).toMatchObject({
+    expect(
+      txn(rawStore, txnRequest),
+      `"a" exists, so the condition doesn't hold. The failure branch puts "no" at revision 3, and reads "a"`,
+    ).toMatchObject({
       revision: 3,
       succeeded: false,
       responses: [{ revision: 3 }, { revision: 3, count: 1 }],
@@ -95,7 +98,7 @@ export function testTransactions(): void {
     });
     expect(
       txn(rawStore, txnRequest),
-      'Rules 3 and 1: The first txn created "a", so the second takes the failure branch, which only reads',
+      'Rules 3 and 1: The first txn created "a" at revision 2, so the second takes the failure branch, which only reads',
     ).toMatchObject({
       succeeded: false,
       revision: 2,
@@ -246,7 +249,6 @@ export function testTransactions(): void {
 /** Picks the rule for a transaction that has no conditions and creates revision 3. */
 function explainResponse(response: TxnResponse | undefined): string {
   if (!response?.succeeded) return 'Rule 1: The request has no conditions';
-  if (response.revision !== 3)
-    return 'Rules 3 and 2: One write takes the store from revision 2 to 3';
-  return 'Rule 2: One write puts "b", reads "a" and deletes "a", all at revision 3';
+  if ((response.revision ?? 0) < 3) return 'Rule 3: One write takes the store from revision 2 to 3';
+  return 'Rules 2 and 3: One write puts "b", reads "a" and deletes "a", all at revision 3';
 }

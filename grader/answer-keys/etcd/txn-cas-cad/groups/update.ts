@@ -58,7 +58,7 @@ export function testUpdate(): void {
     server.store.put('a', 'x');
     expect(
       callUpdate('a', createAppender('+\n')),
-      'Rules 11 and 9: The store is at revision 2, so the new value gets modRevision 3',
+      'Rules 11 and 9: The store is at revision 2, so the new value gets modRevision 3. Compared: the result of update',
     ).toBe(3);
     expectValue(server, 'a', 'x+\n', 'Rule 9.');
     expectRequests(server, 2, 'Rule 10: It takes one request to read and one to write.');
@@ -68,7 +68,7 @@ export function testUpdate(): void {
     const change = createAppender('+');
     expect(
       callUpdate('a', change),
-      `Rules 9 and 11: "a" doesn't exist, so update should create it at revision 2`,
+      `Rules 9 and 11: "a" doesn't exist, so update should create it at revision 2. Compared: the result of update`,
     ).toBe(2);
     expectChangeCalls(change, [undefined], `"a" doesn't exist.`);
     expectValue(server, 'a', '+');
@@ -87,11 +87,12 @@ export function testUpdate(): void {
     server.store.put('a', 'x');
     const change = createAppender('+');
     server.interleave(noop, () => server.store.put('a', 'theirs'));
-    const note = 'Another client sets "a" to "theirs" just before your second request.';
+    const note =
+      'Another client changes "a" from "x" to "theirs" just before your second request, and change appends "+".';
     const revision = callUpdate('a', change);
     expectValue(server, 'a', 'theirs+', note);
     expectChangeCalls(change, ['x', 'theirs'], note);
-    expect(revision, `Rule 11: ${note}`).toBe(4);
+    expect(revision, `Rule 11: ${note} Compared: the result of update`).toBe(4);
   });
 
   it('sends one request per retry, because a failed swap returns the current value (rule 10)', () => {
@@ -100,7 +101,7 @@ export function testUpdate(): void {
     server.interleave(noop, interrupt('1'), interrupt('2'), interrupt('3'));
     expect(
       callUpdate('a', createAppender('+')),
-      'Rules 9 and 10: Another client writes "a" at revisions 3, 4 and 5, so only the fourth attempt can succeed',
+      'Rules 9 and 10: Another client writes "a" at revisions 3, 4 and 5, so only the fourth attempt can succeed. Compared: the result of update',
     ).toBe(6);
     expectValue(
       server,
@@ -149,7 +150,7 @@ export function testUpdate(): void {
     });
     expect(
       callUpdate('a', change),
-      'Before your second request, another client changes "a" and changes it back',
+      'Before your second request, another client changes "a" and changes it back, at revisions 3 and 4. Compared: the result of update',
     ).toBe(5);
     expectChangeCalls(
       change,
@@ -185,7 +186,7 @@ export function testUpdate(): void {
     server.store.put('b', 'x');
     expect(
       callUpdate('a', () => 'x'),
-      '"a" already holds "x", with modRevision 3',
+      '"a" already holds "x", with modRevision 3. Compared: the result of update',
     ).toBe(3);
     expect(
       server.store.revision,
@@ -201,7 +202,7 @@ export function testUpdate(): void {
     });
     expect(
       callUpdate('a', () => 'new'),
-      'Another client sets "a" to "new" at revision 3, just before your second request',
+      'Another client sets "a" to "new" at revision 3, just before your second request. Compared: the result of update',
     ).toBe(3);
     expect(
       server.store.revision,
@@ -231,7 +232,12 @@ export function testUpdate(): void {
     server.store.put('a', '1e3');
     for (const value of ['1E3', '1E3\n', '1000']) {
       callUpdate('a', () => value);
-      expectValue(server, 'a', value, 'The old and the new value are different strings.');
+      expectValue(
+        server,
+        'a',
+        value,
+        `The last change returns ${JSON.stringify(value)}, which differs from the old value.`,
+      );
     }
   });
 
@@ -239,11 +245,11 @@ export function testUpdate(): void {
     const change = () => '';
     expect(
       callUpdate('a', change),
-      `Rules 11 and 9: "a" doesn't exist, so update should create it with an empty value at revision 2`,
+      `Rules 11 and 9: "a" doesn't exist, so update should create it with an empty value at revision 2. Compared: the result of update`,
     ).toBe(2);
     expect(
       callUpdate('a', change),
-      'Rule 11: "a" already holds the empty value, with modRevision 2',
+      'Rule 11: "a" already holds the empty value, with modRevision 2. Compared: the result of update',
     ).toBe(2);
     expect(
       server.rawStore.range('a').kvs,

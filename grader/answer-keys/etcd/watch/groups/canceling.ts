@@ -15,7 +15,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 2 next, and the store is compacted at 4',
+      'The watcher needs revision 2 next. The store is at revision 5, and compacted at 4',
     );
   });
 
@@ -29,7 +29,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 3 next, and the store is compacted at 4',
+      'The watcher needs revision 3 next. The store is at revision 5, and compacted at 4',
     );
   });
 
@@ -43,7 +43,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 7, compactRevision: 4 },
-      'The watcher needs revision 3 next, and the store is compacted at 4',
+      'The watcher needs revision 3 next. The store is at revision 7, and compacted at 4',
     );
   });
 
@@ -55,7 +55,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 2 next, and the store is compacted at 4',
+      'The watcher needs revision 2 next. The store is at revision 5, and compacted at 4',
     );
   });
 
@@ -68,7 +68,7 @@ export function testCanceledByCompaction(): void {
       expectCompacted(
         hub.drain(id),
         { watchId: id, revision: 4, compactRevision: 2 },
-        'The watcher needs revision 2 next, and the store is compacted at 2',
+        'The watcher needs revision 2 next. The store is at revision 4, and compacted at 2',
       );
   });
 
@@ -80,7 +80,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub.drain(id),
       { watchId: id, revision: 4, compactRevision: 4 },
-      'The watcher needs revision 3 next, and the store is compacted at 4',
+      'The watcher needs revision 3 next. The store is at revision 4, and compacted at 4',
     );
   });
 

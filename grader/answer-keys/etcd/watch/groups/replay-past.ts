@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { expectNoEvents } from '../expectations.ts';
+import { expectEvents, expectNoEvents } from '../expectations.ts';
 import { createHub, expectDrain, putTimes } from './harness.ts';
 
 export function testReplay(): void {
@@ -23,11 +23,12 @@ export function testReplay(): void {
     store.put('a', 'y');
     const id = hub.watch('a', { startRevision: 1 });
     const expectedEvents = ['PUT a=x at 2', 'DELETE a at 3', 'PUT a=y at 5'];
-    expectDrain(
-      hub,
-      id,
+    const responses = hub.drain(id);
+    const rule = responses?.[0]?.canceled ? 12 : 6;
+    expectEvents(
+      responses,
       expectedEvents,
-      'Rule 6: The watcher has startRevision 1, and nothing has been compacted.',
+      `Rule ${rule}: The watcher has startRevision 1, and nothing has been compacted.`,
     );
   });
 

@@ -26,7 +26,7 @@ export function testNewChanges(): void {
       hub,
       id,
       ['PUT a=new at 3'],
-      'Rules 2 and 4: The watcher started and drained at revision 2, and "new" was put at 3.',
+      'Rules 2 and 3: The watcher started and drained at revision 2, and "new" was put at 3.',
     );
   });
 
@@ -62,7 +62,12 @@ export function testNewChanges(): void {
     const { hub, store } = createHub();
     const [quick, slow] = [hub.watch('a'), hub.watch('a')];
     store.put('a', 'x');
-    expectDrain(hub, quick, ['PUT a=x at 2'], 'Rule 2.');
+    expectDrain(
+      hub,
+      quick,
+      ['PUT a=x at 2'],
+      'Rules 3 and 1: Two watchers on "a" started before the put.',
+    );
     store.put('a', 'y');
     expectDrain(
       hub,
@@ -71,7 +76,11 @@ export function testNewChanges(): void {
       'Rule 3: The watcher has already received the put of "x".',
     );
     const expectedEvents = ['PUT a=x at 2', 'PUT a=y at 3'];
-    expectDrain(hub, slow, expectedEvents, 'Rule 3: Only the other watcher has drained before.');
+    const note =
+      quick === slow
+        ? `Rule 1: Both calls to watch returned the id ${slow}.`
+        : 'Rule 3: Only the other watcher has drained before.';
+    expectDrain(hub, slow, expectedEvents, note);
   });
 
   it('sends a single-key watcher only the events for that key', () => {
@@ -81,7 +90,12 @@ export function testNewChanges(): void {
     expectDrain(hub, id, ['PUT a=x at 5'], 'Rule 2: The watcher has the key "a" and no rangeEnd.');
     const folder = hub.watch('a/');
     store.put('a/b', 'x');
-    expectNoResponses(hub.drain(folder), 'Rule 2: The watcher has the key "a/" and no rangeEnd');
+    const responses = hub.drain(folder);
+    const rule = responses?.[0]?.events?.length ? 2 : 5;
+    expectNoResponses(
+      responses,
+      `Rule ${rule}: The watcher has the key "a/" and no rangeEnd, and only "a/b" has changed`,
+    );
   });
 
   it('sends a range watcher the events for its keys, in order', () => {
@@ -95,14 +109,14 @@ export function testNewChanges(): void {
       hub,
       range,
       expectedEvents,
-      `Rules 2 and 3: The watcher's range is from "b" up to, but not including, "d".`,
+      `Rule 2: The watcher's range is from "b" up to, but not including, "d".`,
     );
     const openRangeEvents = ['PUT c=x at 3', 'PUT d=x at 4', 'PUT b=x at 5', 'DELETE c at 6'];
     expectDrain(
       hub,
       open,
       openRangeEvents,
-      `Rules 2 and 3: The watcher's range is every key from "b" on.`,
+      `Rule 2: The watcher's range is every key from "b" on.`,
     );
   });
 
@@ -125,7 +139,7 @@ export function testNewChanges(): void {
     const kv = { key: 'a', value: 'y', createRevision: 2, modRevision: 3, version: 2, lease: 7 };
     expect(
       allEvents(hub.drain(id)),
-      "Rules 3 and 9: The watcher doesn't ask for prevKv. Compared: the events from drain",
+      "Rules 9 and 3: The watcher doesn't ask for prevKv. Compared: the events from drain",
     ).toEqual([{ type: 'PUT', kv }]);
   });
 }

@@ -84,7 +84,7 @@ export function testPreviousValues(): void {
       hub,
       id,
       [...expectedEvents, 'PUT a=z at 5'],
-      'Rule 9: The watcher has prevKv: true.',
+      'Rule 9: The watcher has prevKv: true. "a" is created at revision 2, changed at 3, deleted at 4 and recreated at 5.',
     );
   });
 
