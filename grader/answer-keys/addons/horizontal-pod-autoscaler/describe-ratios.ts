@@ -12,5 +12,13 @@ export function describeRatios(pods: readonly PodLoad[], target: LoadTarget): st
   const counted = pods
     .filter(({ isStarting }) => isUp || !isStarting)
     .map((pod) => (known.includes(pod) ? pod : { ...pod, used: isUp ? 0 : pod.worstCase }));
-  return `The first ratio is ${ratioOf(known)}, which ${isUp ? 'is' : "isn't"} above 1. The second is ${ratioOf(counted)}, counting ${counted.length} of the ${pods.length} Pods.`;
+  const ratio = averageLoad(counted, target) / target.value;
+  const outcome =
+    ratio > 1 === isUp ? describeScaling(counted.length, ratio) : 'Only one ratio is above 1.';
+  return `The first ratio is ${ratioOf(known)}, which ${isUp ? 'is' : "isn't"} above 1. The second is ${ratioOf(counted)}, counting ${counted.length} of the ${pods.length} Pods. ${outcome}`;
+}
+
+function describeScaling(count: number, ratio: number): string {
+  if (ratio >= 0.9 && ratio <= 1.1) return "That's within the tolerance.";
+  return `With ${count} as count, count * ratio is ${Number((count * ratio).toFixed(3))}.`;
 }

@@ -3,7 +3,7 @@
 // levels, which divide the seats by their shares. A quiet client sends only occasionally, and a
 // busy one always has requests waiting.
 import type { FlowDecision, FlowLimits, FlowRequest, PriorityLevel } from 'course/kit';
-import { pluralize } from '../../../../text/words.ts';
+import { formatList, pluralize } from '../../../../text/words.ts';
 import { formatResult, type Phase, type Sender } from './load.ts';
 
 /** An assertion failure with only a message, and no expected or actual value. */
@@ -53,6 +53,8 @@ export class RuleChecker {
   /** Requests started in this phase, by sender name. Busy senders have distinct names. */
   readonly #starts = new Map<string, number>();
   #phase: Phase | undefined;
+  /** A sentence about the previous phase, whose calls rarely fit on the screen. */
+  #history = '';
   #running = 0;
   /**
    * Whether a flow ran out of waiting requests in this phase, and so wasn't busy the whole time.
@@ -69,6 +71,7 @@ export class RuleChecker {
     if (this.#phase?.busy === 'flows' && !this.#hasFlowPaused)
       this.#checkBusyFlows(this.#phase.senders);
     if (this.#phase?.busy === 'levels') this.#checkBusyLevels(this.#phase.senders);
+    if (phase) this.#history = describeHistory([...this.#starts.keys()]);
     this.#starts.clear();
     this.#hasFlowPaused = false;
     this.#phase = phase;
@@ -174,14 +177,14 @@ export class RuleChecker {
       )
         throw new RuleViolation(
           8,
-          `${describeWait()} Since it arrived, you've started ${maxOvertakesPerFlow + 1} requests from ${started.flow}. The limit is ${maxOvertakesPerFlow}.`,
+          `${describeWait()} Since it arrived, you've started ${maxOvertakesPerFlow + 1} requests from ${started.flow}. The limit is ${maxOvertakesPerFlow}.${this.#history}`,
         );
       const allShares = sum(this.#levels.map((it) => it.shares));
       const maxOvertakes = Math.floor((10 * allShares) / level.shares);
       if (overtakers.isAloneInLevel && ++overtakers.total > maxOvertakes)
         throw new RuleViolation(
           10,
-          `${describeWait()} Since it arrived, you've started ${overtakers.total} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${maxOvertakes}.`,
+          `${describeWait()} Since it arrived, you've started ${overtakers.total} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${maxOvertakes}.${this.#history}`,
         );
     }
   }
@@ -194,7 +197,7 @@ export class RuleChecker {
       if (actual < minimum)
         throw new RuleViolation(
           9,
-          `${sender.flow} was always busy, but only got ${actual} of ${totalStarts} starts. As one of ${senders.length} busy flows, it must get at least ${minimum}.${explainUnthrottled(sender)}`,
+          `${sender.flow} was always busy, but only got ${actual} of ${totalStarts} starts. As one of ${senders.length} busy flows, it must get at least ${minimum}.${explainUnthrottled(sender)}${this.#history}`,
         );
     }
   }
@@ -211,7 +214,7 @@ export class RuleChecker {
       if (actual < minimum)
         throw new RuleViolation(
           11,
-          `Level ${sender.level} was always busy, but only got ${actual}% of the seat time. It has ${sharesOf(sender)} of the busy levels' ${allShares} shares, so its portion is ${Math.round(fairShare)}%, and it must get at least ${minimum}%.${explainUnthrottled(sender)}`,
+          `Level ${sender.level} was always busy, but only got ${actual}% of the seat time. It has ${sharesOf(sender)} of the busy levels' ${allShares} shares, so its portion is ${Math.round(fairShare)}%, and it must get at least ${minimum}%.${explainUnthrottled(sender)}${this.#history}`,
         );
     }
   }
@@ -223,6 +226,12 @@ export function isDecisions(result: unknown): result is FlowDecision[] {
     Array.isArray(result) &&
     result.every((it) => typeof it?.id === 'number' && (it.do === 'start' || it.do === 'refuse'))
   );
+}
+
+function describeHistory(served: string[]): string {
+  return served.length > 0
+    ? ` In the period before this one, you served only ${formatList(served)}.`
+    : '';
 }
 
 function explainUnthrottled({ flow, isUnthrottled }: Sender): string {

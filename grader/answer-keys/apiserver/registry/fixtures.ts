@@ -192,7 +192,11 @@ export function ignoreApiError<T>(call: () => T): T | undefined {
 }
 
 /** Expects a call to throw an ApiError with this reason, such as `Conflict`, and returns it. */
-export function expectApiError(call: () => unknown, reason: string, message: string): ApiError {
+export function expectApiError(
+  call: () => unknown,
+  reason: string,
+  message: string | (() => string),
+): ApiError {
   let thrown: ApiError | undefined;
   try {
     call();
@@ -201,7 +205,8 @@ export function expectApiError(call: () => unknown, reason: string, message: str
     thrown = error;
   }
   const outcome = thrown ? `throws ${thrown.reason || thrown}` : noError;
-  expect(outcome, `${message}. ${outcomeCaption}`).toBe(`throws ${reason}`);
+  const note = typeof message === 'string' ? message : message();
+  expect(outcome, `${note}. ${outcomeCaption}`).toBe(`throws ${reason}`);
   return thrown!;
 }
 

@@ -65,7 +65,8 @@ export function testMissingMetrics(): void {
 
   it('counts a Pod without metrics as idle when load is high', () => {
     expectMetric(
-      'Rules 5 and 7',
+      // Multiplying the right ratio by only the two known Pods returns 3.
+      (result) => (result === 3 ? 'Rule 7' : 'Rule 5'),
       3,
       [podUsing(600), podUsing(600), unmeasuredPod],
       utilization(30),
@@ -109,7 +110,13 @@ export function testMissingMetrics(): void {
 
   it('ignores starting Pods when load is low', () => {
     const pods = [podUsing(100), podUsing(300), podUsing(500)];
-    expectMetric('Rule 6', 5, [...pods, startingPod(900), startingPod()], utilization(50)).toBe(2);
+    // Multiplying the right ratio by all five Pods returns 3.
+    expectMetric(
+      (result) => (result === 3 ? 'Rule 7' : 'Rule 6'),
+      5,
+      [...pods, startingPod(900), startingPod()],
+      utilization(50),
+    ).toBe(2);
     expectMetric(
       'Rule 6',
       5,
@@ -182,7 +189,7 @@ export function testMissingMetrics(): void {
 
   it('weights a large Pod more than a small one, even without metrics', () => {
     const large = podUsing(undefined, { requested: 4000, worstCase: 4000 });
-    expectMetric('Rules 5 and 7', 3, [podUsing(900), podUsing(900), large], utilization(20)).toBe(
+    expectMetric('Rules 7 and 5', 3, [podUsing(900), podUsing(900), large], utilization(20)).toBe(
       5,
     );
   });
@@ -210,13 +217,12 @@ export function testMissingMetrics(): void {
 
 /** Starts an assertion about `replicasForMetric` whose message shows the arithmetic. */
 function expectMetric(
-  rules: string,
+  rules: string | ((result: number | undefined) => string),
   current: number,
   pods: readonly PodLoad[],
   target: LoadTarget,
 ): Assertion {
-  return expect(
-    replicasForMetric(current, pods, target),
-    `${rules}: ${describeRatios(pods, target)}`,
-  );
+  const result = replicasForMetric(current, pods, target);
+  const cited = typeof rules === 'string' ? rules : rules(result);
+  return expect(result, `${cited}: ${describeRatios(pods, target)}`);
 }

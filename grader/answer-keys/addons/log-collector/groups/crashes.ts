@@ -59,7 +59,7 @@ export function testCrashes(): void {
     harness.store.room = 9;
     expectDelivered(
       harness.collect(),
-      `Rules 13 and 12: The store was full for six calls to collect, so it never got "two", which starts at position 36. After them, your checkpoint was at ${position}`,
+      `Rule 13: The store was full for six calls to collect, so it never got "two", which starts at position 36. After them, your checkpoint was at ${position}`,
     ).toEqual(['two', 'three']);
   });
 
@@ -99,7 +99,7 @@ export function testCrashes(): void {
     ]);
     expect(
       harness.disk.reads.length,
-      "Rule 13: The store rejects the second read's line, so that read must be the last. Compared: the number of reads",
+      `Rule 13: The store rejects the second read's line, so that read must be the last. You read ${harness.disk.reads.slice(0, 4).join(', then ')}. Compared: the number of reads`,
     ).toBe(2);
     expect(
       harness.checkpoints.saved.has('db'),
@@ -127,7 +127,10 @@ export function testCrashes(): void {
     ).toBe(0);
     harness.store.room = 9;
     harness.collect();
-    expectGaps(harness, 'Rule 14: One file was deleted, and the store accepts lines again').toBe(1);
+    expectGaps(
+      harness,
+      'Rule 14: The file web-1 was deleted. The store was full during the next collect, so only the last one can save a checkpoint',
+    ).toBe(1);
   });
 
   it('handles a log named constructor', () => {

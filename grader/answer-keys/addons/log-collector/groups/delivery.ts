@@ -19,9 +19,10 @@ export function testDelivery(): void {
       harness.collect(),
       'Rules 10 and 11: The file has two complete lines, which end at position 72',
     ).toEqual(['one', 'two']);
+    const position = harness.checkpoints.saved.get('web')?.position;
     expectDelivered(
       harness.collect(),
-      'Rule 10: Nothing has been written since the previous collect, which read to position 72',
+      `Rule 10: The file still ends at position 72. After the previous collect, your checkpoint was ${position === undefined ? 'missing' : `at ${position}`}`,
     ).toEqual([]);
     harness.print('three');
     expectDelivered(
@@ -39,7 +40,7 @@ export function testDelivery(): void {
     harness.write(`\n${time} stdout F 10 %\r\n${time} stdout F a\u2028b\n${time} stdout F \n`);
     expectDelivered(
       harness.collect(),
-      'Rules 11, 2 and 3: The file has four lines, and the first is empty. Only \\n ends a line',
+      'Rules 11, 2 and 3: The file has four lines, and the first and last have no text. Only \\n ends a line',
     ).toEqual(['', '10 %\r', 'a\u2028b', '']);
   });
 
@@ -48,7 +49,7 @@ export function testDelivery(): void {
     harness.write(`${time} stdout F \n`);
     expectDelivered(
       harness.collect(),
-      'Rules 10 and 2: The file has one line, whose text is empty',
+      'Rule 10: The file has one line, whose text is empty',
     ).toEqual(['']);
   });
 
@@ -126,10 +127,11 @@ export function testDelivery(): void {
       harness.collect(),
       'Rule 11: The line that starts at position 36 still has no \\n',
     ).toEqual([]);
+    const position = harness.checkpoints.saved.get('web')?.position;
     harness.write('o\n');
     expectDelivered(
       harness.collect(),
-      'Rule 11: The line that starts at position 36 is now complete',
+      `Rule 11: The line that starts at position 36 is now complete. While it had no \\n, your checkpoint was at ${position}`,
     ).toEqual(['two']);
   });
 

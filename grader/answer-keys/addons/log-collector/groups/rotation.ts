@@ -100,7 +100,7 @@ export function testRotation(): void {
     ).toBeUndefined();
     expect(
       nextPlace(files('a 0', 'b 20'), checkpoint('a', 60)),
-      'Rules 7 and 9: The file a was truncated, and is still empty',
+      'Rules 9 and 7: The file a was truncated, and is still empty',
     ).toEqual(readFrom('b', 0));
   });
 

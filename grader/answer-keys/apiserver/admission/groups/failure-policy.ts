@@ -40,7 +40,7 @@ export function testFailurePolicy(): void {
     ).toEqual({ a: 'yes', b: 'yes' });
     expect(
       () => checkObject([down, plugins.rejecting('a')], createRequest({ a: 'x' })),
-      'down (Ignore) throws a NoAnswerError, and the next plugin rejects the object',
+      'down (Ignore) throws a NoAnswerError, and the next plugin rejects the object. Compared: the outcome of the last call',
     ).toThrow('no a');
   });
 
@@ -53,7 +53,7 @@ export function testFailurePolicy(): void {
     changeObject([down, plugins.adding('b')], createRequest());
     expectCalls(
       plugins,
-      'Rules 9 and 4: down (Ignore, IfNeeded) throws a NoAnswerError, and then b adds a label',
+      'Rule 9: down (Ignore, IfNeeded) throws a NoAnswerError, and then b adds a label',
     ).toEqual(['down is called', 'b sees no labels', 'down is called']);
   });
 
@@ -104,7 +104,7 @@ export function testFailurePolicy(): void {
     changeObject([plugins.adding('a'), down], createRequest());
     expectCalls(
       plugins,
-      'down (Ignore, IfNeeded) throws a NoAnswerError, and nothing changes the object after that',
+      'Rules 9 and 4: down (Ignore, IfNeeded) throws a NoAnswerError, and nothing changes the object after that',
     ).toEqual(['a sees no labels', 'down is called']);
   });
 
@@ -114,7 +114,7 @@ export function testFailurePolicy(): void {
     const check = () => checkObject([plugins.rejecting('a', failOpen)], createRequest({ a: 'x' }));
     expectApiError(
       check,
-      "Rules 10 and 7: The plugin throws an ApiError 403, which isn't a NoAnswerError",
+      "Rule 10: The plugin throws an ApiError 403, which isn't a NoAnswerError",
       403,
       'no a',
     );
@@ -127,7 +127,7 @@ export function testFailurePolicy(): void {
     );
     expect(
       () => changeObject([broken], createRequest()),
-      "Rule 10: The plugin throws a TypeError, which isn't a NoAnswerError",
+      "Rule 10: The plugin throws a TypeError, which isn't a NoAnswerError. Compared: the outcome of the last call",
     ).toThrow('a bug in the plugin');
   });
 
@@ -163,7 +163,7 @@ export function testFailurePolicy(): void {
     const dry = createRequest({ a: 'x' }, { dryRun: true });
     expectApiError(
       () => checkObject(chain, dry),
-      'Rules 8 and 7: no-a rejects the object, so the chain never reaches no-b, which has side effects',
+      'Rule 8: no-a rejects the object, so the chain never reaches no-b, which has side effects',
       403,
       'no a',
     );

@@ -8,7 +8,7 @@ export function testMutatingPlugins(): void {
   it("passes each plugin the previous plugin's object (rules 1 and 3)", () => {
     const plugins = new FakePlugins();
     const object = changeObject([plugins.adding('team'), plugins.adding('cost')], createRequest());
-    const rule = plugins.calls.length > 2 ? 'Rules 4 and 1' : 'Rule 1';
+    const rule = plugins.calls.length > 2 ? 'Rule 4' : 'Rule 1';
     expectCalls(
       plugins,
       `${rule}: The plugins team and cost each add a label, and have no reinvocationPolicy`,
@@ -91,7 +91,10 @@ export function testMutatingPlugins(): void {
       throw new ApiError({ code: 403, reason: 'Forbidden', message: 'not on Sundays' });
     });
     const change = () => changeObject([strict, plugins.adding('team')], createRequest());
-    expect(change, 'The plugin strict throws an ApiError').toThrow('not on Sundays');
+    expect(
+      change,
+      'The plugin strict throws an ApiError. Compared: the outcome of the last call',
+    ).toThrow('not on Sundays');
     expectCalls(plugins, 'strict throws an ApiError, so the chain stops there').toEqual([
       'strict sees no labels',
     ]);

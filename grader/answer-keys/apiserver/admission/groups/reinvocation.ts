@@ -115,7 +115,7 @@ export function testReinvocation(): void {
     const object = changeObject([yes, no], createRequest());
     expect(
       plugins.calls.map((each) => each.split(' ')[0]),
-      `${plugins.calls.length > 4 ? 'Rule 5' : 'Rule 4'}: The plugins yes and no (both IfNeeded) overwrite each other's label on every call. Compared: the plugins that you called, in order`,
+      `${plugins.calls.length > 4 ? 'Rule 5' : 'Rule 4'}: The plugins yes and no (both IfNeeded) overwrite each other's label, so each finds the object changed on its next turn. Compared: the plugins that you called, in order`,
     ).toEqual(['yes', 'no', 'yes', 'no']);
     expectLabels(object, 'Rule 3').toEqual({ sure: 'no' });
   });
@@ -209,7 +209,7 @@ export function testReinvocation(): void {
     changeObject([early, plugins.adding('b')], createRequest());
     expectCalls(
       plugins,
-      'a (IfNeeded) handles only objects without the label b, which the next plugin adds',
+      'Rule 4: a (IfNeeded) handles only objects without the label b, so its handles returns false in the second round',
     ).toEqual(['a sees no labels', 'b sees a']);
   });
 }

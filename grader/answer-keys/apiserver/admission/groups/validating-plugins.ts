@@ -10,7 +10,7 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('secret')];
     expect(
       () => checkObject(chain, createRequest({ secret: 'x' })),
-      'The check method of no-secret throws for an object with the label secret',
+      'The check method of no-secret throws for an object with the label secret. Compared: the outcome of the last call',
     ).toThrow('no secret');
     expect(
       checkObject(chain, createRequest({ team: 'x' })),
@@ -27,7 +27,7 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('a'), plugins.rejecting('b'), plugins.rejecting('c')];
     expect(
       () => checkObject(chain, createRequest({ b: 'x', c: 'x' })),
-      'Rules 6 and 7: no-a accepts the object, and no-b is the first plugin that rejects it',
+      'Rules 6 and 7: no-a accepts the object, and no-b is the first plugin that rejects it. Compared: the outcome of the last call',
     ).toThrow('no b');
     expectCalls(plugins, 'Rules 7 and 6: no-a accepts the object, and no-b rejects it').toEqual([
       'no-a sees b and c',
@@ -58,11 +58,11 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('a', { name }), plugins.rejecting('b', { name })];
     expect(
       () => checkObject(chain, createRequest({ a: 'x' })),
-      'The first plugin rejects the label a',
+      'The first plugin rejects the label a. Compared: the outcome of the last call',
     ).toThrow('no a');
     expect(
       () => checkObject(chain, createRequest({ b: 'x' })),
-      'The second plugin rejects the label b',
+      'The second plugin rejects the label b. Compared: the outcome of the last call',
     ).toThrow('no b');
   });
 
@@ -71,7 +71,7 @@ export function testValidatingPlugins(): void {
     const update = { ...request, oldObject: request.object as never };
     expect(
       () => checkObject([new FakePlugins().rejecting('a')], update),
-      'no-a handles this request, and rejects the label a',
+      'no-a handles this request, and rejects the label a. Compared: the outcome of the last call',
     ).toThrow('no a');
   });
 

@@ -22,9 +22,10 @@ export function testChain(): void {
       return result;
     };
     const chain = [noted('a'), noted('b', user('bob')), noted('c', user('carl'))];
+    const found = union(chain, 'x', now);
     expect(
-      union(chain, 'x', now),
-      'Rules 1 and 2: The three authenticators return undefined, bob and carl',
+      found,
+      `Rule ${calls.join() === 'a' ? 2 : 1}: The three authenticators return undefined, bob and carl. Compared: the result of union`,
     ).toEqual(user('bob'));
     expect(
       calls,

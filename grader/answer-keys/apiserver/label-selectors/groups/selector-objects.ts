@@ -162,7 +162,10 @@ export function testSelectorObjects(): void {
 
   it('matches an object with no labels if the selector only excludes', () => {
     const selector = expressions(['tier', 'NotIn', 'test'], ['canary', 'DoesNotExist']);
-    expect(matchesSelector(selector, undefined), 'Rules 1 to 3: There are no labels').toBe(true);
+    expect(
+      matchesSelector(selector, undefined),
+      'Rule 1: There are no labels, so both NotIn and DoesNotExist hold',
+    ).toBe(true);
   });
 
   it('matches random selector objects against labels that satisfy every entry', () => {

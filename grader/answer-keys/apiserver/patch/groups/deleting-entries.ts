@@ -12,7 +12,12 @@ export function testDeletingEntries(): void {
   it('removes one container with $patch: delete and keeps the other', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
-    expect(after, 'Rules 11 and 12: The patch deletes log').toEqual({ containers: [web] });
+    const text = JSON.stringify(after);
+    const hasOnlyPatchEntry = text.includes('"log"') && !text.includes(log.image);
+    expect(
+      after,
+      `Rule ${hasOnlyPatchEntry ? 12 : 11}: The patch's only entry is { name: 'log', $patch: 'delete' }`,
+    ).toEqual({ containers: [web] });
   });
 
   it('removes every entry with the key of a $patch: delete, if there are any', () => {

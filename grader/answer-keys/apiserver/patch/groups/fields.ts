@@ -58,7 +58,7 @@ export function testFields(): void {
     const patch = { args: ['c'], other: ['y', 'z'] };
     expect(
       strategicMergePatch(object, patch, schema),
-      'Rules 8 and 7: Neither list has the strategy merge',
+      'Rules 7 and 8: Neither list has the strategy merge, so the new lists replace the old ones',
     ).toEqual(patch);
   });
 

@@ -260,10 +260,10 @@ export function testBindings(): void {
     const allowed = [ann, user('ann', 'ops')].map(
       (caller) => authorizer.authorize(attributesFor(caller, get)).allowed,
     );
-    expect(allowed, 'Rule 8. Compared: whether each of the two requests was allowed').toEqual([
-      true,
-      false,
-    ]);
+    expect(
+      allowed,
+      'Rule 8: The binding is for the group devs, and ann is in it only for the first request. Compared: whether each of the two requests was allowed',
+    ).toEqual([true, false]);
   });
 
   it('sees a changed role on the next request', () => {

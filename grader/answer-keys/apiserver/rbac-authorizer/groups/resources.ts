@@ -23,11 +23,13 @@ function formatFields(object: object): string {
 }
 
 function expectAllowed(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
-  for (const each of requests) expect(callRuleAllows(rule, each), why).toBe(true);
+  for (const each of requests)
+    expect(callRuleAllows(rule, each), `${why}. Compared: the result of ruleAllows`).toBe(true);
 }
 
 function expectDenied(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
-  for (const each of requests) expect(callRuleAllows(rule, each), why).toBe(false);
+  for (const each of requests)
+    expect(callRuleAllows(rule, each), `${why}. Compared: the result of ruleAllows`).toBe(false);
 }
 
 /**
@@ -57,7 +59,7 @@ export function testResources(): void {
     expectDenied("Rule 1: The verb doesn't match", rule, request('list', 'pods'));
     expectDenied("Rule 1: The resource doesn't match", rule, request('get', 'jobs'));
     expectDenied(
-      "Rules 1 and 2: The group '' isn't apps",
+      "Rules 1 and 2: The group '' is the core group, so it doesn't match apps",
       rule,
       request('get', 'pods', { apiGroup: 'apps' }),
     );

@@ -199,7 +199,8 @@ export function testCreateAndGet(): void {
     const error = expectApiError(
       () => registry.create(web(9)),
       'AlreadyExists',
-      'web already exists, so #write(web, 0) must write nothing and return undefined, which makes create throw',
+      () =>
+        `Rule ${rawEtcd.revision > 2 ? 2 : 3}: web already exists, so #write(web, 0) must write nothing and return undefined, which makes create throw`,
     );
     expect(error.message, "Compared: the error's message").toBe(
       'deployments.apps "web" already exists',
@@ -235,7 +236,7 @@ export function testCreateAndGet(): void {
       expectApiError(
         () => registry.create(web(1, metadata)),
         'AlreadyExists',
-        'Rules 2 and 3: Another client creates web just before your transaction, and deletes it if you send a second one',
+        'Rule 2: Another client creates web just before your transaction, and deletes it if you send a second one',
       );
     }
   });

@@ -2,7 +2,7 @@ import type { Unstructured, WatchEvent } from 'course/kit';
 import { type Assertion, expect } from 'vitest';
 
 /** Formats events the way the exercise's brief writes them: `ADDED web, resourceVersion 2`. */
-const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
+export const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
   events.map(({ type, object }) => {
     if (type === 'ERROR') return `ERROR ${object.code} ${object.reason}`;
     const { name, resourceVersion } = object.metadata as {

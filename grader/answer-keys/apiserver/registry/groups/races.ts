@@ -43,7 +43,8 @@ export function testRaces(): void {
 
   it('retries an unconditional update on the new state if it loses a race (rule 6)', () => {
     const { registry } = createRegistryWithWeb();
-    const note = 'Another client writes the status just before each of your first two transactions';
+    const note =
+      'Another client sets status.ready to 1 just before your first transaction, and to 2 before your second';
     rawEtcd.beforeNextTxn(
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 2 } })),
@@ -122,7 +123,7 @@ export function testRaces(): void {
     const { metadata } = registry.update(web(1, { labels: { by: 'both' } }));
     expect(
       metadata.resourceVersion,
-      'Rules 5 and 6: Another client makes the same change, at revision 3, just before your transaction. Compared: the resourceVersion that update returned',
+      'Rule 5: Another client makes the same change, at revision 3, just before your transaction. Compared: the resourceVersion that update returned',
     ).toBe('3');
   });
 

@@ -38,9 +38,12 @@ export function testStatus(): void {
     });
     const written = etcd.revision === 2 ? 'nothing' : 'the status';
     const why =
-      "The status is new, but #change only writes if next's result differs from `stored`, so next must not modify `stored`. Compared: what was written to etcd";
+      "The sent status is new, so it must be written. #change only writes if next's result differs from `stored` after the call. Compared: what was written to etcd";
     expect(written, why).toBe('the status');
-    expect(updated, 'The sent object also differs from the stored one outside its status').toEqual({
+    expect(
+      updated,
+      'The stored web has 1 replica, the label a and no data. The sent one has 9 replicas, other metadata and data',
+    ).toEqual({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
       spec: { replicas: 1 },

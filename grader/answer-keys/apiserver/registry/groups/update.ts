@@ -36,7 +36,7 @@ export function testUpdate(): void {
     );
     expect(
       updated.metadata,
-      'Rules 6, 5 and 3: The update replaces the labels and annotations of web, which was at version 2. Compared: the metadata that update returned',
+      'Rules 6 and 5: The update replaces the labels and annotations of web, which was at version 2, so #write returns version 3. Compared: the metadata that update returned',
     ).toEqual({
       name: 'web',
       namespace: 'default',
@@ -225,7 +225,7 @@ export function testUpdate(): void {
     expectApiError(
       () => registry.get('', 'n1'),
       'NotFound',
-      'Rules 2 and 6: The test deleted n1, so operationFor removes its key',
+      'Rule 2: The test deleted n1, so operationFor removes its key',
     );
   });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { named, web, webKey } from '../fixtures.ts';
-import { expectEvents } from './expect-events.ts';
+import { expectEvents, formatEvents } from './expect-events.ts';
 import { createRegistry, etcd, seed } from './harness.ts';
 
 /**
@@ -25,7 +25,7 @@ export function testWatchEvents(): void {
     registry.delete('default', 'a');
     expectEvents(
       watch.drain(),
-      "The watch selects app=x. At versions 2 to 7, a's app label is y, x, x, y, y, x. At 8, a is deleted",
+      "The watch selects app=x. a doesn't match at versions 2, 5 and 6, matches at 3, 4 and 7, and is deleted at 8",
     ).toEqual([
       'ADDED a, resourceVersion 3',
       'MODIFIED a, resourceVersion 4',
@@ -42,7 +42,7 @@ export function testWatchEvents(): void {
     registry.update({ ...named('a'), data: { was: 'there' } });
     expect(
       watch.drain(),
-      'The watch selects data.was=here, and the update at version 3 changes that field to there',
+      'The watch selects data.was=here, and the update at version 3 changes that field to there and removes the label app',
     ).toMatchObject([
       {
         type: 'DELETED',
@@ -60,7 +60,7 @@ export function testWatchEvents(): void {
     const watch = registry.watch('', { labelSelector: 'app=x' });
     registry.delete('default', 'b');
     const events = watch.drain();
-    const rule = events.some(({ type }) => type === 'DELETED') ? 'Rule 11' : 'Rules 10 and 11';
+    const rule = events.some(({ type }) => type !== 'ADDED') ? 'Rule 11' : 'Rule 10';
     expectEvents(
       events,
       `${rule}: The watch selects app=x. When it starts, a has app=x and b has app=y. Then b is deleted`,
@@ -123,9 +123,12 @@ export function testWatchEvents(): void {
     seedThree('a');
     const watch = registry.watch('dev', { labelSelector: 'app=x' });
     seedThree('b');
+    const events = watch.drain();
+    const initial = formatEvents(events).filter((event) => event.startsWith('ADDED a'));
+    const rule = initial.length === 1 ? 'Rules 8 and 11' : 'Rule 10';
     expectEvents(
-      watch.drain(),
-      'The watch selects app=x in dev. Versions 2 to 4 are older than the watch, and 5 to 7 are newer. 3 and 6 are in prod, and 4 and 7 have app=y',
+      events,
+      `${rule}: The watch selects app=x in dev. dev/a (version 2), prod/a (3) and dev/a2 (4) exist when it starts. dev/b (5), prod/b (6) and dev/b2 (7) follow. Only a2 and b2 lack app=x`,
     ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 5']);
   });
 
@@ -136,7 +139,7 @@ export function testWatchEvents(): void {
     seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
     expectEvents(
       all.drain(),
-      'The first of two watches has no namespace or selector. The test creates zoo/0 and 0/zoo',
+      'This watch has no namespace or selector, but a second one selects the name zoo. The test creates zoo/0 and 0/zoo',
     ).toEqual(['ADDED 0, resourceVersion 2', 'ADDED zoo, resourceVersion 3']);
     expectEvents(
       byName.drain(),

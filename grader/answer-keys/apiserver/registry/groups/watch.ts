@@ -50,7 +50,7 @@ export function testWatchStart(): void {
     const watch = registry.watch('', { resourceVersion: '2' });
     expectEvents(
       watch.drain(),
-      'The watch starts from resourceVersion 2, so its first change is at 3',
+      'The watch starts from resourceVersion 2, at which a was created. b was created at 3, and a was deleted at 4',
     ).toEqual(['ADDED b, resourceVersion 3', 'DELETED a, resourceVersion 4']);
     seed(named('c'));
     expectEvents(watch.drain(), 'Since the last drain, c was created at version 5').toEqual([
@@ -70,7 +70,7 @@ export function testWatchStart(): void {
       const before = Number(now) === 5 ? 3 : Number(now) - 1;
       expectEvents(
         events,
-        `a and b exist when the watch starts, with the options ${JSON.stringify(options)}. Then b is updated`,
+        `a (version 4) and b (version ${before}) exist when the watch starts, with the options ${JSON.stringify(options)}. Then b is updated`,
       ).toEqual([
         'ADDED a, resourceVersion 4',
         `ADDED b, resourceVersion ${before}`,

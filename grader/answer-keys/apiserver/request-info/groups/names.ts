@@ -48,7 +48,7 @@ export function testNames(): void {
     expectNames('Rule 1', 'nodes/n1/proxy/a/b', '', 'nodes', 'n1', 'proxy');
     expectNames('Rule 1', 'namespaces/shop/pods/web/proxy/a', 'shop', 'pods', 'web', 'proxy');
     expectNames(
-      'Rules 1 and 3',
+      'Rules 3 and 1',
       'namespaces/shop/status/a',
       'shop',
       'namespaces',

@@ -15,7 +15,7 @@ function expectPath(note: string, command: string, expected: string | undefined)
   const [word = '', name = ''] = words.split(' ');
   const path = callFindPath(lists, word, namespace, name);
   const isRightRow = rowOf(path, name) === rowOf(expected, name) && !note.startsWith('Rule 14');
-  expect(path, isRightRow ? 'Rule 14' : note).toBe(expected);
+  expect(path, `${isRightRow ? 'Rule 14' : note}. Compared: the result of findPath`).toBe(expected);
 }
 
 /**

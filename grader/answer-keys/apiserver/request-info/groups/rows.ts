@@ -29,7 +29,7 @@ function requestFor(text: string): RequestInfo {
 function expectRow(text: string, listIndex?: number, rowIndex?: number): void {
   const expected = listIndex === undefined ? undefined : lists[listIndex]!.resources[rowIndex!];
   const [groupVersion, name] = text.split(' ');
-  const note = `Rule 10: The table has ${expected ? 'a' : 'no'} row named ${name} under ${groupVersion}`;
+  const note = `Rule 10: The table has ${expected ? 'a' : 'no'} row named ${name} under ${groupVersion}. Compared: the result of findRow`;
   expect(callFindRow(lists, requestFor(text)), note).toEqual(expected);
 }
 
@@ -49,9 +49,10 @@ export function testRowLookup(): void {
     expectRow('metrics.k8s.io/v1beta1 pods', 2, 0);
     expectRow('v1.example/v1 pods', 3, 0);
     const row = callFindRow(lists.toReversed(), requestFor('v1 pods'));
-    expect(row, 'Rule 10: The request is for v1, whose list comes last').toEqual(
-      lists[0]!.resources[5],
-    );
+    expect(
+      row,
+      'Rule 10: The request is for v1, whose list comes last. v1.example/v1 also has a row named pods',
+    ).toEqual(lists[0]!.resources[5]);
   });
 
   it("returns undefined for a resource that isn't in the group or version", () => {
