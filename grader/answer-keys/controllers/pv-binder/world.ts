@@ -1,6 +1,6 @@
 import { ApiError, type Client, type Controller, type Pod, type StorageClass } from 'course/kit';
 import { attachCalls, FakeCluster, type PlannedFailure } from '#suite';
-import { describeCall, describeClaim, describeVolume } from './describe.ts';
+import { describeClaim, describeVolume } from './describe.ts';
 import type { Claim, Volume } from './objects.ts';
 
 type ControllerClass = new (options: {
@@ -76,7 +76,11 @@ export class World {
         .slice(length)
         .map((write) => `wrote: ${describeWrite(write)}${describeBody(write)}`);
       const outcomeLines = outcome === 'no error' ? [] : [`sync threw: ${outcome}`];
-      this.#log.push(describeCall("sync('all')", [...before, ...steps, ...outcomeLines]));
+      this.#log.push(
+        ...before,
+        "sync('all')",
+        ...[...steps, ...outcomeLines].map((line) => `  ${line}`),
+      );
     }
   }
 

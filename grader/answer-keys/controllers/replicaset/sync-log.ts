@@ -12,10 +12,10 @@ export class SyncLog {
   private readonly calls: string[][] = [];
   private isInGroup = false;
 
-  /** Returns one entry for each sync and for each call between syncs. */
+  /** Returns one entry for each call. The calls made during a sync are indented. */
   entries(): string[] {
     const earlier = this.calls.length - maxShownCalls;
-    const last = this.calls.slice(-maxShownCalls).map(summarizeSync);
+    const last = this.calls.slice(-maxShownCalls).flatMap(summarizeSync);
     return earlier > 0 ? [`... ${earlier} earlier calls ...`, ...last] : last;
   }
 
@@ -113,11 +113,12 @@ export class SyncLog {
 }
 
 /** Omits the provided code's requests for the ReplicaSet, and counts repeated lines. */
-function summarizeSync(lines: readonly string[]): string {
+function summarizeSync(lines: readonly string[]): string[] {
   return lines
     .filter((line) => !line.includes('("replicasets"'))
     .join('\n')
-    .replace(/^(.+)(?:\n\1$)+/gm, (run, line) => `${line} (${run.split('\n').length} times)`);
+    .replace(/^(.+)(?:\n\1$)+/gm, (run, line) => `${line} (${run.split('\n').length} times)`)
+    .split('\n');
 }
 
 function formatArgs(args: readonly unknown[]): string {

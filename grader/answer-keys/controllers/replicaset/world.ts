@@ -209,6 +209,8 @@ export class World {
       const rule = /^Rule \d+: /.exec(note)?.[0] ?? '';
       expect(satisfied, `${rule}${wrongKey.cause}. Compared: ${compared}`).toBe(expected);
     }
+    // Reads don't change expectations, so leave the room to the calls that do.
+    attachCalls(() => this.log.entries().filter((call) => !/\.(satisfied|list)\(/.test(call)));
     this.expectEqual(satisfied, expected, compared, note);
   }
 

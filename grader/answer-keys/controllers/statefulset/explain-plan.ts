@@ -31,7 +31,7 @@ export function explainPlan(set: StatefulSet, list: readonly Stored<Pod>[], plan
   // An empty plan may also come from an earlier function that should have returned undefined.
   return deleted.length === 0
     ? `Rules ${surplusRule} and ${fillRule}: Here, removeSurplus must ${action}. It only runs if fillOrdinals returns undefined.`
-    : `Rule ${surplusRule}: Here, removeSurplus must ${action}.`;
+    : `Rule ${surplusRule}: The unwanted ordinals with a Pod are [${surplus.toSorted((a, b) => a - b).join(', ')}], so removeSurplus must ${action}.`;
 }
 
 function explainUpdate(

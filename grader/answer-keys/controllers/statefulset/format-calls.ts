@@ -12,7 +12,6 @@ export function formatPlanCall(
   newestRevision: string,
   plan?: Plan,
 ): string {
-  const formattedPods = pods.map((pod) => formatPod(pod, newestRevision));
   const observedRevision = status?.updateRevision ?? newestRevision;
   return [
     `planPods(web, pods, "${newestRevision}", now)${plan ? ` -> ${formatValue(plan)}` : ''}`,
@@ -20,7 +19,7 @@ export function formatPlanCall(
     ...(observedRevision === newestRevision
       ? []
       : [`  web.status.updateRevision: "${observedRevision}"`]),
-    `  pods: ${formattedPods.join(', ') || 'none'}`,
+    `  pods: ${formatPods(pods, newestRevision)}`,
   ].join('\n');
 }
 
@@ -34,6 +33,14 @@ export function formatSpec(spec: StatefulSet['spec']): string {
     ...relevant
   } = spec!;
   return formatValue(relevant);
+}
+
+/** Formats a list of Pods. If they're all in the same state, the state appears only once. */
+function formatPods(pods: readonly Stored<Pod>[], newestRevision: string): string {
+  const formatted = pods.map((pod) => formatPod(pod, newestRevision));
+  const states = new Set(formatted.map((each) => each.slice(each.indexOf('(') + 1, -1)));
+  if (pods.length < 3 || states.size > 1) return formatted.join(', ') || 'none';
+  return `${pods.map(({ metadata }) => metadata.name).join(', ')} (all ${[...states][0]})`;
 }
 
 /** Formats a Pod, for example `web-1 (old, not ready)`. */

@@ -18,9 +18,9 @@ export function expectOldSizes(
   const deployment = createDeployment(options);
   const names = olds.map(({ metadata }) => metadata?.name).join(', ');
   const lines = [
-    describeDeployment(deployment),
-    describeReplicaSet(newSet),
     ...olds.map(olds.length > 1 ? describeOldSet : describeReplicaSet),
+    describeReplicaSet(newSet),
+    describeDeployment(deployment),
   ];
   attachCalls(() => [describeCall(`oldReplicaSetSizes(web, young, [${names}])`, lines)]);
   const sizes = applySizes(oldReplicaSetSizes(deployment, newSet, olds), olds);
@@ -40,7 +40,11 @@ function explainOldSizes(deployment: Deployment, newSet: ReplicaSet, olds: Repli
     broken > 0
       ? `so ${Math.min(broken, budget)} of ${broken} unavailable old Pods go`
       : 'and no old Pod is unavailable';
-  const order = olds.length > 1 ? '. The oldest ReplicaSet shrinks first' : '';
+  const oldestFirst = olds
+    .map(({ metadata }) => [metadata?.creationTimestamp, metadata?.name])
+    .sort()
+    .map(([, name]) => name);
+  const order = olds.length > 1 ? `. Oldest first, the order is ${oldestFirst.join(', ')}` : '';
   return `${start}, ${first}. Of the ${available} available Pods, ${available > needed ? `${available} - ${needed} = ${available - needed}` : 'none'} may go${order}`;
 }
 

@@ -74,14 +74,14 @@ export function testForeground(): void {
 
   it('deletes a dependent normally if it has no dependents of its own (rules 9 and 11)', () => {
     const world = createWorld({ set: waiting, pod: { owners: ['!set'] }, x: { owners: ['set'] } });
-    expectWrites(
-      world.sync('pod'),
-      'Rules 11 and 9: The only owner is waiting, not solid, and pod has no dependents',
-    ).toEqual(['delete pod']);
-    expectWrites(
-      world.sync('x'),
-      'Rules 11 and 9: The only owner is waiting, not solid, and x has no dependents',
-    ).toEqual(['delete x']);
+    for (const name of ['pod', 'x']) {
+      const writes = world.sync(name);
+      const rule = writes.includes(`delete ${name} (Foreground)`) ? 11 : 9;
+      expectWrites(
+        writes,
+        `Rule ${rule}: The only owner of ${name} is waiting, not solid, and ${name} has no dependents`,
+      ).toEqual([`delete ${name}`]);
+    }
   });
 
   it('deletes a dependent in the foreground if it has its own dependents (rule 11)', () => {
@@ -92,7 +92,7 @@ export function testForeground(): void {
     });
     expectWrites(
       world.sync('set'),
-      "Rules 11 and 12: The owner of set is waiting, and its dependent, pod, isn't",
+      "Rules 11 and 12: The only owner of set is waiting. The dependent of set, pod, isn't",
     ).toEqual(['delete set (Foreground)']);
   });
 
@@ -184,7 +184,7 @@ export function testForeground(): void {
     const world = createWorld({ a: { ...waiting, owners: ['b'] }, b: { owners: ['!gone'] } });
     expectWrites(
       world.sync('b'),
-      'Rules 11 and 12: The dependent a is waiting, but the only owner of b is absent',
+      'Rules 12 and 11: The dependent a is waiting, but rule 11 needs a waiting owner, and the only owner of b is absent',
     ).toEqual(['delete b']);
   });
 

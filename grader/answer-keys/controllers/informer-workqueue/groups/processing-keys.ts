@@ -149,8 +149,17 @@ export function testProcessNextWorkItem(): void {
       const { controller } = createController(() => {
         throw error;
       });
-      const result = processNextWorkItem(queue, controller, [synced]);
       const message = `Rule 16: The sync throws an ApiError ${error.code}`;
+      let result: ReturnType<typeof processNextWorkItem>;
+      try {
+        result = processNextWorkItem(queue, controller, [synced]);
+      } catch (escaped) {
+        if (String(escaped) === String(error))
+          expect(String(escaped), `${message}. Compared: what processNextWorkItem threw`).toBe(
+            'no error',
+          );
+        throw escaped;
+      }
       expect(String(result?.error), `${message}. Compared: the result's error, as a string`).toBe(
         String(error),
       );

@@ -20,7 +20,10 @@ export function testCompletionAndFailure(): void {
     );
     const results = callAll(calls.map((args) => ({ on: endOf, args })));
     for (const [i, [, , reason]] of cases.entries())
-      expect(results[i], explainEnd(results[i], ...calls[i]!)).toBe(reason);
+      expect(
+        results[i],
+        `${explainEnd(results[i], ...calls[i]!)}. Compared: the result of endOf`,
+      ).toBe(reason);
   }
 
   it('completes when enough Pods have succeeded', () => {

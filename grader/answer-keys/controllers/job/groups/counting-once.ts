@@ -158,9 +158,10 @@ export function testCountingOnce(): void {
 
   it('accepts any string as a uid', () => {
     const pods = [pod('__proto__', succeeded)];
-    expect(callCountPods(counts(0, 0, ['constructor']), pods), 'Rules 10 and 11').toEqual(
-      counts(1, 0, ['__proto__']),
-    );
+    expect(
+      callCountPods(counts(0, 0, ['constructor']), pods),
+      'Rules 10 and 11: The uids "constructor" and "__proto__" are also properties of every plain object',
+    ).toEqual(counts(1, 0, ['__proto__']));
   });
 
   it('tells apart uids with the same prefix', () => {

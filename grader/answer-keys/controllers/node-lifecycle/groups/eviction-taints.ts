@@ -105,14 +105,14 @@ export function testEvictionTaints(): void {
     expectTainted(
       world,
       [waitingNode],
-      `Rule 14: The node ${waitingNode} recovered while it was waiting`,
+      `Rule 14: The node ${waitingNode} started waiting at 5 s, and was ready again at the next pass, at 20 s`,
     ).toEqual([]);
     world.postStatus('False', 'n3');
     world.monitor(21);
     expectTainted(
       world,
       ['n3'],
-      `Rule 14: The node ${waitingNode} must leave the queue when it recovers at 20 s, so the turn is still there for n3 at 21 s`,
+      `Rule 14: At 5 s, n1 and n2 failed, and ${waitingNode} had to wait for the turn that starts at 15 s. At the next pass, at 20 s, it was ready and had to leave the queue, so that turn is still free when n3 fails at 21 s`,
     ).toEqual(['n3']);
   });
 

@@ -52,12 +52,12 @@ function explain(
   if (latest > -Infinity && Date.parse(seen.renewTime ?? '') !== timeAt(latest))
     return `Rules 3 and 1: Your previous result's renewTime is ${seen.renewTime}, but the latest was ${timestampAt(latest)}`;
   if (ready?.lastHeartbeatTime !== posted)
-    return "Rule 1: Ready's lastHeartbeatTime differs from the previous observation";
+    return `Rule 1: Ready's lastHeartbeatTime was ${posted ?? 'missing'} at the previous observation, and is now ${ready?.lastHeartbeatTime ?? 'missing'}`;
   if (renewed === undefined)
     return `${latest > -Infinity ? 'Rules 3 and 1' : 'Rule 1'}: Ready's lastHeartbeatTime hasn't changed, and there is no Lease`;
-  if (renewed > latest)
-    return `Rule 1: This is the ${latest > -Infinity ? 'latest' : 'first'} renewTime so far`;
-  return "Rule 1: Ready's lastHeartbeatTime hasn't changed, and the renewTime isn't later than all previous ones";
+  if (latest === -Infinity) return 'Rule 1: This is the first renewTime so far';
+  const [latestSeenAt] = earlier.find(([, , each]) => each === latest)!;
+  return `Rule 1: The renewTime ${timestampAt(renewed)} ${renewed > latest ? 'is' : "isn't"} later than ${timestampAt(latest)}, which you saw at ${latestSeenAt} s. Ready's lastHeartbeatTime hasn't changed`;
 }
 
 function getReady({ status }: Node): NodeCondition | undefined {

@@ -23,9 +23,14 @@ export function expectNext(
   const last = indexes[wrong]!;
   attachCalls(() => calls.slice(0, last + 1).map((call, i) => describeCall(call, results[i])));
   const isWrongName = results[last] && expected[wrong] && !note.startsWith('Rule 8');
-  const reason = isWrongName
-    ? `Rules 8 and 9: The first name that is still waiting is ${expected[wrong]}`
-    : note;
+  let reason = note;
+  if (isWrongName)
+    reason = `Rules 8 and 9: The first name that is still waiting is ${expected[wrong]}`;
+  else if (
+    results[last] === undefined &&
+    calls.slice(0, last).every(([method]) => method === 'add')
+  )
+    reason = `Rules 10 and 9: The queue is new, and ${expected[wrong]} is waiting for its first turn`;
   expect(results[last], `${reason}. Compared: the result of the last call to next`).toBe(
     expected[wrong],
   );

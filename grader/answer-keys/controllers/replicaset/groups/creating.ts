@@ -166,7 +166,7 @@ export function testCreating(): void {
       world.expectations.creationObserved('default/web');
       world.expectSatisfied(
         true,
-        'Rules 9 and 6: The 2 Pods that were created are then both observed',
+        'Rules 9 and 6: Only 2 Pods were created, and the test observes both. No others will appear',
       );
     });
 
@@ -217,7 +217,10 @@ export function testCreating(): void {
       world.expectations.creationObserved('default/web');
       world.expectSatisfied(false, 'Of the 2 Pods that were created, 1 is then observed');
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(true, 'The 2 Pods that were created are then both observed');
+      world.expectSatisfied(
+        true,
+        'Only 2 Pods were created, and the test observes both. No others will appear',
+      );
     });
 
     it("doesn't wait, after a rejection, for Pods that were observed before the response (rules 9 and 10)", () => {

@@ -1,6 +1,7 @@
 import { isPodReady, type Pod } from 'course/kit';
 import { expect } from 'vitest';
 import { podsToDelete } from '#exercise/controllers/replicaset';
+import { isActive } from '#reference/controllers/replicaset';
 import { attachCalls, callAll } from '#suite';
 import { nameOf, startMs } from '../objects.ts';
 
@@ -31,7 +32,12 @@ export function expectPodsToDelete(calls: readonly DeletionCase[], message: stri
       const note = isCountWrong
         ? `Rule 12: The call asks for ${deletionCase.count} of ${deletionCase.pods.length} Pods`
         : message;
-      expect(names, `${note}. Compared: the names of the Pods returned`).toEqual(
+      const nodes = deletionCase.related
+        .filter(isActive)
+        .map(({ spec }) => spec?.nodeName ?? 'no node');
+      const crowding =
+        nodes.length > 0 ? `. The active Pods in related are on [${nodes.join(', ')}]` : '';
+      expect(names, `${note}${crowding}. Compared: the names of the Pods returned`).toEqual(
         deletionCase.expectedNames,
       );
     } catch (failure) {
@@ -68,7 +74,8 @@ export function explainOrder(first: Pod, second: Pod): string {
   const [a, b] = [first, second].map(({ status }) => status?.phase ?? 'Pending');
   const goesFirst = `Pod "${nameOf(first)}" goes first`;
   if (!first.spec?.nodeName && second.spec?.nodeName) return `${goesFirst}, because it has no node`;
-  if (a !== b) return `${goesFirst}, because of its phase`;
-  if (isPodReady(first) !== isPodReady(second)) return `${goesFirst}, because it isn't ready`;
-  return `The Pods tie on node, phase and readiness. ${goesFirst} according to comparePodWorth, given the active Pods in related`;
+  if (a !== b) return `${goesFirst}, because the phase ${a} comes before ${b}`;
+  if (isPodReady(first) !== isPodReady(second))
+    return `The Pods tie on node and phase. ${goesFirst}, because only the other has a Ready condition that is True`;
+  return `The Pods tie on node, phase and readiness. ${goesFirst} according to comparePodWorth`;
 }
