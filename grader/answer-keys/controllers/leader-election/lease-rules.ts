@@ -43,7 +43,7 @@ export class LeaseRules {
       return this.#checkSpec(2, call, spec, { acquireTime, leaseTransitions });
     const isRetry = call.requests.filter((verb) => verb !== 'get').length > 1;
     if (holderIdentity && !this.#hasExpired(oldSpec, this.#settings.clock.now()))
-      return `Rules ${isRetry ? '3 and 2' : '5 and 2'}: ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}`;
+      return `${isRetry ? 'Rule 3: By writing again in the same call,' : 'Rules 5 and 2:'} ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}`;
     return this.#checkSpec(4, call, spec, { leaseTransitions: leaseTransitions + 1 });
   }
 

@@ -48,9 +48,15 @@ export function checkSettledState(world: World, lastRule: number): Violation | u
  * Describes the violation in a minimized scenario. Every step of such a scenario is needed, so its
  * injected fault must be the cause.
  */
-export function describeViolation({ violation, fault, needsRepair }: World): string {
+export function describeViolation({ violation, fault, faultedWrite, needsRepair }: World): string {
   const { rule, text, isSettled } = violation!;
-  if (isSettled && fault) return `Rule 11: ${text} Rule ${rule} must also hold if ${fault}.`;
+  if (isSettled && fault) {
+    const cause = faultedWrite ? `${fault} (at: ${faultedWrite})` : fault;
+    // Cleanup depends on the order of writes, and quoting rule 11 would leave no room to show them.
+    return rule === 8
+      ? `Rule 8: ${text} Rule 11 requires the cleanup even if ${cause}.`
+      : `Rule 11: ${text} Rule ${rule} must also hold if ${cause}.`;
+  }
   if (isSettled && needsRepair && rule <= 3)
     return `Rule 6: ${text} Rule ${rule} must hold again after a user's change.`;
   return `Rule ${rule}: ${text}`;

@@ -74,6 +74,8 @@ export class World extends WebsiteCluster {
    * `a cache lags`. Once it's set, the operator can't always know the latest state.
    */
   fault: string | undefined;
+  /** The latest write that was made to fail or crash, such as `create services shop/blog`. */
+  faultedWrite: string | undefined;
   /** Once a fault has been injected, even the operator's latest read may be stale. */
   wasFaultInjected = false;
   /**
@@ -186,6 +188,8 @@ export class World extends WebsiteCluster {
 
   #recordWrite(attempt: WriteAttempt): void {
     this.writes += 1;
+    const { verb, resource, namespace, name } = attempt.request;
+    if (attempt.fault) this.faultedWrite = `${verb} ${resource} ${namespace}/${name ?? ''}`;
     if (attempt.rejection && this.pendingFault?.more) this.pendingFault.writes = 2;
     this.addToLog(`  ${describeAttempt(attempt)}`);
     this.violation ??= this.#checkWrite(this, attempt);

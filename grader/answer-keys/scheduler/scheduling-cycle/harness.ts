@@ -1,5 +1,5 @@
 import { keyOf, type Node, type Pod, type SchedulerPlugin, seededRandom } from 'course/kit';
-import { expect } from 'vitest';
+import { type Assertion, expect } from 'vitest';
 import { Scheduler, type SchedulerOptions } from '#exercise/scheduler/scheduling-cycle';
 import { attachCalls, callAll } from '#suite';
 import { node, pod, shortKey } from './objects.ts';
@@ -113,6 +113,11 @@ export class SchedulerHarness {
         pods.map(shortKey).sort(),
       ]),
     );
+  }
+
+  /** Makes one attempt, and starts an assertion about its outcome. */
+  expectSchedule(now: number, note: string): Assertion {
+    return expect(this.schedule(now), `${note}. Compared: the result of scheduleOne(${now})`);
   }
 
   expectPodsByNode(expected: Record<string, string[]>, note: string): void {

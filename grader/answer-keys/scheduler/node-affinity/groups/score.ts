@@ -53,7 +53,7 @@ export function testScore(): void {
     for (const pod of [{}, podRequiring(), noNodeAffinity, podPreferring(), requiring, elsewhere])
       expect(
         scoreNodeAffinity(pod, [eu1, us1]),
-        'Rules 14 and 13: Neither node matches a preference, so both sums are 0',
+        'Rule 14: Neither node matches a preference, so both sums are 0',
       ).toEqual([0, 0]);
   });
 

@@ -90,11 +90,13 @@ export function testInsufficientResources(): void {
     ).toEqual([tooManyPods(0, 0)]);
   });
 
+  testRowAmounts();
+
   it('lists every insufficient resource, in order (rules 2 and 3)', () => {
     const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
     expect(
       insufficientResources(pod(request), nodeInfo({ pods: '0' })),
-      'Rules 3 and 2: The node has 0 Pod slots, and none of the four resources that the Pod requests',
+      'Rule 3: The node has 0 Pod slots, and none of the four resources that the Pod requests',
     ).toEqual([
       tooManyPods(0, 0),
       shortage('cpu', 1, 0, 0),
@@ -114,7 +116,7 @@ export function testInsufficientResources(): void {
     const info = nodeInfo({ cpu: '3', pods: '2' }, waiting, terminating);
     expect(
       insufficientResources(pod({ cpu: '1' }), info),
-      "The node's 2 slots and 3 CPUs are taken by a Pending Pod (1 CPU) and a terminating Pod (2 CPUs)",
+      "Rules 4 and 2: The node's 2 slots and 3 CPUs are taken by a Pending Pod (1 CPU) and a terminating Pod (2 CPUs)",
     ).toEqual([tooManyPods(2, 2), shortage('cpu', 1000, 3000, 3000)]);
   });
 
@@ -123,7 +125,7 @@ export function testInsufficientResources(): void {
     const fullNodeWith = (testPod: Pod) => nodeInfo({ cpu: '1', pods: '1' }, testPod);
     const calls = podVariants(base).flatMap(([description, testPod]) => [
       [
-        `Rules 2 and 4: The node's only slot and CPU are taken by a Pod ${description}`,
+        `Rules 4 and 2: The node's only slot and CPU are taken by a Pod ${description}`,
         base,
         fullNodeWith(testPod),
       ] as const,
@@ -147,12 +149,11 @@ export function testInsufficientResources(): void {
   The node has 250 Pod slots and 120000000120 bytes of memory.
   Each of its 120 Pods requests 1000000001 bytes, and the new Pod requests 1.`,
     ]);
-    expect(insufficientResources(pod({ memory: '1' }), info)).toEqual([
-      shortage('memory', 1, 120_000_000_120, 120_000_000_120),
-    ]);
+    expect(
+      insufficientResources(pod({ memory: '1' }), info),
+      "Rules 4 and 2: The node's 120 Pods use all of its memory, but not all 250 slots",
+    ).toEqual([shortage('memory', 1, 120_000_000_120, 120_000_000_120)]);
   });
-
-  testRowAmounts();
 
   it('handles a node with more Pods than slots (rule 2)', () => {
     const info = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
@@ -268,8 +269,13 @@ export function testInsufficientResources(): void {
   });
 }
 
-/** Starts an assertion about a node with free Pod slots, where a `pods` row breaks rule 2. */
+/** Starts an assertion about a Pod that requests only CPU, on a node with free Pod slots. */
 function expectWithFreeSlots(rows: InsufficientResource[], note: string): Assertion {
+  if (Array.isArray(rows) && rows.some((row) => row?.resource === 'memory' && row.requested > 0))
+    return expect(
+      rows,
+      'Rule 4: The new Pod requests no memory, and no defaults apply when filtering',
+    );
   const hasPodsRow = Array.isArray(rows) && rows.some((row) => row?.resource === 'pods');
   return expect(
     rows,

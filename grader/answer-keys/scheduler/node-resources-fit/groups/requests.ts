@@ -94,20 +94,20 @@ export function testRequests(): void {
 
   it('applies ifMissing to each container that omits the resource (rule 8)', () => {
     const ifMissing = { cpu: '100m', memory: '200Mi' };
+    for (const empty of [pod(), {}])
+      expect(
+        podRequest(empty, ifMissing),
+        "Rules 8 and 11: The Pod has no containers, and ifMissing doesn't apply to the Pod as a whole or to its overhead",
+      ).toEqual({});
     const testPod = pod({ cpu: '1' }, { memory: '1Gi' }, {});
     expect(
       podRequest(testPod, ifMissing),
-      'Two of the three containers omit each resource. With ifMissing, cpu is 1000m + 2 · 100m, and memory is 1Gi + 2 · 200Mi',
+      'Two of the three containers omit each resource, so cpu is 1000m + 2 · 100m, and memory is 1Gi + 2 · 200Mi',
     ).toEqual({ cpu: 1200, memory: gi + 400 * mi });
     expect(
       podRequest({ spec: { containers: [{ name: 'c' }] } }, ifMissing),
       'The container has no resources field, so it counts as requesting the amounts in ifMissing',
     ).toEqual({ cpu: 100, memory: 200 * mi });
-    for (const empty of [pod(), {}])
-      expect(
-        podRequest(empty, ifMissing),
-        'The Pod has no containers that ifMissing could apply to',
-      ).toEqual({});
     const { cpu = 0 } = podRequest(pod({ cpu: '0' }), { cpu: '100m' });
     expect(
       cpu,

@@ -21,7 +21,7 @@ export function testEligibility(): void {
     };
     expect(
       mayPreempt(pod('shop', 100), nodes),
-      'The Pod has no preemptionPolicy and no nominated node',
+      'Rules 1 and 3: The Pod has no preemptionPolicy and no nominated node',
     ).toBe(true);
     expect(mayPreempt({}, nodes), 'The Pod has no fields at all').toBe(true);
     expect(

@@ -23,7 +23,7 @@ export function expectEach<Args extends unknown[]>(
   );
   for (const [i, { message, args, expected }] of cases.entries()) {
     if (deepEqual(outcomes[i], { value: expected })) continue;
-    expect(fn(...args), message).toEqual(expected);
+    expect(fn(...args), `${message}. Compared: the result of the call`).toEqual(expected);
     expect(outcomes[i], `${message}. Compared: the outcome of an earlier, identical call`).toEqual({
       value: expected,
     });

@@ -14,13 +14,14 @@ export function expectVictims(
 ): void {
   const actual = summarize(result);
   if (actual && expected && deepEqual(actual.victims.toSorted(), expected.victims.toSorted())) {
+    const situation = note.replace(/^Rules? .*?: /, '');
     expect(
       actual.victims,
-      'Rule 10: These are the right victims, but the most important must come first. Compared: the names of the victims',
+      `Rule 10: ${situation}. The most important victim comes first. Compared: the names of the victims`,
     ).toEqual(expected.victims);
     expect(
       actual.violations,
-      `Rules 10 and 9: ${note.replace(/^Rules .*?: /, '')}. Compared: the field violations`,
+      `Rules 10 and 9: ${situation}. Compared: the field violations`,
     ).toEqual(expected.violations);
   }
   expect(actual, `${note}. Compared: the result, with the victims by name`).toEqual(expected);

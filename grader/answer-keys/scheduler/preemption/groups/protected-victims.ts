@@ -36,7 +36,7 @@ export function testProtectedVictims(): void {
     expectVictims(
       result,
       victims('web2', 'db'),
-      'Only one Pod can stay. web2 (priority 50) uses up the one allowed disruption, so web1 (10) is protected',
+      'Only one Pod can stay. web2 (priority 50) uses up the one allowed disruption, so web1 (10) is protected. db (20) has no budget',
     );
   });
 
@@ -99,7 +99,7 @@ export function testProtectedVictims(): void {
     expectVictims(
       result,
       { ...victims('old', 'web'), violations: 1 },
-      'Neither Pod can stay. old started at 10:05, and web, which is protected, at 10:30',
+      'Both Pods have priority 10, and neither can stay. old started at 10:05, and web, which is protected, at 10:30',
     );
   });
 }

@@ -21,7 +21,7 @@ export function testProtection(): void {
     expectProtected(
       findProtected(webs, [budget('web', 1)]),
       ['web2', 'web3'],
-      'Rules 6 and 5: The budget covers web1, web2 and web3, and allows one disruption, which web1 uses up',
+      'Rule 6: The budget covers web1, web2 and web3, and allows one disruption, which web1 uses up',
     );
     expectProtected(
       findProtected(webs, [budget('web', 0)]),
@@ -71,7 +71,7 @@ export function testProtection(): void {
       expectProtected(
         findProtected([labeledPod('web1')], [pinned]),
         [],
-        'The budget allows one disruption',
+        'The budget allows one disruption, and both calls receive the same budget object',
       );
     }
   });
@@ -79,7 +79,7 @@ export function testProtection(): void {
   it('counts every kind of Pod against a budget that covers it (rules 5 and 6)', () => {
     const cases = podVariants(inNamespace('default', labeledPod('web1'))).map(
       ([description, web]) => ({
-        message: `This is a Pod ${description}, and its budget allows no disruptions`,
+        message: `Rule 5: This is a Pod ${description}, and its budget allows no disruptions`,
         args: [[web], [inNamespace(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
           typeof findProtected
         >,
@@ -139,7 +139,7 @@ export function testProtection(): void {
     expectProtected(
       findProtected(pods, budgets(1, 1)),
       [],
-      'The namespaces dev and prod each have one Pod, and a budget named web that allows one disruption',
+      'Rule 4: The namespaces dev and prod each have one Pod, and a budget named web that allows one disruption',
     );
     expectProtected(
       findProtected(pods, budgets(0, 2)),

@@ -45,12 +45,12 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(2)),
       victims('batch'),
-      'Rules 9, 8 and 7: The node has batch (priority 10), db (500) and web (50). shop (100) fits if at most two of them stay',
+      'Rules 9 and 8: The node has batch (priority 10), db (500) and web (50). shop (100) fits if at most two of them stay',
     );
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(1)),
       victims('web', 'batch'),
-      'Rules 9, 8 and 7: The node has batch (priority 10), db (500) and web (50). shop (100) fits if only one of them stays',
+      'Rules 9 and 8: The node has batch (priority 10), db (500) and web (50). shop (100) fits if only one of them stays',
     );
   });
 
@@ -130,12 +130,12 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(2)),
       victims('newest'),
-      'Two of the three Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
+      'Two of three equal-priority Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
     );
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(1)),
       victims('new', 'newest'),
-      'One of the three Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
+      'One of three equal-priority Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
     );
   });
 
@@ -151,7 +151,7 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(1)),
       victims('b', 'd', 'a', 'c'),
-      'Only one of a (priority -5), b (9), c (-10), d (0) and e (10) can stay',
+      'Rule 9: Only one of a (priority -5), b (9), c (-10), d (0) and e (10) can stay',
     );
   });
 
@@ -213,7 +213,7 @@ export function testVictims(): void {
     const evicted = result?.victims.map(({ metadata }) => metadata?.namespace);
     expect(
       evicted,
-      "There is room only for prod/web, which can't be a victim. Compared: the namespaces of the victims",
+      'Rules 9 and 8: The node has prod/web (priority 500), test/web (20) and dev/web (10). shop (100) fits if only one stays. Compared: the namespaces of the victims',
     ).toEqual(['test', 'dev']);
     expect(
       result?.violations,

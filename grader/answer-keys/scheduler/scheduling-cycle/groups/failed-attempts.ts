@@ -25,49 +25,61 @@ export function testFailedAttempts(): void {
     harness.addNodes('n1');
     harness.changePod(pod('old', { nodeName: 'n1' }));
     harness.addPods(0, 'dev/web');
-    expect(harness.schedule(0), "The plugin Room rejects the only node, because it's full").toEqual(
-      unschedulable('dev/web', fullMessage),
-    );
-    expect(
-      harness.schedule(60_000),
-      "Room rejected dev/web, and nothing has changed since, so the Pod must still be waiting for one of Room's events",
-    ).toBeUndefined();
+    harness
+      .expectSchedule(0, "The plugin Room rejects the only node, because it's full")
+      .toEqual(unschedulable('dev/web', fullMessage));
+    harness
+      .expectSchedule(
+        60_000,
+        'The plugin Room rejected dev/web, and nothing has changed since. A Pod requeued with ["Room"] would still be waiting',
+      )
+      .toBeUndefined();
     harness.deletePod('old');
-    expect(
-      harness.schedule(60_000),
-      'Room rejected dev/web at time 0. Deleting the Pod old is an event for Room, so the queue retries dev/web if it was requeued',
-    ).toEqual(placed('dev/web', 'n1'));
+    harness
+      .expectSchedule(
+        60_000,
+        'The plugin Room rejected dev/web on node n1. Then a Pod on n1 was deleted, which retries dev/web only if it was requeued with the plugin names ["Room"]',
+      )
+      .toEqual(placed('dev/web', 'n1'));
   });
 
   it('waits only for events that matter to the plugins that rejected the Pod (rule 8)', () => {
     const harness = new SchedulerHarness([labelPlugin, podLimitPlugin(0)]);
     harness.changeNode('n1', { for: 'other' });
     harness.addPods(0, 'web');
-    expect(harness.schedule(0), 'The plugin Label rejects the only node').toEqual(
-      unschedulable('web', '0/1 nodes are available: 1 Not for this Pod.'),
-    );
+    harness
+      .expectSchedule(0, 'The plugin Label rejects the only node')
+      .toEqual(unschedulable('web', '0/1 nodes are available: 1 Not for this Pod.'));
     harness.changePod(pod('old', { nodeName: 'n1' }), 1);
     harness.deletePod('old');
-    expect(
-      harness.schedule(5000),
-      'Only Label rejected web. A Pod deletion is an event for Room but not for Label, so web must keep waiting',
-    ).toBeUndefined();
+    harness
+      .expectSchedule(
+        5000,
+        'Only Label rejected web (as UnschedulableAndUnresolvable). Requeued with just ["Label"], web keeps waiting when a Pod is deleted',
+      )
+      .toBeUndefined();
     harness.changeNode('n1', { for: 'web' });
-    expect(
-      harness.schedule(5000),
-      'Label rejected web, and a node update is an event for Label, so web is retried. This time, Room rejects it',
-    ).toEqual(unschedulable('web', fullMessage));
+    harness
+      .expectSchedule(
+        5000,
+        'Label rejected web, and a node update is an event for Label, so web is retried. This time, Room rejects it',
+      )
+      .toEqual(unschedulable('web', fullMessage));
     harness.changeNode('n1', { for: 'web', more: 'yes' });
-    expect(
-      harness.schedule(60_000),
-      "Only Room rejected web in its last attempt. A node update isn't an event for Room, so web must keep waiting",
-    ).toBeUndefined();
+    harness
+      .expectSchedule(
+        60_000,
+        "Only Room rejected web in its last attempt. A node update isn't an event for Room, so web must keep waiting",
+      )
+      .toBeUndefined();
     harness.changePod(pod('old', { nodeName: 'n1' }), 60_001);
     harness.deletePod('old');
-    expect(
-      harness.schedule(60_002),
-      'Room rejected web in its last attempt, and a Pod deletion is an event for Room, so web is retried',
-    ).toEqual(unschedulable('web', fullMessage));
+    harness
+      .expectSchedule(
+        60_002,
+        'Room rejected web in its last attempt, and a Pod deletion is an event for Room, so web is retried',
+      )
+      .toEqual(unschedulable('web', fullMessage));
   });
 
   it('records every plugin that rejected the Pod (rule 8)', () => {
@@ -75,22 +87,28 @@ export function testFailedAttempts(): void {
     harness.changeNode('n1', { for: 'other' });
     harness.addNodes('n2', 'n3');
     harness.addPods(0, 'web');
-    expect(harness.schedule(0), 'Label rejects n1, and Room rejects n2 and n3').toEqual(
-      unschedulable('web', '0/3 nodes are available: 1 Not for this Pod, 2 Too many pods.'),
-    );
+    harness
+      .expectSchedule(0, 'Label rejects n1, and Room rejects n2 and n3')
+      .toEqual(
+        unschedulable('web', '0/3 nodes are available: 1 Not for this Pod, 2 Too many pods.'),
+      );
     harness.changePod(pod('old', { nodeName: 'n2' }), 1);
     harness.deletePod('old');
-    expect(
-      harness.schedule(1000),
-      'Label rejected n1, and Room rejected n2 and n3. A Pod deletion is an event for Room, so web is retried',
-    ).toMatchObject({
-      reason: 'Unschedulable',
-    });
+    harness
+      .expectSchedule(
+        1000,
+        'Label rejected n1, and Room rejected n2 and n3. A Pod deletion retries web only if Room is among the names it was requeued with',
+      )
+      .toMatchObject({
+        reason: 'Unschedulable',
+      });
     harness.changeNode('n1', { for: 'other', more: 'yes' });
-    expect(
-      harness.schedule(3000),
-      'Label rejected n1, and Room rejected n2 and n3. A node update is an event for Label, so web is retried',
-    ).toMatchObject({ reason: 'Unschedulable' });
+    harness
+      .expectSchedule(
+        3000,
+        'Label rejected n1, and Room rejected n2 and n3. A node update retries web only if Label is among the names it was requeued with',
+      )
+      .toMatchObject({ reason: 'Unschedulable' });
   });
 
   it('records the last of many plugins that rejected the Pod (rule 8)', () => {
@@ -108,10 +126,12 @@ export function testFailedAttempts(): void {
     harness.addPods(0, 'web');
     harness.schedule(0);
     harness.addNodes('n4');
-    expect(
-      harness.schedule(1000),
-      'A different plugin rejected each of n1, n2 and n3. A new node is an event only for the third plugin, which is enough to retry web',
-    ).toEqual(placed('web', 'n4'));
+    harness
+      .expectSchedule(
+        1000,
+        'A different plugin rejected each of n1, n2 and n3. A new node is an event only for the third plugin, which is enough to retry web',
+      )
+      .toEqual(placed('web', 'n4'));
   });
 
   it('retries the Pod after its back-off if there are no nodes (rule 8)', () => {
@@ -126,10 +146,12 @@ export function testFailedAttempts(): void {
     harness.addPods(0, 'web');
     harness.repeatCycle(40);
     harness.addNodes('n1');
-    expect(
-      harness.schedule(400_000),
-      'There were no nodes for 40 calls to scheduleOne, but now there is one',
-    ).toEqual(placed('web', 'n1'));
+    harness
+      .expectSchedule(
+        400_000,
+        'There were no nodes for 40 calls to scheduleOne, but now there is one',
+      )
+      .toEqual(placed('web', 'n1'));
   });
 
   it('accepts a real timestamp for `now`, which needs more than 32 bits (rule 8)', () => {
@@ -137,10 +159,9 @@ export function testFailedAttempts(): void {
     const harness = new SchedulerHarness([]);
     harness.addPods(start, 'web');
     harness.schedule(start);
-    expect(
-      harness.schedule(start + 999),
-      'The attempt failed 999 ms ago, and the back-off lasts 1000 ms',
-    ).toBeUndefined();
+    harness
+      .expectSchedule(start + 999, 'The attempt failed 999 ms ago, and the back-off lasts 1000 ms')
+      .toBeUndefined();
   });
 
   it('retries the Pod after its back-off if a plugin fails (rule 9)', () => {
@@ -182,10 +203,12 @@ export function testFailedAttempts(): void {
     ]);
     harness.addNodes('n1', 'n2', 'n3', 'n4');
     harness.addPods(0, 'web');
-    expect(
-      harness.schedule(0),
-      'The plugin Disk rejects n1, accepts n2 and n4, and fails with a PluginError on n3',
-    ).toEqual(failed('web', 'running "Disk" filter plugin: timeout'));
+    harness
+      .expectSchedule(
+        0,
+        'The plugin Disk rejects n1, accepts n2 and n4, and fails with a PluginError on n3',
+      )
+      .toEqual(failed('web', 'running "Disk" filter plugin: timeout'));
   });
 
   it('waits for no event after a plugin fails, even if another node was rejected (rule 9)', () => {
@@ -199,12 +222,14 @@ export function testFailedAttempts(): void {
     harness.addNodes('n2');
     harness.addPods(0, 'web');
     harness.schedule(0);
-    expect(
-      harness.schedule(1000),
-      'At time 0, Label rejected n1, and Disk failed on n2. The Pod waits only for its back-off, which ends at 1000',
-    ).toMatchObject({
-      reason: 'SchedulerError',
-    });
+    harness
+      .expectSchedule(
+        1000,
+        'At time 0, Label rejected n1, and Disk failed on n2. The Pod waits only for its back-off, which ends at 1000',
+      )
+      .toMatchObject({
+        reason: 'SchedulerError',
+      });
   });
 
   it('counts every reason from every node in the message (rule 8)', () => {
@@ -213,9 +238,9 @@ export function testFailedAttempts(): void {
     ]);
     harness.addNodes('n1', 'n2');
     harness.addPods(0, 'web');
-    expect(harness.schedule(0), 'The plugin Full rejects both nodes, each for two reasons').toEqual(
-      unschedulable('web', '0/2 nodes are available: 2 No cpu, 2 No memory.'),
-    );
+    harness
+      .expectSchedule(0, 'The plugin Full rejects both nodes, each for two reasons')
+      .toEqual(unschedulable('web', '0/2 nodes are available: 2 No cpu, 2 No memory.'));
   });
 
   it('lets any other error propagate (rule 10)', () => {
@@ -238,10 +263,12 @@ export function testFailedAttempts(): void {
     harness.addPods(0, 'a', 'b');
     harness.schedule(5);
     harness.addNodes('n1');
-    expect(
-      harness.schedule(2000),
-      'Rule 8: The Pod b has been waiting since time 1, and a only since its failed attempt at time 5',
-    ).toEqual(placed('b', 'n1'));
+    harness
+      .expectSchedule(
+        2000,
+        'Rule 8: The Pod b has been waiting since time 1, and a only since its failed attempt at time 5',
+      )
+      .toEqual(placed('b', 'n1'));
   });
 
   it("doesn't let a waiting Pod block the others (rule 8)", () => {
@@ -249,21 +276,20 @@ export function testFailedAttempts(): void {
     harness.changeNode('n1', { for: 'small' });
     harness.changePod(pod('big', { priority: 9 }), 0);
     harness.addPods(1, 'small');
-    expect(
-      harness.schedule(2),
-      'The Pod big has the higher priority, but Label rejects it',
-    ).toEqual(unschedulable('big', '0/1 nodes are available: 1 Not for this Pod.'));
-    expect(harness.schedule(2), 'The Pod big is waiting, so small is next').toEqual(
-      placed('small', 'n1'),
-    );
-    expect(harness.schedule(2), 'The Pod big is still waiting').toBeUndefined();
+    harness
+      .expectSchedule(2, 'The Pod big has the higher priority, but Label rejects it')
+      .toEqual(unschedulable('big', '0/1 nodes are available: 1 Not for this Pod.'));
+    harness
+      .expectSchedule(2, 'The Pod big is waiting, so small is next')
+      .toEqual(placed('small', 'n1'));
+    harness.expectSchedule(2, 'The Pod big is still waiting').toBeUndefined();
   });
 }
 
 /** Checks that an attempt fails, and that it's repeated exactly one second later. */
 function expectRetryAfterBackoff(harness: SchedulerHarness, outcome: object, cause: string): void {
-  expect(harness.schedule(50), cause).toEqual(outcome);
-  const note = `${cause}, so the Pod must be requeued at time 50 and wait only for its back-off, which ends at 1050`;
-  expect(harness.schedule(1049), note).toBeUndefined();
-  expect(harness.schedule(1050), note).toEqual(outcome);
+  harness.expectSchedule(50, cause).toEqual(outcome);
+  const note = `${cause}, so the Pod must be requeued with [] at time 50 and wait only for its back-off, which ends at 1050`;
+  harness.expectSchedule(1049, note).toBeUndefined();
+  harness.expectSchedule(1050, note).toEqual(outcome);
 }

@@ -36,9 +36,9 @@ export function testRejectedBindings(): void {
       'The binding was rejected, so no Pod is assumed any more',
     ).toBeUndefined();
     const note =
-      'The Pod must be requeued at time 5, when its binding was rejected. Its back-off then ends at 1005';
-    expect(harness.schedule(1004), note).toBeUndefined();
-    expect(harness.schedule(1005), note).toEqual(placed('dev/a', 'n1'));
+      'The Pod must be requeued with [] at time 5, when its binding was rejected. Its back-off then ends at 1005';
+    harness.expectSchedule(1004, note).toBeUndefined();
+    harness.expectSchedule(1005, note).toEqual(placed('dev/a', 'n1'));
     expect(harness.bind(1006), 'The second call to bind succeeds').toEqual(placed('dev/a', 'n1'));
     harness.expectBindings(
       ['dev/a to n1', 'dev/a to n1'],
@@ -61,10 +61,12 @@ export function testRejectedBindings(): void {
     harness.bind(1);
     harness.changePod(pod('other', { nodeName: 'n1' }), 2);
     harness.addNodes('n2');
-    expect(
-      harness.schedule(5000),
-      "The binding to n1 was rejected, and n1 is now full. The plugin NodeName accepts n2, unless the queued Pod's spec.nodeName names another node",
-    ).toEqual(placed('a', 'n2'));
+    harness
+      .expectSchedule(
+        5000,
+        "The binding to n1 was rejected, and n1 is now full. The plugin NodeName accepts n2, unless the queued Pod's spec.nodeName names another node",
+      )
+      .toEqual(placed('a', 'n2'));
   });
 
   it('can pick the same node on the next attempt (rules 6 and 13)', () => {
@@ -73,10 +75,12 @@ export function testRejectedBindings(): void {
     harness.addPods(0, 'a');
     harness.schedule(0);
     harness.bind(1);
-    expect(
-      harness.schedule(5000),
-      'The binding to n1 was rejected, but n1 still has the highest score',
-    ).toEqual(placed('a', 'n1'));
+    harness
+      .expectSchedule(
+        5000,
+        'Rule 13: The binding to n1 was rejected, but n1 still has the highest score',
+      )
+      .toEqual(placed('a', 'n1'));
   });
 
   it('keeps retrying a Pod however often its binding is rejected (rule 13)', () => {
@@ -94,18 +98,22 @@ export function testRejectedBindings(): void {
     const harness = new SchedulerHarness([podLimitPlugin(1)], rejectOnce());
     harness.addNodes('n1');
     harness.addPods(0, 'a', 'b');
-    expect(harness.schedule(2), 'Rule 7: The only node has room for one Pod').toEqual(
-      placed('a', 'n1'),
-    );
-    expect(
-      harness.schedule(2),
-      'Rules 7 and 8: The only node has room for one Pod, and a is assumed on it',
-    ).toMatchObject({ reason: 'Unschedulable' });
+    harness
+      .expectSchedule(2, 'Rule 7: The only node has room for one Pod')
+      .toEqual(placed('a', 'n1'));
+    harness
+      .expectSchedule(
+        2,
+        'Rules 7 and 8: The only node has room for one Pod, and a is assumed on it',
+      )
+      .toMatchObject({ reason: 'Unschedulable' });
     harness.bind(3);
-    expect(
-      harness.schedule(1002),
-      'The binding of a was rejected, which frees n1 for b. The back-off of b ends at 1002',
-    ).toEqual(placed('b', 'n1'));
+    harness
+      .expectSchedule(
+        1002,
+        'The binding of a was rejected, which frees n1 for b. The back-off of b ends at 1002',
+      )
+      .toEqual(placed('b', 'n1'));
   });
 
   it('counts each rejection as a failed attempt, so the back-off grows (rule 13)', () => {
@@ -117,9 +125,9 @@ export function testRejectedBindings(): void {
       harness.bind(now);
     }
     const note =
-      'Every binding is rejected, and the Pod must wait only for its back-off: from time 0 to 1000, and then from 1000 to 3000';
-    expect(harness.schedule(2999), note).toBeUndefined();
-    expect(harness.schedule(3000), note).toEqual(placed('a', 'n1'));
+      'Every binding is rejected, so the Pod must be requeued with [] and wait only for its back-off: from time 0 to 1000, and then from 1000 to 3000';
+    harness.expectSchedule(2999, note).toBeUndefined();
+    harness.expectSchedule(3000, note).toEqual(placed('a', 'n1'));
   });
 
   it('treats every apiserver error as a rejection, not just a conflict (rule 13)', () => {
@@ -135,13 +143,15 @@ export function testRejectedBindings(): void {
       expect(harness.bind(i * 10_000), note).toEqual(failed('a', error.message));
       expect(
         harness.bindings.length,
-        'Rules 11 and 13: Each bindOne must call bind once. Compared: the number of calls to bind',
+        'Rule 11: Each bindOne must call bind once. Compared: the number of calls to bind',
       ).toBe(i + 1);
       harness.expectPodsByNode({ n1: [] }, note);
-      expect(
-        harness.schedule((i + 1) * 10_000),
-        `${note}. Ten seconds later, the back-off is over, so the Pod must be retried`,
-      ).toEqual(placed('a', 'n1'));
+      harness
+        .expectSchedule(
+          (i + 1) * 10_000,
+          `${note}. Ten seconds later, the back-off is over, so the Pod must be retried`,
+        )
+        .toEqual(placed('a', 'n1'));
     }
   });
 
@@ -178,15 +188,14 @@ export function testRejectedBindings(): void {
     harness.addPods(0, 'w1', 'w2', 'w3', 'w4');
     const fullMessage = '0/1 nodes are available: 1 Too many pods.';
     for (const name of ['w1', 'w2'])
-      expect(harness.schedule(10), 'Rule 7: n1 has room for two Pods').toEqual(placed(name, 'n1'));
+      harness.expectSchedule(10, 'Rule 7: n1 has room for two Pods').toEqual(placed(name, 'n1'));
     for (const name of ['w3', 'w4'])
-      expect(harness.schedule(10), 'Rule 8: n1 is full').toEqual(unschedulable(name, fullMessage));
+      harness.expectSchedule(10, 'Rule 8: n1 is full').toEqual(unschedulable(name, fullMessage));
     for (const now of [20, 20]) harness.bind(now);
     harness.addNodes('n2');
     const note = 'Rule 8: The new node has room for w3 and w4, whose back-off ends at 1010';
-    expect(harness.schedule(1009), note).toBeUndefined();
-    for (const name of ['w3', 'w4'])
-      expect(harness.schedule(1010), note).toEqual(placed(name, 'n2'));
+    harness.expectSchedule(1009, note).toBeUndefined();
+    for (const name of ['w3', 'w4']) harness.expectSchedule(1010, note).toEqual(placed(name, 'n2'));
     for (const now of [1011, 1011]) harness.bind(now);
     harness.expectBindings(
       ['w1 to n1', 'w2 to n1', 'w3 to n2', 'w4 to n2'],
@@ -200,24 +209,22 @@ export function testRejectedBindings(): void {
     );
     harness.addNodes('n1');
     harness.addPods(0, 'a');
-    expect(harness.schedule(1), 'Rule 7: The only node has room for one Pod').toEqual(
-      placed('a', 'n1'),
-    );
+    harness
+      .expectSchedule(1, 'Rule 7: The only node has room for one Pod')
+      .toEqual(placed('a', 'n1'));
     expect(harness.bind(2), 'Rule 13: The apiserver rejects the binding of a').toMatchObject({
       reason: 'SchedulerError',
     });
     harness.addNodes('n9');
     harness.changePod(pod('a', { nodeName: 'n9' }), 3);
     harness.addPods(4, 'b');
-    expect(
-      harness.schedule(5000),
-      'Rule 13: Another scheduler placed a on n9, so n1 is free for b',
-    ).toEqual(placed('b', 'n1'));
+    harness
+      .expectSchedule(5000, 'Rule 13: Another scheduler placed a on n9, so n1 is free for b')
+      .toEqual(placed('b', 'n1'));
     harness.bind(5000);
-    expect(
-      harness.schedule(10_000),
-      'Rule 12: Both Pods have a node, so the queue must be empty',
-    ).toBeUndefined();
+    harness
+      .expectSchedule(10_000, 'Rule 12: Both Pods have a node, so the queue must be empty')
+      .toBeUndefined();
     harness.expectPodsByNode(
       { n1: ['b'], n9: ['a'] },
       'Rules 12 and 13: The Pod b was bound to n1, and another scheduler placed a on n9',

@@ -93,10 +93,11 @@ export function testScoreAndPick(): void {
   });
 
   it('picks the highest score wherever it is in the array (rule 4)', () => {
-    expect(pick({ a: 3, b: 1, c: 2 })).toBe('a');
-    expect(pick({ a: 1, b: 3, c: 2 })).toBe('b');
-    expect(pick({ a: 9, b: 1000, c: 10_000 })).toBe('c');
-    expect(pick({ only: 0 })).toBe('only');
+    const compared = 'Compared: the result of pickNode';
+    expect(pick({ a: 3, b: 1, c: 2 }), compared).toBe('a');
+    expect(pick({ a: 1, b: 3, c: 2 }), compared).toBe('b');
+    expect(pick({ a: 9, b: 1000, c: 10_000 }), compared).toBe('c');
+    expect(pick({ only: 0 }), compared).toBe('only');
   });
 
   it('can pick any of the nodes that tie for the highest score (rule 4)', () => {

@@ -71,7 +71,7 @@ export function testScore(): void {
     const scores = [92, 84, 75, 67, 59, 50, 42, 34, 25, 17, 9, 0];
     expect(
       scoreTaints(pod(), nodes),
-      'The 12 nodes have counts of 1 to 12, in that order, so the highest count is 12',
+      'Rule 11: The 12 nodes have counts of 1 to 12, in that order, so the highest count is 12',
     ).toEqual(scores);
   });
 
