@@ -52,6 +52,7 @@ function findSandboxRule(actions: ExpectedActions, expected: ExpectedActions): n
 /** Returns the rule that applies to a container with these runs. */
 function findContainerRule(runs: Runs, { kill }: ExpectedActions): number {
   const run = getNewestRun(runs);
+  if (run.includes('changed') && kill?.[0]?.reason === 'SpecChanged') return 6;
   if (run.startsWith('exited')) return 2;
   if (run.startsWith('unknown')) return 5;
   if (!run.startsWith('running')) return 1;

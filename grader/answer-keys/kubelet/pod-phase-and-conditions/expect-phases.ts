@@ -36,7 +36,7 @@ export function expectPhase(
   const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.join(', ')}`;
   expect(
     outcome.value,
-    `${label}: ${describeScenario(scenario)} Compared: the result of podPhase, with ended ${ended}`,
+    `${label}: ${describeScenario(scenario)}${explainRules(rules, phase)} Compared: the result of podPhase, with ended ${ended}`,
   ).toBe(phase);
 }
 
@@ -53,9 +53,19 @@ function findRules(scenario: Scenario, ended: boolean, received: unknown): numbe
   if (inits.some((name) => name.startsWith('side')))
     return received === 'Pending' ? [9, 10, ...rules] : [10, ...rules];
   if (inits.length > 0) return [received === 'Failed' ? 7 : 8, ...rules];
+  if (ended) return [...new Set([6, ...rules])];
   const hasUnusualStatus =
     app || Object.values(main).some((state) => state === null || /after|nothing/.test(state));
   return hasUnusualStatus ? [1, ...rules] : [...rules, 1];
+}
+
+/** Adds what the leading rule's text doesn't say about when it applies. */
+function explainRules([first, second]: readonly number[], phase: string): string {
+  if (first === 6 && second) return ' Rule 6 only applies once all containers have stopped.';
+  if (first !== 9) return '';
+  return phase === 'Pending'
+    ? ' isSidecarStarting(pod) is true.'
+    : " isSidecarStarting(pod) is false, and rule 8 doesn't apply to a sidecar.";
 }
 
 /** Returns one case per restart policy, all with the same containers and expected phase. */

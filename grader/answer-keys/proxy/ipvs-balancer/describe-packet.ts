@@ -29,11 +29,12 @@ export function describePacket(scheduler: Scheduler, calls: readonly Call[]): st
       ? `${citeScheduler(scheduler, situation)}: A new client connects.${choice}`
       : `Rule 4: ${sends}, but has no connection in the table.`;
   if (connection.deletedBy)
-    return `Rule ${connection.deletedBy}: ${sends}. One of its earlier packets had to delete its connection to ${connection.server}.${choice}`;
+    return `Rule ${connection.deletedBy}: ${sends}. Its connection to ${connection.server} should have been deleted by ${connection.deletedBy === 5 ? 'its previous SYN, even though no server could be picked' : `the packet that arrived while ${connection.server} wasn't in the list`}.${choice}`;
   const server = servers.find(({ address }) => address === connection.server);
   const facts = `${sends}. Its connection to ${connection.server} ${connection.active ? 'is active' : 'ended with a FIN'}, and that server ${server ? `has weight ${server.weight}` : 'is no longer in the list'}.`;
   const rule = findDeletingRule(connection, servers, flag);
-  if (!rule) return `Rule ${connection.active && flag !== 'FIN' ? 3 : 4}: ${facts}`;
+  if (!rule)
+    return `${flag === 'SYN' ? 'Rules 3 and 5' : connection.active && !flag ? 'Rule 3' : 'Rule 4'}: ${facts}`;
   return `Rule ${rule}: ${facts}${scheduler === 'rr' ? choice : ' That connection no longer counts when a server is picked.'}`;
 }
 

@@ -40,9 +40,10 @@ function defineTests(): void {
   it('appends a new condition (rules 1 and 2)', () => {
     const fresh = newCondition('True');
     const after = { ...fresh, lastHeartbeatTime: now, lastTransitionTime: now };
+    const added = withCondition([], fresh, start);
     expect(
-      withCondition([], fresh, start),
-      `The list is empty, so Ready is new. It is now ${now}.`,
+      added,
+      `Rule ${added?.length === 1 ? 2 : 1}: The list is empty, so Ready is new. It is now ${now}. Compared: the result of withCondition`,
     ).toEqual([after]);
     const other = oldCondition('False', 'DiskPressure');
     expect(

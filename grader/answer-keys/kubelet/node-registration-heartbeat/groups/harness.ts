@@ -19,6 +19,13 @@ export function createWorld(overrides?: Partial<NodeHeartbeatParts>): World {
   return new World(NodeHeartbeat, overrides);
 }
 
+/** Summarizes a call's requests, because the call log has no room for five attempts. */
+export function describeRequests({ reads, writes }: ReturnType<World['requests']>): string {
+  const count = ({ length }: string[], noun: string) =>
+    `${length} ${noun}${length === 1 ? '' : 's'}`;
+  return `In the last call, your code sent ${count(reads, 'read')} and ${count(writes, 'write')}.`;
+}
+
 /** The endings of failure messages, which say what the expected and received values are. */
 export const compared = {
   writes: 'Compared: the write requests that your code sent',
@@ -29,5 +36,7 @@ export const compared = {
   measurements: 'Compared: the number of calls to machine',
   lease: 'Compared: the Lease in the apiserver',
   renewTime: "Compared: the Lease's renewTime in the apiserver",
+  renewLease: 'Compared: the result of renewLease',
+  syncStatus: 'Compared: the result of syncStatus',
   renewal: "Compared: renewLease's result, and whether the Lease exists",
 };

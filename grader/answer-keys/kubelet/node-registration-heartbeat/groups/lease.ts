@@ -2,7 +2,7 @@ import { type ApiError, apiResources, conflict, formatMicroTime } from 'course/k
 import { describe, expect, it } from 'vitest';
 import { advise } from '#suite';
 import { start, type World } from '../world.ts';
-import { compared, createWorld, etcdDownError } from './harness.ts';
+import { compared, createWorld, describeRequests, etcdDownError } from './harness.ts';
 
 /**
  * Tests `renewLease`, the kubelet's heartbeat: it creates or updates the node's Lease and returns
@@ -48,7 +48,7 @@ function testRenewal(): void {
     }
     expect(
       world.requests(),
-      'No other client touches the Lease that the first call created. Compared: the requests of the second and third calls',
+      "No other client touches the Lease that the first call created, so the apiserver's latest response always has the current resourceVersion. Compared: the requests of the second and third calls",
     ).toEqual({ reads: [], writes: ['update leases', 'update leases'] });
     expect(getRenewTime(world), `The last call was at 00:00:20. ${compared.renewTime}`).toBe(
       formatMicroTime(start + 20_000),
@@ -114,11 +114,13 @@ function testRejectedRequests(): void {
     world.cluster.server.update('leases', theirs);
     const note = 'Another client added a label to the Lease between the two calls.';
     world.wait(10);
+    const renewed = world.heartbeat.renewLease();
+    const requests = world.requests();
     expect(
-      world.heartbeat.renewLease(),
-      `${note} The remembered Lease is stale, but an update after a new read would succeed.`,
+      renewed,
+      `${note} Updates are rejected until you read it again. ${describeRequests(requests)} ${compared.renewLease}`,
     ).toBe(true);
-    expect(world.requests(), `${note} ${compared.requests} in the second call`).toEqual({
+    expect(requests, `${note} ${compared.requests} in the second call`).toEqual({
       reads: ['get leases'],
       writes: ['update leases, rejected with 409', 'update leases'],
     });
@@ -134,13 +136,15 @@ function testRejectedRequests(): void {
     const world = createWorld().placeNode();
     world.heartbeat.renewLease();
     world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
-    world.writes();
+    world.requests();
+    const renewed = world.heartbeat.renewLease();
+    const requests = world.requests();
     expect(
-      world.heartbeat.renewLease(),
-      'Another client deleted the Lease between the two calls.',
+      renewed,
+      `Another client deleted the Lease between the two calls, so an update is rejected with NotFound. ${describeRequests(requests)} ${compared.renewLease}`,
     ).toBe(true);
     expect(
-      world.writes(),
+      requests.writes,
       'Another client deleted the Lease between the two calls. Compared: the write requests of the second call',
     ).toEqual(['update leases, rejected with 404', 'create leases']);
   });
@@ -173,7 +177,7 @@ function testRejectedRequests(): void {
       expect(world.heartbeat.renewLease(), `Rules 14 and 11: ${note}`).toBe(false);
       expect(
         world.writes(),
-        `Rules 14 and 11: ${note} ${compared.writes} in the last call`,
+        `Rules 14 and 11: ${note} Five attempts send five updates. ${compared.writes} in the last call`,
       ).toEqual(Array(5).fill(`update leases, rejected with ${error.code}`));
       world.cluster.heal();
       for (const nth of [1, 2, 3, 4])
@@ -202,7 +206,7 @@ function testRejectedRequests(): void {
     const creates = world.writes().filter((write) => write.startsWith('create'));
     expect(
       creates,
-      'Another client creates the Lease right after your first read. Compared: the create requests of two calls',
+      'Another client creates the Lease right after your first read. Your create is rejected, but a new read would find the Lease. Compared: the create requests of two calls',
     ).toEqual(['create leases, rejected with 409']);
     expect(
       getRenewTime(world),

@@ -1,7 +1,7 @@
 import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { start } from '../world.ts';
-import { compared, createWorld, etcdDownError } from './harness.ts';
+import { compared, createWorld, describeRequests, etcdDownError } from './harness.ts';
 import { testWriteTiming } from './write-timing.ts';
 
 /**
@@ -21,10 +21,14 @@ export function testReporting(): void {
 function testStatusContent(): void {
   it('registers, inspects the machine and writes the status (rules 9 and 10)', () => {
     const world = createWorld();
-    expect(world.heartbeat.syncStatus(), 'The apiserver is healthy.').toBe(true);
     expect(
-      world.writes(),
-      `This is the first call, and the Node didn't exist. ${compared.writes}`,
+      world.heartbeat.syncStatus(),
+      "The apiserver is healthy, but the Node doesn't exist until it's registered.",
+    ).toBe(true);
+    const writes = world.writes();
+    expect(
+      writes,
+      `Rule ${writes.includes('create nodes') ? 10 : 9}: This is the first call, and the Node didn't exist. ${compared.writes}`,
     ).toEqual(['create nodes', 'updateStatus nodes']);
     expect(
       world.machineCallCount,
@@ -71,13 +75,22 @@ function testStatusContent(): void {
     const world = createWorld();
     const healthy = world.machine;
     const lowOnMemory = { ...healthy, available: { 'memory.available': '50Mi' } };
-    for (const seconds of [0, 10, 20, 309, 310]) {
+    for (const [seconds, note] of [
+      [0, 'Available memory is above evictionHard.'],
+      [10, 'In the last call, 50Mi of memory is available, and evictionHard is 1Gi.'],
+      [
+        20,
+        'The previous call, 10 s ago, saw MemoryPressure, but this one does not. The memory from observePressures carries over, so it lasts 300 s.',
+      ],
+      [309, 'MemoryPressure was last seen two calls and 299 s ago, and it lasts 300 s.'],
+      [310, 'MemoryPressure was last seen 300 s ago, so it clears now.'],
+    ] as const) {
       world.waitUntil(seconds);
       world.machine = seconds === 10 ? lowOnMemory : healthy;
       world.heartbeat.syncStatus();
       expect(
         world.conditions().MemoryPressure === 'True',
-        `Rules 9 and 3: Available memory is below evictionHard only at 10 s. The last call was at ${seconds} s. Compared: whether the stored Node's MemoryPressure is True`,
+        `Rule 9: ${note} Compared: whether the stored Node's MemoryPressure is True`,
       ).toBe([10, 20, 309].includes(seconds));
     }
     const condition = world.status().conditions?.find(({ type }) => type === 'MemoryPressure');
@@ -126,13 +139,15 @@ function testRejectedRequests(): void {
     const theirs = { metadata: { name: 'n1' }, status: { phase: 'Theirs' } };
     world.afterRead.set('nodes', () => world.cluster.server.updateStatus('nodes', theirs));
     const note = "Another client sets the Node's phase right after your first read.";
+    const synced = world.heartbeat.syncStatus();
+    const requests = world.requests();
     expect(
-      world.heartbeat.syncStatus(),
-      `Rule 11: ${note} A second attempt, with a new read, would succeed.`,
+      synced,
+      `Rule 11: ${note} Writes are rejected until you read the Node again. ${describeRequests(requests)} ${compared.syncStatus}`,
     ).toBe(true);
     expect(
-      world.writes(),
-      `Rules 10 and 11: ${note} That makes the resourceVersion that you read stale. ${compared.writes}`,
+      requests.writes,
+      `Rule 10: ${note} A write with the resourceVersion that you read is rejected. ${compared.writes}`,
     ).toEqual(['updateStatus nodes, rejected with 409', 'updateStatus nodes']);
     expect(
       world.status().phase,
@@ -150,7 +165,7 @@ function testRejectedRequests(): void {
     expect(world.heartbeat.syncStatus(), 'The apiserver rejects every status write.').toBe(false);
     expect(
       world.requests(),
-      `The apiserver rejects every status write. ${compared.requests}`,
+      `The apiserver rejects every status write, so there are five attempts, each with a read and a write. ${compared.requests}`,
     ).toEqual({
       reads: Array(5).fill('get nodes'),
       writes: Array(5).fill('updateStatus nodes, rejected with 500'),
@@ -172,7 +187,7 @@ function testRejectedRequests(): void {
     );
     expect(
       world.requests(),
-      `The apiserver rejects every read of the Node. ${compared.requests}`,
+      `The apiserver rejects every read of the Node, so there are five attempts. ${compared.requests}`,
     ).toEqual({ reads: Array(5).fill('get nodes'), writes: [] });
   });
 
@@ -201,7 +216,7 @@ function testRejectedRequests(): void {
     ).toEqual({ reads: [], writes: ['create nodes, rejected with 500'] });
     expect(
       world.machineCallCount,
-      `The apiserver rejects creating the Node. ${compared.measurements}`,
+      `The apiserver rejects creating the Node, so syncStatus returns before it measures the machine. ${compared.measurements}`,
     ).toBe(0);
     world.cluster.heal();
     expect(

@@ -13,7 +13,10 @@ function expectWriteTimes(
   for (const second of calls) {
     world.waitUntil(second);
     before?.(second);
-    expect(world.heartbeat.syncStatus(), 'Rule 11: The apiserver is healthy.').toBe(true);
+    expect(
+      world.heartbeat.syncStatus(),
+      'Rule 11: The apiserver is healthy. A call succeeds whether or not it has anything to write.',
+    ).toBe(true);
     if (world.writes().includes('updateStatus nodes')) written.push(second);
     const untilNow = (seconds: readonly number[]) => seconds.filter((each) => each <= second);
     expect(

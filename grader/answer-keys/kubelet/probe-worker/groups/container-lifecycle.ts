@@ -42,7 +42,7 @@ function stoppedTests(): void {
     worker.tick(podWith({ state: terminated }), later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `The container has terminated. ${compared.asksAndResult}`,
+      `The container has terminated before this readiness worker's first tick. ${compared.asksAndResult}`,
     ).toEqual({
       timesAsked: 0,
       result: F,
@@ -62,7 +62,7 @@ function stoppedTests(): void {
           ]);
           expect(
             keepGoing,
-            `Rule 8: ${what} The Pod has no restartPolicy, which means Always. Compared: the result of tick`,
+            `Rule 8: ${what} The Pod has no restartPolicy, which means Always. ${compared.tick}`,
           ).toBe(true);
           expect(
             { timesAsked: asked.times, result },
@@ -83,9 +83,10 @@ function stoppedTests(): void {
         `The Pod's phase is ${phase} on the first tick. Compared: the number of calls to ask, containerID and result`,
       ).toEqual({ timesAsked: 0, containerID: '', result: undefined });
       const keepGoing = worker.tick({ status: { phase } }, later, ask);
-      expect(keepGoing, `The Pod's phase is ${phase}, and the container has no status.`).toBe(
-        false,
-      );
+      expect(
+        keepGoing,
+        `The Pod's phase is ${phase}, and the container has no status. ${compared.tick}`,
+      ).toBe(false);
     }
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     for (const phase of ['Pending', 'Running', 'Unknown'])
@@ -106,29 +107,29 @@ function stoppedTests(): void {
     };
     expect(
       keepGoing('Never'),
-      "The Pod's restartPolicy is Never, and the container has terminated.",
+      `The Pod's restartPolicy is Never, and the container has terminated. ${compared.tick}`,
     ).toBe(false);
     expect(
       keepGoing('Never', waiting),
-      "The Pod's restartPolicy is Never, but the container is waiting, not terminated.",
+      `The Pod's restartPolicy is Never, but the container is waiting, not terminated. ${compared.tick}`,
     ).toBe(true);
     expect(
       keepGoing('OnFailure'),
-      "The Pod's restartPolicy is OnFailure, and the container has terminated.",
+      `The Pod's restartPolicy is OnFailure, and the container has terminated. ${compared.tick}`,
     ).toBe(true);
     const done = { terminated: { exitCode: 0 } };
     expect(
       keepGoing('OnFailure', done),
-      "The Pod's restartPolicy is OnFailure, not Never. The exit code makes no difference.",
+      `The Pod's restartPolicy is OnFailure, not Never. The exit code makes no difference. ${compared.tick}`,
     ).toBe(true);
     expect(
       keepGoing('Always'),
-      "The Pod's restartPolicy is Always, and the container has terminated.",
+      `The Pod's restartPolicy is Always, and the container has terminated. ${compared.tick}`,
     ).toBe(true);
     const sidecar = { restartPolicy: 'Always' };
     expect(
       keepGoing('Never', terminated, sidecar),
-      "The Pod's restartPolicy is Never, but the terminated container is a sidecar.",
+      `The Pod's restartPolicy is Never, but the terminated container is a sidecar. ${compared.tick}`,
     ).toBe(true);
   });
 
@@ -160,7 +161,7 @@ function stoppedTests(): void {
     worker.tick(podWith({ id: 'b', state: waiting }), later, fakeProbe(S).ask);
     expect(
       { containerID: worker.containerID, result: worker.result },
-      `Container b is new to the worker, and is waiting. ${compared.state}`,
+      `On this liveness worker's first tick, container b is waiting. Rule 1 applies first, and then rule 7. ${compared.state}`,
     ).toEqual({
       containerID: 'b',
       result: F,
@@ -181,7 +182,7 @@ function deletedTests(): void {
       ).toBe(false);
       expect(
         { timesAsked: asked.times, result: worker.result },
-        `The Pod has a deletionTimestamp on the ${type} worker's second tick. ${compared.asksAndResult}`,
+        `The Pod has a deletionTimestamp on the ${type} worker's second tick, and the container is running. Only the first tick may call ask. ${compared.asksAndResult}`,
       ).toEqual({
         timesAsked: 1,
         result: S,
@@ -240,7 +241,7 @@ function deletedTests(): void {
     const pod = podWith({ deleted: true, state: terminated });
     expect(
       { tick: worker.tick(pod, later, fakeProbe(S).ask), result: worker.result },
-      `The Pod has a deletionTimestamp, but the container isn't running. ${compared.tickAndResult}`,
+      `Rules 9 and 7: The Pod has a deletionTimestamp, but this liveness worker's container has terminated, so rules 7 and 8 apply. The restartPolicy is Always. ${compared.tickAndResult}`,
     ).toEqual({
       tick: true,
       result: F,

@@ -64,9 +64,9 @@ export function expectResults(
       return `tick ${i + 1}: ask ${probed ? attempt : "wasn't called"}, and result is ${result}`;
     }),
   );
-  const isOnHold = ticks[0]!.probed && !ticks[wrong]!.probed;
+  const isOnHold = ticks[0]!.probed && !ticks[wrong]!.probed && !(answers[wrong] instanceof Error);
   const reason = isOnHold
-    ? `Rules 10 and 2: The worker stopped probing, though its result wasn't final. On tick ${wrong + 1}, ask would have produced ${answers[wrong]}.`
+    ? `Rules 10 and 2: The worker stopped probing, though it shouldn't be on hold. On tick ${wrong + 1}, ask would have returned ${answers[wrong]}.`
     : note;
   expect(ticks[wrong]!.result, `${reason} Compared: result after tick ${wrong + 1}`).toBe(
     expected[wrong - skipped],
@@ -78,6 +78,7 @@ export const compared = {
   asks: 'Compared: the number of calls to ask so far',
   asksAndResult: 'Compared: the number of calls to ask so far, and result',
   state: "Compared: the worker's containerID and result",
+  tick: 'Compared: the result of tick',
   tickAndResult: 'Compared: what tick returned, and result afterward',
 };
 

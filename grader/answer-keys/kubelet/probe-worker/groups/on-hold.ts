@@ -34,7 +34,7 @@ function holdingTests(): void {
         ).toBe(true);
       expect(
         { timesAsked: asked.times, result: worker.result },
-        `The first of three ticks fails, and failureThreshold is 1, so the result is final. ${compared.asksAndResult}`,
+        `failureThreshold is 1, and ask fails on tick 1. That result is final, so ticks 2 and 3 must not call ask. ${compared.asksAndResult}`,
       ).toEqual({
         timesAsked: 1,
         result: F,
@@ -52,7 +52,7 @@ function holdingTests(): void {
       ).toBe(true);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `The first of three ticks succeeds, so the result is final. ${compared.asksAndResult}`,
+      `ask succeeds on tick 1. That result is final, so ticks 2 and 3 must not call ask, though started is still false. ${compared.asksAndResult}`,
     ).toEqual({
       timesAsked: 1,
       result: S,
@@ -60,7 +60,7 @@ function holdingTests(): void {
     worker.tick(podWith({ id: 'b', started: false }), later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `Rule 11: Container a was probed once. Now b replaces it, and one failure is enough. ${compared.asksAndResult}`,
+      `Rule 11: One call to ask put this startup worker on hold. On the last tick, container b is new, so it has to be probed. ask fails, and failureThreshold is 1. ${compared.asksAndResult}`,
     ).toEqual({
       timesAsked: 2,
       result: F,
@@ -94,19 +94,19 @@ function holdingTests(): void {
     const never = { restartPolicy: 'Never', state: terminated };
     expect(
       worker.tick(podWith(never), later, fakeProbe(S).ask),
-      'The first tick put the worker on hold. Now the container has terminated, with restartPolicy Never.',
+      'A failure on the first tick put this liveness worker on hold. Now the container has terminated, with restartPolicy Never.',
     ).toBe(true);
     expect(
       worker.tick(podWith({ deleted: true }), later, fakeProbe(S).ask),
-      'The first tick put the worker on hold. Now the Pod has a deletionTimestamp.',
+      'A failure on the first tick put this liveness worker on hold. Now the Pod has a deletionTimestamp.',
     ).toBe(true);
     expect(
       worker.result,
-      'The first tick put the worker on hold. Then the container stopped, and the Pod got a deletionTimestamp.',
+      'A failure on the first tick put this liveness worker on hold. Then the container stopped, and the Pod got a deletionTimestamp.',
     ).toBe(F);
     expect(
       worker.tick(podWith({ phase: 'Failed' }), later, fakeProbe(S).ask),
-      "Rules 11 and 6: The first tick put the worker on hold. Now the Pod's phase is Failed.",
+      "Rules 11 and 6: A failure on the first tick put this liveness worker on hold. Now the Pod's phase is Failed.",
     ).toBe(false);
   });
 }
@@ -120,12 +120,12 @@ function endOfHoldTests(): void {
     worker.tick(next, later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `ask always fails, and failureThreshold is 2. Container a goes on hold after two attempts, and then b has one tick. ${compared.asksAndResult}`,
+      `This liveness worker went on hold after 2 failures of container a (failureThreshold is 2). The new container b starts at success, and has had one tick with a failing ask, so its streak should be 1. ${compared.asksAndResult}`,
     ).toEqual({ timesAsked: 3, result: S });
     worker.tick(next, later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `ask always fails, and failureThreshold is 2. Container a goes on hold after two attempts, and then b has two ticks. ${compared.asksAndResult}`,
+      `This liveness worker went on hold after 2 failures of container a (failureThreshold is 2). The new container b has had two ticks with a failing ask, so its streak should be 2. ${compared.asksAndResult}`,
     ).toEqual({ timesAsked: 4, result: F });
   });
 

@@ -58,7 +58,7 @@ function attemptTests(): void {
       podWith(),
       [S, F, F, F, F, S],
       [S, S, S, F, F, S],
-      'The thresholds are the defaults: 1 success or 3 failures.',
+      'This readiness worker has the default successThreshold of 1 and failureThreshold of 3.',
     );
   });
 
@@ -71,10 +71,10 @@ function attemptTests(): void {
       [S, 'success, failure'],
       [S, 'success, failure, a probe error'],
       [F, 'success, failure, a probe error, failure'],
-    ])
+    ] as const)
       expect(
         { tick: worker.tick(podWith(), later, ask), result: worker.result },
-        `Rules 3 and 2: failureThreshold is 2, and the attempts so far are: ${attempts}. ${compared.tickAndResult}`,
+        `Rule ${attempts.includes('error') ? 3 : 2}: This readiness worker has failureThreshold 2. Its attempts so far, one per tick, are: ${attempts}. ${compared.tickAndResult}`,
       ).toEqual({ tick: true, result });
   });
 }
@@ -104,7 +104,7 @@ function initialResultTests(): void {
       podWith({ statusOverrides: { ready: true } }),
       [F],
       [F],
-      'Rules 1 and 2: The status says ready: true, but this readiness worker is seeing the container for the first time.',
+      'Rule 1: The status says ready: true, but this readiness worker is seeing the container for the first time.',
     );
   });
 
@@ -115,12 +115,12 @@ function initialResultTests(): void {
       podWith(),
       [S],
       [S],
-      'Rule 2: The thresholds are the defaults: 1 success or 3 failures.',
+      'Rule 2: This readiness worker has the default successThreshold of 1 and failureThreshold of 3.',
     );
     worker.tick(podWith({ id: 'b' }), later, fakeProbe(new Error('no answer')).ask);
     expect(
       { containerID: worker.containerID, result: worker.result },
-      `Container b replaces a, and ask throws, so the initial result stands. ${compared.state}`,
+      `This readiness worker reached success for container a. On the next tick, b has replaced a and ask throws, so the initial result stands. ${compared.state}`,
     ).toEqual({
       containerID: 'b',
       result: F,
@@ -195,7 +195,7 @@ function streakTests(): void {
       podWith(),
       errors,
       [S],
-      'ask throws on all 12 ticks, so this liveness worker keeps its initial result.',
+      'ask throws on all 12 ticks, so this liveness worker keeps its initial result, success.',
     );
   });
 }

@@ -29,7 +29,7 @@ function delayTests(): void {
     ).toBe(true);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `initialDelaySeconds is 10, and the container has run for 5 s. ${compared.asksAndResult}`,
+      `initialDelaySeconds is 10, and the container has run for 5 s at the first tick. This liveness worker starts at success (rule 1). ${compared.asksAndResult}`,
     ).toEqual({
       timesAsked: 0,
       result: S,
@@ -37,7 +37,7 @@ function delayTests(): void {
     worker.tick(podWith(), start + 15_000, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `initialDelaySeconds is 10, and the container has run for 15 s. One failure is enough. ${compared.asksAndResult}`,
+      `initialDelaySeconds is 10, and the container has run for 15 s at the second tick. ask fails, and failureThreshold is 1. ${compared.asksAndResult}`,
     ).toEqual({
       timesAsked: 1,
       result: F,
@@ -90,7 +90,7 @@ function delayTests(): void {
     worker.tick(restarted, start + 65_000, ask);
     expect(
       asked.times,
-      `Container a was probed once. Its replacement b has run for only 5 of the 10 s. ${compared.asks}`,
+      `Container a was probed once. Its replacement b has run for only 5 s, and initialDelaySeconds is 10. ${compared.asks}`,
     ).toBe(1);
   });
 
@@ -169,7 +169,7 @@ function startedTests(): void {
       );
       expect(
         asked.times,
-        `The ${type} worker ticks twice, 9.99 s apart, and started is ${probeable(type).started}. ${compared.asks}`,
+        `Rules 5 and 2: started is ${probeable(type).started}, so the ${type} worker has to probe on both of its ticks, 9.99 s apart. ${compared.asks}`,
       ).toBe(2);
     }
   });
@@ -185,7 +185,7 @@ function startedTests(): void {
     ).toBe(true);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      `started is false on the startup worker's first tick, and true on its second. ${compared.asksAndResult}`,
+      `started is false on the startup worker's first tick, and true on its second. One failure doesn't change the initial result. ${compared.asksAndResult}`,
     ).toEqual({
       timesAsked: 1,
       result: 'unknown',

@@ -21,16 +21,17 @@ export function testExistingPods(): void {
   describe('Existing Pods', () => {
     it('removes a deleted Pod from its slice and writes no other slice', () => {
       const changes = pack([minimalSlice('s', 'abc'), minimalSlice('t', 'd')], 'acd');
+      const noNewPods = 'Rule 5: Every Pod is already in a slice, so newPods is empty.';
       expect(
         changes.create.map((each) => formatSlicePods(each)),
-        'Rule 5: Every Pod is already in a slice, so newPods is empty. Compared: the Pods of each created slice',
+        `${noNewPods} Compared: the Pods of each created slice`,
       ).toEqual([]);
-      const rules = changes.update.some((each) => formatSlicePods(each) === 'a, c')
-        ? 'Rule 7'
-        : 'Rules 6 and 7';
+      const updated = changes.update.map((each) => formatSlicePods(each));
+      const rules = updated.includes('a, c') ? 'Rule 7:' : 'Rules 6 and 7:';
+      const hasExtraPods = changes.update.some((each) => (each.endpoints?.length ?? 0) > 3);
       expect(
         formatChanges(changes),
-        `${rules}: Pod b is no longer in endpoints, and nothing in slice t has changed. ${compared.writes}`,
+        `${hasExtraPods ? noNewPods : rules} Pod b is no longer in endpoints, and nothing in slice t has changed. ${compared.writes}`,
       ).toEqual(['update s with a, c']);
     });
 

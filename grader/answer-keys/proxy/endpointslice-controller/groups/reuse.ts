@@ -41,8 +41,10 @@ export function testReuse(): void {
   describe('Reuse', () => {
     it('reuses a slice whose ports are no longer in use', () => {
       const changes = plan(targets('c', on9090), [slice('s', 'ab')]);
-      const note = 'Slice s is unused, and Pod c needs a new slice.';
-      expect(formatChanges(changes), `Rules 11 and 13: ${note} ${compared.writes}`).toEqual([
+      const note = 'Slice s is unused, and Pod c needs a new slice, so the two are paired.';
+      const rule =
+        changes.update.length > 0 && changes.create.length + changes.delete.length > 0 ? 13 : 11;
+      expect(formatChanges(changes), `Rule ${rule}: ${note} ${compared.writes}`).toEqual([
         'update s with c on port 9090',
       ]);
       expect(changes, `Rule 11: ${note} Compared: the result of planSlices`).toEqual({

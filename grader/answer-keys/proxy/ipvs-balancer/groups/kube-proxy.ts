@@ -22,6 +22,10 @@ function writesFor(servers: readonly RealServerOptions[], ...endpoints: string[]
   return kernel.writes;
 }
 
+/** Names the rule that these writes break, when server a should be draining. */
+const citeDraining = (writes: readonly string[]): string =>
+  writes.includes("deleteRealServer('a')") ? 'Rule 11' : 'Rule 12';
+
 /**
  * Tests `syncEndpoints`, which makes the kernel's IPVS real servers (backends) match a Service's
  * endpoints. A former endpoint that still has connections is drained: it gets weight 0, and is
@@ -33,7 +37,7 @@ export function testKubeProxy(): void {
       const received = writesFor([{ address: 'a', activeConn: 1 }], 'a', 'b');
       expect(
         received,
-        `Rule 9: Endpoint a is already in the list, but b isn't. ${compared}`,
+        `${received.some((write) => write.includes("'a'")) ? 'Rules 10 and 11' : 'Rule 9'}: Endpoint a is already in the list with weight 1, and b is new. ${compared}`,
       ).toEqual(["addRealServer('b', 1)"]);
     });
 
@@ -61,7 +65,7 @@ export function testKubeProxy(): void {
       const draining = { address: 'b', weight: 0, activeConn: 1 };
       expect(
         writesFor([draining], 'c', 'b', 'a'),
-        `Rules 10 and 9: Endpoint b is in the list with weight 0, and a and c are new. ${compared}`,
+        `Rule 10: Endpoint b is in the list with weight 0, and a and c are new. ${compared}`,
       ).toEqual([
         "addRealServer('a', 1)",
         "deleteRealServer('b')",
@@ -82,7 +86,7 @@ export function testKubeProxy(): void {
       const received = writesFor([{ address: '10.0.0.1:80' }], '10.0.0.1:8080');
       expect(
         received,
-        `Rules 9 and 11: The server and the endpoint have different ports, so they are different addresses. ${compared}`,
+        `Rules 11 and 9: The server and the endpoint have different ports, so they are different addresses. ${compared}`,
       ).toEqual(["addRealServer('10.0.0.1:8080', 1)", "deleteRealServer('10.0.0.1:80')"]);
       const reverse = writesFor([{ address: '10.0.0.1:8080' }], '10.0.0.1:80');
       expect(
@@ -92,19 +96,17 @@ export function testKubeProxy(): void {
     });
 
     it('sets weight 0 on a server with connections, even if they have all ended', () => {
-      expect(
-        writesFor([{ address: 'a', activeConn: 1 }]),
-        `Rules 12 and 11: Server a isn't an endpoint, but has an active connection. ${compared}`,
-      ).toEqual(["updateRealServer('a', 0)"]);
-      expect(
-        writesFor([{ address: 'a', inactiveConn: 1 }]),
-        `Rules 12 and 11: Server a isn't an endpoint, but has a connection that has ended. ${compared}`,
-      ).toEqual(["updateRealServer('a', 0)"]);
-      const both = writesFor([{ address: 'a', activeConn: 1, inactiveConn: 1 }]);
-      expect(
-        both,
-        `Rules 12 and 11: Server a isn't an endpoint, but has one active and one ended connection. ${compared}`,
-      ).toEqual(["updateRealServer('a', 0)"]);
+      for (const [counts, connections] of [
+        [{ activeConn: 1 }, 'an active connection'],
+        [{ inactiveConn: 1 }, 'a connection that has ended (inactiveConn is 1)'],
+        [{ activeConn: 1, inactiveConn: 1 }, 'one active and one ended connection'],
+      ] as const) {
+        const received = writesFor([{ address: 'a', ...counts }]);
+        expect(
+          received,
+          `${citeDraining(received)}: Server a isn't an endpoint, but has ${connections}. ${compared}`,
+        ).toEqual(["updateRealServer('a', 0)"]);
+      }
     });
 
     it('drains or deletes each of several servers as needed', () => {
@@ -119,9 +121,11 @@ export function testKubeProxy(): void {
         "updateRealServer('b', 0)",
         "updateRealServer('c', 0)",
       ];
+      const received = writesFor(servers).sort();
+      const deletes = received.filter((write) => write.startsWith('delete'));
       expect(
-        writesFor(servers).sort(),
-        'Rules 11 and 12: There are no endpoints. Servers a, b and c have connections, while d and e have none. Compared: your calls to ipvs, sorted',
+        received,
+        `Rule ${deletes.length === 2 ? 12 : 11}: There are no endpoints. Servers a, b and c have connections, while d and e have none. Compared: your calls to ipvs, sorted`,
       ).toEqual(expected);
     });
 
@@ -129,7 +133,7 @@ export function testKubeProxy(): void {
       const received = writesFor([{ address: 'a', weight: 0, activeConn: 1 }]);
       expect(
         received,
-        `Rule 12: Server a isn't an endpoint, still has a connection, and already has weight 0. ${compared}`,
+        `${citeDraining(received)}: Server a isn't an endpoint, still has a connection, and already has weight 0. ${compared}`,
       ).toEqual([]);
     });
 

@@ -37,7 +37,7 @@ export function testPolicyRules(): void {
   it('treats a missing or empty array in a policy rule as matching everything (rule 13)', () => {
     for (const rule of [{}, { peers: [] }, { ports: [] }])
       expectBothDirections(
-        'Its policy has one rule, which lists no peers and no ports',
+        `Its rule's peers are ${rule.peers ? '[]' : 'missing'}, and its ports are ${rule.ports ? '[]' : 'missing'}`,
         [[rule]],
         [testWeb, true],
         [outside, true, 53, 'UDP'],
@@ -47,7 +47,7 @@ export function testPolicyRules(): void {
   it('needs only one peer of a policy rule to match (rule 13)', () => {
     const peers = [{ namespaceSelector: team('qa') }, pods('web')];
     expectBothDirections(
-      'One peer of its rule selects the namespace shop-test (team=qa), and the other selects app=web',
+      'Its rule has no ports and two peers, which select the namespace shop-test and the Pod shop/web',
       [[{ peers }]],
       [testDb, true],
       [web, true],

@@ -122,9 +122,11 @@ export function testEndpoints(): void {
 
     it('works for any protocol', () => {
       const { rules } = setUpEndpoint({ protocol: 'udp' }, '10.180.0.1:53');
-      expectOutcome(send(rules, { protocol: 'udp' }), 'Rule 2: The port uses UDP', [
-        'to 10.180.0.1:53',
-      ]);
+      expectOutcome(
+        send(rules, { protocol: 'udp' }),
+        "Rule 2: The port uses UDP, and the endpoint's address is 10.180.0.1:53",
+        ['to 10.180.0.1:53'],
+      );
       const { rules: sctpRules } = setUpEndpoint({ protocol: 'sctp' });
       expectOutcome(send(sctpRules, { protocol: 'sctp' }), 'Rule 2: The port uses SCTP', [
         'to 10.180.0.1:80',
