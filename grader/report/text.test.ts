@@ -45,6 +45,11 @@ const typeErrors = [
   {
     at: { file: 'etcd/watch.ts', line: 3, column: 9 },
     message: "TS2322: Type 'string' is not assignable to type 'number'.",
+    affects: ['drain'],
+  },
+  {
+    at: { file: 'etcd/watch.ts', line: 7, column: 1 },
+    message: "TS7006: Parameter 'x' has no type.",
   },
 ];
 const noTests = { tests: [], points: 0 };

@@ -1,4 +1,4 @@
-import { type ResultRecord } from '../../grader/index.ts';
+import type { ResultRecord } from '../../grader/index.ts';
 import { getVerdictState } from './focused-step.ts';
 
 /** A verdict's status, with `failed` split up by how far the learner has come. */

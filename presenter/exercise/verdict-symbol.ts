@@ -1,4 +1,4 @@
-import { type EvaluatedStep, type ResultRecord } from '../../grader/index.ts';
+import type { EvaluatedStep, ResultRecord } from '../../grader/index.ts';
 import type { TextStyle } from '../../text/index.ts';
 import { getVerdictState } from './focused-step.ts';
 

@@ -283,7 +283,7 @@ it('h shows hints for the selected failure, or says that there are none', async 
   app.press('esc', 'j', 'h');
   expect(await app.lastFrame()).toContain('There are no hints for “Compaction”.');
   app.press('enter', 'j', 'enter');
-  expect(await app.lastFrame()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
+  expect(await app.lastFrame()).toMatch(/the brief \(Tab\), the lesson \(L\), the /);
   expect(app.ports.calls.filter((entry) => entry.startsWith('save hint'))).toEqual([
     'save hint Deleting 1',
   ]);

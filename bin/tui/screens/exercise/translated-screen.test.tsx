@@ -52,7 +52,7 @@ it.each<[string, ResultRecord[], string[]]>([
 });
 
 it.each<[string, Partial<TestResult>]>([
-  ['数组第 3 项的 size', { differences: [{ at: '[2].size', expected: '1', received: '2' }] }],
+  ['数组元素 [2] 的 size', { differences: [{ at: '[2].size', expected: '1', received: '2' }] }],
   ['你的代码抛出了 TypeError: x', { message: 'Your code threw TypeError: x.' }],
   [
     'get() -> 抛出了上述错误',

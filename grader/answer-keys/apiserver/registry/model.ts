@@ -122,7 +122,8 @@ export function toBatchStep(action: Action, registry: Registry): BatchStep {
 export function formatOutcome(outcome: BatchOutcome | undefined): string {
   if (!outcome) return 'nothing';
   if ('error' in outcome) {
-    const { reason, message } = outcome.error as Error & { reason?: string };
+    const { name, reason, message } = outcome.error as Error & { reason?: string };
+    if (name === 'NotImplemented') throw outcome.error;
     return reason || message;
   }
   const object = outcome.value as Unstructured | undefined;

@@ -9,20 +9,8 @@ type CallReport = Pick<TestResult, 'did' | 'received' | 'differences' | 'compare
   readonly message?: string;
 };
 
-/** This many rows are enough to identify a long call. */
-const minFailedCallRows = 3;
-
 /** Translated only when it's rendered, because calls are chosen by their English text. */
 const repeatedError = msg('threw the error noted above');
-
-/** Returns how many of the failing call's rows must be visible. */
-export function countFailedRows(did: readonly string[], width: number): number {
-  const essential = chooseCalls({ did }, { maxRows: 0, width });
-  const fromFailing = essential.slice(Math.max(0, essential.indexOf(did[findFailingCall(did)]!)));
-  const end = fromFailing.findLastIndex((call) => String(call).includes('-> threw '));
-  const all = renderCalls(fromFailing.slice(0, Math.max(0, end) + 1), width).length;
-  return Math.min(minFailedCallRows, all);
-}
 
 /** Renders the calls that matter most in about `maxRows` rows. */
 export function callRows(test: CallReport, width: number, maxRows: number): Line[] {

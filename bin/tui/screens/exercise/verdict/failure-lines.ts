@@ -11,7 +11,7 @@ import { t } from '../../../../../text/messages.ts';
 import type { SourceLocation, TestResult } from '../../../ports.ts';
 import { toFileUrl } from '../file-url.ts';
 import { messages } from '../wording.ts';
-import { callRows, countFailedRows } from './call-rows.ts';
+import { callRows } from './call-rows.ts';
 import {
   labelLines,
   labelWidth,
@@ -24,7 +24,9 @@ import { createValueRenderer, fullValueRows, minValueRows } from './value-rows.t
 import type { VerdictOptions } from './verdict-options.ts';
 
 const margin = '    ';
-const preferredCallRows = 7;
+
+/** The rows that the calls get at the expense of further rules, and of anything else. */
+const [preferredCallRows, minCallRows] = [7, 4];
 
 /** The maximum number of rows for each section of a failure. */
 interface RowBudget {
@@ -64,7 +66,7 @@ export function failureLines(
   visibleRows: number,
 ): Line[] {
   const width = options.width - margin.length - labelWidth;
-  const needed = countFailedRows(test.did, width);
+  const needed = Math.min(minCallRows, callRows(test, width, minCallRows).length);
   const values = createValueRenderer(test, width);
   const fits = (...rows: Line[][]) => rows.flat().length + needed <= visibleRows;
   const chooseLayout = (maxEach: number) => {

@@ -4,7 +4,6 @@ import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { initialFolds } from '../exercise-state.ts';
-import { typeErrorNoteRows } from './type-error-note.ts';
 import { verdictEntries } from './verdict-entries.ts';
 
 const points = { Put: 20, Get: 30, Delete: 40, Watch: 10 };
@@ -64,7 +63,7 @@ function renderFirstScreen(
     preview: null,
     pathOf: (file) => file,
   });
-  return entries.flatMap(({ lines }) => lines.map(plainText)).slice(0, height - typeErrorNoteRows);
+  return entries.flatMap(({ lines }) => lines.map(plainText)).slice(0, height);
 }
 
 it("shows a failure's step, rule, note, values and last calls, in that order", () => {
