@@ -67,7 +67,7 @@ function renderFirstScreen(
 }
 
 it("shows a failure's step, rule, note, values and last calls, in that order", () => {
-  expect(renderFirstScreen(12, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
+  expect(renderFirstScreen(10, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
     '  ✓ Steps 1 and 2 pass (press w to watch it run)',
     '▾ ✗ Step 3 of 4: Delete',
     '  ▾ ✗ counts',
