@@ -38,6 +38,7 @@ export { addLineNumbers } from './report/line-numbers.ts';
 export { formatLinesReport } from './report/lines.ts';
 export { ansiPaint, type Paint, plainPaint } from './report/paint.ts';
 export { describeSkippedTests, describeWaitingTests } from './report/pending-tests.ts';
+export { elideRepeatedError, translateRepeatedError } from './report/repeated-error.ts';
 export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';
 export { describeOtherStep, formatStepReport } from './report/step-report.ts';

@@ -55,10 +55,11 @@ export function chooseCalls(
   const after = latestFirst.filter((i) => i > failing);
   const earlier = latestFirst.filter((i) => i < failing && getIndent(did[i]!) === 0);
   const throws = latestFirst.filter((i) => i !== failing && throwPattern.test(did[i]!));
-  // What the failing call read and wrote says more than a constructor or an earlier call like it.
+  // What the failing call read and wrote says more than a constructor, a getter or a call like it.
   const setup = earlier.filter(
     (i) =>
       !did[i]!.startsWith('new ') &&
+      !propertyReadPattern.test(did[i]!) &&
       (after.length === 0 || getCallee(did[i]!) !== getCallee(did[failing]!)),
   );
   const related = findRelated(test, failing)
@@ -75,7 +76,7 @@ export function chooseCalls(
     selection.expand([failing], resultShare);
   selection.add(described.slice(0, 1));
   for (const i of related) selection.add([i]);
-  selection.add(setup.filter((i) => !propertyReadPattern.test(did[i]!)).slice(0, 1));
+  selection.add(setup.slice(0, 1));
   selection.expand([...throws, ...related].filter((i) => i > failing));
   selection.add(described);
   selection.add(after, nestedShare);

@@ -7,12 +7,21 @@ import { type FailureParts, splitFailure } from './failure-parts.ts';
 import { addLineNumbers } from './line-numbers.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { withReadablePath } from './readable-path.ts';
-import { columns, countRows, indent, labelProse, labelWidth, truncate, wrapProse } from './rows.ts';
+import { elideRepeatedError, translateRepeatedError } from './repeated-error.ts';
+import {
+  columns,
+  countRows,
+  indent,
+  labelProse,
+  labelWidth,
+  truncate,
+  wrapProse,
+  wrapValue,
+} from './rows.ts';
 import { translateStepTitle } from './step-title.ts';
 import { summarizeDifferences } from './summarize-differences.ts';
 import { formatTrap } from './trap-lines.ts';
 import { wording } from './wording.ts';
-import { wrapValueLines } from './wrap-value.ts';
 
 export interface FailureOptions {
   readonly paint?: Paint;
@@ -240,7 +249,7 @@ function getFullValues(test: TestResult, [first]: readonly Difference[]): Labele
 function valueLines(label: string, value: string, tone: Tone, style: Style): string[] {
   const { paint, fold, rowsEach } = style;
   if (!fold && value.includes('\n')) return [`  ${label}`, ...indent(paint(tone, value), 4)];
-  const rows = fold ? truncate(wrapValueLines(value, columns - labelWidth - 4), rowsEach) : [value];
+  const rows = fold ? truncate(wrapValue(value, columns - labelWidth - 4), rowsEach) : [value];
   return rows.map(
     (row, i) => `  ${padToWidth(i > 0 ? '' : label, labelWidth - 1)} ${paint(tone, row)}`,
   );
@@ -248,8 +257,11 @@ function valueLines(label: string, value: string, tone: Tone, style: Style): str
 
 function callRows(test: TestResult, maxRows: number): string[] {
   const width = columns - 4;
-  const rows = chooseCalls(test, { maxRows, width }).flatMap((call) =>
-    typeof call === 'number' ? wording.moreCalls(call) : wrapValueLines(call, width),
+  const did = test.did.map((call) => elideRepeatedError(call, test.message));
+  const rows = chooseCalls({ ...test, did }, { maxRows, width }).flatMap((call) =>
+    typeof call === 'number'
+      ? wording.moreCalls(call)
+      : wrapValue(translateRepeatedError(call), width),
   );
   return truncate(rows, maxRows);
 }

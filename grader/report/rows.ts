@@ -6,6 +6,7 @@ import {
   widthOf,
   wrapLine,
 } from '../../text/index.ts';
+import { wrapValueLines } from './wrap-value.ts';
 
 /** The width that a folded failure is laid out for. */
 export const columns = 80;
@@ -29,6 +30,13 @@ export function wrapProse(text: string, by = 2): string[] {
   return text
     ? wrapLine(line(text), columns - by).flatMap((row) => indent(plainText(row), by))
     : [];
+}
+
+/** Wraps a value between its fields. A field that's wider than a row is wrapped at spaces. */
+export function wrapValue(text: string, width: number): string[] {
+  return wrapValueLines(text, width).flatMap((row) =>
+    widthOf(row) > width ? wrapLine(line(row), width).map(plainText) : row,
+  );
 }
 
 /** Wraps text in a column next to its label. */

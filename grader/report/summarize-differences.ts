@@ -1,8 +1,8 @@
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { withReadablePath } from './readable-path.ts';
 
-/** Matches an array that fits on one row next to its label. */
-const shortArray = /^\[.{0,60}\]$/;
+/** Matches a value that fits on one row next to its label. */
+const shortValue = /^.{1,62}$/;
 
 /**
  * Returns the differences for a failure's summary, or none if it should show both values whole. Two
@@ -13,9 +13,11 @@ export function summarizeDifferences({
   received,
   differences = [],
 }: TestResult): Difference[] {
-  const areShortArrays = [expected, received].every((value) => shortArray.test(value ?? ''));
-  const hasUnpaired = differences.some((each) => each.expected === null || each.received === null);
-  return areShortArrays && hasUnpaired ? [] : mergeDifferences(differences.map(withReadablePath));
+  const areShort = [expected, received].every((value) => shortValue.test(value ?? ''));
+  const hasUnpaired = differences.some(
+    (each) => /\d\]$/.test(each.at) && (each.expected === null || each.received === null),
+  );
+  return areShort && hasUnpaired ? [] : mergeDifferences(differences.map(withReadablePath));
 }
 
 /**

@@ -1,6 +1,11 @@
-import { type CallEntry, chooseCalls, findFailingCall } from '../../../../../grader/index.ts';
+import {
+  type CallEntry,
+  chooseCalls,
+  elideRepeatedError,
+  findFailingCall,
+  translateRepeatedError,
+} from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
-import { msg, t } from '../../../../../text/messages.ts';
 import type { TestResult } from '../../../ports.ts';
 import { messages } from '../wording.ts';
 import { wrapValueText } from './label-lines.ts';
@@ -8,9 +13,6 @@ import { wrapValueText } from './label-lines.ts';
 type CallReport = Pick<TestResult, 'did' | 'received' | 'differences' | 'compared'> & {
   readonly message?: string;
 };
-
-/** Translated only when it's rendered, because calls are chosen by their English text. */
-const repeatedError = msg('threw the error noted above');
 
 /** Renders the calls that matter most in about `maxRows` rows. */
 export function callRows(test: CallReport, width: number, maxRows: number): Line[] {
@@ -26,12 +28,6 @@ export function callRows(test: CallReport, width: number, maxRows: number): Line
   // The count must not push the failing call off the screen.
   const hasRoom = renderCalls(rest.slice(0, 1), width).length < maxRows;
   return hasRoom ? [earlier, ...rows] : [...rows, earlier];
-}
-
-function elideRepeatedError(call: string, message: string): string {
-  return call.replace(/(?<=-> )threw \w+: .+/, (outcome) =>
-    message.includes(outcome) ? repeatedError : outcome,
-  );
 }
 
 /**
@@ -52,7 +48,7 @@ function skipToDifferingItem(call: string, at = ''): string {
 function renderCalls(calls: readonly CallEntry[], width: number): Line[] {
   return calls.flatMap((call) =>
     typeof call === 'string'
-      ? wrapValueText(call.replace(repeatedError, t(repeatedError)), width)
+      ? wrapValueText(translateRepeatedError(call), width)
       : [[span(messages.moreCalls(call), 'muted')]],
   );
 }
