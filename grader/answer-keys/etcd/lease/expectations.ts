@@ -1,7 +1,7 @@
 import type { KeyValueEvent, Leases, LeaseTimeToLiveResponse } from 'course/kit';
 import { expect } from 'vitest';
 
-export { expectEtcdError } from '../mvcc-store/expectations.ts';
+export { expectEtcdError, expectNoEtcdError } from '../mvcc-store/expectations.ts';
 
 export function expectTtl(response: LeaseTimeToLiveResponse, ttl: number, note: string): void {
   expect(response.ttl, `${note} Compared: the ttl that timeToLive returned`).toBe(ttl);

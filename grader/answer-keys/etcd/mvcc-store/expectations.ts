@@ -64,6 +64,17 @@ export function expectEtcdError(
   expect(describeThrown(request), message).toBe(`EtcdError ${code}`);
 }
 
+/** Returns the result of `request`, or fails with `note` if it throws an EtcdError. */
+export function expectNoEtcdError<T>(request: () => T, note: string): T {
+  try {
+    return request();
+  } catch (error) {
+    const message = `${note} Compared: the error that the call threw`;
+    if (error instanceof EtcdError) expect(`EtcdError ${error.code}`, message).toBe('no error');
+    throw error;
+  }
+}
+
 /**
  * Describes the EtcdError thrown, or returns `no error`. Other errors propagate so that the
  * learner sees them.

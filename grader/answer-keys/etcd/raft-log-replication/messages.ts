@@ -74,8 +74,13 @@ export function expectMessages(actual: Message[], expected: Message[], note: str
   if (Array.isArray(sent) && sent.length !== wanted.length && sent.every((each) => each?.type))
     expect(sent.map(summarize), message).toEqual(wanted.map(summarize));
   if (Array.isArray(sent) && sent.length === wanted.length)
-    for (const [i, each] of wanted.entries())
-      expect(sent[i], `${note} Compared: the ${summarize(each)}`).toEqual(each);
+    for (const [i, each] of wanted.entries()) {
+      const description = `${note} Compared: the ${summarize(each)}`;
+      // If reject is wrong, the other fields differ only as a consequence.
+      if (each.type === 'MsgAppResp' && sent[i]?.type === each.type)
+        expect(sent[i], description).toMatchObject({ reject: each.reject });
+      expect(sent[i], description).toEqual(each);
+    }
   expect(sent, message).toEqual(wanted);
 }
 

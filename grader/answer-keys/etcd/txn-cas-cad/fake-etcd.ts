@@ -49,13 +49,19 @@ export class FakeEtcd {
 
   #handleTxn(request: TxnRequest): TxnResponse {
     this.requests += 1;
-    if (this.requests > maxRequests)
-      throw new Error(
-        `etcd.txn has received ${maxRequests} requests and they keep coming. Exit the loop when the write succeeds, and retry with the current value when it fails`,
-      );
+    if (this.requests > maxRequests) throw new Error(this.#describeEndlessLoop(request));
     etcdArguments.txn(request);
     this.#interleaved.shift()?.();
     return txn(this.rawStore, this.#withLeases(request));
+  }
+
+  #describeEndlessLoop(request: TxnRequest): string {
+    const problem = `too many requests (over ${maxRequests})`;
+    const condition = request?.compare?.[0];
+    if (!condition?.key || condition.target !== 'mod')
+      return `${problem}. Exit the loop when the write succeeds, and retry with the current value when it fails`;
+    const modRevision = this.rawStore.range(condition.key).kvs[0]?.modRevision ?? 0;
+    return `${problem}. The last one requires modRevision ${condition.result} ${condition.than}, and "${condition.key}" now has modRevision ${modRevision}. Retry with the current modRevision and value, and stop once a write succeeds`;
   }
 
   /** Makes a put with ignoreLease keep its key's lease, which the store doesn't do by itself. */

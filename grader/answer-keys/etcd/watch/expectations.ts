@@ -1,7 +1,7 @@
 // Assertions on the result of a drain, the call that returns a watcher's pending responses. The
 // learner's code may group events into responses as it likes, as long as no revision is split, so
 // most checks flatten them first.
-import type { KeyValueEvent, WatchResponse } from 'course/kit';
+import { EtcdError, type KeyValueEvent, type Watchable, type WatchResponse } from 'course/kit';
 import { expect } from 'vitest';
 import type { DrainResult } from './model.ts';
 
@@ -71,13 +71,21 @@ export function expectNoResponses(responses: readonly WatchResponse[], descripti
   expect(responses, description).toEqual([]);
 }
 
-/** Expects the single response that cancels a watcher whose next revision has been compacted. */
+/** Drains a watcher whose next revision has been compacted, and expects it to be canceled. */
 export function expectCompacted(
-  responses: readonly WatchResponse[],
+  hub: Watchable,
   header: ResponseHeader & { readonly compactRevision: number },
   description: string,
 ): void {
-  expect(responses, description).toEqual([{ ...header, events: [], canceled: true }]);
+  let outcome: readonly WatchResponse[] | string;
+  try {
+    outcome = hub.drain(header.watchId);
+  } catch (error) {
+    if (!(error instanceof EtcdError)) throw error;
+    outcome = `threw EtcdError ${error.code}`;
+  }
+  const message = `${description}, so drain must cancel the watcher. Compared: the result of drain`;
+  expect(outcome, message).toEqual([{ ...header, events: [], canceled: true }]);
 }
 
 /** Converts one drain's responses to the model's form, regardless of how the events are grouped. */

@@ -52,6 +52,11 @@ export class WatchModel {
     }
   }
 
+  /** Returns a watcher, or undefined if it has ended. */
+  getWatcher(id: number): Readonly<Watcher> | undefined {
+    return this.watchers.get(id);
+  }
+
   drain(id: number): DrainResult {
     const watcher = this.watchers.get(id);
     if (!watcher) return { events: [] };

@@ -43,9 +43,11 @@ function expectDrainToMatchModel(
   world: World,
   getResponses: () => WatchResponse[],
 ): void {
+  const note = world.describeWatcher(watchId);
   const { expected, responses } = world.drain(watchId, getResponses);
-  const description = `Compared: what the last call, drain(${watchId}), delivered`;
   const received = toDrainResult(responses);
+  const rules = 'tooLate' in expected || 'tooLate' in received ? 'Rules 12 and 13: ' : '';
+  const description = `${rules}${note} Compared: what the last call, drain(${watchId}), delivered`;
   expect(formatDrainResult(received), description).toEqual(formatDrainResult(expected));
   expect(received, description).toEqual(expected);
   if ('tooLate' in expected) return;

@@ -68,6 +68,15 @@ export class World {
     return this.ids.filter((_, i) => ((asleep >> (i % 3)) & 1) === 0);
   }
 
+  /** Describes the state that decides what a watcher's next drain should return. */
+  describeWatcher(id: number): string {
+    const watcher = this.model.getWatcher(id);
+    if (!watcher) return `Watcher ${id} has already been canceled.`;
+    const call = `watch(${formatValue(watcher.key)}, ${formatOptions(watcher.options)})`;
+    const position = watcher.next > watcher.start ? 'has drained before' : 'is still at its start';
+    return `Watcher ${id}, from ${call}, ${position} and needs revision ${watcher.next} next. The store's compactRevision is ${this.store.compactRevision}.`;
+  }
+
   /** Returns a drain's actual responses and the result that the model expects. */
   drain(
     id: number,

@@ -5,7 +5,7 @@
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch, copyBack } from '#suite';
-import { expectEtcdError, expectKeysOnLease } from '../expectations.ts';
+import { expectEtcdError, expectKeysOnLease, expectNoEtcdError } from '../expectations.ts';
 import { createLeasedStore } from './harness.ts';
 
 const unchangedRevision =
@@ -37,8 +37,9 @@ export function testPut(): void {
   it('detaches a key when a put specifies no lease (rule 14)', () => {
     const { leased, lessor, store } = createLeasedStore();
     for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
-    leased.put('a', 'y');
-    leased.put('b', 'y', { lease: 0 });
+    const note = "The last put has no lease, so there's none to look up or attach the key to.";
+    expectNoEtcdError(() => leased.put('a', 'y'), note);
+    expectNoEtcdError(() => leased.put('b', 'y', { lease: 0 }), note);
     expect(lessor.leaseOf('a'), 'The last put of "a" has no lease').toBe(0);
     expect(lessor.leaseOf('b'), 'The last put of "b" has lease 0').toBe(0);
     lessor.revoke(7);
@@ -55,7 +56,7 @@ export function testPut(): void {
     expect(lessor.leaseOf('a'), '"a" had lease 7 before the put with ignoreLease').toBe(7);
     expect(
       store.range('a').kvs,
-      `Rules 15 and 14: "a" had lease 7 before the put with ignoreLease. Compared: the store's key-values for "a"`,
+      `Rules 15 and 14: "a" had lease 7 before a put with ignoreLease. The lessor still knows that lease, but the store must too. Compared: the store's key-values for "a"`,
     ).toMatchObject([{ value: 'y', lease: 7 }]);
   });
 
@@ -192,7 +193,7 @@ export function testDelete(): void {
     for (const key of ['a', 'b', 'c']) leased.put(key, 'x', { lease: 7 });
     expect(
       leased.deleteRange('a', { rangeEnd: 'c' }),
-      `The range holds "a" and "b", and the call doesn't ask for prevKv`,
+      `With rangeEnd "c", the store should delete both "a" and "b". The call doesn't ask for prevKv`,
     ).toEqual({
       revision: 5,
       deleted: 2,

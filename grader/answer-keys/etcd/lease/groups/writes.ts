@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectEtcdError, expectKeysOnLease } from '../expectations.ts';
+import { expectEtcdError, expectKeysOnLease, expectNoEtcdError } from '../expectations.ts';
 import { createLeasedStore } from './harness.ts';
 
 /** Tests puts and deletions inside an open write. Each test starts with lease 7 granted. */
@@ -34,7 +34,10 @@ export function testWrite(): void {
     const { leased, lessor } = createLeasedStore();
     const txn = leased.write();
     txn.put('a', 'x', { lease: 7 });
-    txn.put('a', 'y', { ignoreLease: true });
+    expectNoEtcdError(
+      () => txn.put('a', 'y', { ignoreLease: true }),
+      'An open write has put "a" with lease 7, so "a" exists in that write, but not yet in the store.',
+    );
     txn.end();
     expect(lessor.leaseOf('a')).toBe(7);
   });

@@ -1,6 +1,12 @@
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
-import { expectEtcdError, expectKeys, expectKvs, expectValues } from '../expectations.ts';
+import {
+  expectEtcdError,
+  expectKeys,
+  expectKvs,
+  expectNoEtcdError,
+  expectValues,
+} from '../expectations.ts';
 import { applyCalls, compact, createStore, deleteRange, put, putKeys } from '../harness.ts';
 
 /**
@@ -19,7 +25,10 @@ export function testCompaction(): void {
     const readCompacted = () => store.range('a', { revision: 2 });
     expectEtcdError(readCompacted, 'Compacted', 'After compact(3), a read at revision 2');
     expectValues(
-      store.range('a', { revision: 3 }),
+      expectNoEtcdError(
+        () => store.range('a', { revision: 3 }),
+        "After compact(3), compactRevision should be 3, and a read at revision 3 isn't below that.",
+      ),
       ['y'],
       'Rule 12: "a" is set to "y" at revision 3, and to "z" at 4. Then compact(3) runs.',
     );

@@ -54,6 +54,12 @@ export function testReadingChanges(): void {
     ]);
   });
 
+  it('returns no changes for a future revision (rule 13)', () => {
+    const store = createStore(put('a', 'x'));
+    expect(store.changes(3), 'The store is only at revision 2').toEqual([]);
+    expect(store.changes(9), 'The store is only at revision 2').toEqual([]);
+  });
+
   it('returns the changes within a revision in the order they were made (rule 13)', () => {
     const store = createStore();
     const txn = store.write();
@@ -111,12 +117,6 @@ export function testReadingChanges(): void {
       { type: 'DELETE', kv: { key: 'a', modRevision: 5 } },
       { type: 'PUT', kv: { key: 'b', modRevision: 6 } },
     ]);
-  });
-
-  it('returns no changes for a future revision (rule 13)', () => {
-    const store = createStore(put('a', 'x'));
-    expect(store.changes(3), 'The store is only at revision 2').toEqual([]);
-    expect(store.changes(9), 'The store is only at revision 2').toEqual([]);
   });
 
   it('rejects requests for changes at or below the compacted revision (rule 14)', () => {

@@ -1,7 +1,7 @@
 import { fromKey, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll } from '#suite';
-import { expectEtcdError, expectKeys, expectKvs } from '../expectations.ts';
+import { expectEtcdError, expectKeys, expectKvs, expectNoEtcdError } from '../expectations.ts';
 import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 
 /**
@@ -23,9 +23,15 @@ export function testRevisions(): void {
 
   it("gives a new key version 1, and its put's revision as createRevision and modRevision (rule 2)", () => {
     const store = createStore(put('a', 'x'), put('b', 'y'));
+    const response = expectNoEtcdError(
+      () => store.range('b'),
+      "Rule 6: To check the put, the test reads the current revision, 3, which isn't in the future.",
+    );
     expect(
-      store.range('b'),
-      '"b" was put once, at revision 3, which is the current revision',
+      response,
+      response?.count === 0
+        ? `Rules 2 and 5: range didn't find "b" at all. It was put at revision 3, so #at("b", 3) should find it in #history`
+        : '"b" was put once, at revision 3, which is the current revision',
     ).toEqual({
       revision: 3,
       kvs: [{ key: 'b', value: 'y', createRevision: 3, modRevision: 3, version: 1, lease: 0 }],
@@ -40,9 +46,10 @@ export function testRevisions(): void {
       store.put('a', 'x'),
       'Rule 1: The store is at revision 3, and this put writes the same value again',
     ).toEqual({ revision: 4 });
-    expectKvs(store.range('a'), '"a" was put at revisions 2 and 4.').toEqual([
-      { key: 'a', value: 'x', createRevision: 2, modRevision: 4, version: 2, lease: 0 },
-    ]);
+    expectKvs(
+      store.range('a'),
+      '"a" was put at revisions 2 and 4, and #at should find the later put.',
+    ).toEqual([{ key: 'a', value: 'x', createRevision: 2, modRevision: 4, version: 2, lease: 0 }]);
     store.put('a', 'x');
     expect(
       store.range('a').kvs[0]?.version,
@@ -155,7 +162,7 @@ export function testRevisions(): void {
     expect(txn.end(), 'All the puts in this write share revision 3').toBe(3);
     expectKvs(
       store.range('a', { rangeEnd: fromKey }),
-      'Rules 2 and 1: One write put "a" twice and "b" once, all at revision 3.',
+      'Rule 2: The write has the right revision, 3, but a key-value is wrong. "a" was created at 2, and the write put "a" twice more and "b" once.',
     ).toMatchObject([
       { key: 'a', value: 'z', createRevision: 2, modRevision: 3, version: 3 },
       { key: 'b', createRevision: 3, modRevision: 3, version: 1 },

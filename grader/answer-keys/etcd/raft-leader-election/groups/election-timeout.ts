@@ -32,12 +32,12 @@ export function testElectionTimeout(): void {
     const node = createNode();
     const requests = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
     const request = { type: 'MsgVote', from: 1, term: 1, index: 0, logTerm: 0 };
-    const rules =
-      new Set(requests.map((each) => each?.term)).size === 1 ? 'Rule 2' : 'Rules 3 and 2';
-    expect(
-      requests,
-      `${rules}: With electionTick 5, exactly one timeout should expire in 9 ticks. Compared: the messages from those ticks, by recipient`,
-    ).toEqual([
+    const elections = new Set(requests.map((each) => each?.term)).size;
+    const note =
+      elections === 1
+        ? 'Rule 2: Node 1 of 3 starts in term 0 with an empty log (lastIndex 0, lastTerm 0), and times out once in 9 ticks'
+        : `${elections > 1 ? 'Rule 3' : 'Rules 3 and 2'}: With electionTick 5, every timeout, including the first, takes 5 to 9 ticks. So 9 ticks should start one election, not ${elections}`;
+    expect(requests, `${note}. Compared: the messages from those ticks, by recipient`).toEqual([
       { ...request, to: 2 },
       { ...request, to: 3 },
     ]);

@@ -60,16 +60,17 @@ export function testVotes(): void {
     const node = createFollower();
     expect(
       node.step(voteRequest(3, 1)),
-      "Rules 4 and 5: The node hasn't voted in term 1, and both logs are empty, so they're equally up to date",
+      "Rules 4 and 5: The request is from the node's own term, 1, not an older one. The node hasn't voted, and both logs are empty, so they're equally up to date",
     ).toEqual([voteResponse(3, 1, false)]);
     expectState(node, { role: 'follower', vote: 3 }, 'The node grants its vote to node 3.');
   });
 
   it('rejects every other candidate in that term (rule 4)', () => {
     const node = createFollower({}, voteRequest(3, 1));
-    expect(node.step(voteRequest(2, 1)), 'The node has already voted for node 3 in term 1').toEqual(
-      [voteResponse(2, 1, true)],
-    );
+    expect(
+      node.step(voteRequest(2, 1)),
+      "The node has already voted for node 3 in term 1. Node 2's request isn't from a newer term, so that vote still stands",
+    ).toEqual([voteResponse(2, 1, true)]);
     expectState(node, { vote: 3 }, 'The node votes for node 3, and then rejects node 2.');
   });
 

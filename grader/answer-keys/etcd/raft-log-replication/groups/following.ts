@@ -112,7 +112,7 @@ export function testFollowing(): void {
     const node = startFollower(logOf(1, 5, 5));
     const response = node.step(msgApp({ index: 1, logTerm: 1 }));
     const note = 'The log has the terms 1, 5, 5. The MsgApp has index 1 and no entries.';
-    expectAccepted(response, 1, note);
+    expectAccepted(response, 1, `${note} It still covers the log up to 1 + 0 = 1.`);
     expectLog(node.entries, logOf(1, 5, 5), note);
   });
 

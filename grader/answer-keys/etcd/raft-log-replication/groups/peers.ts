@@ -58,16 +58,19 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendAccepted(2)),
       [],
-      'Rules 11 and 10: The leader has 2 entries, and node 2 accepts both.',
+      'Rules 11 and 10: The leader has 2 entries, and node 2 accepts both, so its match should become 2, the end of the log.',
     );
   });
 
   it('handles a response that reports less than the leader assumed (rule 10)', () => {
     const node = startLeaderOfFive(logOf(1, 1));
+    const sent = node.step(appendAccepted(1));
     expectMessages(
-      node.step(appendAccepted(1)),
+      sent,
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), emptyEntry(3, 5)] })],
-      'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2, just after index 1.',
+      sent?.length === 0
+        ? "Rules 7 and 10: The leader had 2 entries when it won, so node 2 starts with next 3 but match 0. Its acceptance of index 1 is above match, so it isn't stale."
+        : 'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2, just after index 1.',
     );
   });
 

@@ -40,9 +40,11 @@ export function testLockQueue(): void {
   it('makes the next owner wait, with a key to watch and a start revision (rule 14)', () => {
     enqueue('anna');
     server.store.put('other', 'x');
+    const ben = acquire(server.etcd, 'jobs', 'ben');
+    const rule = ben?.createRevision === 4 && !ben.held ? 14 : 13;
     expect(
-      acquire(server.etcd, 'jobs', 'ben'),
-      "Rules 14 and 13: The key of anna is older, and ben's is put at revision 4",
+      ben,
+      `Rule ${rule}: The key of anna was created at revision 2, and that of the caller, ben, at 4`,
     ).toEqual({
       key: 'jobs/ben',
       createRevision: 4,
@@ -98,14 +100,16 @@ export function testLockQueue(): void {
       "The caller's key exists, so nothing should be written. Compared: the store's revision";
     const ben = acquire(server.etcd, 'jobs', 'ben');
     expect(server.rawStore.revision, unchanged).toBe(4);
-    expect(ben, 'Rules 14 and 13: The queue is anna, ben, cleo, and etcd is at revision 4').toEqual(
-      {
-        key: 'jobs/ben',
-        createRevision: 3,
-        held: false,
-        waitFor: { key: 'jobs/anna', startRevision: 5 },
-      },
-    );
+    const rule = ben?.createRevision === 3 && !ben.held ? 14 : 13;
+    expect(
+      ben,
+      `Rule ${rule}: The queue is anna, ben, cleo. The key of ben was created at revision 3, and etcd is now at 4`,
+    ).toEqual({
+      key: 'jobs/ben',
+      createRevision: 3,
+      held: false,
+      waitFor: { key: 'jobs/anna', startRevision: 5 },
+    });
     expect(
       acquire(server.etcd, 'jobs', 'anna'),
       'Rule 13: The key of anna is the oldest',

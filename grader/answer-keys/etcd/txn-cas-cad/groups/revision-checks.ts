@@ -2,7 +2,7 @@ import type { EtcdErrorCode, TxnRequest } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import { txn } from '#exercise/etcd/txn-cas-cad';
 import { shown } from '#suite';
-import { expectEtcdError } from '../../mvcc-store/expectations.ts';
+import { expectEtcdError, expectNoEtcdError } from '../../mvcc-store/expectations.ts';
 import { expectKeys } from '../expectations.ts';
 import { CountingStore } from '../fake-etcd.ts';
 import { absent, allFromKey, get, present, put, request } from '../requests.ts';
@@ -92,7 +92,10 @@ export function testRevisionChecks(): void {
       success: [put('b')],
       failure: [{ op: 'range', key: 'a', revision: 9 }],
     });
-    expect(txn(rawStore, txnRequest)).toMatchObject({ succeeded: true, revision: 2 });
+    const note =
+      'There are no conditions, so the success branch runs. Only the failure branch reads the future revision 9.';
+    const response = expectNoEtcdError(() => txn(rawStore, txnRequest), note);
+    expect(response, note).toMatchObject({ succeeded: true, revision: 2 });
   });
 
   it('checks revisions only in the branch that runs (rule 4)', () => {
@@ -102,6 +105,9 @@ export function testRevisionChecks(): void {
       success: [{ op: 'range', key: 'a', revision: 9 }],
       failure: [put('b')],
     });
-    expect(txn(rawStore, txnRequest)).toMatchObject({ succeeded: false, revision: 3 });
+    const note =
+      "The condition doesn't hold, so the failure branch runs. Only the success branch reads the future revision 9.";
+    const response = expectNoEtcdError(() => txn(rawStore, txnRequest), note);
+    expect(response, note).toMatchObject({ succeeded: false, revision: 3 });
   });
 }

@@ -3,6 +3,7 @@
 // to the current revision. The store starts at revision 1, `putTimes` puts the values 1 to n, and
 // `PUT a=x at 2` is an event at revision 2.
 import { expect, it } from 'vitest';
+import { expectNoEtcdError } from '../../mvcc-store/expectations.ts';
 import { expectCompacted, expectNoEvents, expectNoResponses } from '../expectations.ts';
 import { createHub, expectDrain, putTimes } from './harness.ts';
 
@@ -13,7 +14,7 @@ export function testCanceledByCompaction(): void {
     putTimes(store, 'a', 4);
     store.compact(4);
     expectCompacted(
-      hub.drain(id),
+      hub,
       { watchId: id, revision: 5, compactRevision: 4 },
       'The watcher needs revision 2 next. The store is at revision 5, and compacted at 4',
     );
@@ -27,7 +28,7 @@ export function testCanceledByCompaction(): void {
     putTimes(store, 'a', 3);
     store.compact(4);
     expectCompacted(
-      hub.drain(id),
+      hub,
       { watchId: id, revision: 5, compactRevision: 4 },
       'The watcher needs revision 3 next. The store is at revision 5, and compacted at 4',
     );
@@ -38,10 +39,13 @@ export function testCanceledByCompaction(): void {
     putTimes(store, 'a', 5);
     store.compact(3);
     store.compact(4);
-    const id = hub.watch('a', { startRevision: 3 });
+    const id = expectNoEtcdError(
+      () => hub.watch('a', { startRevision: 3 }),
+      'Revision 3 has been compacted, but only drain reports that. watch must still return an id.',
+    );
     store.put('b', 'x');
     expectCompacted(
-      hub.drain(id),
+      hub,
       { watchId: id, revision: 7, compactRevision: 4 },
       'The watcher needs revision 3 next. The store is at revision 7, and compacted at 4',
     );
@@ -53,7 +57,7 @@ export function testCanceledByCompaction(): void {
     putTimes(store, 'busy', 4);
     store.compact(4);
     expectCompacted(
-      hub.drain(id),
+      hub,
       { watchId: id, revision: 5, compactRevision: 4 },
       'The watcher needs revision 2 next. The store is at revision 5, and compacted at 4',
     );
@@ -66,7 +70,7 @@ export function testCanceledByCompaction(): void {
     store.compact(2);
     for (const id of [waiting, hub.watch('a', { startRevision: 2 })])
       expectCompacted(
-        hub.drain(id),
+        hub,
         { watchId: id, revision: 4, compactRevision: 2 },
         'The watcher needs revision 2 next. The store is at revision 4, and compacted at 2',
       );
@@ -78,7 +82,7 @@ export function testCanceledByCompaction(): void {
     putTimes(store, 'a', 3);
     store.compact(4);
     expectCompacted(
-      hub.drain(id),
+      hub,
       { watchId: id, revision: 4, compactRevision: 4 },
       'The watcher needs revision 3 next. The store is at revision 4, and compacted at 4',
     );

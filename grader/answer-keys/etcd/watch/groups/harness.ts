@@ -2,6 +2,7 @@ import { fromKey } from 'course/kit';
 import { WatchHub } from '#exercise/etcd/watch';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { shown } from '#suite';
+import { expectNoEtcdError } from '../../mvcc-store/expectations.ts';
 import { expectEvents } from '../expectations.ts';
 import { StoreView } from '../store-view.ts';
 
@@ -36,5 +37,6 @@ export function writeTogether(store: MvccStore, ...changes: [key: string, value:
 
 /** Drains a watcher and compares the events that it receives. */
 export function expectDrain(hub: WatchHub, watchId: number, lines: string[], note: string): void {
-  expectEvents(hub.drain(watchId), lines, note);
+  const responses = expectNoEtcdError(() => hub.drain(watchId), note);
+  expectEvents(responses, lines, note);
 }

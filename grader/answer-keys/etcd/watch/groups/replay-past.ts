@@ -82,7 +82,7 @@ export function testReplay(): void {
       const { revision } = store.put('a', value);
       expectNoEvents(
         hub.drain(id),
-        `Rule 7: The watcher has startRevision 5, and the store is at ${revision}.`,
+        `Rule 7: The test calls watch("a", { startRevision: 5 }) at revision 1, and drains after each put. The store is only at ${revision}, so the watcher should still be waiting for 5.`,
       );
     }
     store.put('a', 'z');

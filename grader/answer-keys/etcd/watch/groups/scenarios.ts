@@ -42,7 +42,7 @@ export function testScenarios(): void {
     for (const name of ['a', 'b', 'c', 'd']) store.put(prefix + name, '1');
     store.compact(4);
     expectCompacted(
-      hub.drain(lagging),
+      hub,
       { watchId: lagging, revision: 5, compactRevision: 4 },
       'Rule 12: The watcher needs revision 2 next, and the store is compacted at 4',
     );

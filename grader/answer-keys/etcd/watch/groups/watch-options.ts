@@ -4,6 +4,7 @@
 import type { WatchOptions } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { WatchHub } from '#exercise/etcd/watch';
+import { expectNoEtcdError } from '../../mvcc-store/expectations.ts';
 import {
   allEvents,
   expectEvents,
@@ -66,7 +67,12 @@ export function testFilters(): void {
 
 export function testPreviousValues(): void {
   const expectPrevious = (hub: WatchHub, id: number, lines: string[], description: string) =>
-    expectEvents(hub.drain(id), lines, description, formatEventWithPrevKv);
+    expectEvents(
+      expectNoEtcdError(() => hub.drain(id), description),
+      lines,
+      description,
+      formatEventWithPrevKv,
+    );
 
   it('includes the key-value that an event replaced or deleted', () => {
     const { hub, store } = createHub();
@@ -162,7 +168,7 @@ export function testPreviousValues(): void {
       hub,
       id,
       ['PUT a=3 at 4, with prevKv a=2 at 3'],
-      'Rule 9: The store is compacted at 3, so revision 3 can still be read.',
+      'Rules 9 and 6: The watcher starts at revision 4. The store is compacted at 3, so changes works only from revision 4 on, and range from 3 on.',
     );
   });
 
