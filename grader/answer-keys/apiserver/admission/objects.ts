@@ -39,6 +39,19 @@ export function expectCalls({ calls }: FakePlugins, note: string): Assertion<str
   );
 }
 
+/** Returns a call's result. If it rejects the request, the note explains why it shouldn't have. */
+export function expectSuccess<T>(call: () => T, note: string): T {
+  try {
+    return call();
+  } catch (cause) {
+    if (!(cause instanceof ApiError || cause instanceof NoAnswerError)) throw cause;
+    const message = `${note}. The call must succeed, but it threw ${cause.name}.`;
+    // A NoAnswerError's stack points at the call to the plugin, which isn't the mistake.
+    const options = cause instanceof ApiError ? { cause } : {};
+    throw Object.assign(new Error(message, options), { name: 'AssertionError' });
+  }
+}
+
 type PluginOverrides = Partial<AdmissionPlugin>;
 
 /** Creates fake admission plugins and records every call to them. */

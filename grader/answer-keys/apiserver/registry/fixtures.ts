@@ -106,8 +106,10 @@ export class TestEtcd extends EtcdServer {
 
   #explainLoop(): string {
     const [condition] = this.#failedConditions ?? [];
-    if (!condition) return 'Exit the loop once a transaction succeeds (rule 6)';
-    return `Your transaction fails on the condition ${JSON.stringify(condition)}. It must compare 'mod' with the revision you read most recently (rules 2 and 6)`;
+    if (!condition) return 'Exit the loop once a transaction succeeds, rule 6';
+    const rules =
+      condition.target === 'mod' && condition.result === '=' ? 'rules 6 and 2' : 'rule 2';
+    return `Your transaction fails on the condition ${JSON.stringify(condition)}. It must compare 'mod' with the revision you read most recently, ${rules}`;
   }
 
   override cancel(watchId: number): void {

@@ -1,7 +1,13 @@
 import { type AdmissionPlugin, ApiError, NoAnswerError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { changeObject, checkObject } from '#exercise/apiserver/admission';
-import { createRequest, expectCalls, expectLabels, FakePlugins } from '../objects.ts';
+import {
+  createRequest,
+  expectCalls,
+  expectLabels,
+  expectSuccess,
+  FakePlugins,
+} from '../objects.ts';
 
 /**
  * Tests admission plugins that don't respond, and those that must not be called in a dry run.
@@ -33,7 +39,10 @@ export function testFailurePolicy(): void {
   it("continues if a plugin with failurePolicy Ignore doesn't respond (rule 9)", () => {
     const plugins = new FakePlugins();
     const down = plugins.unreachable('down', { failurePolicy: 'Ignore' });
-    const object = changeObject([plugins.adding('a'), down, plugins.adding('b')], createRequest());
+    const object = expectSuccess(
+      () => changeObject([plugins.adding('a'), down, plugins.adding('b')], createRequest()),
+      'The plugin down throws a NoAnswerError, and its failurePolicy is Ignore',
+    );
     expectLabels(
       object,
       'a and b each add a label. Between them, down (Ignore) throws a NoAnswerError',
@@ -67,7 +76,10 @@ export function testFailurePolicy(): void {
       },
       { failurePolicy: 'Ignore', reinvocationPolicy: 'IfNeeded' },
     );
-    const object = changeObject([slow, plugins.adding('b')], createRequest());
+    const object = expectSuccess(
+      () => changeObject([slow, plugins.adding('b')], createRequest()),
+      'slow (Ignore, IfNeeded) throws a NoAnswerError on its second call',
+    );
     expectCalls(
       plugins,
       'slow (Ignore, IfNeeded) throws a NoAnswerError on its second call',
@@ -178,8 +190,11 @@ export function testFailurePolicy(): void {
     ];
     for (const [overrides, dryRun] of cases) {
       const plugins = new FakePlugins();
-      changeObject([plugins.adding('a', overrides)], createRequest({}, { dryRun }));
       const note = `dryRun is ${dryRun}, and sideEffects is ${overrides.sideEffects ?? 'missing'}`;
+      expectSuccess(
+        () => changeObject([plugins.adding('a', overrides)], createRequest({}, { dryRun })),
+        note,
+      );
       expect(plugins.calls.length, `${note}. Compared: the number of calls to change`).toBe(1);
     }
   });
@@ -187,33 +202,48 @@ export function testFailurePolicy(): void {
   it('allows a dry run if the plugin with side effects lacks the method (rule 8)', () => {
     const plugins = new FakePlugins();
     const dry = createRequest({}, { dryRun: true });
-    expect(changeObject([plugins.rejecting('a', { sideEffects: 'Some' })], dry)).toEqual(
-      dry.object,
-    );
-    expect(checkObject([plugins.adding('a', { sideEffects: 'Some' })], dry)).toBeUndefined();
+    expect(
+      expectSuccess(
+        () => changeObject([plugins.rejecting('a', { sideEffects: 'Some' })], dry),
+        'The plugin has no change method',
+      ),
+    ).toEqual(dry.object);
+    expect(
+      expectSuccess(
+        () => checkObject([plugins.adding('a', { sideEffects: 'Some' })], dry),
+        'The plugin has no check method',
+      ),
+    ).toBeUndefined();
   });
 
   it("allows a dry run if the plugin with side effects doesn't handle the request (rule 8)", () => {
     const plugins = new FakePlugins();
+    const note = "The plugin's handles returns false, so you wouldn't call it anyway";
     const other = { handles: () => false, sideEffects: 'Some' } as const;
     const dry = createRequest({ a: 'x' }, { dryRun: true });
-    expect(changeObject([plugins.adding('b', other)], dry)).toEqual(dry.object);
-    expect(checkObject([plugins.rejecting('a', other)], dry)).toBeUndefined();
+    expect(expectSuccess(() => changeObject([plugins.adding('b', other)], dry), note)).toEqual(
+      dry.object,
+    );
+    expect(
+      expectSuccess(() => checkObject([plugins.rejecting('a', other)], dry), note),
+    ).toBeUndefined();
   });
 }
 
 /** Expects an action to throw an ApiError with this code and, if one is specified, this message. */
 function expectApiError(action: () => unknown, note: string, code: number, message?: string): void {
-  let thrown: ApiError | undefined;
+  let thrown: Error | undefined;
+  let outcome = 'returns without an error';
   try {
     action();
   } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
+    if (!(error instanceof ApiError || error instanceof NoAnswerError)) throw error;
     thrown = error;
+    outcome =
+      error instanceof ApiError
+        ? `throws ApiError ${JSON.stringify(error.code)}`
+        : "throws the plugin's NoAnswerError";
   }
-  const outcome = thrown
-    ? `throws ApiError ${JSON.stringify(thrown.code)}`
-    : 'returns without an error';
   expect(outcome, `${note}. Compared: the outcome of the last call`).toBe(
     `throws ApiError ${code}`,
   );

@@ -8,11 +8,11 @@ export function testMutatingPlugins(): void {
   it("passes each plugin the previous plugin's object (rules 1 and 3)", () => {
     const plugins = new FakePlugins();
     const object = changeObject([plugins.adding('team'), plugins.adding('cost')], createRequest());
-    const rule = plugins.calls.length > 2 ? 'Rule 4' : 'Rule 1';
-    expectCalls(
-      plugins,
-      `${rule}: The plugins team and cost each add a label, and have no reinvocationPolicy`,
-    ).toEqual(['team sees no labels', 'cost sees team']);
+    const note =
+      plugins.calls.length > 2
+        ? 'Rule 4: Neither team nor cost has a reinvocationPolicy, so each must be called only once'
+        : 'Rule 1: The plugins team and cost each add a label';
+    expectCalls(plugins, note).toEqual(['team sees no labels', 'cost sees team']);
     expectLabels(object, 'Rule 3').toEqual({ team: 'yes', cost: 'yes' });
   });
 

@@ -1,6 +1,13 @@
 import { expect, it } from 'vitest';
 import { changeObject } from '#exercise/apiserver/admission';
-import { createRequest, expectCalls, expectLabels, FakePlugins, labelsOf } from '../objects.ts';
+import {
+  createRequest,
+  expectCalls,
+  expectLabels,
+  expectSuccess,
+  FakePlugins,
+  labelsOf,
+} from '../objects.ts';
 
 const ifNeeded = { reinvocationPolicy: 'IfNeeded' } as const;
 
@@ -57,7 +64,7 @@ export function testReinvocation(): void {
     changeObject([plugins.adding('a', ifNeeded), same], createRequest());
     expectCalls(
       plugins,
-      'a (IfNeeded) adds a label. The next plugin returns an equal copy of the object',
+      'a (IfNeeded) adds a label. The next plugin, same, returns an equal copy, so the object is still as a returned it',
     ).toEqual(['a sees no labels', 'same sees a']);
   });
 
@@ -90,7 +97,10 @@ export function testReinvocation(): void {
       const pause = plugins.mutating('pause', (labels) => labels, {
         change: ({ object }) => ({ ...object, spec: { paused: true } }),
       });
-      changeObject([plugins.adding('a', ifNeeded), pause], createRequest({}, { dryRun }));
+      expectSuccess(
+        () => changeObject([plugins.adding('a', ifNeeded), pause], createRequest({}, { dryRun })),
+        `Rule 8: dryRun is ${dryRun}, and neither plugin has a sideEffects field`,
+      );
       expectCalls(
         plugins,
         `After a (IfNeeded), pause changes only the spec. Its own call isn't listed. dryRun is ${dryRun}`,

@@ -21,6 +21,7 @@ import {
 import { anyRequest, expectedOutcome } from '../random-requests.ts';
 import { signToken } from '../tokens.ts';
 import { nameOf, noCredentials } from './fake-authenticators.ts';
+import { showCall } from './show-call.ts';
 
 const unauthorized = 'throws ApiError 401 Unauthorized';
 
@@ -46,7 +47,9 @@ export function testAuthenticateRequest(): void {
   ) {
     const call = () =>
       authenticateRequest({ ...config, bootstrapSecrets, ...overrides }, credentials, at);
-    return outcomeOf(call) as User | string;
+    return outcomeOf(() => showCall(`authenticateRequest(config, credentials, ${at})`, call)) as
+      | User
+      | string;
   }
 
   it('authenticates a client certificate (rule 16)', () => {
@@ -153,7 +156,7 @@ export function testAuthenticateRequest(): void {
     const strict = { anonymous: false, bootstrapSecrets: undefined };
     expect(
       nameOf(authenticateWith({ headers: {}, clientCertificate: ann }, strict)),
-      `The request has ann's valid certificate. ${userName}`,
+      `The request has ann's valid certificate, anonymous is false, and bootstrapSecrets isn't set. ${userName}`,
     ).toBe('ann');
     expect(
       nameOf(authenticateWith({ headers: bearer(signToken(claims())) }, strict)),

@@ -44,6 +44,15 @@ export function testBearerTokens(): void {
     expectHeader(['Bearer good'], user('ann'), ['good']);
   });
 
+  it('rejects a token that no authenticator recognizes (rule 10)', () => {
+    expectHeader(['Bearer nonsense'], rejected, ['nonsense']);
+    const headers = { authorization: ['Bearer good'] };
+    expectOutcome(
+      outcomeOf(() => authenticateBearer([], { headers }, now)),
+      'There are no authenticators, so none recognizes the token.',
+    ).toBe(rejected);
+  });
+
   it('passes the whole token to the authenticators (rule 10)', () => {
     for (const text of ['good2', 'good~x', 'good==', 'good.'.repeat(800)])
       expectHeader([`Bearer ${text}`], rejected, [text]);
@@ -68,15 +77,6 @@ export function testBearerTokens(): void {
     expectHeader(['Bearer', 'good'], undefined);
   });
 
-  it('rejects a token that no authenticator recognizes (rule 10)', () => {
-    expectHeader(['Bearer nonsense'], rejected, ['nonsense']);
-    const headers = { authorization: ['Bearer good'] };
-    expectOutcome(
-      outcomeOf(() => authenticateBearer([], { headers }, now)),
-      'There are no authenticators, so none recognizes the token.',
-    ).toBe(rejected);
-  });
-
   it('ignores the case of the word Bearer, but not of the token (rule 8)', () => {
     for (const header of ['bearer good', 'BEARER good', 'bEaReR good'])
       expectHeader([header], user('ann'));
@@ -89,10 +89,13 @@ export function testBearerTokens(): void {
     expectOutcome(outcomeOf(() => authenticateBearer([checkToken, silent], { headers }, now))).toBe(
       rejected,
     );
-    const next = authenticateBearer([checkToken, recognizes('bob')], { headers }, now);
-    expect(next, 'The first authenticator rejects the token, but the second recognizes it').toEqual(
-      user('bob'),
+    const next = outcomeOf(() =>
+      authenticateBearer([checkToken, recognizes('bob')], { headers }, now),
     );
+    expectOutcome(
+      next,
+      'The first authenticator rejects the token, but the second recognizes it.',
+    ).toEqual(user('bob'));
   });
 
   it('passes the time to the authenticators and propagates other errors (rule 10)', () => {

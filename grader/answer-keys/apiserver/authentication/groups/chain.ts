@@ -38,10 +38,19 @@ export function testChain(): void {
   });
 
   it('moves on when an authenticator throws a CredentialError (rule 2)', () => {
-    expect(union([rejects('forged'), recognizes('ann')], 'x', now)).toEqual(user('ann'));
-    expect(union([silent, rejects('a'), rejects('b'), recognizes('ann')], 'x', now)).toEqual(
-      user('ann'),
-    );
+    for (const earlier of [[rejects('forged')], [silent, rejects('a'), rejects('b')]])
+      expectOutcome(
+        outcomeOf(() => union([...earlier, recognizes('ann')], 'x', now)),
+        'An earlier authenticator throws a CredentialError, but the last one recognizes ann.',
+      ).toEqual(user('ann'));
+  });
+
+  it('returns undefined if every authenticator does (rule 3)', () => {
+    expectOutcome(
+      outcomeOf(() => union([silent, silent], 'x', now)),
+      'Both authenticators return undefined, and neither throws.',
+    ).toBeUndefined();
+    expect(union([], 'x', now), 'There are no authenticators').toBeUndefined();
   });
 
   it('passes the credential and the time to each authenticator (rule 1)', () => {
@@ -55,11 +64,6 @@ export function testChain(): void {
       ['x', 5],
       ['x', 5],
     ]);
-  });
-
-  it('returns undefined if every authenticator does (rule 3)', () => {
-    expect(union([silent, silent], 'x', now)).toBeUndefined();
-    expect(union([], 'x', now), 'There are no authenticators').toBeUndefined();
   });
 
   it('throws a CredentialError if one authenticator does and none recognizes the user (rule 3)', () => {

@@ -1,8 +1,19 @@
 import type { Assertion } from 'vitest';
 import { authenticateServiceAccount } from '#exercise/apiserver/authentication';
-import { batch } from '#suite';
+import { attachCalls, batch } from '#suite';
 import { batchOutcomeOf, createTokenConfig, expectOutcome, now, outcomeOf } from '../fixtures.ts';
 import { describeToken } from '../tokens.ts';
+import { showCall } from './show-call.ts';
+
+/** Calls `authenticateServiceAccount`. A failure shows the call without the keys. */
+export function authenticateToken(text: string, config = createTokenConfig(), at = now): unknown {
+  return showCall(formatCall(text, at), () => authenticateServiceAccount(config, text, at));
+}
+
+function formatCall(text: string, at: number): string {
+  const isJwt = text.startsWith('eyJ');
+  return `authenticateServiceAccount(config, ${isJwt ? 'token' : `"${text}"`}, ${at})`;
+}
 
 /**
  * Authenticates a service account token and returns an `expect` for the outcome. A failure shows
@@ -12,7 +23,7 @@ export function expectToken(
   text: string,
   { why = '', config = createTokenConfig(), at = now } = {},
 ): Assertion<unknown> {
-  const outcome = outcomeOf(() => authenticateServiceAccount(config, text, at));
+  const outcome = outcomeOf(() => authenticateToken(text, config, at));
   return expectOutcome(outcome, `${why} ${describeToken(text)}`);
 }
 
@@ -23,6 +34,8 @@ export function expectAllTokens(outcome: unknown, tokens: readonly string[], why
     authenticateServiceAccount,
     tokens.map((text) => [config, text, now]),
   );
-  for (const [i, text] of tokens.entries())
+  for (const [i, text] of tokens.entries()) {
+    attachCalls(() => [formatCall(text, now)]);
     expectOutcome(batchOutcomeOf(outcomes[i]!), `${why} ${describeToken(text)}`).toBe(outcome);
+  }
 }

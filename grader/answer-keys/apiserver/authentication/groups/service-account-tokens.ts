@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { authenticateServiceAccount } from '#exercise/apiserver/authentication';
 import {
   bootstrapToken,
   claims,
@@ -8,12 +7,11 @@ import {
   expectOutcome,
   now,
   nowSeconds,
-  outcomeOf,
   shopObjects,
   webUser,
 } from '../fixtures.ts';
 import { publicKeys, signedWithPublicKey, signToken, unsignedToken } from '../tokens.ts';
-import { expectAllTokens, expectToken } from './expect-token.ts';
+import { authenticateToken, expectAllTokens, expectToken } from './expect-token.ts';
 import { rejected, unavailable } from './fake-authenticators.ts';
 
 /**
@@ -26,11 +24,17 @@ export function testServiceAccountTokens(): void {
   const { old } = publicKeys;
 
   it("returns the service account's user and groups (rule 13)", () => {
-    const text = signToken(claims());
-    const outcome = outcomeOf(() => authenticateServiceAccount(createTokenConfig(), text, now));
-    const rules = outcome === rejected ? 'Rules 15, 14 and 12' : 'Rules 13 and 11';
-    const note = 'The token has our issuer and a valid signature, and no aud, exp, nbf or iat.';
-    expectOutcome(outcome, `${rules}: ${note}`).toEqual(webUser);
+    const note =
+      'The token is valid: it has our issuer and signature. It has no exp, nbf or iat, which rule 14 allows, and no aud, which rule 15 allows.';
+    try {
+      const found = authenticateToken(signToken(claims()));
+      expectOutcome(found, `${found ? 'Rule 13' : 'Rules 11 and 13'}: ${note}`).toEqual(webUser);
+    } catch (cause) {
+      if ((cause as Error).name !== 'CredentialError') throw cause;
+      // Any of the checks may be at fault, so pass on the cause to show the line that threw.
+      const message = `Rule 13: ${note} Your code must accept it, but threw a CredentialError.`;
+      throw Object.assign(new Error(message, { cause }), { name: 'AssertionError' });
+    }
   });
 
   it("returns undefined for a string that isn't a JWT (rule 11)", () => {
@@ -60,7 +64,10 @@ export function testServiceAccountTokens(): void {
       why: 'The issuer is the second of our two.',
       config,
     }).toEqual(webUser);
-    expectToken(signToken(claims({ iss: 'https://api' })), { config }).toEqual(webUser);
+    expectToken(signToken(claims({ iss: 'https://api' })), {
+      why: 'The issuer is the first of our two.',
+      config,
+    }).toEqual(webUser);
   });
 
   it('rejects a token that was modified or signed with an unknown key (rule 12)', () => {

@@ -10,10 +10,10 @@ const onlyApi = 'Our only audience is "api".';
 export function testTimeAndAudience(): void {
   it('rejects an expired token (rule 14)', () => {
     expectToken(signToken(claims({ exp: nowSeconds - 3600 })), {
-      why: 'exp is an hour in the past.',
+      why: 'exp (in seconds) is an hour before now (in milliseconds).',
     }).toBe(rejected);
     expectToken(signToken(claims({ exp: nowSeconds + 3600 })), {
-      why: 'exp is an hour in the future.',
+      why: "This token hasn't expired: exp (in seconds) is an hour after now (in milliseconds).",
     }).toEqual(webUser);
   });
 

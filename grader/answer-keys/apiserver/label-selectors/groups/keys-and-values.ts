@@ -32,7 +32,7 @@ export function testKeysAndValues(): void {
 
   it('parses several comma-separated requirements', () => {
     expectParsed(
-      'Rule 6: parseSelector consumes the commas, and sorts the requirements by key',
+      'Rule 6: The bare key b ends at a comma, and so does !a. parseSelector consumes the commas and sorts by key',
       ' b , ! a ,c = 1 ',
     ).toEqual([requirement('a', '!'), requirement('b', 'exists'), requirement('c', '=', '1')]);
   });
@@ -77,7 +77,7 @@ export function testKeysAndValues(): void {
 
   it('rejects an unknown operator', () => {
     expectSyntaxErrors(
-      'Rule 10',
+      "Rule 10: The token after the key x isn't an operator",
       'x y',
       'x IN (a)',
       'x nott in (y)',
@@ -93,7 +93,16 @@ export function testKeysAndValues(): void {
   });
 
   it('rejects extra tokens between a requirement and the next comma', () => {
-    expectSyntaxErrors('Rule 10', '!x=a', '!x>1', 'x=a b', 'x==a==b', 'x===a', 'x=(a)', 'x=a!y');
+    expectSyntaxErrors(
+      'Rules 10 and 6: A requirement is complete after !x, or after an operator and at most one word. Leave the rest unread',
+      '!x=a',
+      '!x>1',
+      'x=a b',
+      'x==a==b',
+      'x===a',
+      'x=(a)',
+      'x=a!y',
+    );
   });
 
   it('rejects > and < without an integer', () => {

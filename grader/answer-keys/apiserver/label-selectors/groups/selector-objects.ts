@@ -101,12 +101,16 @@ export function testSelectorObjects(): void {
   it('throws for a malformed selector, whatever the labels are', () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['tier', 'In']) };
     const expectedField = 'matchExpressions[0].values';
-    expectInvalid(() => fromLabelSelector(selector), expectedField);
+    expectInvalid(() => fromLabelSelector(selector), expectedField, 'In needs a value');
     for (const labels of [{ app: 'web' }, { app: 'db' }, undefined])
-      expectInvalid(() => matchesSelector(selector, labels), expectedField);
+      expectInvalid(() => matchesSelector(selector, labels), expectedField, 'In needs a value');
     const invalidValue = { matchLabels: { app: 'no blanks' } };
-    expectInvalid(() => fromLabelSelector(invalidValue), 'matchLabels');
-    expectInvalid(() => matchesSelector(invalidValue, { app: 'web' }), 'matchLabels');
+    expectInvalid(() => fromLabelSelector(invalidValue), 'matchLabels', 'its value has a space');
+    expectInvalid(
+      () => matchesSelector(invalidValue, { app: 'web' }),
+      'matchLabels',
+      'its value has a space',
+    );
   });
 
   it('throws for an unknown operator instead of returning false', () => {
@@ -114,6 +118,7 @@ export function testSelectorObjects(): void {
       expectInvalid(
         () => fromLabelSelector(expressions(['app', operator, '1'])),
         'matchExpressions[0].operator',
+        `"${operator}" isn't In, NotIn, Exists or DoesNotExist`,
       );
   });
 
@@ -197,7 +202,7 @@ export function testSelectorObjects(): void {
 }
 
 /** Expects a call to throw an InvalidSelectorError about this field alone. */
-function expectInvalid(call: () => unknown, field: string): void {
+function expectInvalid(call: () => unknown, field: string, why: string): void {
   let outcome = 'returns without an error';
   try {
     call();
@@ -206,7 +211,7 @@ function expectInvalid(call: () => unknown, field: string): void {
     if (name !== 'InvalidSelectorError' || !Array.isArray(errors)) throw error;
     outcome = `throws an InvalidSelectorError for ${errors.map((each) => each.field).join(', ')}`;
   }
-  const note = 'Rule 16: checkLabelSelector rejects this selector';
+  const note = `Rule 16: checkLabelSelector rejects this selector, because ${why}`;
   expect(outcome, `${note}. Compared: the outcome of the last call`).toBe(
     `throws an InvalidSelectorError for ${field}`,
   );

@@ -87,7 +87,10 @@ export function testDeletingEntries(): void {
       ],
     };
     const after = strategicMergePatch({ containers: [web, log, { name: 'mesh' }] }, patch, schema);
-    expect(after, 'Rules 11 and 9: The patch deletes web and changes log').toEqual({
+    expect(
+      after,
+      'Rule 9: The patch deletes web and adds tty to log, which is then the first entry. mesh is unchanged',
+    ).toEqual({
       containers: [{ ...log, tty: true }, { name: 'mesh' }],
     });
   });

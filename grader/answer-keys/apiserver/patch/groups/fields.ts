@@ -47,7 +47,10 @@ export function testFields(): void {
       { other: { finalizers: ['b'] } },
       createSchema({ finalizers: primitiveList }),
     );
-    expect(inside, 'Rule 6: The schema has finalizers, but not other.finalizers').toEqual({
+    expect(
+      inside,
+      'Rule 6: The schema has finalizers, but not other. The schema for other is therefore empty, and its list is replaced',
+    ).toEqual({
       other: { finalizers: ['b'] },
     });
   });

@@ -51,8 +51,12 @@ export function testListsByKey(): void {
     };
     const after = strategicMergePatch({ containers: [web, log] }, patch, containersSchema);
     expect(
+      after.containers,
+      'Rule 9: The patch adds tty to both old entries, and has no new ones. Compared: the containers in the result',
+    ).toHaveLength(2);
+    expect(
       after,
-      'Rule 9: The patch adds tty to both entries. The provided code orders the list',
+      'Rule 9: The old list is web, log, and the patch adds tty to both. The provided code reorders them as log, web',
     ).toEqual({
       containers: [
         { ...log, tty: true },
@@ -109,7 +113,7 @@ export function testListsByKey(): void {
     const patch = { ports: [{ containerPort: 8080, name: 'http' }] };
     expect(
       strategicMergePatch({ ports: [http, admin] }, patch, schema),
-      'Rule 9: The merge key is containerPort',
+      'Rule 9: The merge key is containerPort, so the patch renames port 8080 and leaves port 80 alone',
     ).toEqual({
       ports: [http, { containerPort: 8080, name: 'http' }],
     });
@@ -153,7 +157,7 @@ export function testListsByKey(): void {
     const after = strategicMergePatch({ spec: { containers: [old, log] } }, patch, schema);
     expect(
       after,
-      "Rule 9: In the entries' schema, env is merged by name and args is replaced",
+      "Rule 9: The patch changes only A in web's env. The schema for an entry is the `fields` of containers, where env is merged by name and args is replaced",
     ).toEqual({
       spec: {
         containers: [{ ...web, args: ['b'], env: [{ name: 'A', value: '2' }, { name: 'B' }] }, log],

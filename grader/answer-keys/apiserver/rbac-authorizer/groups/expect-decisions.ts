@@ -13,13 +13,13 @@ export function expectDecisions(
   note: string,
   cluster: RbacObjects,
   user: User,
-  ...cases: [RequestInfo, allowed: boolean][]
+  ...cases: [RequestInfo, allowed: boolean, note?: string][]
 ): void {
   const authorizer = createAuthorizer(cluster);
-  for (const [request, allowed] of cases) {
+  for (const [request, allowed, why = note] of cases) {
     const attributes = attributesFor(user, request);
     attachRequest(cluster, attributes);
-    expect(authorizer.authorize(attributes).allowed, `${note}. ${allowedField}`).toBe(allowed);
+    expect(authorizer.authorize(attributes).allowed, `${why}. ${allowedField}`).toBe(allowed);
   }
 }
 

@@ -35,11 +35,11 @@ export function testNamespaces(): void {
       roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
     };
     expectDecisions(
-      'Rules 13 and 14: The only binding and its Role are in dev',
+      "Rules 14 and 13: The request is in dev, so the binding applies. Its role is the Role reader in the binding's namespace, dev",
       cluster,
       ann,
       [inDev, true],
-      [inProd, false],
+      [inProd, false, 'Rule 13: The only binding is in dev, but the request is in prod'],
     );
     const inNextDev = request('get', 'pods', { namespace: 'dev-2' });
     const inDe = request('get', 'pods', { namespace: 'de' });

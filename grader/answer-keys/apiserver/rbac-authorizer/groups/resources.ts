@@ -52,7 +52,7 @@ export function testResources(): void {
   it('requires the verb, group and resource to all match', () => {
     const rule = allow('get', 'pods');
     expectAllowed(
-      'Rules 1 and 5: The verb, group and resource match, and resourceNames is missing',
+      'Rules 1 and 5: The verb, group and resource match. resourceNames is missing, so any name matches too',
       rule,
       request('get', 'pods'),
     );

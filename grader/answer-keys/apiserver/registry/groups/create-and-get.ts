@@ -2,7 +2,15 @@ import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { objectNames } from '#lifelike';
 import { callAll } from '#suite';
-import { deployments, expectApiError, named, nodes, web, webKey } from '../fixtures.ts';
+import {
+  deployments,
+  expectApiError,
+  expectSuccess,
+  named,
+  nodes,
+  web,
+  webKey,
+} from '../fixtures.ts';
 import {
   concurrentWrite,
   createAll,
@@ -22,10 +30,13 @@ import {
  */
 export function testCreateAndGet(): void {
   it('stores a new object and returns its resourceVersion (rules 2 and 3)', () => {
-    const created = createRegistry().create(web());
+    const created = expectSuccess(
+      () => createRegistry().create(web()),
+      "Rules 2 and 3: web doesn't exist yet, and create throws 409 if your #write returns undefined",
+    );
     expect(
       created,
-      'Rule 3: create returns what your #write returns. etcd starts at revision 1',
+      'Rule 3: create returns what your #write returns. etcd starts at revision 1, so this transaction has revision 2',
     ).toEqual({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -256,7 +267,10 @@ export function testCreateAndGet(): void {
   it('lets a create retry with a new generated name (rule 3)', () => {
     const registry = createRegistry(deployments, { random: scriptedRandom(0, 0, 0, 1) });
     const generate = { metadata: { generateName: 'w-' } };
-    const created = createAll(registry, generate, generate);
+    const created = expectSuccess(
+      () => createAll(registry, generate, generate),
+      'The name w-bbbbb is taken. If your #write returns undefined, create tries another name',
+    );
     expect(
       created.map(({ metadata }) => metadata.name),
       'The second create tries the taken name w-bbbbb first, and moves on if your #write returns undefined. Compared: the names of the two created objects',

@@ -129,7 +129,7 @@ export function testStatus(): void {
     const sent = { ...web(5), status: { ready: -1 } };
     const error = catchApiError(
       () => registry.updateStatus(sent),
-      'The sent status is invalid, so prepareObject(strategy, object, stored) throws',
+      'The sent status is an invalid change, so prepareObject throws if it gets the stored object as its third argument',
     );
     expect(
       error.status.details?.causes,

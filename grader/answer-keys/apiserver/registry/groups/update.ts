@@ -93,7 +93,8 @@ export function testUpdate(): void {
 
   it('throws 409 Conflict for a stale resourceVersion and writes nothing (rule 4)', () => {
     const { registry, first } = createRegistryWithWeb();
-    const second = registry.update({ ...first, spec: { replicas: 2 } });
+    const note = "The first update isn't stale: it has the stored uid 'u1' and resourceVersion '2'";
+    const second = expectSuccess(() => registry.update({ ...first, spec: { replicas: 2 } }), note);
     const error = expectApiError(
       () => registry.update({ ...first, spec: {} }),
       'Conflict',

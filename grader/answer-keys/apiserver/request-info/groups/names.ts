@@ -35,7 +35,14 @@ export function testNames(): void {
   });
 
   it('treats a namespace as an object too', () => {
-    expectNames('Rule 3', 'namespaces', '', 'namespaces', '', '');
+    expectNames(
+      "Rule 1: No namespace is named, so namespaces is the resource, and the other fields are ''",
+      'namespaces',
+      '',
+      'namespaces',
+      '',
+      '',
+    );
     expectNames('Rule 3', 'namespaces/shop', 'shop', 'namespaces', 'shop', '');
   });
 

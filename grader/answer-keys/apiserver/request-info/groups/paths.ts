@@ -39,7 +39,7 @@ export function testPathLookup(): void {
 
   it('finds a resource by its singular name', () => {
     expectPath(
-      'Rule 11: pod is the singularName of pods',
+      'Rule 11: pod is the singularName of the row named pods, and a path uses the name of the row',
       'pod web -n shop',
       '/api/v1/namespaces/shop/pods/web',
     );

@@ -184,7 +184,11 @@ export function testParseRequestInfo(): void {
   it('ignores the field selector for other verbs', () => {
     const query = '?fieldSelector=metadata.name%3Dweb';
     const collection = { verb: 'deletecollection', name: '' };
-    expectRequestInfo('Rule 9', `DELETE /api/v1/pods${query}`, collection);
+    expectRequestInfo(
+      'Rule 9: The verb is deletecollection, not list or watch',
+      `DELETE /api/v1/pods${query}`,
+      collection,
+    );
     expectRequestInfo('Rule 9', `POST /api/v1/pods${query}`, { verb: 'create', name: '' });
     const singlePod = { verb: 'get', name: 'db' };
     expectRequestInfo('Rule 9', `GET /api/v1/namespaces/shop/pods/db${query}`, singlePod);
