@@ -77,7 +77,8 @@ function formatTerm({
   return `${formatSelector(labelSelector)}${listed}${selected} by ${topologyKey}`;
 }
 
-function formatSelector(selector: LabelSelector | undefined): string {
+/** Formats a label selector, such as `app=web,tier=back`. */
+export function formatSelector(selector: LabelSelector | undefined): string {
   if (!selector) return 'no Pod';
   const pairs = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
   const expressions = (selector.matchExpressions ?? []).map(formatRequirement);

@@ -1,5 +1,6 @@
 import type { LabelSelector, NodeInfo, Pod, PodAffinityTerm, StringMap } from 'course/kit';
 import type { Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
+import { formatSelector } from './format-scenario.ts';
 
 // A model of the scheduler's Pod affinity and topology spread filters, which gives the expected
 // results in random tests and explains every failure. It groups the nodes into domains (nodes with
@@ -131,7 +132,7 @@ function checkAntiAffinity(pod: Pod, candidate: NodeInfo, snapshot: Snapshot): V
   const verdicts = requiredTerms(pod, 'podAntiAffinity').map((term): Verdict => {
     const domain = nodesInSameDomain(snapshot, candidate, term.topologyKey);
     if (!domain) return { status: 'fits', reason: `This node has no ${term.topologyKey} label.` };
-    const match = `in ${formatDomain(candidate, term.topologyKey)} matches the new Pod's anti-affinity term`;
+    const match = `in ${formatDomain(candidate, term.topologyKey)} matches the new Pod's anti-affinity term for ${formatSelector(term.labelSelector)}`;
     return domain
       .flatMap(({ pods }) => pods)
       .some((other) => termMatches(snapshot.namespaceLabels, term, pod, other))

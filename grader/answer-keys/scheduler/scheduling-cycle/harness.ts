@@ -117,7 +117,14 @@ export class SchedulerHarness {
 
   /** Makes one attempt, and starts an assertion about its outcome. */
   expectSchedule(now: number, note: string): Assertion {
-    return expect(this.schedule(now), `${note}. Compared: the result of scheduleOne(${now})`);
+    const outcome = outcomeOrError(() => this.schedule(now), 'PluginError');
+    return expect(outcome, `${note}. Compared: the result of scheduleOne(${now})`);
+  }
+
+  /** Sends the next binding, and starts an assertion about its outcome. */
+  expectBind(now: number, note: string): Assertion {
+    const outcome = outcomeOrError(() => this.bind(now), 'ApiError');
+    return expect(outcome, `${note}. Compared: the result of bindOne(${now})`);
   }
 
   expectPodsByNode(expected: Record<string, string[]>, note: string): void {
@@ -145,6 +152,19 @@ export class SchedulerHarness {
       this.#calls[logIndex] += ` -> threw ${error}`;
       throw error;
     }
+  }
+}
+
+/**
+ * Returns the call's outcome, or a description of the named error if it escapes. If that error
+ * propagated, the failure would lose its note and point at a line that may be correct.
+ */
+function outcomeOrError(call: () => unknown, errorName: string): unknown {
+  try {
+    return call();
+  } catch (error) {
+    if ((error as Error | undefined)?.name !== errorName) throw error;
+    return `no result, because the ${errorName} was thrown to the caller`;
   }
 }
 

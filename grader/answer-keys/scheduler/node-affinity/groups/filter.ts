@@ -41,7 +41,7 @@ export function testFilter(): void {
     const labels = { disk: 'ssd', zone: 'eu-1', cores: '4' };
     expect(
       filter(pod, labels),
-      "Rules 10 and 11: The node has both of the nodeSelector's labels, and the Pod has no affinity",
+      "Rules 11 and 10: The Pod has no affinity, so it requires only the nodeSelector's two labels, and the node has both",
     ).toEqual(accepted);
     expect(
       filter(pod, { disk: 'ssd', zone: 'eu-2' }),
@@ -148,11 +148,11 @@ export function testFilter(): void {
     const pod = podRequiring(undefined, anyOf(term(bad), term(good)));
     expectResult(
       () => filter(pod, { disk: 'hdd' }),
-      "Rule 12: The first required term is malformed, and the second doesn't match",
+      "Rule 12: The term zone NotIn (-1) is malformed, because -1 isn't a valid label value. The other term, disk In (ssd), doesn't match disk=hdd, so matchNodeSelector throws",
     ).toEqual(rejected);
     expectResult(
       () => filter(pod, { disk: 'ssd' }),
-      'Rules 9 and 12: The first required term is malformed, but the second matches',
+      "Rules 9 and 12: The term zone NotIn (-1) is malformed, because -1 isn't a valid label value. The other term, disk In (ssd), matches",
     ).toEqual(accepted);
   });
 

@@ -26,7 +26,7 @@ export function testMalformedSelectors(): void {
     expectInvalidSelector(
       () => matches(allOf(malformed), { cores: '8' }),
       expected,
-      'Rules 9 and 8: The only term, cores Gt (many), is malformed',
+      'Rules 9 and 8: The only term, cores Gt (many), is malformed, because Gt needs an integer',
     );
   });
 
@@ -53,11 +53,11 @@ export function testMalformedSelectors(): void {
     const [bad, good] = [term(malformed), term(ssd)];
     expectResult(
       () => matches(anyOf(good, bad), disk),
-      'Rule 9: The first term matches, and the second is malformed',
+      'Rule 9: The first term matches, and the second, cores Gt (many), is malformed, because Gt needs an integer',
     ).toBe(true);
     expectResult(
       () => matches(anyOf(bad, good), disk),
-      'Rule 9: The first term is malformed, but the second matches',
+      'Rule 9: The first term, cores Gt (many), is malformed, because Gt needs an integer. The second, disk In (ssd), matches',
     ).toBe(true);
   });
 
@@ -69,7 +69,7 @@ export function testMalformedSelectors(): void {
       expectInvalidSelector(
         () => matches(selector, { disk: 'hdd' }),
         [`nodeSelectorTerms[${index}].matchExpressions[0].values`],
-        `Rules 9 and 8: The term at index ${index} is malformed, and the other one doesn't match`,
+        `Rules 9 and 8: The term at index ${index}, cores Gt (many), is malformed, and the other one doesn't match`,
       );
   });
 

@@ -29,8 +29,14 @@ function expectMatch(
 export function testOperators(): void {
   it("matches In if the label's value is listed", () => {
     const zones = ['eu-1', 'eu-2', 'eu-3'];
-    for (const zone of ['eu-2', 'eu-3'])
-      expectMatch(1, { zone }, 'zone', 'In', ...zones).toBe(true);
+    expect(
+      matchNodeSelector(
+        allOf({ key: 'zone', operator: 'In', values: zones }),
+        node('node-1', { zone: 'eu-2' }),
+      ),
+      "Rules 1, 5 and 6: The term's only expression lists the node's zone, eu-2. The term has no matchFields, and needs none to match",
+    ).toBe(true);
+    expectMatch(1, { zone: 'eu-3' }, 'zone', 'In', ...zones).toBe(true);
     expectMatch(1, { zone: 'eu-20' }, 'zone', 'In', ...zones).toBe(false);
   });
 

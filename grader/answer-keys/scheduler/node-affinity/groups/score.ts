@@ -36,9 +36,12 @@ export function testScore(): void {
     const pod = podPreferring(manyCores, prefer(50, inZone('eu-1')), outside);
     const a = node('a', { disk: 'ssd', zone: 'eu-1', cores: '8' });
     const b = node('b', { disk: 'ssd', zone: 'eu-2', cores: '2' });
+    const scores = scoreNodeAffinity(pod, [a, b]);
+    // These are scaled correctly, but from a single weight or from the number of matches.
+    const rules = [40, 50, 66].includes(scores?.[1] ?? 0) ? 'Rule 13' : 'Rules 14 and 13';
     expect(
-      scoreNodeAffinity(pod, [a, b]),
-      'Rules 14 and 13: Node a matches the weights 30 and 50, and b matches 20, so the sums are 80 and 20',
+      scores,
+      `${rules}: Node a matches the weights 30 and 50, and b matches 20, so the sums are 80 and 20`,
     ).toEqual([100, 25]);
     expect(
       scoreNodeAffinity(pod, [b, a]),
@@ -166,7 +169,7 @@ export function testScore(): void {
     const pod = podPreferring(malformed, prefer(10, inZone('us-1')));
     expectResult(
       () => scoreNodeAffinity(pod, [eu1, us1]),
-      'Rule 15: The malformed preference has weight 0. The sums are 0 and 10',
+      'Rule 15: The first preference has the unknown operator Equals, but its weight is 0. The sums are 0 and 10',
     ).toEqual([0, 100]);
   });
 

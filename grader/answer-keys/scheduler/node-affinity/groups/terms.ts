@@ -134,11 +134,30 @@ export function testTerms(): void {
     ).toBe(false);
   });
 
+  it("requires a term's fields to match too", () => {
+    const matchExpressions = [ssd, large];
+    const selector = anyOf({ matchExpressions, matchFields: [nodeName('In', 'a')] });
+    const labels = { disk: 'ssd', size: 'large' };
+    expect(
+      matchNodeSelector(selector, node('a', labels)),
+      "Rule 7: Both expressions match the labels. The term's matchFields requires the name a, and this is node a",
+    ).toBe(true);
+    expect(
+      matchNodeSelector(selector, node('a2', labels)),
+      'Rules 5 and 7: The labels match, but matchFields requires the name a, and this is a2',
+    ).toBe(false);
+    const oneOfEach = anyOf({ matchExpressions: [ssd], matchFields: [nodeName('In', 'a')] });
+    expect(
+      matchNodeSelector(oneOfEach, node('a', labels)),
+      'Rule 5: The term has one expression and one field, and both match',
+    ).toBe(true);
+  });
+
   it("compares matchFields with the node's name", () => {
     const onlyA = anyOf({ matchFields: [nodeName('In', 'a')] });
     expect(
       matchNodeSelector(onlyA, node('a')),
-      'Rules 7 and 6: The term has no expressions. Its field requires the name a, and this is node a',
+      "Rule 6: The term has no expressions, but it isn't empty, because it has a field. That field matches the node's name, a",
     ).toBe(true);
     expect(
       matchNodeSelector(onlyA, node('b')),
@@ -157,25 +176,6 @@ export function testTerms(): void {
       matchNodeSelector(onlyA, node('a.example')),
       'Rule 7: The term requires the name a, and this is node a.example',
     ).toBe(false);
-  });
-
-  it("requires a term's fields to match too", () => {
-    const matchExpressions = [ssd, large];
-    const selector = anyOf({ matchExpressions, matchFields: [nodeName('In', 'a')] });
-    const labels = { disk: 'ssd', size: 'large' };
-    expect(
-      matchNodeSelector(selector, node('a', labels)),
-      "Rule 5: The node's labels and its name all match the term",
-    ).toBe(true);
-    expect(
-      matchNodeSelector(selector, node('a2', labels)),
-      'Rules 5 and 7: The labels match, but matchFields requires the name a, and this is a2',
-    ).toBe(false);
-    const oneOfEach = anyOf({ matchExpressions: [ssd], matchFields: [nodeName('In', 'a')] });
-    expect(
-      matchNodeSelector(oneOfEach, node('a', labels)),
-      'Rule 5: The term has one expression and one field, and both match',
-    ).toBe(true);
   });
 
   it('reads the name for matchFields and the labels for matchExpressions, even with the key metadata.name', () => {

@@ -14,7 +14,7 @@ export function testInitContainers(): void {
   it('counts an init container only if it requests more than the containers combined (rule 9)', () => {
     expect(
       podRequest(podWithInit([container({ cpu: '3' })], { cpu: '1' }, { cpu: '1' })),
-      'The init container requests 3000m of CPU. After it exits, the two containers request 2000m together',
+      "The init container (3000m of CPU) has no restartPolicy, so it isn't a sidecar. After it exits, the two containers request 2000m together",
     ).toEqual({
       cpu: 3000,
     });
@@ -41,7 +41,7 @@ export function testInitContainers(): void {
     const inits = [container({ cpu: '2' }), container({ cpu: '3' }), container({ cpu: '1' })];
     expect(
       podRequest(podWithInit(inits, { cpu: '1' })),
-      'Three init containers request 2000m, 3000m and 1000m of CPU in turn. Then the container requests 1000m',
+      'Three init containers request 2000m, 3000m and 1000m of CPU in turn, and then the container requests 1000m. The peak is the second of these four stages',
     ).toEqual({ cpu: 3000 });
   });
 

@@ -20,6 +20,11 @@ export function testScore(): void {
     const small = nodeInfo({ cpu: '4', memory: '10000' });
     const large = nodeInfo({ cpu: '6', memory: '10000' });
     const scores = scoreLeastAllocated(threeCpuPod, [small, large]);
+    if (Number.isNaN(scores?.[0]))
+      expect(
+        scores,
+        'Rule 12: The nodes have no Pods yet, so requestsOn returns {}, and 0 of each resource is used. Arithmetic on undefined results in NaN',
+      ).toEqual([37, 50]);
     // These come from the right resource scores, if their average isn't rounded down or is a sum.
     const rules = [37.5, 38, 75].includes(scores?.[0] ?? 0) ? 'Rules 13 and 12' : 'Rules 12 and 13';
     expect(
@@ -127,7 +132,7 @@ export function testScore(): void {
     ).toEqual([90]);
     expect(
       scoreLeastAllocated(noRequests, [nodeWith(noRequests, pod({}, {}))]),
-      "The node's Pods have three such containers, and the new Pod has one. They count as 400m and 800Mi, which leaves 60% of each resource",
+      "The node's Pods have three containers without requests, and the new Pod has one. They count as 400m and 800Mi, which leaves 60% of each resource",
     ).toEqual([60]);
     expect(
       scoreLeastAllocated(pod({ cpu: '500m' }), [nodeWith()]),

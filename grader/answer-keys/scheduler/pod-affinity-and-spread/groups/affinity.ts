@@ -2,7 +2,13 @@ import { expect, it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
 import { copyBack } from '#suite';
 import { node, pod, selector, term } from '../objects.ts';
-import { breaksAffinity, expectStatuses, fits, runAffinityFilter } from '../run-filter.ts';
+import {
+  breaksAffinity,
+  breaksAntiAffinity,
+  expectStatuses,
+  fits,
+  runAffinityFilter,
+} from '../run-filter.ts';
 
 /**
  * Tests that a Pod fits only in domains that contain Pods matching its affinity terms. A domain is
@@ -16,7 +22,12 @@ export function testAffinity(): void {
 
   it("accepts every node in the other Pod's zone, and no others (rules 2 and 3)", () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'zone=1'), node('c', 'zone=2')];
-    expectStatuses(runAffinityFilter(toDb, nodes), { a: fits, b: fits, c: breaksAffinity });
+    const results = runAffinityFilter(toDb, nodes);
+    const note =
+      results[0]?.status === breaksAntiAffinity
+        ? 'Rule 6: The new Pod has no anti-affinity terms, so none of them can match'
+        : undefined;
+    expectStatuses(results, { a: fits, b: fits, c: breaksAffinity }, note);
   });
 
   it('accepts every node for a Pod with no terms (rule 3)', () => {

@@ -21,8 +21,12 @@ export function expectVictims(
     ).toEqual(expected.victims);
     expect(
       actual.violations,
-      `Rules 10 and 9: ${situation}. Compared: the field violations`,
+      `Rules 10 and 9: The victims are right, but the count of protected victims isn't. ${situation}. Compared: the field violations`,
     ).toEqual(expected.violations);
+    expect(
+      actual.nodeName,
+      'Rule 10: The victims are right, but the result must also name their node. Compared: the field nodeName',
+    ).toEqual(expected.nodeName);
   }
   expect(actual, `${note}. Compared: the result, with the victims by name`).toEqual(expected);
 }

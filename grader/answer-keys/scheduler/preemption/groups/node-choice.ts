@@ -61,7 +61,7 @@ export function testNodeChoice(): void {
     expectPick(
       [two, one],
       one.nodeName,
-      "The sum is 50 − 10 + 2 · 2 ** 31 for n1's two victims, and 50 + 2 ** 31 for n2's one",
+      'Rules 13 and 12: The first victims tie at priority 50, so the sums decide: 50 − 10 + 2 · 2 ** 31 on n1, and 50 + 2 ** 31 on n2',
     );
     const lowest = candidate('n3', [pod('d', 50), pod('e', -2_000_000_000)]);
     expectPick(

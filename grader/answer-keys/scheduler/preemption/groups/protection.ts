@@ -21,7 +21,7 @@ export function testProtection(): void {
     expectProtected(
       findProtected(webs, [budget('web', 1)]),
       ['web2', 'web3'],
-      'Rule 6: The budget covers web1, web2 and web3, and allows one disruption, which web1 uses up',
+      'Rules 6 and 5: The budget covers web1, web2 and web3, and allows one disruption. web1 takes it from 1 to 0, which leaves nothing for the others',
     );
     expectProtected(
       findProtected(webs, [budget('web', 0)]),

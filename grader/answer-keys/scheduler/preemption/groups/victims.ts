@@ -45,7 +45,7 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(2)),
       victims('batch'),
-      'Rules 9 and 8: The node has batch (priority 10), db (500) and web (50). shop (100) fits if at most two of them stay',
+      'Rules 9 and 8: The node has batch (priority 10), db (500) and web (50). shop (100) fits if at most two stay. db is never removed, and web is put back first, which leaves no room for batch',
     );
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(1)),

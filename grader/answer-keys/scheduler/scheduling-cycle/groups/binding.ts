@@ -11,14 +11,19 @@ export function testBinding(): void {
     harness.schedule(3);
     harness.schedule(3);
     harness.schedule(3);
-    expect(harness.bind(4), 'The Pod b was the first to be scheduled').toEqual(placed('b', 'n1'));
-    expect(harness.bind(4), 'Rules 12 and 11: The Pod b is bound, so a is next').toEqual(
-      placed('a', 'n1'),
-    );
-    expect(harness.bind(4), 'Rules 12 and 11: Only dev/b is left to bind').toEqual(
-      placed('dev/b', 'n1'),
-    );
-    expect(harness.bind(4), 'Rules 11 and 12: All three Pods are bound').toBeUndefined();
+    harness
+      .expectBind(
+        4,
+        'The Pod b was the first to be assumed. #nextToBind finds it as long as scheduleOne has neither requeued it nor deleted it from the queue',
+      )
+      .toEqual(placed('b', 'n1'));
+    harness
+      .expectBind(4, 'Rules 12 and 11: The Pod b is bound, so a is next')
+      .toEqual(placed('a', 'n1'));
+    harness
+      .expectBind(4, 'Rules 12 and 11: Only dev/b is left to bind')
+      .toEqual(placed('dev/b', 'n1'));
+    harness.expectBind(4, 'Rules 11 and 12: All three Pods are bound').toBeUndefined();
     harness.expectBindings(
       ['b to n1', 'a to n1', 'dev/b to n1'],
       'Each of the three Pods must be bound exactly once',
@@ -41,7 +46,7 @@ export function testBinding(): void {
     const harness = new SchedulerHarness([]);
     harness.addNodes('n1');
     harness.addPods(0, 'a');
-    expect(harness.bind(0), "The Pod a is queued, but hasn't been scheduled").toBeUndefined();
+    harness.expectBind(0, "The Pod a is queued, but hasn't been scheduled").toBeUndefined();
     harness.expectBindings([], "The Pod a is queued, but hasn't been scheduled");
   });
 
@@ -51,9 +56,9 @@ export function testBinding(): void {
     harness.addPods(0, 'a');
     harness.schedule(0);
     harness.deleteNode('n1');
-    expect(harness.bind(1), 'The node n1 was deleted between scheduleOne and bindOne').toEqual(
-      placed('a', 'n1'),
-    );
+    harness
+      .expectBind(1, 'The node n1 was deleted between scheduleOne and bindOne')
+      .toEqual(placed('a', 'n1'));
   });
 
   it("keeps a bound Pod on its node and doesn't retry it (rule 12)", () => {
@@ -74,7 +79,7 @@ export function testBinding(): void {
       'The only Pod is bound, so the queue must be empty',
     ).toBeUndefined();
     harness.changePod(pod('a', { nodeName: 'n1' }), 600_001);
-    expect(harness.bind(600_002), 'The only Pod is already bound').toBeUndefined();
+    harness.expectBind(600_002, 'The only Pod is already bound').toBeUndefined();
     harness.expectBindings(['a to n1'], 'Rule 11: The Pod a must be bound exactly once');
   });
 
@@ -104,8 +109,8 @@ export function testBinding(): void {
     harness.deletePod('gone');
     harness.changePod({ ...pod('ended'), status: { phase: 'Succeeded' } }, 6);
     const note = 'Of the four Pods, only a still needs a binding';
-    expect(harness.bind(7), note).toEqual(placed('a', 'n1'));
-    expect(harness.bind(7), 'No Pod is left to bind').toBeUndefined();
+    harness.expectBind(7, note).toEqual(placed('a', 'n1'));
+    harness.expectBind(7, 'No Pod is left to bind').toBeUndefined();
     harness.expectBindings(['a to n1'], note);
     harness.expectPodsByNode(
       { n1: ['a'], n2: ['taken'] },

@@ -38,7 +38,7 @@ export function testFailedAttempts(): void {
     harness
       .expectSchedule(
         60_000,
-        'The plugin Room rejected dev/web on node n1. Then a Pod on n1 was deleted, which retries dev/web only if it was requeued with the plugin names ["Room"]',
+        'The plugin Room rejected dev/web on node n1. Then a Pod on n1 was deleted, which retries dev/web only if it was requeued with its key, "dev/web", and the plugin names ["Room"]',
       )
       .toEqual(placed('dev/web', 'n1'));
   });

@@ -34,10 +34,9 @@ export function testOneAttempt(): void {
     const harness = new SchedulerHarness([scorePlugin('LikesTheLast', { n120: 1 })]);
     harness.addNodes(...nodeNames(120));
     harness.addPods(0, 'web');
-    expect(
-      harness.schedule(0),
-      'All 120 nodes are feasible. n120 scores 1, and the others score 0',
-    ).toEqual(placed('web', 'n120'));
+    harness
+      .expectSchedule(0, 'All 120 nodes are feasible. n120 scores 1, and the others score 0')
+      .toEqual(placed('web', 'n120'));
   });
 
   it('lets one plugin both filter and score (rule 6)', () => {
@@ -45,10 +44,28 @@ export function testOneAttempt(): void {
     const harness = new SchedulerHarness([both, scorePlugin('LikesN1Less', { n1: 10 })]);
     harness.addNodes('n1', 'n2');
     harness.addPods(0, 'web');
-    expect(
-      harness.schedule(0),
-      'The first plugin accepts both nodes and gives 50 to n2. The second gives 10 to n1',
-    ).toEqual(placed('web', 'n2'));
+    harness
+      .expectSchedule(
+        0,
+        'The first plugin accepts both nodes and gives 50 to n2. The second gives 10 to n1',
+      )
+      .toEqual(placed('web', 'n2'));
+  });
+
+  it('skips scoring if only one node is feasible (rule 6)', () => {
+    const harness = new SchedulerHarness([
+      podLimitPlugin(1),
+      scorePlugin('Broken', { n1: 999, n2: 999 }),
+    ]);
+    harness.addNodes('n1', 'n2');
+    harness.changePod(pod('old', { nodeName: 'n1' }));
+    harness.addPods(0, 'web');
+    harness
+      .expectSchedule(
+        0,
+        "Room rejects n1, so only n2 is feasible. The plugin Broken fails if it's asked for scores",
+      )
+      .toEqual(placed('web', 'n2'));
   });
 
   it('leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)', () => {
@@ -62,16 +79,18 @@ export function testOneAttempt(): void {
       'unschedulable and being deleted',
     );
     harness.addPods(0, 'web');
-    expect(
-      harness.schedule(0),
-      "Room rejects n1, which is full with a Pod that's being deleted. No plugin rejects n2",
-    ).toEqual(placed('web', 'n2'));
+    harness
+      .expectSchedule(
+        0,
+        "Room rejects n1, which is full with a Pod that's being deleted. No plugin rejects n2",
+      )
+      .toEqual(placed('web', 'n2'));
   });
 
   it('returns undefined if no Pod is active (rule 5)', () => {
     const harness = new SchedulerHarness([]);
     harness.addNodes('n1');
-    expect(harness.schedule(0), 'The queue is empty').toBeUndefined();
+    harness.expectSchedule(0, 'The queue is empty').toBeUndefined();
   });
 
   it('counts an assumed Pod when placing the next one (rule 7)', () => {
@@ -94,24 +113,12 @@ export function testOneAttempt(): void {
     harness.changePod(pod('urgent', { priority: 9 }), 1);
     harness.changePod(pod('later', { priority: -1 }), 2);
     for (const [i, name] of ['urgent', 'usual', 'later'].entries())
-      expect(
-        harness.schedule(3 + i),
-        'The queue holds urgent (priority 9), usual (0) and later (-1), and each attempt takes one',
-      ).toEqual(placed(name, 'n1'));
-  });
-
-  it('skips scoring if only one node is feasible (rule 6)', () => {
-    const harness = new SchedulerHarness([
-      podLimitPlugin(1),
-      scorePlugin('Broken', { n1: 999, n2: 999 }),
-    ]);
-    harness.addNodes('n1', 'n2');
-    harness.changePod(pod('old', { nodeName: 'n1' }));
-    harness.addPods(0, 'web');
-    expect(
-      harness.schedule(0),
-      "Room rejects n1, so only n2 is feasible. The plugin Broken fails if it's asked for scores",
-    ).toEqual(placed('web', 'n2'));
+      harness
+        .expectSchedule(
+          3 + i,
+          'The queue holds urgent (priority 9), usual (0) and later (-1), and each attempt takes one',
+        )
+        .toEqual(placed(name, 'n1'));
   });
 
   it('passes the other nodes to score plugins too (rule 6)', () => {
@@ -142,13 +149,12 @@ export function testOneAttempt(): void {
     const harness = new SchedulerHarness([emptiest, scorePlugin('LikesN1', { n1: 1 })]);
     harness.addNodes('n1', 'n2');
     harness.addPods(0, 'web', 'dev/web');
-    expect(harness.schedule(5), 'Rule 6: n1 scores 51, and n2 scores 50').toEqual(
-      placed('web', 'n1'),
-    );
-    expect(
-      harness.schedule(5),
-      'With web assumed on it, n1 now scores 41, and n2 still scores 50',
-    ).toEqual(placed('dev/web', 'n2'));
+    harness
+      .expectSchedule(5, 'Rule 6: n1 scores 51, and n2 scores 50')
+      .toEqual(placed('web', 'n1'));
+    harness
+      .expectSchedule(5, 'With web assumed on it, n1 now scores 41, and n2 still scores 50')
+      .toEqual(placed('dev/web', 'n2'));
   });
 
   it('breaks ties between nodes at random (rules 4 and 6)', () => {

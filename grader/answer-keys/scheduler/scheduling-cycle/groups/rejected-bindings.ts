@@ -24,22 +24,26 @@ export function testRejectedBindings(): void {
     harness.addNodes('n1');
     harness.addPods(0, 'dev/a');
     harness.schedule(0);
-    expect(harness.bind(5), 'The first call to bind throws an ApiError (409 Conflict)').toEqual(
-      failed('dev/a', alreadyAssigned('dev/a').message),
-    );
+    harness
+      .expectBind(5, 'The first call to bind throws an ApiError (409 Conflict)')
+      .toEqual(failed('dev/a', alreadyAssigned('dev/a').message));
     harness.expectPodsByNode(
       { n1: [] },
       'The binding was rejected, so dev/a must no longer be on n1',
     );
-    expect(
-      harness.bind(6),
-      'The binding was rejected, so no Pod is assumed any more',
-    ).toBeUndefined();
+    harness
+      .expectBind(6, 'The binding was rejected, so no Pod is assumed any more')
+      .toBeUndefined();
     const note =
       'The Pod must be requeued with [] at time 5, when its binding was rejected. Its back-off then ends at 1005';
     harness.expectSchedule(1004, note).toBeUndefined();
-    harness.expectSchedule(1005, note).toEqual(placed('dev/a', 'n1'));
-    expect(harness.bind(1006), 'The second call to bind succeeds').toEqual(placed('dev/a', 'n1'));
+    harness
+      .expectSchedule(
+        1005,
+        `${note}. A Pod that was already deleted from the queue can't be requeued`,
+      )
+      .toEqual(placed('dev/a', 'n1'));
+    harness.expectBind(1006, 'The second call to bind succeeds').toEqual(placed('dev/a', 'n1'));
     harness.expectBindings(
       ['dev/a to n1', 'dev/a to n1'],
       'Rule 11: Each of the two attempts needs exactly one call to bind',
@@ -140,7 +144,7 @@ export function testRejectedBindings(): void {
     for (const [i, code] of codes.entries()) {
       error = new ApiError({ code, message: `error ${code}` });
       const note = `The apiserver rejects the binding with an ApiError ${code}`;
-      expect(harness.bind(i * 10_000), note).toEqual(failed('a', error.message));
+      harness.expectBind(i * 10_000, note).toEqual(failed('a', error.message));
       expect(
         harness.bindings.length,
         'Rule 11: Each bindOne must call bind once. Compared: the number of calls to bind',
@@ -212,7 +216,7 @@ export function testRejectedBindings(): void {
     harness
       .expectSchedule(1, 'Rule 7: The only node has room for one Pod')
       .toEqual(placed('a', 'n1'));
-    expect(harness.bind(2), 'Rule 13: The apiserver rejects the binding of a').toMatchObject({
+    harness.expectBind(2, 'Rule 13: The apiserver rejects the binding of a').toMatchObject({
       reason: 'SchedulerError',
     });
     harness.addNodes('n9');

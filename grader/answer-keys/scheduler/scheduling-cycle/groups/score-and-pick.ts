@@ -30,7 +30,7 @@ export function testScoreAndPick(): void {
     ];
     expect(
       score(plugins, 'n1', 'n2', 'n3'),
-      'Plugin A (weight 3) gives 10 to n1 and 100 to n2, and B (weight 2) gives 7 to n1. All other scores are 0',
+      'Plugin A (weight 3) gives 10 to n1 and 100 to n2, and B (weight 2) gives 7 to n1, so n1 scores 3 · 10 + 2 · 7 = 44. The plugins give 0 otherwise',
     ).toEqual(toScoreList({ n1: 44, n2: 300, n3: 0 }));
   });
 

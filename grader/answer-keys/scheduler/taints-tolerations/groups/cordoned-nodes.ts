@@ -19,8 +19,12 @@ export function testCordonedNodes(): void {
       filterUnschedulable({}, cordoned),
       'The node is cordoned, and the Pod has no spec',
     ).toEqual(rejected);
-    for (const testNode of [{}, { spec: {} }, { spec: { unschedulable: false } }])
-      expect(filterUnschedulable(pod(), testNode), "The node isn't cordoned").toEqual(fits);
+    const ordinary: Node[] = [{}, { spec: {} }, { spec: { unschedulable: false } }];
+    for (const testNode of ordinary)
+      expect(
+        filterUnschedulable(pod(), testNode),
+        `The node isn't cordoned, because its spec.unschedulable is ${testNode.spec?.unschedulable ?? 'missing'}`,
+      ).toEqual(fits);
   });
 
   it('accepts a Pod that tolerates the unschedulable taint (rule 8)', () => {

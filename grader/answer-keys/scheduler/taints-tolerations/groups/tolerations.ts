@@ -69,11 +69,14 @@ export function testTolerations(): void {
   it('treats a missing or empty operator as Equal, not Exists (rule 2)', () => {
     const toleration: Toleration = { key: 'dedicated', value: 'db' };
     for (const variant of [toleration, { ...toleration, operator: '' }]) {
+      const note = `The operator is ${variant.operator === '' ? 'an empty string' : 'missing'}, which means Equal`;
       expect(
         tolerates(variant, 'dedicated=db:NoSchedule'),
-        'The keys and values are the same',
+        `${note}. The keys and values are the same`,
       ).toBe(true);
-      expect(tolerates(variant, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
+      expect(tolerates(variant, 'dedicated=web:NoSchedule'), `${note}. The values differ`).toBe(
+        false,
+      );
     }
   });
 
@@ -106,11 +109,11 @@ export function testTolerations(): void {
     expect(tolerates({ key: 'old' }, 'old:NoSchedule'), 'Neither has a value').toBe(true);
     expect(
       tolerates({ key: 'old', value: '' }, 'old:NoSchedule'),
-      "The toleration's value is empty, and the taint has none",
+      "The toleration's value is empty, and the taint has none. A missing string means the same as an empty one",
     ).toBe(true);
     expect(
       tolerates({ key: 'old' }, 'old=:NoSchedule'),
-      "The toleration has no value, and the taint's is empty",
+      "The toleration has no value, and the taint's is empty. A missing string means the same as an empty one",
     ).toBe(true);
     expect(
       tolerates({ key: 'old' }, 'old=yes:NoSchedule'),
