@@ -168,7 +168,13 @@ export class World {
   }
 }
 
-function describeWrite({ verb, resource, key, refused }: FakeCluster['writes'][number]): string {
+/** Describes a write, and its status code if the apiserver rejected it. */
+export function describeWrite({
+  verb,
+  resource,
+  key,
+  refused,
+}: FakeCluster['writes'][number]): string {
   return `${verb} ${resource} ${key}${refused ? `, rejected with ${refused}` : ''}`;
 }
 

@@ -1,5 +1,8 @@
 import type { Client, Expectations, KubernetesObject, Lister, Pod } from 'course/kit';
 
+/** Matches the logged calls that change what a ReplicaSet expects. */
+export const expectationChanges = /\.expect|Observed|\.forget/;
+
 /** The number of most recent calls that a failure shows. */
 const maxShownCalls = 6;
 
@@ -17,6 +20,15 @@ export class SyncLog {
     const earlier = this.calls.length - maxShownCalls;
     const last = this.calls.slice(-maxShownCalls).flatMap(summarizeSync);
     return earlier > 0 ? [`... ${earlier} earlier calls ...`, ...last] : last;
+  }
+
+  /** Like `entries`, but with only the matching calls, and the syncs that made them. */
+  entriesMatching(pattern: RegExp): string[] {
+    const entries = this.calls.flatMap(([title = '', ...lines]) => {
+      const matches = lines.filter((line) => pattern.test(line));
+      return matches.length > 0 ? summarizeSync([title, ...matches]) : [];
+    });
+    return entries.length > 0 ? entries : this.entries();
   }
 
   /**

@@ -14,7 +14,7 @@ import { expect } from 'vitest';
 import { attachCalls, attachTrace, FakeCluster, type PlannedFailure } from '#suite';
 import { describeInitialState, describeWrite, type InitialState, logWrites } from './describe.ts';
 import { PodKeyRecorder } from './pod-key-recorder.ts';
-import { SyncLog } from './sync-log.ts';
+import { expectationChanges, SyncLog } from './sync-log.ts';
 
 /** The dependencies of a `ReplicaSetController`. */
 interface ControllerOptions {
@@ -48,7 +48,7 @@ export class World {
   private readonly externalEvents: string[] = [];
   /** The API server as other clients use it. Their writes are described in failure messages. */
   readonly server = logWrites(this.cluster.server, this.externalEvents);
-  private readonly log = new SyncLog();
+  readonly log = new SyncLog();
   private readonly podKeys: PodKeyRecorder;
   private readonly initialDescription: string;
 
@@ -209,8 +209,9 @@ export class World {
       const rule = /^Rule \d+: /.exec(note)?.[0] ?? '';
       expect(satisfied, `${rule}${wrongKey.cause}. Compared: ${compared}`).toBe(expected);
     }
-    // Reads don't change expectations, so leave the room to the calls that do.
-    attachCalls(() => this.log.entries().filter((call) => !/\.(satisfied|list)\(/.test(call)));
+    // Requests only matter if the test observes Pods while they're in flight.
+    const shown = this.afterWrite ? /\.expect|Observed|client\./ : expectationChanges;
+    attachCalls(() => this.log.entriesMatching(shown));
     this.expectEqual(satisfied, expected, compared, note);
   }
 

@@ -30,7 +30,7 @@ export function explainPlan(set: StatefulSet, list: readonly Stored<Pod>[], plan
     : `${isTerminating(highest) ? 'return an empty plan, to wait for' : 'delete'} web-${highest}, the highest unwanted Pod`;
   // An empty plan may also come from an earlier function that should have returned undefined.
   return deleted.length === 0
-    ? `Rules ${surplusRule} and ${fillRule}: Here, removeSurplus must ${action}. It only runs if fillOrdinals returns undefined.`
+    ? `Rules ${surplusRule} and ${fillRule}: Here, removeSurplus must ${action}. It never runs if fillOrdinals returns an empty plan instead of undefined.`
     : `Rule ${surplusRule}: The unwanted ordinals with a Pod are [${surplus.toSorted((a, b) => a - b).join(', ')}], so removeSurplus must ${action}.`;
 }
 
@@ -58,8 +58,10 @@ function explainUpdate(
     if (deleted.length > 0) return `Rule 12: ${reaches}, the first old Pod.`;
     if (updateStrategy)
       return `Rules 11 and 12: The highest old Pod is web-${ordinal}, which a partition of ${partition} doesn't cover.`;
+    if (ordinal !== wanted.at(-1))
+      return `Rule 12: The Pods above web-${ordinal} are new and available, so replaceOld must go past them and delete it.`;
     const rules = pods.size > wanted.length ? `${surplusRule} and 12` : `12 and ${surplusRule}`;
-    return `Rules ${rules}: The highest old Pod is web-${ordinal}, so replaceOld must delete it. It only runs if removeSurplus returns undefined.`;
+    return `Rules ${rules}: The highest old Pod is web-${ordinal}, so replaceOld must delete it. It never runs if removeSurplus returns an empty plan instead of undefined.`;
   }
   return 'Rule 12: Every Pod that may be replaced is new already.';
 }

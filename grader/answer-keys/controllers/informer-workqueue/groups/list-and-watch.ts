@@ -30,7 +30,7 @@ export function testFirstList(): void {
     ).toEqual(['d/a version 1', 'd/b version 2', 'n1 version 3']);
     expect(
       informer.get('d', 'b'),
-      'Rule 1. Compared: the object that is cached under the key d/b',
+      'Rule 1: The cache has all three objects, and get looks them up by keyOf(object). Compared: the object that is cached under the key d/b',
     ).toEqual(createPod('d/b', 2));
     expect(
       informer.get('', 'n1'),
@@ -251,7 +251,9 @@ export function testWatch(): void {
     informer.poll();
     expect(
       found,
-      'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of d/a that it found in each call',
+      found.length === 0
+        ? 'Rules 5 and 6: A second handler, added after the list, was never called. Every handler must receive the events. Compared: the cached version of d/a during each of its calls'
+        : 'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of d/a that it found in each call',
     ).toEqual(['2', '3', 'gone']);
   });
 

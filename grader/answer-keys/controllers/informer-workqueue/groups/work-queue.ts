@@ -56,7 +56,13 @@ export function testWorkQueue(): void {
 
   it("doesn't hand a key to a second worker if it's added while being processed", () => {
     callQueue(queue, add('a'), get, add('a'));
-    expectResults(queue, [get, length], [nothing, 0], 'Rule 11');
+    expectResults(queue, [get], [nothing], 'Rule 11');
+    expectResults(
+      queue,
+      [length],
+      [0],
+      'Rule 9: Your get correctly holds back the key a, so length must not count it either',
+    );
   });
 
   it("doesn't requeue a key that wasn't added while being processed", () => {

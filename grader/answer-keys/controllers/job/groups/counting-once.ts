@@ -26,16 +26,22 @@ export function testCountingOnce(): void {
       listed,
       'Rule 11: Pod a has succeeded and still has its finalizer. Pod b is active',
     ).toEqual(counts(0, 0, ['a']));
+    const counted = callCountPods(counts(0, 0, ['a']), [
+      pod('a', { ...succeeded, ...noFinalizer }),
+      pod('b'),
+    ]);
     expect(
-      callCountPods(counts(0, 0, ['a']), [pod('a', { ...succeeded, ...noFinalizer }), pod('b')]),
-      'Rule 10: Pod a is listed, and has lost its finalizer',
+      counted,
+      counted?.succeeded === 1
+        ? 'Rules 11 and 10: Pod a is counted correctly. It has no finalizer, so its uid must leave the list and not be appended again'
+        : 'Rule 10: Pod a is listed, and has lost its finalizer',
     ).toEqual(counts(1, 0));
   });
 
   it('counts a listed Pod that no longer exists', () => {
     expect(
       callCountPods(counts(2, 1, ['a'], ['b']), []),
-      'Rule 10: Pods a and b are listed, but no longer exist',
+      'Rule 10: Pods a and b are listed, but no longer exist. Each adds 1 to its counter: succeeded is 2 + 1, and failed is 1 + 1',
     ).toEqual(counts(3, 2));
     expect(
       callCountPods(counts(2, 1, ['a', 'b'], ['c', 'd', 'e']), []),

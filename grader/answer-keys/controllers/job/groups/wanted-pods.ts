@@ -100,5 +100,7 @@ function explainWanted(
   if (suspend) return 'Rule 3: The Job is suspended';
   if (completions === undefined)
     return `Rule 2: The Job doesn't set completions, and ${succeeded > 0 ? 'a' : 'no'} Pod has succeeded`;
+  if (completions === 0)
+    return 'Rule 1: A completions of 0 counts as set, so the Job needs no successes';
   return `Rule 1: Here, completions - succeeded is ${completions} - ${succeeded} = ${completions - succeeded}, and parallelism is ${parallelism}`;
 }

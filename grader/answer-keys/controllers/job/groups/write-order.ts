@@ -87,7 +87,7 @@ export function testWriteOrder(): void {
     world.sync();
     expect(
       world.podsWithFinalizer,
-      `Rule 13: An earlier controller listed a as succeeded and b as failed. Pod c is active. ${held}`,
+      `Rule 13: The stored status has a in its succeeded list and b in its failed list, and both lists count. Pod c is active. ${held}`,
     ).toEqual(['c']);
   });
 

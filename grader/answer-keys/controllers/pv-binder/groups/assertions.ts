@@ -1,9 +1,18 @@
 import { type Assertion, expect } from 'vitest';
-import type { World } from '../world.ts';
+import { describeWrite, type World } from '../world.ts';
 
 /** Runs one sync, and starts an assertion about how it ended. */
 export function expectSync(world: World, note: string): Assertion {
   return expect(world.sync(), `${note}. Compared: the message of the error that sync threw`);
+}
+
+/** Runs one sync that shouldn't throw. A failure names the write that the apiserver rejected. */
+export function expectAccepted(world: World, explain: (rejected: string) => string): void {
+  const outcome = world.sync();
+  if (outcome === 'no error') return;
+  const write = world.cluster.writes.find(({ refused }) => refused);
+  const rejected = write ? describeWrite(write) : outcome;
+  expect(rejected, `${explain(rejected)}. Compared: the request that made sync throw`).toBe('none');
 }
 
 /** Starts an assertion about the claims' states. */
@@ -32,7 +41,7 @@ export function expectVolumes(world: World, expected: Readonly<Record<string, st
       : reasons[state.split(' ')[0]!];
     expect(
       actual[name] ?? 'deleted',
-      `${reason}. Compared: the volume ${name} afterward, as "<phase> for <claimRef>"`,
+      `${reason}. Compared: the phase and claimRef of the volume "${name}" afterward`,
     ).toBe(state);
   }
 }

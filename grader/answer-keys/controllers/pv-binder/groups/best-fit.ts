@@ -23,7 +23,7 @@ export function testBestFit(): void {
       ];
       expectFound([[dataClaim, volumes]], ['right'], (found) =>
         found === 'none'
-          ? 'Rules 5 and 4: All volumes are free. Nothing has a storageClassName, and the claim has no selector'
+          ? 'Rule 5: Three free volumes can serve the claim. Nothing has a storageClassName, and a claim with no selector accepts any labels'
           : 'Three volumes are large enough, and each has one access mode',
       );
     });
@@ -98,6 +98,7 @@ export function testBestFit(): void {
           [slow, volumes],
         ],
         ['fast', 'plain', 'none'],
+        'A claim or volume that shows no class has no storageClassName',
       );
     });
 

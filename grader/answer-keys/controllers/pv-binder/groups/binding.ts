@@ -2,7 +2,7 @@ import { apiResources, conflict, referToClaim } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import type { World } from '../world.ts';
-import { expectClaims, expectSync } from './assertions.ts';
+import { expectAccepted, expectClaims, expectSync } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 const bindingWrites = [
@@ -10,6 +10,13 @@ const bindingWrites = [
   'update persistentvolumeclaims default/data',
   'updateStatus persistentvolumeclaims default/data',
 ];
+
+function explainRejection(write: string): string {
+  if (/^updateStatus persistentvolumeclaims .* 409$/.test(write))
+    return 'Rule 12: The status write in reportBound used an outdated copy of the claim. Only the copy that client.update returns is current';
+  const rule = write.includes('persistentvolumeclaims') ? 12 : 11;
+  return `Rules ${rule} and 13: Nobody else writes here. A write needs the object's name and its current resourceVersion`;
+}
 
 /**
  * Tests the three writes that bind a volume and a claim (the volume's claimRef, the claim's
@@ -21,11 +28,8 @@ export function testBinding(): void {
   describe('Binding', () => {
     it('points the volume and the claim at each other (rules 11 and 12)', () => {
       const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      expectSync(
-        world,
-        'Rules 12 and 13: Nobody else writes here. Each write gives an object a new resourceVersion',
-      ).toBe('no error');
-      expectClaims(world, 'Rule 12: The volume disk fits the claim').toEqual({
+      expectAccepted(world, explainRejection);
+      expectClaims(world, 'Rule 12: The volume "disk" fits the claim').toEqual({
         data: 'Bound on disk',
       });
       const { spec } = world.server.get('persistentvolumes', '', 'disk');
@@ -283,7 +287,7 @@ export function testBinding(): void {
       world.sync();
       expectClaims(
         world,
-        'Rules 8 and 12: The volume begun already points to the claim, but the claim has no volumeName yet',
+        'Rules 8 and 12: The volume named "begun" already points to the claim, but the claim has no volumeName yet',
       ).toEqual({ data: 'Bound on begun' });
     });
   });

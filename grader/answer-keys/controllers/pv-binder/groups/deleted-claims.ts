@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
-import { expectClaims, expectSync, expectVolumes } from './assertions.ts';
+import { expectAccepted, expectClaims, expectSync, expectVolumes } from './assertions.ts';
 import { createWorld } from './create-world.ts';
 
 /**
@@ -27,7 +27,11 @@ export function testDeletedClaims(): void {
         volume('aged', '5Gi', { policy: 'Recycle', claim: dataClaimRef }),
       ];
       const world = createWorld({ volumes });
-      expectSync(world, 'Nobody else writes here, so no request should fail').toBe('no error');
+      expectAccepted(
+        world,
+        () =>
+          'Only the volume "temp" has the policy Delete. It has no namespace, and needs one request: its deletion',
+      );
       expectVolumes(world, {
         keep: 'Released for data',
         plain: 'Released for data',
@@ -69,12 +73,10 @@ export function testDeletedClaims(): void {
     });
 
     it('marks a volume Bound even before its claim points to it (rule 15)', () => {
-      const volumes = [volume('begun', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
+      const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
       const world = createWorld({ volumes, claims: [dataClaim] });
       world.sync();
-      expectVolumes(world, {
-        begun: 'Bound for data',
-      });
+      expectVolumes(world, { disk: 'Bound for data' });
     });
 
     it('treats a claim that is being deleted as still existing (rule 15)', () => {
@@ -154,9 +156,10 @@ export function testDeletedClaims(): void {
         world.server.create('persistentvolumeclaims', claim('data', '3Gi', { uid: 'uid-new' }));
       });
       world.syncUntilStable();
-      expectClaims(world, 'Rules 16 and 7: The volume disk still belongs to the old claim').toEqual(
-        { data: 'Bound on spare' },
-      );
+      expectClaims(
+        world,
+        'Rules 16 and 7: The volume "disk" still belongs to the old claim',
+      ).toEqual({ data: 'Bound on spare' });
       expectVolumes(world, { disk: 'Released for data', spare: 'Bound for data' });
     });
   });

@@ -5,6 +5,7 @@ import * as reference from '#reference/controllers/replicaset';
 import { attachCalls } from '#suite';
 import { describePod, type InitialState } from '../describe.ts';
 import { nameOf } from '../objects.ts';
+import { expectationChanges } from '../sync-log.ts';
 import { type ControllerClass, World } from '../world.ts';
 
 /** Creates a fake cluster that runs the learner's controller. */
@@ -14,6 +15,24 @@ export const createWorld = (initialState: InitialState) =>
 /** Like `createWorld`, for one ReplicaSet. A failure reports the Pod that `claimOf` gets wrong. */
 export const createClaimingWorld = (initialState: InitialState): World =>
   new ClaimingWorld(initialState);
+
+/** Checks that a second sync sends no requests, and blames the first if it left nothing expected. */
+export function expectSecondSyncToWait(
+  world: World,
+  note: string,
+  rules: { expect: number; observe: number },
+): void {
+  const satisfied = world.expectations.satisfied('default/web');
+  const calls = world.log.entriesMatching(expectationChanges);
+  world.sync();
+  if (satisfied && world.takeWrites().length > 0) {
+    attachCalls(() => calls);
+    const rule = calls.join().includes('Observed') ? rules.observe : rules.expect;
+    const compared = 'expectations.satisfied("default/web") after that sync';
+    expect(satisfied, `Rule ${rule}: ${note}. Compared: ${compared}`).toBe(false);
+  }
+  world.expectWrites([], `Rule 8: ${note}`);
+}
 
 class ClaimingWorld extends World {
   readonly #set: ReplicaSet;

@@ -1,7 +1,7 @@
 import { ApiError } from 'course/kit';
 import { describe, it } from 'vitest';
 import { createReplicaSet, nameOf, otherOwner, ownedPod, pod, serverError } from '../objects.ts';
-import { createWorld } from './create-world.ts';
+import { createWorld, expectSecondSyncToWait } from './create-world.ts';
 
 /**
  * Tests that the ReplicaSet controller creates each missing Pod exactly once. Its Pod cache lags
@@ -102,11 +102,10 @@ export function testCreating(): void {
         ['create a Pod of web', 'create a Pod of web'],
         'Rules 5 and 8: No Pods are expected before this sync',
       );
-      const rules = world.expectations.satisfied('default/web') ? 'Rules 9 and 10' : 'Rule 8';
-      world.sync();
-      world.expectWrites(
-        [],
-        `${rules}: The first sync's 2 Pods haven't reached the cache, so they must still be expected`,
+      expectSecondSyncToWait(
+        world,
+        "The first sync created 2 Pods. They haven't reached the cache, so they must still be expected",
+        { expect: 9, observe: 10 },
       );
       world.expectations.creationObserved('default/web');
       world.sync();
@@ -196,7 +195,7 @@ export function testCreating(): void {
         pods: [pod('a', { labels: { app: 'web' } })],
       });
       world.expectations.expectCreations('default/web', 1);
-      world.server.place('pods', ownedPod('b'));
+      world.cluster.server.place('pods', ownedPod('b'));
       world.afterWrite = () => {
         world.cluster.deliver();
         world.expectations.creationObserved('default/web');
@@ -219,7 +218,7 @@ export function testCreating(): void {
       world.expectations.creationObserved('default/web');
       world.expectSatisfied(
         true,
-        'Only 2 Pods were created, and the test observes both. No others will appear',
+        'Only 2 Pods were created, and the test observes both. Your code must stop expecting the other 3',
       );
     });
 

@@ -1,7 +1,7 @@
 import type { OwnerReference, ReplicaSet } from 'course/kit';
 import { describe, it } from 'vitest';
 import { createReplicaSet, hoursAgo, ownedPod, owner, serverError } from '../objects.ts';
-import { createWorld } from './create-world.ts';
+import { createWorld, expectSecondSyncToWait } from './create-world.ts';
 
 /**
  * Tests how the ReplicaSet controller deletes surplus Pods. Its Pod cache lags behind its own
@@ -106,15 +106,15 @@ export function testDeleting(): void {
       world
         .expect(first, "Rule 13. Compared: the sync's first request for a Pod")
         .toMatch(/^delete/);
-      const rule = world.expectations.satisfied('default/web') ? 14 : 8;
-      world.sync();
-      world.expectWrites(
-        [],
-        `Rule ${rule}: The first sync's deletion hasn't reached the cache, so it must still be expected`,
+      expectSecondSyncToWait(
+        world,
+        "The first sync deleted a Pod. That hasn't reached the cache, so it must still be expected",
+        { expect: 14, observe: 14 },
       );
-      world.expectations.deletionObserved('default/web', first.replace('delete ', ''));
+      const podKey = first.replace('delete ', '');
+      world.expectations.deletionObserved('default/web', podKey);
       world.cluster.deliver();
-      world.expectSatisfied(true, "Rule 14: The deletion is then observed, under the Pod's key");
+      world.expectSatisfied(true, `Rule 14: The test observes the only deletion, of ${podKey}`);
       world.sync();
       world.expectWrites(
         [],

@@ -26,6 +26,19 @@ export function testRollingUpdates(): void {
       expectPlan({ replicas: 2 }, { 0: 'ready', 1: 'ready' }, wait);
     });
 
+    it("updates every ordinal if partition isn't set (rule 11)", () => {
+      const set = { replicas: 1, updateStrategy: { type: 'RollingUpdate' } };
+      expectPlan(set, { 0: 'old ready' }, remove(0));
+    });
+
+    it('keeps the old template on as many low ordinals as partition says (rule 11)', () => {
+      const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready', 3: 'ready' } as const;
+      const set = { replicas: 4, ...partition(2) };
+      expectPlan(set, pods, remove(2));
+      expectPlan(set, { ...pods, 2: 'ready' }, wait);
+      for (const count of [4, 5, 9]) expectPlan({ replicas: 4, ...partition(count) }, pods, wait);
+    });
+
     it('scales down before it updates (rules 9 and 12)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'ready' } as const;
       expectPlan({ replicas: 2 }, pods, remove(2));
@@ -44,11 +57,6 @@ export function testRollingUpdates(): void {
       const set = { replicas: 3, ...parallel };
       for (const state of ['pending', 'unknown', 'ending', 'old ending'] as const)
         expectPlan(set, { 0: 'old ready', 1: state, 2: 'ready' }, wait);
-    });
-
-    it("replaces one Pod if replicas isn't set, and none if it's 0 (rules 2 and 12)", () => {
-      expectPlan({}, { 0: 'old ready' }, remove(0));
-      expectPlan({ replicas: 0 }, {}, wait);
     });
 
     it('orders ordinals numerically, so 10 is replaced before 9 (rule 12)', () => {
@@ -98,24 +106,9 @@ export function testRollingUpdates(): void {
       });
     });
 
-    it('creates a Pod from updateRevision, even if the status is stale (rule 14)', () => {
-      const set = web(1);
-      set.status!.updateRevision = revisions.old;
-      const message = 'The status still names the previous revision as its updateRevision';
-      expect(revisionFor(set, 0, revisions.new), message).toBe(revisions.new);
-    });
-
     it("doesn't wait for surplus Pods with Parallel (rules 10 and 12)", () => {
       const pods = { 0: 'old ready', 1: 'ending' } as const;
       expectPlan({ replicas: 1, ...parallel }, pods, remove(0));
-    });
-
-    it('keeps the old template on as many low ordinals as partition says (rule 11)', () => {
-      const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready', 3: 'ready' } as const;
-      const set = { replicas: 4, ...partition(2) };
-      expectPlan(set, pods, remove(2));
-      expectPlan(set, { ...pods, 2: 'ready' }, wait);
-      for (const count of [4, 5, 9]) expectPlan({ replicas: 4, ...partition(count) }, pods, wait);
     });
 
     it('counts the partition from the first wanted ordinal (rule 11)', () => {
@@ -124,16 +117,16 @@ export function testRollingUpdates(): void {
       expectPlan(set, { 5: 'old ready', 6: 'ready' }, wait);
     });
 
-    it("updates every ordinal if partition isn't set (rule 11)", () => {
-      const set = { replicas: 1, updateStrategy: { type: 'RollingUpdate' } };
-      expectPlan(set, { 0: 'old ready' }, remove(0));
-    });
-
     it('treats an empty rollingUpdate as a partition of 0 (rule 11)', () => {
       for (const set of [partition(0), { updateStrategy: { rollingUpdate: {} } }]) {
         expectPlan(set, { 0: 'old ready' }, remove(0));
         expectPlan({ ...set, ordinals: { start: 9 } }, { 9: 'old ready' }, remove(9));
       }
+    });
+
+    it("replaces one Pod if replicas isn't set, and none if it's 0 (rules 2 and 12)", () => {
+      expectPlan({}, { 0: 'old ready' }, remove(0));
+      expectPlan({ replicas: 0 }, {}, wait);
     });
 
     it('leaves old Pods alone with OnDelete (rule 11)', () => {
@@ -156,6 +149,13 @@ export function testRollingUpdates(): void {
         expectRevisions(partition(count), { 0: old, 1: old, 2: old, 3: old });
       const shifted = { ...partition(2), ordinals: { start: 5 } };
       expectRevisions(shifted, { 5: old, 6: old, 7: newest });
+    });
+
+    it('creates a Pod from updateRevision, even if the status is stale (rule 14)', () => {
+      const set = web(1);
+      set.status!.updateRevision = revisions.old;
+      const message = 'The status still names the previous revision as its updateRevision';
+      expect(revisionFor(set, 0, revisions.new), message).toBe(revisions.new);
     });
 
     it('uses the newest revision while there is no currentRevision (rule 14)', () => {
