@@ -25,19 +25,21 @@ export function comparePlan(
     expected.missing,
   );
   const wrong = pods.find((pod) => isMisjudged(pod, surplus, expected.surplus));
-  const note = wrong ? explainSurplus(nodes, wrong) : 'Rules 9 and 10';
+  const note = wrong ? explainSurplus(nodes, pods, wrong) : 'Rules 9 and 10';
   expect(surplus, `${note}. Compared: the Pods returned as surplus, sorted`).toEqual(
     expected.surplus,
   );
 }
 
-function explainSurplus(nodes: readonly DaemonNode[], pod: Pod): string {
+function explainSurplus(nodes: readonly DaemonNode[], pods: readonly Pod[], pod: Pod): string {
   const node = nodes.find(({ name }) => name === targetNode(pod));
   if (pod.metadata?.deletionTimestamp)
     return `Rules 7 and ${node ? 9 : 10}: Pod ${nameOf(pod)} is already terminating`;
-  const place = `Pod ${nameOf(pod)} belongs to ${targetNode(pod)}`;
+  const unscheduled = pod.spec?.nodeName ? '' : ' has no nodeName yet, but targetNode says that it';
+  const place = `Pod ${nameOf(pod)}${unscheduled} belongs to ${targetNode(pod)}`;
+  const onNode = pods.filter((each) => targetNode(each) === targetNode(pod)).map(nameOf);
   return node
-    ? `Rule 9: ${place}, where shouldContinue is ${judgeNode(node).shouldContinue}`
+    ? `Rule 9: ${place}, where shouldContinue is ${judgeNode(node).shouldContinue}. That node's Pods are [${onNode.join(', ')}]`
     : `Rule 10: ${place}, which isn't in nodes`;
 }
 
@@ -64,7 +66,10 @@ function explainReplaced(
   if (first)
     return `Rule ${first.isAvailable ? 14 : 13}: Pod ${nameOf(first.pod)} is ${first.isOld ? 'old and unavailable' : 'new, and only old Pods are deleted'}`;
   const unavailable = pods.filter(({ isAvailable }) => !isAvailable).length;
-  return `Rule 14: With ${unavailable} unavailable now and a limit of ${maxUnavailable}, there's room to delete ${Math.max(0, maxUnavailable - unavailable)} of the available old Pods`;
+  const candidates = pods
+    .filter(({ isOld, isAvailable }) => isOld && isAvailable)
+    .map(({ pod }) => nameOf(pod));
+  return `Rule 14: ${pods.some(({ isOld }) => !isOld) ? 'Keeping the new Pods is right. ' : ''}With ${unavailable} unavailable now and a limit of ${maxUnavailable}, there's room to delete ${Math.max(0, maxUnavailable - unavailable)} of the available old Pods, [${candidates.join(', ')}]`;
 }
 
 function isMisjudged(pod: Pod, actual: readonly string[], expected: readonly string[]): boolean {

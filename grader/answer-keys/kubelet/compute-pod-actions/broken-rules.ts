@@ -1,5 +1,5 @@
 import { type ExpectedActions, normalizeActions } from './actions.ts';
-import type { Runs, Scene } from './pods.ts';
+import { hasProbes, type Runs, type Scene } from './pods.ts';
 
 /**
  * Returns the rules that a wrong result breaks, with the most likely one first. If the
@@ -20,10 +20,12 @@ export function findBrokenRules(
     getNewestRun(init[lastInit] ?? null).startsWith('running') &&
     !Object.values(main).some(Boolean);
   if (!actions.killPod !== !expected.killPod) {
-    if (hasInit) return mustWait ? [13] : [];
+    if (mustWait) return [13];
+    if (hasInit) return startsNextInit(scene, expected) ? [13, 14] : [];
     // The Pod is killed too early or too late if either rule 4 or the decision for one container is
     // wrong.
     const [started] = (expected.killPod ? actions : expected).start ?? [];
+    if (started && actions.killPod && Object.values(main).includes('running')) return [4, 3];
     if (started) return [findContainerRule(main[started] ?? null, actions), 4];
     return expected.killPod ? [4] : [3, 4];
   }
@@ -34,6 +36,39 @@ export function findBrokenRules(
   if (hasInit) return mustWait && differs(lastInit) ? [13] : [];
   const name = expected.killPod ? undefined : Object.keys(main).find(differs);
   return name ? [findContainerRule(main[name]!, actions)] : [];
+}
+
+/** Returns a sentence about a wrong result that the scene alone doesn't explain, or ''. */
+export function explainActions(
+  scene: Scene,
+  actions: ExpectedActions,
+  expected: ExpectedActions,
+): string {
+  if (!hasUsableSandbox(scene))
+    return !expected.createSandbox && findSandboxRule(actions, expected) === 8
+      ? 'Ending the Pod is right, but rule 8 still applies.'
+      : '';
+  if (actions.killPod && !expected.killPod) {
+    if (startsNextInit(scene, expected))
+      return `Your code ends the Pod, but next is ${expected.start![0]}, which hasn't failed.`;
+    return `Your code ends the Pod, but ${expected.start?.length ? `${expected.start[0]} has to start` : 'a container has to keep running'}.`;
+  }
+  const [killed] = actions.kill ?? [];
+  if (!killed || expected.killPod) return '';
+  if (Object.hasOwn({ ...scene.init, ...scene.main }, killed.id))
+    return `The newest run of ${killed.id} has the id ${killed.id}-new.`;
+  return /Probe/.test(killed.reason) && !hasProbes(scene)
+    ? `Your code kills ${killed.id} for a failed probe, but results returns undefined for every probe.`
+    : '';
+}
+
+/** Whether a regular init container has to start, and no init container has failed. */
+function startsNextInit({ init = {} }: Scene, { start }: ExpectedActions): boolean {
+  const name = start?.[0] ?? '';
+  const hasFailed = (runs: Runs) => /^(unknown|exited [^0])/.test(getNewestRun(runs));
+  return (
+    Object.hasOwn(init, name) && !name.startsWith('side') && !Object.values(init).some(hasFailed)
+  );
 }
 
 function hasUsableSandbox({ sandboxes = ['ready'], hostNetwork }: Scene): boolean {

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, batch, quiet } from '#suite';
 import { type ExpectedActions, normalizeActions } from './actions.ts';
-import { findBrokenRules } from './broken-rules.ts';
+import { explainActions, findBrokenRules } from './broken-rules.ts';
 import { buildArguments, describeScene, hasProbes, type Scene } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
@@ -39,7 +39,8 @@ export function expectActions(cases: readonly Case[]): void {
       const actions = outcome.value as PodActions;
       const rules = findBrokenRules(scene, actions, expected);
       const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.join(' and ')}`;
-      const message = `${rules.length > 0 ? `${label}: ` : ''}${describeScene(scene)} Compared: the result of computePodActions`;
+      const note = `${describeScene(scene)} ${explainActions(scene, actions, expected)}`.trim();
+      const message = `${rules.length > 0 ? `${label}: ` : ''}${note} Compared: the result of computePodActions`;
       expect(normalizeActions(actions, expected), message).toEqual(
         normalizeActions(expected, actions),
       );

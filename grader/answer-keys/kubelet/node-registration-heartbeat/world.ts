@@ -44,6 +44,8 @@ export class World {
   readonly readErrors = new Map<string, ApiError>();
   /** Another client's action, which runs once right after the next read of the resource. */
   readonly afterRead = new Map<string, () => void>();
+  /** The namespace and name in the latest read of each resource. */
+  readonly lastRead = new Map<string, string>();
   #reads: string[] = [];
 
   constructor(heartbeatClass: HeartbeatClass, overrides: Partial<NodeHeartbeatParts> = {}) {
@@ -67,6 +69,7 @@ export class World {
       ...client,
       get: (resource, namespace, name) => {
         this.#reads.push(`get ${resource}`);
+        this.lastRead.set(resource, `"${name}" in the namespace "${namespace}"`);
         const error = this.readErrors.get(resource);
         if (error) throw error;
         try {

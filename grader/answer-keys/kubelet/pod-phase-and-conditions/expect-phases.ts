@@ -36,7 +36,7 @@ export function expectPhase(
   const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.join(', ')}`;
   expect(
     outcome.value,
-    `${label}: ${describeScenario(scenario)}${explainRules(rules, phase)} Compared: the result of podPhase, with ended ${ended}`,
+    `${label}: ${describeScenario(scenario)}${explainRules(rules, phase)}${rules.includes(1) ? describeStages(scenario) : ''} Compared: the result of podPhase, with ended ${ended}`,
   ).toBe(phase);
 }
 
@@ -66,6 +66,21 @@ function explainRules([first, second]: readonly number[], phase: string): string
   return phase === 'Pending'
     ? ' isSidecarStarting(pod) is true.'
     : " isSidecarStarting(pod) is false, and rule 8 doesn't apply to a sidecar.";
+}
+
+/** States what `stageOf` should return for the stopped containers, since no test can call it. */
+function describeStages({ main = {} }: Scenario): string {
+  const stages = Object.entries({
+    succeeded: /ended 0/,
+    restarting: /waits after 0/,
+    failed: /(ended|waits after) 1/,
+  })
+    .map(([stage, pattern]) => [
+      stage,
+      Object.keys(main).find((name) => pattern.test(main[name] ?? '')),
+    ])
+    .flatMap(([stage, name]) => (name ? [`'${stage}' for ${name}`] : []));
+  return stages.length > 0 ? ` stageOf should return ${stages.join(' and ')}.` : '';
 }
 
 /** Returns one case per restart policy, all with the same containers and expected phase. */

@@ -25,7 +25,11 @@ export function testSurplusPods(): void {
   it('returns a finished Pod as surplus (rule 5)', () => {
     const finished = ['Failed', 'Succeeded'].map((phase) => [pod(phase, { on: 'n1', phase })]);
     expectSurplus(true, [finished[0]!, ['Failed']], [finished[1]!, ['Succeeded']]);
-    expectSurplus(true, [finished.flat(), ['Failed', 'Succeeded']]);
+    expectSurplus(true, [
+      finished.flat(),
+      ['Failed', 'Succeeded'],
+      'Both Pods have finished, so each is returned once, and none remains for rule 6',
+    ]);
   });
 
   it('returns each Pod once if none may stay, whatever its state (rule 4)', () => {

@@ -12,6 +12,13 @@ export function testContainers(): void {
       ]);
     });
 
+    it('keeps a running container (rule 3)', () => {
+      expectActions([
+        ...forEveryPolicy({ app: 'running', log: 'running' }, {}),
+        ...forEveryPolicy({ app: 'running (started)', log: 'running (still starting)' }, {}),
+      ]);
+    });
+
     it('restarts an exited container according to the policy (rule 2)', () => {
       const main = { app: 'exited 1', log: 'exited 0', web: 'running' } as const;
       expectActions([
@@ -30,13 +37,6 @@ export function testContainers(): void {
         api: 'exited 0',
       } as const;
       expectActions([[{ policy: 'OnFailure', main }, { start: ['app', 'log', 'web'] }]]);
-    });
-
-    it('keeps a running container (rule 3)', () => {
-      expectActions([
-        ...forEveryPolicy({ app: 'running', log: 'running' }, {}),
-        ...forEveryPolicy({ app: 'running (started)', log: 'running (still starting)' }, {}),
-      ]);
     });
 
     it("looks only at a container's newest run (rules 1 to 3)", () => {
@@ -75,21 +75,21 @@ export function testContainers(): void {
       ]);
     });
 
-    it('keeps the attempt number when the Pod is finished (rule 4)', () => {
-      expectActions([
-        [
-          { policy: 'Never', removed: 3, main: { app: 'exited 0' } },
-          { killPod: true, attempt: 3 },
-        ],
-      ]);
-    });
-
     it('ends the Pod when there is nothing to keep or start (rule 4)', () => {
       expectActions([
         [{ policy: 'Never', main: { app: 'exited 0', log: 'exited 1' } }, { killPod: true }],
         [{ policy: 'OnFailure', main: { app: 'exited 0', log: 'exited 0' } }, { killPod: true }],
         [{ policy: 'Never', main: { app: 'exited 0', log: 'running' } }, {}],
         [{ policy: 'Never', main: { app: 'exited 0', log: null } }, { start: ['log'] }],
+      ]);
+    });
+
+    it('keeps the attempt number when the Pod is finished (rule 4)', () => {
+      expectActions([
+        [
+          { policy: 'Never', removed: 3, main: { app: 'exited 0' } },
+          { killPod: true, attempt: 3 },
+        ],
       ]);
     });
   });

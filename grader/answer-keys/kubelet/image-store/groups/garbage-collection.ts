@@ -59,9 +59,15 @@ function expectRemovals(
     .map(({ digest }) => (inUse.includes(digest) ? `${digest} (in use)` : digest));
   const note = isWrongImage
     ? `Rule 16: From the oldest lastUsed to the newest, the images are ${byAge.join(', ')}.`
-    : `${countRules}: The disk holds ${usageAfter(0)} bytes, including ${otherBytes} otherBytes. The high threshold is ${(capacity * highPercent) / 100}, and the low one is ${(capacity * lowPercent) / 100}.`;
+    : `${countRules}: The disk holds ${usageAfter(0)} bytes, including ${otherBytes} otherBytes${inUse.length > 0 ? ' and the images in use' : ''}. The high threshold is ${(capacity * highPercent) / 100}, and the low one is ${(capacity * lowPercent) / 100}.`;
   const removals = steps.length > 0 && !isWrongImage ? ` Removing ${steps.join(', then ')}.` : '';
-  expect(actual, `${note}${removals} Compared: the result of imagesToRemove`).toEqual(expected);
+  const stop =
+    !isWrongImage && received.length > 0 && expected.length > 0
+      ? ` Your code is right to start, but stops too ${received.length < expected.length ? 'early' : 'late'}.`
+      : '';
+  expect(actual, `${note}${removals}${stop} Compared: the result of imagesToRemove`).toEqual(
+    expected,
+  );
 }
 
 /** Tests disk usage and which images are removed when the disk fills up. */

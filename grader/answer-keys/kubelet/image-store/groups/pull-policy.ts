@@ -28,7 +28,7 @@ function expectPresent(present: StoredImage, image: string, policy: ImagePullPol
   const { resolve, requestedNames } = createRegistry(newShop);
   const result = ensureImage([database, present], { image, policy }, resolve, now);
   const images = [database, { ...present, lastUsed: now }];
-  const note = `At time ${now}, ${image} is requested with ${policy}. The node has an image named ${present.names.join(' and ')}.`;
+  const note = `At time ${now}, ${image} is requested with ${policy}. The node has it as ${present.digest}, named ${present.names.join(' and ')}. ${database.digest} is another image.`;
   expectEnsured(
     result,
     { outcome: 'Present', digest: present.digest, downloads: [], images },

@@ -111,7 +111,7 @@ function defineTests(): void {
     ).toEqual([first, last]);
     expect(
       after[1],
-      `Rules 1 and 2: Ready changes from True to False at ${now}. Compared: the returned Ready condition`,
+      `Rules 1 and 2: The position is right. At ${now}, the fresh Ready (False, reason New) replaces the old one (True, reason Old). Compared: the returned Ready condition`,
     ).toEqual({
       ...newCondition('False'),
       lastHeartbeatTime: now,

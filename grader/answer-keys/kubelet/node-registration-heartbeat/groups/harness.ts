@@ -1,4 +1,5 @@
 import { ApiError } from 'course/kit';
+import { expect } from 'vitest';
 import {
   NodeHeartbeat,
   type NodeHeartbeatParts,
@@ -17,6 +18,23 @@ export const etcdDownError = new ApiError({
 /** Creates a fake cluster with the learner's NodeHeartbeat. */
 export function createWorld(overrides?: Partial<NodeHeartbeatParts>): World {
   return new World(NodeHeartbeat, overrides);
+}
+
+type Method = keyof World['heartbeat'];
+
+/** Returns a method's result, or describes the ApiError that escaped, so that it can be compared. */
+export function getOutcome(world: World, method: Method): boolean | string {
+  try {
+    return world.heartbeat[method]();
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return `an uncaught ApiError (${error.reason})`;
+  }
+}
+
+/** Calls a method and checks its result. An uncaught ApiError fails with the same note. */
+export function expectResult(world: World, method: Method, expected: boolean, note: string): void {
+  expect(getOutcome(world, method), `${note} Compared: the result of ${method}`).toBe(expected);
 }
 
 /** Summarizes a call's requests, because the call log has no room for five attempts. */

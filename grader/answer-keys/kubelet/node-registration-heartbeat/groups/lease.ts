@@ -1,8 +1,16 @@
-import { type ApiError, apiResources, conflict, formatMicroTime } from 'course/kit';
+import { apiResources, conflict, formatMicroTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { advise } from '#suite';
 import { start, type World } from '../world.ts';
-import { compared, createWorld, describeRequests, etcdDownError } from './harness.ts';
+import {
+  compared,
+  createWorld,
+  describeRequests,
+  etcdDownError,
+  expectResult,
+  getOutcome,
+} from './harness.ts';
+import { adviseOnRejectedReads, adviseOnRejectedUpdates } from './lease-advice.ts';
 
 /**
  * Tests `renewLease`, the kubelet's heartbeat: it creates or updates the node's Lease and returns
@@ -22,7 +30,12 @@ const getRenewTime = (world: World) => world.lease().spec?.renewTime;
 function testRenewal(): void {
   it('creates the Lease if there is none (rule 12)', () => {
     const world = createWorld().placeNode();
-    expect(world.heartbeat.renewLease(), 'The Node exists, but has no Lease yet.').toBe(true);
+    expectResult(
+      world,
+      'renewLease',
+      true,
+      'The Node exists, but has no Lease yet, so reading the Lease throws NotFound.',
+    );
     expect(world.writes(), `The Node had no Lease. ${compared.writes}`).toEqual(['create leases']);
     const { uid } = world.node().metadata;
     expect(world.lease(), `The Node had no Lease. ${compared.lease}`).toMatchObject({
@@ -41,10 +54,12 @@ function testRenewal(): void {
     world.requests();
     for (const seconds of [10, 10]) {
       world.wait(seconds);
-      expect(
-        world.heartbeat.renewLease(),
-        'The Lease exists, and no other client has changed it.',
-      ).toBe(true);
+      expectResult(
+        world,
+        'renewLease',
+        true,
+        'The Lease exists, and no other client has changed it. Each of your writes changes its resourceVersion, so only the latest response can be updated.',
+      );
     }
     expect(
       world.requests(),
@@ -68,7 +83,11 @@ function testRenewal(): void {
     const labels = { a: 'b' };
     const spec = { holderIdentity: 'n1-old', leaseDurationSeconds: 25 };
     world.cluster.server.place('leases', { metadata: { ...metadata, labels }, spec });
-    expect(world.heartbeat.renewLease(), 'The Lease existed before the first call.').toBe(true);
+    const renewed = getOutcome(world, 'renewLease');
+    expect(
+      renewed,
+      `The Lease n1 already exists in kube-node-lease. Your code asked for ${world.lastRead.get('leases') ?? 'no Lease'}. ${compared.renewLease}`,
+    ).toBe(true);
     expect(
       world.requests(),
       `The Lease existed before the first call. ${compared.requests}`,
@@ -114,7 +133,7 @@ function testRejectedRequests(): void {
     world.cluster.server.update('leases', theirs);
     const note = 'Another client added a label to the Lease between the two calls.';
     world.wait(10);
-    const renewed = world.heartbeat.renewLease();
+    const renewed = getOutcome(world, 'renewLease');
     const requests = world.requests();
     expect(
       renewed,
@@ -137,7 +156,7 @@ function testRejectedRequests(): void {
     world.heartbeat.renewLease();
     world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
     world.requests();
-    const renewed = world.heartbeat.renewLease();
+    const renewed = getOutcome(world, 'renewLease');
     const requests = world.requests();
     expect(
       renewed,
@@ -156,9 +175,7 @@ function testRejectedRequests(): void {
     world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
     world.cluster.server.delete('nodes', '', 'n1');
     world.placeNode();
-    expect(world.heartbeat.renewLease(), 'The Lease was deleted, and the Node was recreated.').toBe(
-      true,
-    );
+    expectResult(world, 'renewLease', true, 'The Lease was deleted, and the Node was recreated.');
     const owners = world.lease().metadata.ownerReferences?.map(({ uid }) => uid);
 
     expect(
@@ -174,7 +191,7 @@ function testRejectedRequests(): void {
       world.requests();
       world.cluster.fail({ verb: 'update', resource: 'leases', error });
       const note = `The apiserver rejects every update with ${error.reason}.`;
-      expect(world.heartbeat.renewLease(), `Rules 14 and 11: ${note}`).toBe(false);
+      expectResult(world, 'renewLease', false, `Rules 14 and 11: ${note}`);
       expect(
         world.writes(),
         `Rules 14 and 11: ${note} Five attempts send five updates. ${compared.writes} in the last call`,
@@ -182,13 +199,15 @@ function testRejectedRequests(): void {
       world.cluster.heal();
       for (const nth of [1, 2, 3, 4])
         world.cluster.fail({ verb: 'update', resource: 'leases', nth, error });
-      expect(
-        world.heartbeat.renewLease(),
+      expectResult(
+        world,
+        'renewLease',
+        true,
         'Rules 14 and 11: In this call, the apiserver would accept the fifth update, but none before it.',
-      ).toBe(true);
+      );
       adviseOnRejectedUpdates(world, 5 + 4, error);
       world.wait(10);
-      expect(world.heartbeat.renewLease(), 'The apiserver has recovered.').toBe(true);
+      expectResult(world, 'renewLease', true, 'The apiserver has recovered.');
       expect(
         getRenewTime(world),
         `Rule 13: The last call was at 00:00:10. ${compared.renewTime}`,
@@ -222,68 +241,53 @@ function testRejectedRequests(): void {
     advise(
       'Your renewLease gives up as soon as the apiserver rejects the create. Retry, starting with the read, for up to five attempts (rule 14).',
     );
-    expect(
-      world.heartbeat.renewLease(),
+    expectResult(
+      world,
+      'renewLease',
+      true,
       'The apiserver rejects only the first create, and this is the second call.',
-    ).toBe(true);
+    );
   });
 
   it('returns false while the apiserver is failing, and recovers afterward (rules 12 and 14)', () => {
     const world = createWorld().placeNode();
     world.readErrors.set('leases', etcdDownError);
     expect(
-      { renewLease: world.heartbeat.renewLease(), writes: world.writes() },
+      { renewLease: getOutcome(world, 'renewLease'), writes: world.writes() },
       "Rule 12: Reading the Lease fails with InternalError, not NotFound. Compared: renewLease's result, and its write requests",
     ).toEqual({ renewLease: false, writes: [] });
     adviseOnRejectedReads(world, 'leases');
     world.readErrors.clear();
     world.cluster.fail({ verb: 'create', resource: 'leases', error: etcdDownError });
-    expect(
-      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      `Rules 14 and 11: There is no Lease, and the apiserver rejects every create. ${compared.renewal}`,
-    ).toEqual({ renewLease: false, leaseExists: false });
+    expectCreated(
+      world,
+      false,
+      'Rules 14 and 11: There is no Lease, and the apiserver rejects every create.',
+    );
     world.cluster.heal();
     world.reads();
     world.readErrors.set('nodes', etcdDownError);
-    expect(
-      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      `There is no Lease, and the apiserver rejects every read of the Node. ${compared.renewal}`,
-    ).toEqual({ renewLease: false, leaseExists: false });
+    expectCreated(
+      world,
+      false,
+      'There is no Lease, and the apiserver rejects every read of the Node.',
+    );
     adviseOnRejectedReads(world, 'nodes');
     world.readErrors.clear();
-    expect(
-      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      `Three calls failed, but the apiserver has recovered. ${compared.renewal}`,
-    ).toEqual({ renewLease: true, leaseExists: true });
+    expectCreated(world, true, 'Three calls failed, but the apiserver has recovered.');
   });
 
   it("creates no Lease if the Node doesn't exist (rule 12)", () => {
     const world = createWorld();
-    expect(
-      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
-      `Neither the Lease nor the Node exists. ${compared.renewal}`,
-    ).toEqual({
-      renewLease: false,
-      leaseExists: false,
-    });
+    expectCreated(world, false, 'Neither the Lease nor the Node exists.');
   });
 }
 
-const countReads = (world: World, resource: string): number =>
-  world.reads().filter((read) => read === `get ${resource}`).length;
-
-/** A released solution only rereads after Conflict and NotFound, so that passes with advice. */
-function adviseOnRejectedUpdates(world: World, rejections: number, error: ApiError): void {
-  if (countReads(world, 'leases') >= rejections) return;
-  advise(
-    `After an update is rejected with ${error.reason}, your renewLease can send another without reading the Lease. Discard the remembered Lease after every rejection, whatever the reason (rule 14).`,
-  );
-}
-
-/** A released solution doesn't retry a rejected read, so that passes with advice. */
-function adviseOnRejectedReads(world: World, resource: string): void {
-  if (countReads(world, resource) >= 5) return;
-  advise(
-    'Your renewLease gives up early when the apiserver rejects a read with InternalError. Retry after every rejection, for up to five attempts (rule 14).',
-  );
+/** Calls `renewLease` when there is no Lease, and checks whether it creates one. */
+function expectCreated(world: World, expected: boolean, note: string): void {
+  const actual = { renewLease: getOutcome(world, 'renewLease'), leaseExists: world.hasLease() };
+  expect(actual, `${note} ${compared.renewal}`).toEqual({
+    renewLease: expected,
+    leaseExists: expected,
+  });
 }

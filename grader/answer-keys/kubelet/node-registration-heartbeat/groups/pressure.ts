@@ -33,7 +33,7 @@ function expectReported(...observations: Observation[]): void {
     const note = history.join(' ') || 'No pressure has been seen.';
     expect(
       after.pressures.toSorted(),
-      `${note} pressureTransitionMs is 300 s. Compared: the returned pressures, sorted`,
+      `${note} pressureTransitionMs is 300 s. Each call receives the memory that the previous one returned (rule 4). Compared: the returned pressures, sorted`,
     ).toEqual(reported);
   }
 }

@@ -1,6 +1,6 @@
 import { apiResources, conflict, forbidden } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { compared, createWorld, etcdDownError } from './harness.ts';
+import { compared, createWorld, etcdDownError, expectResult } from './harness.ts';
 
 /** Tests `register`. */
 export function testRegistering(): void {
@@ -10,7 +10,7 @@ export function testRegistering(): void {
 function defineTests(): void {
   it('creates the Node from parts.node (rule 6)', () => {
     const world = createWorld();
-    expect(world.heartbeat.register(), 'The apiserver has no Node n1 yet.').toBe(true);
+    expectResult(world, 'register', true, 'The apiserver has no Node n1 yet.');
     expect(world.writes(), `The apiserver had no Node n1. ${compared.writes}`).toEqual([
       'create nodes',
     ]);
@@ -22,8 +22,8 @@ function defineTests(): void {
 
   it('does nothing more once the node is registered (rule 8)', () => {
     const world = createWorld();
-    expect(world.heartbeat.register(), 'Rule 6: The apiserver has no Node n1 yet.').toBe(true);
-    expect(world.heartbeat.register(), 'The first call registered the node.').toBe(true);
+    expectResult(world, 'register', true, 'Rule 6: The apiserver has no Node n1 yet.');
+    expectResult(world, 'register', true, 'The first call registered the node.');
     expect(
       world.requests(),
       `The first of two calls registered the node. ${compared.requests}`,
@@ -36,8 +36,11 @@ function defineTests(): void {
       metadata,
       spec: { taints: [{ key: 'old', effect: 'NoExecute' }] },
     });
-    expect(world.heartbeat.register(), 'Node n1 already exists, with the wrong os label.').toBe(
+    expectResult(
+      world,
+      'register',
       true,
+      'Node n1 already exists with the wrong os label, so a create is rejected with AlreadyExists.',
     );
     expect(
       world.writes(),
@@ -45,7 +48,7 @@ function defineTests(): void {
     ).toEqual(['create nodes, rejected with 409', 'update nodes']);
     expect(
       world.node(),
-      `The existing Node had the wrong os label, and another client's label and taint. ${compared.node}`,
+      `The existing Node had the os label x, and another client's label and taint. In parts.node, the os label is linux. ${compared.node}`,
     ).toMatchObject({
       metadata: { labels: { 'kubernetes.io/os': 'linux', team: 'a' } },
       spec: { taints: [{ key: 'old', effect: 'NoExecute' }] },
@@ -56,10 +59,12 @@ function defineTests(): void {
     const world = createWorld().placeNode({
       metadata: { name: 'n1', labels: { 'kubernetes.io/os': 'linux' } },
     });
-    expect(
-      world.heartbeat.register(),
+    expectResult(
+      world,
+      'register',
+      true,
       'Node n1 already exists, and reconciled returns no Node for it.',
-    ).toBe(true);
+    );
     expect(
       world.writes(),
       `Node n1 already exists, and reconciled returns no Node for it. ${compared.writes}`,
@@ -72,12 +77,14 @@ function defineTests(): void {
       const error = createError(apiResources.nodes, 'n1', 'no');
       world.cluster.fail({ verb: 'create', resource: 'nodes', nth: 1, error });
       const note = `The apiserver rejects the first create with ${error.reason}, not AlreadyExists.`;
-      expect(world.heartbeat.register(), note).toBe(false);
+      expectResult(world, 'register', false, note);
       expect(world.reads(), `${note} Compared: the read requests that your code sent`).toEqual([]);
-      expect(
-        world.heartbeat.register(),
+      expectResult(
+        world,
+        'register',
+        true,
         'The first call failed, but the apiserver now accepts a create.',
-      ).toBe(true);
+      );
       expect(world.writes(), `${note} ${compared.writes} in two calls`).toEqual([
         `create nodes, rejected with ${error.code}`,
         'create nodes',
@@ -88,20 +95,26 @@ function defineTests(): void {
   it("returns false if the existing Node can't be read or updated (rule 7)", () => {
     const world = createWorld().placeNode();
     world.cluster.fail({ verb: 'update', resource: 'nodes', nth: 1, error: etcdDownError });
-    expect(
-      world.heartbeat.register(),
+    expectResult(
+      world,
+      'register',
+      false,
       'Node n1 exists with the wrong labels, and the apiserver rejects the first update.',
-    ).toBe(false);
+    );
     world.readErrors.set('nodes', etcdDownError);
-    expect(
-      world.heartbeat.register(),
+    expectResult(
+      world,
+      'register',
+      false,
       'The previous call failed, and the apiserver now rejects reads of the Node.',
-    ).toBe(false);
+    );
     world.readErrors.clear();
-    expect(
-      world.heartbeat.register(),
+    expectResult(
+      world,
+      'register',
+      true,
       'Two calls failed, but the apiserver now accepts reads and updates.',
-    ).toBe(true);
+    );
     expect(
       world.node().metadata.labels,
       `Two calls failed, so the third has to correct the Node. ${compared.labels}`,
@@ -112,14 +125,18 @@ function defineTests(): void {
     const world = createWorld().placeNode();
     const metadata = { name: 'n1', labels: { team: 'a' } };
     world.afterRead.set('nodes', () => world.cluster.server.update('nodes', { metadata }));
-    expect(
-      world.heartbeat.register(),
+    expectResult(
+      world,
+      'register',
+      false,
       'Another client changes the Node right after your read, so an update of the Node that you read is rejected with Conflict.',
-    ).toBe(false);
-    expect(
-      world.heartbeat.register(),
+    );
+    expectResult(
+      world,
+      'register',
+      true,
       'The first call failed, but the apiserver now accepts an update.',
-    ).toBe(true);
+    );
     expect(
       world.node().metadata.labels,
       `Another client added the label team during the first of two calls. ${compared.labels}`,
@@ -128,7 +145,7 @@ function defineTests(): void {
 
   it('sends no request with --register-node=false (rule 8)', () => {
     const world = createWorld({ registerNode: false });
-    expect(world.heartbeat.register(), 'parts.registerNode is false.').toBe(true);
+    expectResult(world, 'register', true, 'parts.registerNode is false.');
     expect(world.requests(), `parts.registerNode is false. ${compared.requests}`).toEqual({
       reads: [],
       writes: [],
@@ -141,8 +158,8 @@ function defineTests(): void {
     world.cluster.server.delete('nodes', '', 'n1');
     world.requests();
     const note = 'The Node was deleted after the first call to register.';
-    expect(world.heartbeat.register(), note).toBe(true);
-    expect(world.heartbeat.register(), note).toBe(true);
+    expectResult(world, 'register', true, note);
+    expectResult(world, 'register', true, note);
     expect(world.requests(), `${note} ${compared.requests} since then`).toEqual({
       reads: [],
       writes: [],

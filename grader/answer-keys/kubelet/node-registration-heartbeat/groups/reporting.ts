@@ -1,7 +1,14 @@
 import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { start } from '../world.ts';
-import { compared, createWorld, describeRequests, etcdDownError } from './harness.ts';
+import {
+  compared,
+  createWorld,
+  describeRequests,
+  etcdDownError,
+  expectResult,
+  getOutcome,
+} from './harness.ts';
 import { testWriteTiming } from './write-timing.ts';
 
 /**
@@ -13,18 +20,21 @@ import { testWriteTiming } from './write-timing.ts';
 export function testReporting(): void {
   describe('Reporting', () => {
     testStatusContent();
-    testWriteTiming();
     testRejectedRequests();
+    testWriteTiming();
+    testPressures();
   });
 }
 
 function testStatusContent(): void {
   it('registers, inspects the machine and writes the status (rules 9 and 10)', () => {
     const world = createWorld();
-    expect(
-      world.heartbeat.syncStatus(),
+    expectResult(
+      world,
+      'syncStatus',
+      true,
       "The apiserver is healthy, but the Node doesn't exist until it's registered.",
-    ).toBe(true);
+    );
     const writes = world.writes();
     expect(
       writes,
@@ -56,7 +66,7 @@ function testStatusContent(): void {
       },
     });
     world.machine = { ...world.machine, addresses: [] };
-    expect(world.heartbeat.syncStatus(), 'The apiserver is healthy.').toBe(true);
+    expectResult(world, 'syncStatus', true, 'The apiserver is healthy.');
     expect(
       world.status().phase,
       "Another client had set the phase. Compared: the stored Node's status.phase",
@@ -70,7 +80,10 @@ function testStatusContent(): void {
       `Another client had set NetworkUnavailable. ${compared.conditions}`,
     ).toMatchObject({ NetworkUnavailable: 'False', Ready: 'True' });
   });
+}
 
+/** These come last, because they rely on writing each change and on handling rejected requests. */
+function testPressures(): void {
   it('remembers a pressure between calls (rules 3 and 9)', () => {
     const world = createWorld();
     const healthy = world.machine;
@@ -105,17 +118,21 @@ function testStatusContent(): void {
     const healthy = world.machine;
     world.machine = { ...healthy, available: { 'memory.available': '50Mi' } };
     world.readErrors.set('nodes', etcdDownError);
-    expect(
-      world.heartbeat.syncStatus(),
+    expectResult(
+      world,
+      'syncStatus',
+      false,
       'Rule 11: The apiserver rejects every read of the Node.',
-    ).toBe(false);
+    );
     world.readErrors.clear();
     world.machine = healthy;
     world.wait(10);
-    expect(
-      world.heartbeat.syncStatus(),
+    expectResult(
+      world,
+      'syncStatus',
+      true,
       'Rule 11: The previous call failed, but the apiserver has recovered.',
-    ).toBe(true);
+    );
     expect(
       world.conditions().MemoryPressure,
       "Memory was low 10 s ago, during a call that couldn't read the Node. Compared: the status of the stored Node's MemoryPressure",
@@ -125,7 +142,7 @@ function testStatusContent(): void {
   it('reports no pressure when there are no thresholds (rule 9)', () => {
     const world = createWorld({ reservations: {} });
     world.machine = { ...world.machine, available: { 'memory.available': '0' } };
-    expect(world.heartbeat.syncStatus(), 'parts.reservations has no evictionHard.').toBe(true);
+    expectResult(world, 'syncStatus', true, 'parts.reservations has no evictionHard.');
     expect(
       world.conditions().MemoryPressure,
       "No memory is available, but there is no evictionHard. Compared: the status of the stored Node's MemoryPressure",
@@ -139,7 +156,7 @@ function testRejectedRequests(): void {
     const theirs = { metadata: { name: 'n1' }, status: { phase: 'Theirs' } };
     world.afterRead.set('nodes', () => world.cluster.server.updateStatus('nodes', theirs));
     const note = "Another client sets the Node's phase right after your first read.";
-    const synced = world.heartbeat.syncStatus();
+    const synced = getOutcome(world, 'syncStatus');
     const requests = world.requests();
     expect(
       synced,
@@ -162,7 +179,7 @@ function testRejectedRequests(): void {
   it('gives up after five rejected writes (rule 11)', () => {
     const world = createWorld({ registerNode: false }).placeNode();
     world.cluster.fail({ verb: 'updateStatus', resource: 'nodes', error: etcdDownError });
-    expect(world.heartbeat.syncStatus(), 'The apiserver rejects every status write.').toBe(false);
+    expectResult(world, 'syncStatus', false, 'The apiserver rejects every status write.');
     expect(
       world.requests(),
       `The apiserver rejects every status write, so there are five attempts, each with a read and a write. ${compared.requests}`,
@@ -173,18 +190,18 @@ function testRejectedRequests(): void {
     world.cluster.heal();
     for (const nth of [1, 2, 3, 4])
       world.cluster.fail({ verb: 'updateStatus', resource: 'nodes', nth, error: etcdDownError });
-    expect(
-      world.heartbeat.syncStatus(),
+    expectResult(
+      world,
+      'syncStatus',
+      true,
       'In this call, the apiserver would accept the fifth write, but none before it.',
-    ).toBe(true);
+    );
   });
 
   it('gives up after five rejected reads (rule 11)', () => {
     const world = createWorld({ registerNode: false }).placeNode();
     world.readErrors.set('nodes', etcdDownError);
-    expect(world.heartbeat.syncStatus(), 'The apiserver rejects every read of the Node.').toBe(
-      false,
-    );
+    expectResult(world, 'syncStatus', false, 'The apiserver rejects every read of the Node.');
     expect(
       world.requests(),
       `The apiserver rejects every read of the Node, so there are five attempts. ${compared.requests}`,
@@ -198,7 +215,7 @@ function testRejectedRequests(): void {
     world.requests();
     const note = 'The Node was registered and then deleted, so reads fail with NotFound.';
     for (let i = 0; i < 2; i++) {
-      expect(world.heartbeat.syncStatus(), `Rules 11 and 8: ${note}`).toBe(false);
+      expectResult(world, 'syncStatus', false, `Rules 11 and 8: ${note}`);
       expect(
         world.requests(),
         `Rules 11 and 8: ${note} ${compared.requests} in the last call`,
@@ -209,7 +226,7 @@ function testRejectedRequests(): void {
   it('sends nothing more if registration fails (rule 9)', () => {
     const world = createWorld();
     world.cluster.fail({ verb: 'create', resource: 'nodes', error: etcdDownError });
-    expect(world.heartbeat.syncStatus(), 'The apiserver rejects creating the Node.').toBe(false);
+    expectResult(world, 'syncStatus', false, 'The apiserver rejects creating the Node.');
     expect(
       world.requests(),
       `The apiserver rejects creating the Node. ${compared.requests}`,
@@ -219,9 +236,11 @@ function testRejectedRequests(): void {
       `The apiserver rejects creating the Node, so syncStatus returns before it measures the machine. ${compared.measurements}`,
     ).toBe(0);
     world.cluster.heal();
-    expect(
-      world.heartbeat.syncStatus(),
+    expectResult(
+      world,
+      'syncStatus',
+      true,
       'Registration failed in the first call, but the apiserver has recovered.',
-    ).toBe(true);
+    );
   });
 }

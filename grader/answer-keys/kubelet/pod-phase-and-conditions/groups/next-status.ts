@@ -88,7 +88,7 @@ export function testNextStatus(): void {
       ).toEqual(rest);
       expect(
         conditionsByType(actual).Ready,
-        `Rules 14 and 12: The condition for the gate lb is False. ${compared.ready}`,
+        `Rules 14 and 12: Keeping lb is right, but the kubelet's own conditions go beside it. The gate lb is False, so Ready is too. ${compared.ready}`,
       ).toMatchObject({ reason: 'ReadinessGatesNotReady' });
     });
 
@@ -111,6 +111,19 @@ export function testNextStatus(): void {
         actual.qosClass,
         `The Pod's status already has the qosClass Guaranteed. ${compared.qosClass}`,
       ).toBe('Guaranteed');
+    });
+
+    it('computes the conditions from the new phase (rule 14)', () => {
+      const pod = createPod({ policy: 'Never', phase: 'Running', main: { app: 'ended 0' } });
+      const actual = nextStatus(pod, now, false);
+      expect(
+        actual.phase,
+        `Rule 13: The policy is Never, and app has exited with 0. ${compared.phase}`,
+      ).toBe('Succeeded');
+      expect(
+        conditionsByType(actual).Ready?.reason,
+        `The phase changes from Running to Succeeded, and ownConditions needs the new one. ${compared.reason}`,
+      ).toBe('PodCompleted');
     });
 
     it('updates lastTransitionTime only when the status changes (rule 15)', () => {
@@ -229,19 +242,6 @@ export function testNextStatus(): void {
       expect(after, 'Compared: the pod argument after the call').toEqual(input);
     });
 
-    it('computes the conditions from the new phase (rule 14)', () => {
-      const pod = createPod({ policy: 'Never', phase: 'Running', main: { app: 'ended 0' } });
-      const actual = nextStatus(pod, now, false);
-      expect(
-        actual.phase,
-        `Rule 13: The policy is Never, and app has exited with 0. ${compared.phase}`,
-      ).toBe('Succeeded');
-      expect(
-        conditionsByType(actual).Ready?.reason,
-        `The phase changes from Running to Succeeded. ${compared.reason}`,
-      ).toBe('PodCompleted');
-    });
-
     it('treats a new Pod that reuses a name as a different Pod (rules 13 to 16)', () => {
       const createDbPod = (uid: string, cpu?: string) => {
         const pod = createPod({ main: { app: 'ready' } });
@@ -271,9 +271,10 @@ export function testNextStatus(): void {
       const first = nextStatus(pod, now, false);
       const again = nextStatus({ ...pod, status: first }, now + 60_000, false);
       const note = "The second call gets the first call's status, a minute later.";
-      expect(conditionTypes(again), `Rule 14: ${note} ${compared.types}`).toEqual(
-        conditionTypes(first),
-      );
+      expect(
+        conditionTypes(again),
+        `Rule 14: ${note} Each of the four types must still appear once. ${compared.types}`,
+      ).toEqual(conditionTypes(first));
       for (const [type, condition] of Object.entries(conditionsByType(first)))
         expect(
           conditionsByType(again)[type],

@@ -61,13 +61,13 @@ function stoppedTests(): void {
             { on: 0, get: 'result' },
           ]);
           expect(
-            keepGoing,
-            `Rule 8: ${what} The Pod has no restartPolicy, which means Always. ${compared.tick}`,
-          ).toBe(true);
-          expect(
             { timesAsked: asked.times, result },
             `Rule 7: ${what} ${compared.asksAndResult}`,
           ).toEqual({ timesAsked: 0, result: F });
+          expect(
+            keepGoing,
+            `Rule 8: ${what} The Pod has no restartPolicy, which means Always. Setting failure is right, but the worker still has work to do. ${compared.tick}`,
+          ).toBe(true);
         }
   });
 

@@ -66,7 +66,7 @@ export function expectResults(
   );
   const isOnHold = ticks[0]!.probed && !ticks[wrong]!.probed && !(answers[wrong] instanceof Error);
   const reason = isOnHold
-    ? `Rules 10 and 2: The worker stopped probing, though it shouldn't be on hold. On tick ${wrong + 1}, ask would have returned ${answers[wrong]}.`
+    ? `Rules 10 and 2: ${note.replace(/^Rules? [^:]*: /, '')} The worker stopped probing, though it shouldn't be on hold. On tick ${wrong + 1}, ask would have returned ${answers[wrong]}.`
     : note;
   expect(ticks[wrong]!.result, `${reason} Compared: result after tick ${wrong + 1}`).toBe(
     expected[wrong - skipped],

@@ -30,7 +30,7 @@ function holdingTests(): void {
       for (let i = 0; i < 3; i += 1)
         expect(
           worker.tick(pod, later + i * 3_600_000, ask),
-          'Rule 11: A worker that goes on hold still has work to do for the next container.',
+          `Rule 11: Tick 1 reaches a final result, and this is tick ${i + 1}. A worker on hold still has work to do for the next container.`,
         ).toBe(true);
       expect(
         { timesAsked: asked.times, result: worker.result },
@@ -48,7 +48,7 @@ function holdingTests(): void {
     for (let i = 0; i < 3; i += 1)
       expect(
         worker.tick(pod, later, ask),
-        'Rule 11: A worker that goes on hold still has work to do for the next container.',
+        `Rule 11: Tick 1 reaches a final result, and this is tick ${i + 1}. A worker on hold still has work to do for the next container.`,
       ).toBe(true);
     expect(
       { timesAsked: asked.times, result: worker.result },

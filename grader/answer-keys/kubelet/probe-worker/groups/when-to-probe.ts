@@ -25,7 +25,7 @@ function delayTests(): void {
     const worker = new ProbeWorker('liveness', container);
     expect(
       worker.tick(podWith(), start + 5_000, ask),
-      'initialDelaySeconds is 10, and the container has run for 5 s. The worker still has work to do.',
+      'initialDelaySeconds is 10, and the container has run for 5 s. A tick that skips the probe returns true, because the worker still has work to do.',
     ).toBe(true);
     expect(
       { timesAsked: asked.times, result: worker.result },
