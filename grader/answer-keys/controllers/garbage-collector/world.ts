@@ -96,6 +96,16 @@ export class World {
     return this.#takeWrites();
   }
 
+  /** Like `sync`, but an ApiError ends the list of writes, so that an assertion can report it. */
+  writesOfSync(name: string): string[] {
+    try {
+      return this.sync(name);
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      return [...this.#takeWrites(), 'sync threw'];
+    }
+  }
+
   /** Syncs one object and returns what `sync` threw. */
   trySync(name: string): 'an ApiError' | 'no error' {
     try {

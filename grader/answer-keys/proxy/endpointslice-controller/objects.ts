@@ -219,7 +219,7 @@ export function formatWrite(verb: string, slice: EndpointSlice, name?: string): 
   if (verb === 'delete') return `delete ${name}`;
   const ports = formatPorts(slice);
   const portSuffix = { 8080: '', '-': ' and no ports' }[ports] ?? ` on port ${ports}`;
-  return `${verb} ${name ?? 'a slice'} with ${formatSlicePods(slice)}${portSuffix}`;
+  return `${verb} ${name ?? (verb === 'create' ? 'a slice' : 'a slice that has no name')} with ${formatSlicePods(slice)}${portSuffix}`;
 }
 
 /** Formats the changes as a sorted list of writes. */

@@ -8,6 +8,8 @@ interface Situation {
   readonly connection: Connection | undefined;
   /** The result of each earlier attempt to pick a server. */
   readonly picks: readonly (string | undefined)[];
+  /** Deleting a server can move `#last` away from the last server picked. */
+  readonly hasDeletions: boolean;
 }
 
 interface Connection {
@@ -59,7 +61,13 @@ function replay(scheduler: Scheduler, calls: readonly Call[], sender: string): S
     picks.push(server);
     if (server) connections.set(client, { server, active: true });
   }
-  return { servers: reference.realServers, connection: connections.get(sender), picks };
+  const hasDeletions = calls.some(({ method }) => method === 'deleteRealServer');
+  return {
+    servers: reference.realServers,
+    connection: connections.get(sender),
+    picks,
+    hasDeletions,
+  };
 }
 
 function findDeletingRule(
@@ -80,7 +88,7 @@ function citeScheduler(scheduler: Scheduler, { servers, picks }: Situation): str
   return picks.at(-1) ? 'Rules 1 and 2' : 'Rule 2';
 }
 
-function describeChoice(scheduler: Scheduler, { servers, picks }: Situation): string {
+function describeChoice(scheduler: Scheduler, { servers, picks, hasDeletions }: Situation): string {
   if (servers.length === 0) return 'The list is empty.';
   const list = servers.map(({ address, weight, activeConn, inactiveConn }) => {
     const name = weight === 1 ? address : `${address} (weight ${weight})`;
@@ -90,9 +98,10 @@ function describeChoice(scheduler: Scheduler, { servers, picks }: Situation): st
   });
   if (scheduler === 'lc') return `In list order, ${list.join(', ')}.`;
   const last = picks.findLast(Boolean);
+  const index = hasDeletions ? -1 : servers.findIndex(({ address }) => address === last);
   const since =
     last && !picks.at(-1)
       ? ' Since then, there was a call in which no server could be picked.'
       : '';
-  return `The list is ${list.join(', ')}, and ${last ? `the last server picked was ${last}` : 'no server has been picked yet'}.${since}`;
+  return `The list is ${list.join(', ')}, and ${last ? `the last server picked was ${last}${index < 0 ? '' : `, so #last should be ${index}`}` : 'no server has been picked yet'}.${since}`;
 }

@@ -101,10 +101,11 @@ function reportMismatch(
     onlyMasquerading && expectedText.length > actualText.length && missesMasquerading(sent)
       ? ` ${neverReachedMessage}.`
       : '';
+  const unchanged = sent.description.endsWith(actualText) ? ', and it passed unchanged' : '';
   const packet =
     typeof sent.rules === 'string'
       ? "Your iptables rules can't be loaded"
-      : `The packet is ${sent.description}`;
+      : `The packet is ${sent.description}${unchanged}`;
   expect(
     actualText,
     `${typeof message === 'string' ? message : message(onlyMasquerading)}. ${packet}.${cause} Compared: where your iptables rules send the packet`,

@@ -31,13 +31,17 @@ export function callLearner<Result>(
   return result;
 }
 
-/** Calls learner code that generates iptables rules. A failure message lists them, one per line. */
+/** Calls learner code that generates iptables rules. A failure lists them before the inputs. */
 export function generateRules<Rules extends GeneratedRules>(
   call: string,
   inputs: readonly string[],
   run: () => Rules,
 ): Rules {
-  return callLearner(call, inputs, run, formatRules);
+  const rules = callLearner(call, inputs, run);
+  attachCalls(() => [
+    [...formatRules(rules), formatSection(`Returned by ${call}`, inputs)].join('\n'),
+  ]);
+  return rules;
 }
 
 /** Generates and parses the iptables rules for a whole node. */
@@ -76,14 +80,18 @@ export function formatEndpoints(endpoints: readonly EndpointInfo[]): string {
 
 function formatRules(rules: GeneratedRules): string[] {
   if (!('nat' in rules)) return [formatSection('Your iptables rules', rules)];
-  return [
-    formatSection('Your iptables rules in nat', rules.nat),
-    formatSection('Your iptables rules in filter', rules.filter),
-  ];
+  // Order only matters within a chain, and EXT is the chain that treats senders differently.
+  const isExternal = (rule: string) => Number(/^-A KUBE-EXT-/.test(rule));
+  const sorted = rules.nat.toSorted((a, b) => isExternal(b) - isExternal(a));
+  const nat = formatSection('Your iptables rules in nat', sorted);
+  const filter = formatSection('Your iptables rules in filter', rules.filter);
+  return rules.filter.length > 0 && sorted.length > 0 ? [filter, nat] : [nat, filter];
 }
 
+/** Abbreviates the hashes in chain names, so that more iptables rules fit on the screen. */
 function formatSection(title: string, rules: readonly string[]): string {
-  return rules.length === 0 ? `${title}: none` : [`${title}:`, ...rules].join('\n  ');
+  const text = rules.length === 0 ? `${title}: none` : [`${title}:`, ...rules].join('\n  ');
+  return text.replace(/(KUBE-[A-Z]{3}-\w{3})\w{13}\b/g, '$1…');
 }
 
 /**

@@ -28,9 +28,10 @@ export function testAbsentOwners(): void {
 
   it('removes only the dangling references if an owner remains (rule 8)', () => {
     const world = createWorld({ b: {}, d: {}, pod: { owners: ['a', '!b', 'c', 'd'] } });
-    expectWrites(world.sync('pod'), 'The owners b and d are solid, and a and c are absent').toEqual(
-      ['patch pod: owners = b [blockOwnerDeletion], d'],
-    );
+    expectWrites(
+      world.writesOfSync('pod'),
+      'The owners b and d are solid, and a and c are absent, so pod stays and needs just one write',
+    ).toEqual(['patch pod: owners = b [blockOwnerDeletion], d']);
     expectWrites(world.sync('pod'), 'Both remaining owners are solid').toEqual([]);
   });
 

@@ -91,7 +91,7 @@ export function testForeground(): void {
       pod: { owners: ['set'] },
     });
     expectWrites(
-      world.sync('set'),
+      world.writesOfSync('set'),
       "Rules 11 and 12: The only owner of set is waiting. The dependent of set, pod, isn't",
     ).toEqual(['delete set (Foreground)']);
   });
@@ -134,7 +134,7 @@ export function testForeground(): void {
       set: { owners: ['!a', 'b'] },
       pod: { owners: ['set'] },
     });
-    expectWrites(world.sync('set'), 'The owner a is waiting, and b is solid').toEqual([
+    expectWrites(world.writesOfSync('set'), 'The owner a is waiting, and b is solid').toEqual([
       'patch set: owners = b',
     ]);
   });
@@ -161,8 +161,8 @@ export function testForeground(): void {
       b: { owners: ['!a', '!gone', 'lost'] },
     });
     expectWrites(
-      world.sync('b'),
-      'The waiting a is both an owner and a dependent of b, so the references of b must lose blockOwnerDeletion',
+      world.writesOfSync('b'),
+      "The waiting a is both an owner and a dependent of b, so this sync only clears blockOwnerDeletion, and doesn't delete b",
     ).toEqual(['patch b: owners = a, gone, lost']);
     expectWrites(
       world.sync('b'),

@@ -54,9 +54,7 @@ export function testGraph(): void {
       graph.ownersOf('x').sort(),
       'The owners of x changed from a and b to b and c. Compared: the result of ownersOf, sorted',
     ).toEqual(['b', 'c']);
-    expect(graph.dependentsOf('a'), 'The owners of x changed from a and b to b and c').toEqual([
-      'y',
-    ]);
+    expect(graph.dependentsOf('a'), 'The owner a has lost x, but still owns y').toEqual(['y']);
     expect(graph.dependentsOf('b'), 'The owners of x changed from a and b to b and c').toEqual([
       'x',
     ]);

@@ -29,7 +29,11 @@ export function testNeighbors(): void {
       z: {},
     });
     world.delete('set');
-    expectQueued(world, 'set', 'The dependents of set are x and y').toEqual(['x', 'y']);
+    expectQueued(
+      world,
+      'set',
+      'The dependents of set are x and y, which the earlier calls to #change had to record in the graph',
+    ).toEqual(['x', 'y']);
     const names = 'bcdfghjklmnp'.split('');
     const many = createSyncedWorld({ a: {}, ...dependents(names, ['a']) });
     many.delete('a');

@@ -28,7 +28,7 @@ export function testEvictionTaints(): void {
     expectTaints(
       world,
       'n1',
-      "Rules 13, 16 and 15: The first turn goes to n1 at 51 s. The node n4 has no Ready condition, so it mustn't wait or use that turn",
+      'Rules 13, 16 and 15: At 51 s, n1 is Unknown, so it must join the queue, be released and get its taint, all in that pass. No other node may wait, not even n4, which has no Ready',
     ).toEqual(['unreachable:NoExecute']);
     expectTainted(
       world,
@@ -51,7 +51,7 @@ export function testEvictionTaints(): void {
       expectTaintedCount(
         world,
         ['n1', 'n2'],
-        'Rules 13 and 16: Both n1 and n2 start waiting at 20 s. Their zone has one turn then, and the next at 30 s',
+        'Rules 13 and 16: Ready is False on n1 and n2 at 20 s, so both must wait. Their zone has one turn then, and the next at 30 s',
       ).toBe(count);
     }
   });
@@ -184,7 +184,7 @@ export function testEvictionTaints(): void {
     expectTainted(
       world,
       ['n1', 'n2', 'n3'],
-      'Rules 12 and 11: The rate is 0 at 70 s and 0.1 again at 80 s, so the next turn is at 90 s',
+      "Rule 12: The taints were right at 70 s. But the queue's rate must be set to 0 then, and to 0.1 at 80 s, so its next turn is at 90 s",
     ).toEqual([]);
     world.monitor(90);
     expectTaintedCount(

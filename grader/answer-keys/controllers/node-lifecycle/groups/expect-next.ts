@@ -24,7 +24,11 @@ export function expectNext(
   attachCalls(() => calls.slice(0, last + 1).map((call, i) => describeCall(call, results[i])));
   const isWrongName = results[last] && expected[wrong] && !note.startsWith('Rule 8');
   let reason = note;
-  if (isWrongName)
+  const wasAddedOnce =
+    calls.filter(([method, name]) => method === 'add' && name === results[last]).length === 1;
+  if (wasAddedOnce && expected.slice(0, wrong).some((name) => name === results[last]))
+    reason = `Rule 9: An earlier call to next already returned ${results[last]}, and had to remove it`;
+  else if (isWrongName)
     reason = `Rules 8 and 9: The first name that is still waiting is ${expected[wrong]}`;
   else if (
     results[last] === undefined &&

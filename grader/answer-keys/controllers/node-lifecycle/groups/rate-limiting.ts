@@ -128,7 +128,7 @@ export function testRateLimiting(): void {
     expectNext(
       calls,
       ['a', undefined, 'b'],
-      'Rules 11 and 9: The first turn is still available at 5 s. The next starts 1000 / 0.01 ms later, at 105 s',
+      'Rules 11 and 9: The turn at 5 s stays available. The new rate also applies to later turns, so the next starts 1000 / 0.01 ms later, at 105 s',
     );
   });
 

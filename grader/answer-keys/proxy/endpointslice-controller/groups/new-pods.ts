@@ -35,7 +35,7 @@ export function testNewPods(): void {
       const { create } = pack([], 'ab');
       expect(
         create.map((each) => formatSlicePods(each)),
-        'Rule 10: Pods a and b are new, and there are no slices. Compared: the Pods of each created slice',
+        'Rule 10: There are no slices, so keepPods must return a and b in newPods, and placePods must create a slice for them. Compared: the Pods of each created slice',
       ).toEqual(['a, b']);
       expect(
         { ...create[0], endpoints: [] },
@@ -47,9 +47,9 @@ export function testNewPods(): void {
       const { create } = pack([], 'abcdefghij');
       const sizes = create.map((slice) => slice.endpoints.length).sort();
       expect(
-        sizes,
+        sizes.join(', '),
         `Rule 10: There are 10 new Pods, and max is 4. ${compared.createdSizes}`,
-      ).toEqual([2, 4, 4]);
+      ).toBe('2, 4, 4');
       const many = pack([], 'abcdefghijklmnopqrstuvwxyz', 2);
       expect(
         many.create.length,
@@ -73,9 +73,9 @@ export function testNewPods(): void {
       ).toEqual(['update s with a (not ready)', 'update t with c, d, e, i']);
       const sizes = pack(slices, 'Acdeij').update.map((slice) => slice.endpoints.length);
       expect(
-        sizes.sort(),
-        `Rule 8: Pods i and j are new, and max is 4. Slice t keeps 3 Pods, and s keeps 1. ${compared.updatedSizes}`,
-      ).toEqual([2, 4]);
+        sizes.sort().join(' and '),
+        `Rule 8: Pods i and j are new, and max is 4. Slice t keeps 3 Pods, so it has room for only one. The other joins a in slice s. ${compared.updatedSizes}`,
+      ).toBe('2 and 4');
     });
 
     it('counts unready and terminating Pods toward the limit', () => {
@@ -138,7 +138,7 @@ export function testNewPods(): void {
       const slices = [minimalSlice('s', 'a'), minimalSlice('t', 'bc'), minimalSlice('u', 'def')];
       expect(
         formatChanges(pack(slices, 'abcdefgh')),
-        `Rule 9: The new Pods g and h both fit into s or t, and t is fuller. ${compared.writes}`,
+        `Rule 9: All three slices belong in untouched. The new g and h fit into s or t (2 + 2 = max), and t is fuller. ${compared.writes}`,
       ).toEqual(['update t with b, c, g, h']);
       expect(
         formatChanges(pack(slices, 'abcdefg')),

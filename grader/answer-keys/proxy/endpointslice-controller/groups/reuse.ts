@@ -2,13 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { EndpointSliceController, planSlices } from '#exercise/proxy/endpointslice-controller';
-import { copyBack } from '#suite';
+import { attachCalls, copyBack } from '#suite';
 import {
   anyPackingCase,
   applyChanges,
   countChanges,
   describePackingCase,
   existingSlices,
+  formatPodsAfter,
   type PackingCase,
 } from '../arbitraries/packing-cases.ts';
 import { callEach } from '../call-each.ts';
@@ -17,6 +18,7 @@ import {
   endpoint,
   endpoints,
   formatChanges,
+  formatEndpoints,
   formatSlicePods,
   on8080,
   on9090,
@@ -217,8 +219,15 @@ export function testReuse(): void {
         const again = planAll(before.map((slices, i) => applyChanges(slices, changes[i]!)));
         for (const [i, testCase] of cases.entries()) {
           const description = `${describePackingCase(testCase)} Every other Pod serves on 9090.`;
+          const counts = countChanges(again[i]!);
+          if (counts.create.length + counts.update.length + counts.deleted === 0) continue;
+          attachCalls(() => formatChanges(changes[i]!).map((write) => `first run: ${write}`));
+          expect(
+            formatPodsAfter(before[i]!, changes[i]!),
+            `Rule 11: The first run must write each new slice exactly once. ${description} Compared: the Pods in all slices after the first run`,
+          ).toBe(formatEndpoints(endpoints(testCase.now)));
           const message = `Rules 7 and 12: planSlices runs again after its first writes were applied. ${description} ${compared.sizes}`;
-          expect(countChanges(again[i]!), message).toEqual({ create: [], update: [], deleted: 0 });
+          expect(counts, message).toEqual({ create: [], update: [], deleted: 0 });
         }
       });
       fc.assert(property, { numRuns: 1 });

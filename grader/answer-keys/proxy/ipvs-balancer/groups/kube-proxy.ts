@@ -37,7 +37,7 @@ export function testKubeProxy(): void {
       const received = writesFor([{ address: 'a', activeConn: 1 }], 'a', 'b');
       expect(
         received,
-        `${received.some((write) => write.includes("'a'")) ? 'Rules 10 and 11' : 'Rule 9'}: Endpoint a is already in the list with weight 1, and b is new. ${compared}`,
+        `${received.some((write) => write.includes("'a'")) ? 'Rules 10 and 11' : 'Rule 9'}: Server a is still an endpoint and has weight 1, so it needs no call. Only b is new. ${compared}`,
       ).toEqual(["addRealServer('b', 1)"]);
     });
 

@@ -32,7 +32,7 @@ export function forDb(name: string, direction: Direction, ...rules: Rule[]): Net
   return policy(name, { ...pods('db'), policyTypes: [direction], [list]: specRules });
 }
 
-/** Checks one connection. `note` describes the policies. */
+/** Checks one connection. `note` describes the policies, and may start by citing a rule. */
 export function expectVerdict(
   policies: NetworkPolicy[],
   attempt: Connection,
@@ -40,12 +40,13 @@ export function expectVerdict(
   note: string,
 ): void {
   const verdict = decide(policies, attempt);
+  const cited = /^Rules? [^:]+: /.exec(note)?.[0] ?? '';
   // If the decision is right, only the way that it's reported can be wrong.
-  const rule = verdict?.allowed === expected.allowed ? 'Rule 14: ' : '';
+  const rule = verdict?.allowed === expected.allowed ? 'Rule 14: ' : cited;
   const [from, to] = [attempt.from, attempt.to].map(({ pod, ip }) => (pod ? keyOf(pod) : ip));
   expect(
     verdict,
-    `${rule}${note}. The connection is from ${from} to ${to}, ${attempt.protocol} port ${attempt.port}`,
+    `${rule}${note.slice(cited.length)}. The connection is from ${from} to ${to}, ${attempt.protocol} port ${attempt.port}`,
   ).toEqual(expected);
 }
 
@@ -70,11 +71,14 @@ export function expectBothDirections(
     for (const [other, isAllowed, port, protocol] of probes) {
       const [from, to] = direction === 'Ingress' ? [other, db] : [db, other];
       const attempt = connection(from, to, port, protocol);
+      const rule = isAllowed && policyRules.flat().length > 1 ? 'Rule 12: ' : '';
       expectVerdict(
         policies,
         attempt,
         isAllowed ? allowed : denial,
-        `The Pod shop/db is isolated for ${direction}. ${note}`,
+        direction === 'Ingress'
+          ? `${rule}The Pod shop/db is isolated for Ingress. ${note}`
+          : `${rule}Ingress is right, but now shop/db is isolated for Egress, where a rule's \`to\` must match the destination. ${note}`,
       );
     }
   }

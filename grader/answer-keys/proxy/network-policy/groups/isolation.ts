@@ -4,8 +4,15 @@ import { isolates } from '#exercise/proxy/network-policy';
 import { app, db, policy, testDb, web } from '../objects.ts';
 
 function expectDirections(spec: Partial<NetworkPolicySpec>, ...directions: string[]): void {
-  for (const direction of ['Ingress', 'Egress'] as const)
-    expect(isolates(policy('p', spec), db.pod, direction)).toBe(directions.includes(direction));
+  for (const direction of ['Ingress', 'Egress'] as const) {
+    const note =
+      direction === 'Ingress'
+        ? 'The direction is Ingress'
+        : `Your result for Ingress is right. This call is for Egress, and the policy has ${spec.egress?.length ? 'one egress rule' : 'no egress rules'}`;
+    expect(isolates(policy('p', spec), db.pod, direction), note).toBe(
+      directions.includes(direction),
+    );
+  }
 }
 
 /** Tests which Pods a policy isolates, and in which directions. */

@@ -21,7 +21,7 @@ function describeEnd(
     const ranges = [ipBlock.cidr, ...(ipBlock.except ?? [])].filter((each) =>
       isInNetwork(ip, each),
     );
-    return `Rule 7: The address ${ip} is ${ranges.length > 0 ? 'in' : 'outside'} ${ranges.join(', but also in ') || ipBlock.cidr}`;
+    return `Rule 7: The address ${ip} is ${ranges.length > 0 ? 'in' : 'outside'} ${ranges.join(', but also in ') || ipBlock.cidr}${ipBlock.except?.length === 0 ? ', and except is empty' : ''}. The end ${pod ? 'is a' : 'has no'} Pod`;
   }
   if (!pod) return 'Rule 6: The end is only an address';
   const { labels, namespace } = pod.metadata!;

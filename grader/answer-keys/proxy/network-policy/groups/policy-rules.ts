@@ -47,7 +47,7 @@ export function testPolicyRules(): void {
   it('needs only one peer of a policy rule to match (rule 13)', () => {
     const peers = [{ namespaceSelector: team('qa') }, pods('web')];
     expectBothDirections(
-      'Its rule has no ports and two peers, which select the namespace shop-test and the Pod shop/web',
+      'Its rule allows any port, but only two peers: the namespace shop-test and shop/web',
       [[{ peers }]],
       [testDb, true],
       [web, true],
@@ -136,7 +136,7 @@ export function testPolicyRules(): void {
       { peers: [pods('cache')], ports: [{ port: 443 }] },
     ];
     expectBothDirections(
-      'One rule allows app=web on port 80, and another allows app=cache on port 443',
+      'Its first rule allows app=web on port 80, and its second app=cache on 443. Either rule is enough',
       [rules],
       [web, true, 80],
       [cache, true, 443],

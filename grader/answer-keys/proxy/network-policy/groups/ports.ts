@@ -26,7 +26,7 @@ function formatPorts({ pod }: End): string {
     .spec!.containers.flatMap(({ ports = [] }) => ports)
     .map(
       ({ name = 'an unnamed port', containerPort, protocol }) =>
-        `${name} (${containerPort}${protocol ? `/${protocol}` : ''})`,
+        `${name} (${containerPort}${protocol ? `/${protocol}` : ', no protocol'})`,
     )
     .join(', ');
 }

@@ -22,9 +22,14 @@ export function testVerdict(): void {
 function testBothEnds(): void {
   it('allows connections until a policy isolates the Pod (rules 11 and 14)', () => {
     const isolating = [forDb('db', 'Ingress')];
-    const note = 'A policy with no rules isolates only shop/db, for Ingress';
-    expectVerdict([], connection(web, db), allowed, 'There are no policies');
-    expectVerdict(isolating, connection(web, db), denied('Ingress', 'db'), note);
+    const note = 'Rule 11: A policy with no rules isolates only shop/db, for Ingress';
+    expectVerdict([], connection(web, db), allowed, 'Rule 11: There are no policies');
+    expectVerdict(
+      isolating,
+      connection(web, db),
+      denied('Ingress', 'db'),
+      'Rules 11 and 12: The destination is isolated for Ingress, and its policy has no rules, so no rule can match',
+    );
     expectVerdict(isolating, connection(web, cache), allowed, note);
     expectVerdict(isolating, connection(web, testDb), allowed, note);
   });

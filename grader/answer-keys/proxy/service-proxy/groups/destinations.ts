@@ -163,7 +163,7 @@ export function testDestinations(): void {
             citeRules(
               'Rules 9 and 10',
               'Rule 10',
-              `${ip} is one of two external addresses, and ${message}`,
+              `${ip} is an external address (chain KUBE-SERVICES), and ${message}`,
             ),
             ['to SVC, masqueraded'],
           );
@@ -207,18 +207,20 @@ export function testDestinations(): void {
 
   describe('Preserving the client IP', () => {
     const local = { ...nodePort, ...externalIPs, externalPolicy: 'Local' } as const;
-    const withExternalOutcome = (outside: string) => ({
-      pod: ['to SVC'],
-      node: ['to SVC, masqueraded'],
-      outside: [outside],
-    });
+    const internalOutcomes = { pod: ['to SVC'], node: ['to SVC, masqueraded'] };
 
     it('sends an external packet to an endpoint on this node and keeps its source', () => {
       const rules = rulesWithStubChains(externalRules, localAndRemote, local);
       expectOutcomes(
         rules,
-        withExternalOutcome('to SVL'),
+        { outside: ['to SVL'] },
         `Rule 12: The externalPolicy is Local, and node.clusterCIDR is ${node.clusterCIDR}`,
+        toNodePort,
+      );
+      expectOutcomes(
+        rules,
+        internalOutcomes,
+        "Rule 12: External packets are right, but this one isn't external",
         toNodePort,
       );
     });
@@ -227,8 +229,14 @@ export function testDestinations(): void {
       const rules = rulesWithStubChains(externalRules, remoteOnly, local);
       expectOutcomes(
         rules,
-        withExternalOutcome('DROP'),
-        'Rules 13 and 12: The externalPolicy is Local, and only other nodes have endpoints',
+        { outside: ['DROP'] },
+        'Rule 13: The externalPolicy is Local, and only other nodes have endpoints',
+        toNodePort,
+      );
+      expectOutcomes(
+        rules,
+        internalOutcomes,
+        'Rule 12: External packets are dropped correctly, but Pods and the node must still go to SVC when usable.local is empty',
         toNodePort,
       );
     });

@@ -46,7 +46,10 @@ export function testLoadBalancing(): void {
           `-A ${endpointChains[i]} -p ${protocol} -j DNAT --to-destination ${address}`,
       );
       const nat = [`-A KUBE-SERVICES -j ${chain}`, ...rules, ...stubChains];
-      return { rules: restoreRules({ nat, filter: [] }), endpointChains, protocol };
+      const firstRandom = nat.findIndex((rule) => /--probability/.test(rule));
+      const checksLate =
+        firstRandom >= 0 && firstRandom < nat.findLastIndex((rule) => /--rcheck/.test(rule));
+      return { rules: restoreRules({ nat, filter: [] }), endpointChains, protocol, checksLate };
     };
 
     /**
@@ -119,10 +122,13 @@ export function testLoadBalancing(): void {
     it('sends a returning client to the same endpoint when affinity is on', () => {
       for (const chain of [chains.svc, chains.svl]) {
         const setup = setUpBalancer(3, 60, chain);
+        const detail = setup.checksLate
+          ? 'In your chain, a --probability rule comes before an --rcheck rule, so it can take the packet first'
+          : "It's on the list named after that endpoint's SEP chain";
         for (const [index, outcome] of anyOfThree.entries())
           expect(
             outcomesAfter(setup, index, 59).join(' or '),
-            `Rule 5: Affinity lasts 60 s, and the client was sent ${outcome} 59 s ago. Your iptables rules are tried in order. ${compared}`,
+            `Rule 5: Affinity lasts 60 s, and the client was sent ${outcome} 59 s ago. ${detail}. ${compared}`,
           ).toBe(outcome);
       }
       const received = outcomesAfter(setUpBalancer(3, 86_400), 1, 86_399);
