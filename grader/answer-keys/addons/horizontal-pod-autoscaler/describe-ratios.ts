@@ -15,10 +15,12 @@ export function describeRatios(pods: readonly PodLoad[], target: LoadTarget): st
   const ratio = averageLoad(counted, target) / target.value;
   const outcome =
     ratio > 1 === isUp ? describeScaling(counted.length, ratio) : 'Only one ratio is above 1.';
-  return `The first ratio is ${ratioOf(known)}, which ${isUp ? 'is' : "isn't"} above 1. The second is ${ratioOf(counted)}, counting ${counted.length} of the ${pods.length} Pods. ${outcome}`;
+  const guesses = new Set(counted.filter((pod) => !known.includes(pod)).map(({ used }) => used));
+  const guessed = guesses.size > 0 ? ` (unknown ones as using ${[...guesses].join(' or ')})` : '';
+  return `The first ratio is ${ratioOf(known)}, which ${isUp ? 'is' : "isn't"} above 1. The second is ${ratioOf(counted)}, counting ${counted.length} of the ${pods.length} Pods${guessed}. ${outcome}`;
 }
 
 function describeScaling(count: number, ratio: number): string {
   if (ratio >= 0.9 && ratio <= 1.1) return "That's within the tolerance.";
-  return `With ${count} as count, count * ratio is ${Number((count * ratio).toFixed(3))}.`;
+  return `${count} times the second ratio is ${Number((count * ratio).toFixed(3))}.`;
 }

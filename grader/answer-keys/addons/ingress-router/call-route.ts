@@ -31,7 +31,9 @@ function findBrokenRule(actual: Target | undefined, expected: Target | undefined
   if (!expected || actual?.ingress !== expected.ingress) return '';
   if (actual.service === expected.service) return 'Rule 14';
   const nameOf = ({ service }: Target) => String(service).split('/').at(-1);
-  return nameOf(actual) === nameOf(expected) ? 'Rule 13' : '';
+  return nameOf(actual) === nameOf(expected)
+    ? 'Rule 13: The service field has the form namespace/name'
+    : '';
 }
 
 /** Formats a call to `route`, with one line for each Ingress, rule and Service. */

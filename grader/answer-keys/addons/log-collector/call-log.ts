@@ -6,6 +6,8 @@ const maxEntries = 200;
 /** What a test and the collector did. Entries are only formatted if the test fails. */
 export class CallLog {
   readonly #entries: (() => string)[] = [];
+  /** Where the complete lines of the latest read end. */
+  #linesEnd = 0;
 
   event(sentence: string): void {
     this.#add(() => sentence);
@@ -16,6 +18,7 @@ export class CallLog {
   }
 
   read(file: string, position: number, text: string): void {
+    this.#linesEnd = position + text.lastIndexOf('\n') + 1;
     this.#add(() => `  read(${format(file)}, ${position}) -> ${format(text)}`);
   }
 
@@ -27,9 +30,15 @@ export class CallLog {
   }
 
   save(path: string, checkpoint: Checkpoint, crashes: boolean): void {
+    // A wrong position often causes an infinite loop, so no assertion gets to explain it.
+    const end = this.#linesEnd;
+    const remark = () =>
+      checkpoint.position === end
+        ? ''
+        : `\n    // but the complete lines just read end at position ${end}`;
     this.#add(
       () =>
-        `  save(${format(path)}, ${formatCheckpoint(checkpoint)})${crashes ? ' -> threw Crash' : ''}`,
+        `  save(${format(path)}, ${formatCheckpoint(checkpoint)})${crashes ? ' -> threw Crash' : remark()}`,
     );
   }
 

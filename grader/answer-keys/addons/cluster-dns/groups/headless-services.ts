@@ -42,9 +42,10 @@ export function testHeadlessServices(): void {
       { ...slice('shop/db', '10.244.1.7'), metadata: { namespace: 'shop', name: 'db' } },
     ];
     const { query } = createDnsServer({ services: [db], endpointSlices });
-    expectAnswer(query(name), 'Rule 6: Three slices belong to shop/db').toBe(
-      'NOERROR, A 10.244.1.4, A 10.244.2.5',
-    );
+    expectAnswer(
+      query(name),
+      'Rule 6: The slice with 10.244.1.7 is named db but has no labels. 10.244.1.8 belongs to bank/db, and 10.244.1.9 to shop/db-2',
+    ).toBe('NOERROR, A 10.244.1.4, A 10.244.2.5');
     expectAnswer(query(name, 'AAAA'), 'Rule 6: Three slices belong to shop/db').toBe(
       'NOERROR, AAAA fd00::5',
     );

@@ -19,7 +19,7 @@ export function testNamedPorts(): void {
     const { query } = createDnsServer({ services, endpointSlices });
     expectAnswer(
       query(`_http._tcp.${web}`, 'SRV'),
-      "Rule 10: The Service's port is 80, and its targetPort is 8080",
+      "Rule 10: #portRecords gets the port name http and the protocol tcp. In spec.ports, that's port 80 (with targetPort 8080)",
     ).toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 

@@ -1,4 +1,4 @@
-import type { Chart, JsonObject } from 'course/kit';
+import { type Chart, isObject, type JsonObject } from 'course/kit';
 import { expect, it } from 'vitest';
 import { chartValues } from '#exercise/addons/helm-values';
 import { advise, copyBack } from '#suite';
@@ -119,10 +119,12 @@ export function testChartValues(): void {
     const disk = chart('disk', { kind: 'ssd' });
     const shop = chart('shop', { global: { zone: 'a', team: 't' } }, chart('db', {}, disk));
     const global = { zone: 'b', team: 't' };
-    expect(
-      chartValues(shop, { global: { zone: 'b' } }),
-      'Rule 10: The chart shop sets global.zone and global.team, and the user sets the zone to "b". It contains db, which contains disk',
-    ).toEqual({
+    const result = chartValues(shop, { global: { zone: 'b' } });
+    const note =
+      isObject(result?.db) && !result.db.disk
+        ? "Rule 9: The subchart db has a subchart of its own, disk, so db's chartValues must have a field for it"
+        : 'Rule 10: The chart shop sets global.zone and global.team, and the user sets the zone to "b". It contains db, which contains disk';
+    expect(result, note).toEqual({
       global,
       db: { global, disk: { kind: 'ssd', global } },
     });

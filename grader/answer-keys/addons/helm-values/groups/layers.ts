@@ -46,6 +46,11 @@ export function testLayers(): void {
     );
   });
 
+  it('treats 0, false and empty strings like any other value', () => {
+    const upper = { a: 0, b: false, c: '' };
+    expect(layValues({ a: 1, b: true, c: 'x' }, upper), 'Rule 7').toEqual(upper);
+  });
+
   it('replaces a table with a non-table, and vice versa', () => {
     for (const other of ['text', 0, [1], null]) {
       expect(
@@ -63,13 +68,11 @@ export function testLayers(): void {
     }
   });
 
-  it('treats 0, false and empty strings like any other value', () => {
-    const upper = { a: 0, b: false, c: '' };
-    expect(layValues({ a: 1, b: true, c: 'x' }, upper), 'Rule 7').toEqual(upper);
-  });
-
   it('keeps null in the result, for the layers below', () => {
-    expect(layValues({ a: 1, b: { c: 2, d: 3 } }, { a: null, b: { c: null } }), 'Rule 7').toEqual({
+    expect(
+      layValues({ a: 1, b: { c: 2, d: 3 } }, { a: null, b: { c: null } }),
+      'Rules 7 and 6: The upper value wins, both in a and inside the merged table b',
+    ).toEqual({
       a: null,
       b: { c: null, d: 3 },
     });

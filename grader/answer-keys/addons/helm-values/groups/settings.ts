@@ -90,7 +90,7 @@ export function testSettings(): void {
       '1\n2',
     ];
     expectParsed(
-      'Rule 2',
+      'Rule 2: This text must come back exactly as it was written',
       texts.map((text) => [text, text]),
     );
   });
@@ -106,7 +106,10 @@ export function testSettings(): void {
 
   it('treats a number in a path as an array index', () => {
     const ports = [{ port: 80 }, { port: 443, name: 'tls' }];
-    expect(putValue({ ports }, ['ports', 1, 'port'], 8443), 'Rule 3').toEqual({
+    expect(
+      putValue({ ports }, ['ports', 1, 'port'], 8443),
+      'Rule 3: Only the port of the entry at index 1 changes, so the array still has two entries',
+    ).toEqual({
       ports: [{ port: 80 }, { port: 8443, name: 'tls' }],
     });
     expect(putValue({ ports: [1, 2, 3] }, ['ports', 0], 9), 'Rule 3').toEqual({

@@ -22,7 +22,7 @@ export function testUpgrades(): void {
     const newWeb = createObject('Pod', 'web', { spec: { image: 'web:2' } });
     expect(
       planUpgrade([web, job], [newWeb, cache]),
-      'Rules 13 and 12: The Pod web is in both arrays, job is only installed, and cache is only wanted',
+      'Rules 13 and 12: The Pod web changes from no spec (installed) to image web:2 (wanted). Only job is deleted, and only cache is created',
     ).toEqual({
       created: [cache],
       changed: [{ from: web, to: newWeb }],

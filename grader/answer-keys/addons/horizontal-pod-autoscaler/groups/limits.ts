@@ -6,9 +6,11 @@ const bounds = { minReplicas: 2, maxReplicas: 10 };
 /** Tests the replica bounds and the scale-up rate limit (rules 12 to 14). */
 export function testLimits(): void {
   it('allows any count within the bounds', () => {
+    const result = limitReplicas(3, 5, bounds);
+    const rule = result === bounds.minReplicas || result === bounds.maxReplicas ? 12 : 13;
     expect(
-      limitReplicas(3, 5, bounds),
-      'Rules 12 and 13: The 5 wanted Pods are within all limits',
+      result,
+      `Rule ${rule}: The 5 wanted Pods are within the bounds, and below the growth limit of 6 (the greater of 2 * 3 and 4)`,
     ).toBe(5);
     expect(limitReplicas(5, 3, bounds), 'Rule 12: The 3 wanted Pods are within all limits').toBe(3);
   });

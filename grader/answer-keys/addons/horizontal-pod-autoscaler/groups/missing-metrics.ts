@@ -65,8 +65,9 @@ export function testMissingMetrics(): void {
 
   it('counts a Pod without metrics as idle when load is high', () => {
     expectMetric(
-      // Multiplying the right ratio by only the two known Pods returns 3.
-      (result) => (result === 3 ? 'Rule 7' : 'Rule 5'),
+      // Multiplying the right ratio by only the two known Pods returns 3, and the first ratio by
+      // all three returns 6.
+      (result) => (result === 3 || result === 6 ? 'Rule 7' : 'Rule 5'),
       3,
       [podUsing(600), podUsing(600), unmeasuredPod],
       utilization(30),

@@ -4,8 +4,17 @@ import { replicasForRatio } from '#exercise/addons/horizontal-pod-autoscaler';
 /** Tests the scaling formula and its exceptions (rules 1 to 3). */
 export function testRatio(): void {
   it('doubles the Pods for twice the load', () => {
-    expect(replicasForRatio(3, 3, 2), 'Rule 1: 3 * 2 is 6').toBe(6);
-    expect(replicasForRatio(4, 4, 0.5), 'Rule 1: 4 * 0.5 is 2').toBe(2);
+    for (const [current, ratio] of [
+      [3, 2],
+      [4, 0.5],
+    ] as const) {
+      const result = replicasForRatio(current, current, ratio);
+      const rules =
+        result === current
+          ? `Rules 2 and 3: You returned current, but the ratio ${ratio} is outside the tolerance, and allows ${ratio > 1 ? 'more' : 'fewer'} Pods.`
+          : 'Rule 1:';
+      expect(result, `${rules} ${current} * ${ratio} is ${current * ratio}`).toBe(current * ratio);
+    }
   });
 
   it('rounds up to a whole Pod', () => {

@@ -213,7 +213,7 @@ function expectWinner(url: string, rules: readonly Rule[], winner: string | unde
 
 /** Tells a mistake in matching from one in ranking. */
 function describeChoice(chosen: Rule | undefined, url: string): string {
-  if (!chosen) return 'Rule 7.';
+  if (!chosen) return "Rule 7: The expected winner's host and path both match the request.";
   const { host, path } = request(url);
   if (!reference.fitsHost(chosen.host, host))
     return "Rule 7: Your winner's host doesn't match the request.";

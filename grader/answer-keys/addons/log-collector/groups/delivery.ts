@@ -17,7 +17,7 @@ export function testDelivery(): void {
     harness.print('one two');
     expectDelivered(
       harness.collect(),
-      'Rules 10 and 11: The file has two complete lines, which end at position 72',
+      'Rules 10 and 11: The file has two complete lines, and nothing after the second \\n (position 72)',
     ).toEqual(['one', 'two']);
     const position = harness.checkpoints.saved.get('web')?.position;
     expectDelivered(
@@ -29,7 +29,10 @@ export function testDelivery(): void {
       harness.collect(),
       'Rule 10: One line has been added, from position 72 to 110',
     ).toEqual(['three']);
-    expect(harness.store.sent.at(-1), 'Rule 10. Compared: the arguments of the last send').toEqual({
+    expect(
+      harness.store.sent.at(-1),
+      "Rule 10: The store takes the log's path and the joined lines. Compared: the arguments of the last send",
+    ).toEqual({
       path: 'web',
       lines: [{ time, stream: 'stdout', text: 'three' }],
     });
@@ -193,7 +196,7 @@ export function testDelivery(): void {
     const { file, position, waiting } = harness.checkpoints.saved.get('web') ?? {};
     expect(
       { file, position, waiting },
-      'Rule 12: The only piece is still waiting. Compared: the saved checkpoint',
+      `${file && !waiting?.stdout ? 'Rule 5' : 'Rule 12'}: The only piece, Hel, is unfinished, so save a checkpoint after it, with the waiting that joinPieces returned. Compared: the saved checkpoint`,
     ).toMatchObject({
       file: 'web-1',
       position: harness.filesOf()[0]!.text.length,

@@ -25,7 +25,10 @@ export function testLongLines(): void {
   const err = (time: string, text: string) => ({ time, stream: 'stderr', text }) as const;
 
   it('joins the pieces of a line (rule 4)', () => {
-    expect(joinPieces(pieces('out P Hel', 'out P lo', 'out F !', 'out F next'), {})).toEqual({
+    expect(
+      joinPieces(pieces('out P Hel', 'out P lo', 'out F !', 'out F next'), {}),
+      'The full piece at t3 ends "Hello!", which started at t1. Then "next" is a line of its own, and nothing is left waiting',
+    ).toEqual({
       lines: [out('t1', 'Hello!'), out('t4', 'next')],
       waiting: {},
     });

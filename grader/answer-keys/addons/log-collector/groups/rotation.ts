@@ -22,9 +22,11 @@ export function testRotation(): void {
   });
 
   it('returns undefined when everything has been read', () => {
+    const place = nextPlace(files('a 90', 'b 20'), checkpoint('b', 20));
+    const rule = place?.file === 'b' && place.position === 0 ? 9 : 7;
     expect(
-      nextPlace(files('a 90', 'b 20'), checkpoint('b', 20)),
-      'Rule 7: The last file has been read to the end',
+      place,
+      `Rule ${rule}: The last file's size equals the checkpoint's position, so it has been read to the end, not truncated`,
     ).toBeUndefined();
     expect(
       nextPlace(files('a 90', 'b 0'), checkpoint('a', 90)),
@@ -46,7 +48,7 @@ export function testRotation(): void {
     const many = files('a 90', 'b 20', 'c 50', 'd 5');
     expect(
       nextPlace(many, checkpoint('b', 20)),
-      'Rule 7: The file b has been read to the end',
+      'Rule 7: The file b has been read to the end, so c is read from its beginning',
     ).toEqual(readFrom('c', 0));
     expect(nextPlace(many, checkpoint('b', 10)), 'Rule 7').toEqual(readFrom('b', 10));
     const mixed = files('c 90', 'a 20', 'b 50');

@@ -1,4 +1,11 @@
-import { availablePods, type Deployment, type ReplicaSet, sizeOf, sumOf } from 'course/kit';
+import {
+  availablePods,
+  type Deployment,
+  type ReplicaSet,
+  replicaSetName,
+  sizeOf,
+  sumOf,
+} from 'course/kit';
 import { expect } from 'vitest';
 import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { fencePosts } from '#reference/controllers/deployment-rollout';
@@ -24,15 +31,20 @@ export function expectOldSizes(
   ];
   attachCalls(() => [describeCall(`oldReplicaSetSizes(web, young, [${names}])`, lines)]);
   const sizes = applySizes(oldReplicaSetSizes(deployment, newSet, olds), olds);
-  expect(sizes, `${rules}: ${explainOldSizes(deployment, newSet, olds)}. ${oldSizes}`).toEqual(
-    expected,
-  );
+  const hasGrown = olds.some((set) => sizes[replicaSetName(set)]! > sizeOf(set));
+  const growth = hasGrown ? "An old ReplicaSet grew, but you can't remove fewer than 0 Pods. " : '';
+  expect(
+    sizes,
+    `${rules}: ${growth}${explainOldSizes(deployment, newSet, olds)}. ${oldSizes}`,
+  ).toEqual(expected);
 }
 
 function explainOldSizes(deployment: Deployment, newSet: ReplicaSet, olds: ReplicaSet[]): string {
-  const needed = (deployment.spec?.replicas ?? 1) - fencePosts(deployment).maxUnavailable;
+  const desired = deployment.spec?.replicas ?? 1;
+  const { maxUnavailable } = fencePosts(deployment);
+  const needed = desired - maxUnavailable;
   const budget = sumOf(olds, sizeOf) + availablePods(newSet) - needed;
-  const start = `The budget is ${sumOf(olds, sizeOf)} old + ${availablePods(newSet)} new - ${needed} minAvailable = ${budget}`;
+  const start = `With minAvailable ${desired} - ${maxUnavailable} = ${needed}, the budget is ${sumOf(olds, sizeOf)} old + ${availablePods(newSet)} new - ${needed} = ${budget}`;
   if (budget <= 0) return `${start}, so nothing shrinks`;
   const broken = sumOf(olds, (set) => Math.max(0, sizeOf(set) - availablePods(set)));
   const available = sumOf([newSet, ...olds], availablePods);

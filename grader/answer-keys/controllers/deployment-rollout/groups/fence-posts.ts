@@ -58,8 +58,24 @@ export function testFencePosts(): void {
         [{ replicas: 10 }, 3, 2],
         [{ replicas: 10, surge: 1 }, 1, 2],
         [{ replicas: 10, unavailable: 1 }, 3, 1],
+      );
+      expectFencePosts(
+        "Rule 1: Only maxUnavailable is missing. A maxSurge of 0 doesn't get the default",
         [{ replicas: 10, surge: 0 }, 0, 2],
       );
+    });
+
+    it('allows one unavailable Pod if both limits are 0, so that the rollout can start', () => {
+      expectFencePosts(
+        'Rule 2: Both limits work out to 0 Pods',
+        [{ replicas: 10, surge: 0, unavailable: 0 }, 0, 1],
+        [{ replicas: 3, surge: '0%', unavailable: '10%' }, 0, 1],
+      );
+      expectFencePosts('Rule 2: 1% of 3 rounds up to a maxSurge of 1, so only one limit is 0', [
+        { replicas: 3, surge: '1%', unavailable: 0 },
+        1,
+        0,
+      ]);
     });
 
     it('defaults replicas to 1', () => {
@@ -68,15 +84,6 @@ export function testFencePosts(): void {
         1,
         0,
       ]);
-    });
-
-    it('allows one unavailable Pod if both limits are 0, so that the rollout can start', () => {
-      expectFencePosts(
-        'Rule 2',
-        [{ replicas: 10, surge: 0, unavailable: 0 }, 0, 1],
-        [{ replicas: 3, surge: '0%', unavailable: '10%' }, 0, 1],
-        [{ replicas: 3, surge: '1%', unavailable: 0 }, 1, 0],
-      );
     });
 
     it('caps maxUnavailable at the desired count', () => {

@@ -91,7 +91,11 @@ export function testRecreate(): void {
         createReplicaSet('older', 0, scaleAnnotations),
       ]);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'older', 'Running'));
-      expectStep(world, [], 'Rule 15: A Pod of `older` is still running');
+      expectStep(
+        world,
+        [],
+        "Rule 15: A running Pod's controller has the uid of `older`, so #endOldPods must return true",
+      );
     });
 
     it('waits for the twelfth old ReplicaSet too', () => {

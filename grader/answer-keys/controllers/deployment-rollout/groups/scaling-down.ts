@@ -58,7 +58,9 @@ export function testScalingDown(): void {
         old: 8,
       });
       const worse = createReplicaSet('old', 10, { available: 5 });
-      expectOldSizes('Rule 7', tenReplicas, [createReplicaSet('young', 0), worse], { old: 8 });
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 0), worse], {
+        old: 8,
+      });
     });
 
     it('empties the oldest ReplicaSet before the next, breaking ties by name', () => {
