@@ -26,3 +26,10 @@ it('never breaks inside a string or before a parenthesized annotation', () => {
     '    web-2 (old, ready)',
   ]);
 });
+
+it('never breaks inside an index', () => {
+  expect(wrapValueLines('terms[0].values[10], next', 12)).toEqual([
+    'terms[0].values[10],',
+    '  next',
+  ]);
+});

@@ -60,7 +60,7 @@ function splitAtOutermost(breakPoints: readonly BreakPoint[], to: number) {
   }));
 }
 
-const tokens = /"(?:[^"\\]|\\.)*"|\(\)|\[\]|\{\}|[([{] ?|[)\]}]|[,;] |(?<= )(?:->|→)/g;
+const tokens = /"(?:[^"\\]|\\.)*"|\(\)|\[\w*\]|\{\}|[([{] ?|[)\]}]|[,;] |(?<= )(?:->|→)/g;
 
 function findBreakPoints(text: string): BreakPoint[] {
   const breakPoints: BreakPoint[] = [];

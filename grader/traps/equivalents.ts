@@ -2,7 +2,7 @@
 type Equivalents = Readonly<Record<string, string>>;
 
 export const globals: Equivalents = {
-  'None nil': 'null`, `undefined',
+  'None nil': 'null` / `undefined',
   True: 'true',
   False: 'false',
   self: 'this',

@@ -67,7 +67,7 @@ export const missingValueRules: readonly Rule[] = [
       node.name === 'ForOfSpec' ? 'is not iterable' : describeUndefinedRead(node),
     ),
     message: msg(
-      'A missing key or field is `undefined`, not an empty array. Add a default with `?? []`, and store it if you add to it.',
+      'A missing key or field is `undefined`, not an empty array. If it may be missing, add a default with `?? []`, and store it if you add to it.',
     ),
   },
   {
