@@ -29,7 +29,7 @@ it('replays the first failing test as numbered steps, followed by the result', a
   expect(code).toBe(1);
   expect(out).toMatch(/^etcd\/mvcc-store: your run of “.*starts at revision 1.*”, seed \d+\n/);
   expect(out).toMatch(/\n 1\. new MvccStore\(\)\n 2\. mvccStore\.revision -> 0/);
-  expect(out).toMatch(/Result\n {2}expected/);
+  expect(out).toMatch(/Result\n {2}compared {2}the value of mvccStore.revision\n {2}expected/);
 });
 
 it('replays the test selected by --test and prints its steps as JSON', async () => {

@@ -10,6 +10,7 @@ export class LeaseRules {
   readonly #settings: Settings;
   #observedRecord: string | undefined;
   #observedTime = 0;
+  #changedFields: string[] = [];
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -19,6 +20,10 @@ export class LeaseRules {
   observe({ spec = {} }: Lease): boolean {
     const record = JSON.stringify(spec);
     if (record === this.#observedRecord) return false;
+    const before = JSON.parse(this.#observedRecord ?? record);
+    this.#changedFields = Object.keys({ ...before, ...spec }).filter(
+      (field) => before[field] !== spec[field as keyof LeaseSpec],
+    );
     this.#observedRecord = record;
     this.#observedTime = this.#settings.clock.now();
     return true;
@@ -68,7 +73,11 @@ export class LeaseRules {
 
   #describeWait({ leaseDurationSeconds }: LeaseSpec): string {
     const { identity, clock } = this.#settings;
-    return `By its own clock, ${identity} first received this spec ${formatSeconds(clock.now() - this.#observedTime)} ago, and the Lease's leaseDurationSeconds is ${leaseDurationSeconds ?? 'missing'}.`;
+    const change =
+      this.#changedFields.length === 1
+        ? `, in which only ${this.#changedFields[0]} had changed,`
+        : '';
+    return `By its own clock, ${identity} first received this spec${change} ${formatSeconds(clock.now() - this.#observedTime)} ago, and the Lease's leaseDurationSeconds is ${leaseDurationSeconds ?? 'missing'}.`;
   }
 
   #checkSpec(rule: number, call: Call, spec: LeaseSpec, fields: LeaseSpec): string | undefined {

@@ -68,13 +68,16 @@ export function failureLines(
   const width = options.width - margin.length - labelWidth;
   const needed = Math.min(minCallRows, callRows(test, width, minCallRows).length);
   const values = createValueRenderer(test, width);
-  const fits = (...rows: Line[][]) => rows.flat().length + needed <= visibleRows;
+  const getRoom = (...rows: Line[][]): number => visibleRows - rows.flat().length;
+  // A note often has the deciding fact, so it may take half of the calls' rows.
+  const fits = (...rows: Line[][]): boolean => getRoom(...rows) >= Math.ceil(needed / 2);
   const chooseLayout = (maxEach: number) => {
     const shown = { ...parts, mostRelevant: parts.mostRelevant.slice(0, maxEach) };
     const layouts = rowBudgets.map((budget) =>
       layOutSummary(test, shown, values(budget.values, maxEach), options, budget),
     );
     return (
+      layouts.slice(0, -1).find(({ summary, note }) => getRoom(summary, note) >= needed) ??
       layouts.slice(0, -1).find(({ summary, note }) => fits(summary, note)) ??
       layouts.find(({ summary }) => fits(summary)) ??
       layouts.at(-1)!

@@ -23,7 +23,7 @@ export function testDeletedClaims(): void {
       const volumes = [
         volume('keep', '5Gi', { policy: 'Retain', claim: dataClaimRef }),
         volume('temp', '5Gi', { policy: 'Delete', claim: dataClaimRef }),
-        volume('plain', '5Gi', { claim: dataClaimRef }),
+        volume('no-policy', '5Gi', { claim: dataClaimRef }),
         volume('aged', '5Gi', { policy: 'Recycle', claim: dataClaimRef }),
       ];
       const world = createWorld({ volumes });
@@ -34,7 +34,7 @@ export function testDeletedClaims(): void {
       );
       expectVolumes(world, {
         keep: 'Released for data',
-        plain: 'Released for data',
+        'no-policy': 'Released for data',
         aged: 'Released for data',
       });
     });

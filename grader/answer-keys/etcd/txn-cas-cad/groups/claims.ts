@@ -43,8 +43,8 @@ export function testClaims(): void {
       whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')]),
       "Rules 15 and 16: The claim's key was updated, but its createRevision is still 2",
     ).toMatchObject({
-      revision: 4,
       succeeded: true,
+      revision: 4,
       responses: [{ revision: 4 }, { count: 1 }],
     });
     expectValue(server, 'report', 'by anna');
