@@ -10,9 +10,9 @@ import { VariantGrader } from './variant-grader.ts';
 
 const catalog = readCatalog(courseRoot);
 
-it.each(catalog)("says what each value is in $id's recorded feedback", ({ answerKey }) => {
+it.each(catalog)('labels the values in the feedback of $id', ({ answerKey }) => {
   const entries = readFileSync(join(answerKey, 'feedback.txt'), 'utf8').split(/^# /m);
-  const withValues = entries.filter((entry) => /^ {2}expected /m.test(entry));
+  const withValues = entries.filter((entry) => /^ {2}expected {2}(?!an error)/m.test(entry));
   expect(withValues.filter((entry) => !/^ {2}compared /m.test(entry))).toEqual([]);
 });
 

@@ -69,8 +69,9 @@ export function failureLines(
   const needed = Math.min(minCallRows, callRows(test, width, minCallRows).length);
   const values = createValueRenderer(test, width);
   const getRoom = (...rows: Line[][]): number => visibleRows - rows.flat().length;
-  // A note often has the deciding fact, so it may take half of the calls' rows.
-  const fits = (...rows: Line[][]): boolean => getRoom(...rows) >= Math.ceil(needed / 2);
+  // A note often has the deciding fact, so it may take one of the calls' rows.
+  const fits = (...rows: Line[][]): boolean =>
+    getRoom(...rows) >= Math.min(needed, minCallRows - 1);
   const chooseLayout = (maxEach: number) => {
     const shown = { ...parts, mostRelevant: parts.mostRelevant.slice(0, maxEach) };
     const layouts = rowBudgets.map((budget) =>
@@ -79,7 +80,7 @@ export function failureLines(
     return (
       layouts.slice(0, -1).find(({ summary, note }) => getRoom(summary, note) >= needed) ??
       layouts.slice(0, -1).find(({ summary, note }) => fits(summary, note)) ??
-      layouts.find(({ summary }) => fits(summary)) ??
+      layouts.find(({ summary }) => getRoom(summary) >= needed) ??
       layouts.at(-1)!
     );
   };

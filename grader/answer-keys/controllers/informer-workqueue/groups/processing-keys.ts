@@ -139,7 +139,10 @@ export function testProcessNextWorkItem(): void {
     }));
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, "Rule 15: This controller's sync uses this.keys").toEqual({ key: 'd/a' });
+    expect(
+      result,
+      "Rule 15: This controller's sync uses this.keys. Compared: the result of processNextWorkItem",
+    ).toEqual({ key: 'd/a' });
   });
 
   it('requeues the key with back-off, whatever sync throws', () => {
