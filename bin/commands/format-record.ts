@@ -60,13 +60,14 @@ export function formatEarlyFailure(
 
 /**
  * Formats a record for reading: by step in the practice view, and by group in the class view or if
- * no test ran.
+ * no test ran. `summary` is the result of `formatSummary`.
  */
 export function formatRecord(
   record: ResultRecord,
   exercise: Exercise,
   options: Pick<GradeCommandOptions, 'view' | 'unfold' | 'watch'>,
   progress: Progress,
+  summary = '',
 ): string {
   const steps = getExerciseSteps(exercise);
   const passedBefore = getPassedSteps(progress, exercise.id, steps);
@@ -75,8 +76,13 @@ export function formatRecord(
   const rows = (process.stdout.rows || 24) - (options.watch ? 4 : 1);
   const reportOptions = { paint: getVerdictPaint(), unfold: options.unfold, rules, rows };
   if (options.view === 'practice' && record.tests.length > 0)
-    return formatStepReport(record, { ...reportOptions, steps, passedBefore });
-  return formatTextReport(applyView(record, exercise, options), exercise, reportOptions);
+    return formatStepReport(record, {
+      ...reportOptions,
+      steps,
+      passedBefore,
+      summary: summary.trim(),
+    });
+  return formatTextReport(applyView(record, exercise, options), exercise, reportOptions) + summary;
 }
 
 function listRules(exercise: Exercise, language: string): Rule[] {

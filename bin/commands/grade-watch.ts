@@ -37,7 +37,7 @@ export async function gradeOnSave(
   const showRecord = (record: ResultRecord) =>
     options.reporter === 'json'
       ? show(formatResultsJson([applyView(record, exercise, options)]), printData)
-      : show(formatRecord(record, exercise, options, session.progress.read()) + summary);
+      : show(formatRecord(record, exercise, options, session.progress.read(), summary));
   const work = {
     grade: async (signal: AbortSignal, onEarly: (early: ResultRecord) => void) => {
       const request = { signal, onEarly, seed: options.seed, trigger: 'request' } as const;

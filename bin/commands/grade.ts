@@ -117,20 +117,25 @@ async function gradeEach(
       if (asText) printText(`${formatEarlyFailure(early, exercise, options)}\n`, process.stderr);
     };
     const record = await gradeExercise(grader, session, exercise, { ...gradeOptions, onEarly });
-    const print = (result: ResultRecord) =>
-      printColored(formatRecord(result, exercise, options, session.progress.read()));
+    const print = (result: ResultRecord, summary = '') =>
+      printColored(formatRecord(result, exercise, options, session.progress.read(), summary));
     // Printed text can't be amended, so a failure waits for the check that ran during grading.
     const fails = record.problem !== null || record.tests.some(isFailure);
-    if (asText)
-      print(
-        fails ? await withDiagnostics(record, session, exercise, getTypeCheck(exercise)) : record,
-      );
+    if (asText && !fails) print(record);
     const recordWithTypes = await withTypeErrors(record, getTypeCheck(exercise));
-    if (asText && !fails) printTypeErrors(recordWithTypes, options);
     graded.push({ exercise, record: applyView(recordWithTypes, exercise, options) });
+    if (!asText) continue;
+    const summarize = async () =>
+      graded.length === exercises.length ? formatSummary(grader, session, graded, options) : '';
+    if (fails) {
+      const explained = await withDiagnostics(record, session, exercise, getTypeCheck(exercise));
+      print(explained, await summarize());
+    } else {
+      printTypeErrors(recordWithTypes, options);
+      printText(await summarize());
+    }
   }
-  if (asText) printText(await formatSummary(grader, session, graded, options));
-  else await printReport(options.reporter, graded, session.workspace);
+  if (!asText) await printReport(options.reporter, graded, session.workspace);
   return graded.map(({ record }) => record);
 }
 

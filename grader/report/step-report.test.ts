@@ -57,7 +57,12 @@ describe('formatStepReport', () => {
       did: [...long('put()'), long('drain()').join('\n')],
       output: long('printed').join('\n'),
     });
-    const text = formatStepReport(createFakeRecord({ tests: [test] }), { steps, rows });
+    const text = formatStepReport(createFakeRecord({ tests: [test] }), {
+      steps,
+      rows,
+      summary: 'Week 1: 0 of 2 exercises\nDue on Friday',
+    });
+    expect(text).toContain('Due on Friday');
     const screen = text.trimEnd().split('\n').slice(-rows).join('\n');
     expect(screen).toMatch(/✗ Replay: a.*expected 0.*received 0.*drain\(\) 0.*course trace/s);
   });

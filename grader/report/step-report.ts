@@ -20,6 +20,8 @@ export interface StepReportOptions extends TextOptions {
   readonly steps: readonly Step[];
   /** The titles of the steps that have passed before. */
   readonly passedBefore?: readonly string[];
+  /** Closing lines, such as an assignment's status. They go above a folded failure. */
+  readonly summary?: string;
 }
 
 /**
@@ -35,7 +37,7 @@ const symbols = { works: '✓', broken: '✗', now: '▸', later: '·' } as cons
  */
 export function formatStepReport(
   record: ResultRecord,
-  { steps, passedBefore, ...options }: StepReportOptions,
+  { steps, passedBefore, summary = '', ...options }: StepReportOptions,
 ): string {
   const { paint = plainPaint, unfold = false } = options;
   const evaluated = evaluateSteps(steps, record.tests, passedBefore);
@@ -50,6 +52,7 @@ export function formatStepReport(
     failures.length > 0 && !unfold
       ? [
           // A terminal shows the end of the output, so everything else goes above the failure.
+          summary,
           ...advice,
           typeErrors,
           joinLines([
@@ -68,6 +71,7 @@ export function formatStepReport(
             ? wording.briefAndHint(record.exercise)
             : formatNextAction(record, current),
           typeErrors,
+          summary,
         ];
   const title = `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`;
   return `${[title, wording.topLevelOutput(record), ...body].filter(Boolean).join('\n\n')}\n`;

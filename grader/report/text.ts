@@ -140,8 +140,9 @@ export function formatTypeErrors(
   const lines = (unfold ? others : others.slice(0, maxListedTypeErrors)).map(
     ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
   );
-  const heading = failure ? wording.otherTypeErrors : wording.typeErrors;
-  return [heading(others.length), ...lines].join('\n');
+  // The caveat comes last, because the start of the list may have scrolled off the screen.
+  const caveat = failure ? [wording.unrelatedTypeErrors(others.length)] : [];
+  return [wording.typeErrors(others.length), ...lines, ...caveat].join('\n');
 }
 
 function formatNextAction(

@@ -42,10 +42,10 @@ export const wording = {
   rule: (number: number, text: string) => t('Rule {number}: {text}', { number, text }),
   checksRules: (rules: string) => t('This test checks {rules} of the brief.', { rules }),
   typeError: (error: string) => t('Type error on {error}', { error }),
-  otherTypeErrors: (count: number) =>
+  unrelatedTypeErrors: (count: number) =>
     plural(
-      'Found {count} type error, which may be unrelated to the failure:',
-      'Found {count} type errors, which may be unrelated to the failure:',
+      'The type error above may be unrelated to the failure.',
+      'The type errors above may be unrelated to the failure.',
       count,
     ),
   moreCalls: (count: number) =>
