@@ -13,7 +13,13 @@ import {
 import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { translateStepTitle } from './step-title.ts';
-import { formatProblem, formatRecordFailure, formatTypeErrors, type TextOptions } from './text.ts';
+import {
+  formatProblem,
+  formatRecordFailure,
+  formatTypeErrors,
+  summarizeTypeErrors,
+  type TextOptions,
+} from './text.ts';
 import { wording } from './wording.ts';
 
 export interface StepReportOptions extends TextOptions {
@@ -47,14 +53,13 @@ export function formatStepReport(
     ? formatProblem(record, paint)
     : formatHeadline(evaluated, current, failures.length > 0, paint);
   const advice = listAdvice(record).map(wording.advice);
-  const typeErrors = formatTypeErrors(record, options, failures[0] ?? null);
   const body =
     failures.length > 0 && !unfold
       ? [
           // A terminal shows the end of the output, so everything else goes above the failure.
           summary,
           ...advice,
-          typeErrors,
+          summarizeTypeErrors(record, failures[0]!),
           joinLines([
             formatPassedSteps(evaluated, paint),
             headline,
@@ -70,7 +75,7 @@ export function formatStepReport(
           failures.length > 0
             ? wording.briefAndHint(record.exercise)
             : formatNextAction(record, current),
-          typeErrors,
+          formatTypeErrors(record, options),
           summary,
         ];
   const title = `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`;

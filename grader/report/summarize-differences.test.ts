@@ -19,3 +19,11 @@ it('leaves two arrays whole if they are short and one lacks an item', () => {
   expect(summarize({ expected: '[]', received: '["a"]', differences })).toEqual([]);
   expect(summarize({ expected: '[]', received: '[\n"a"]', differences })).toHaveLength(1);
 });
+
+it('leaves two short values whole, unless they differ in just one field', () => {
+  const values = { expected: '{ a: 1, b: [2] }', received: '{ a: 3, b: [4] }' };
+  const [a, b] = ['a', 'b[0]'].map((at) => ({ at, expected: '1', received: '3' }));
+  expect(summarize({ ...values, differences: [a, b] })).toEqual([]);
+  expect(summarize({ ...values, differences: [b] })).toEqual([]);
+  expect(summarize({ ...values, differences: [a] })).toEqual([{ ...a, at: 'the field a' }]);
+});

@@ -6,7 +6,7 @@ const shortValue = /^.{1,62}$/;
 
 /**
  * Returns the differences for a failure's summary, or none if it should show both values whole. Two
- * short arrays are easier to compare than a list of their missing and extra items.
+ * short values are easier to compare than an item's index or a list of differences.
  */
 export function summarizeDifferences({
   expected,
@@ -14,10 +14,8 @@ export function summarizeDifferences({
   differences = [],
 }: TestResult): Difference[] {
   const areShort = [expected, received].every((value) => shortValue.test(value ?? ''));
-  const hasUnpaired = differences.some(
-    (each) => /\d\]$/.test(each.at) && (each.expected === null || each.received === null),
-  );
-  return areShort && hasUnpaired ? [] : mergeDifferences(differences.map(withReadablePath));
+  const isHardToFollow = differences.length > 1 || /\d\]$/.test(differences[0]?.at ?? '');
+  return areShort && isHardToFollow ? [] : mergeDifferences(differences.map(withReadablePath));
 }
 
 /**

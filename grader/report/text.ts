@@ -54,7 +54,9 @@ export function formatTextReport(
     record.problem ? '' : describeSkippedTests(record.tests),
     ...listAdvice(record).map(wording.advice),
     formatNextAction(record, failed[0] ?? record.tests.find(getAwaitedStep), paint),
-    formatTypeErrors(record, { paint, unfold }),
+    failed[0] && !unfold
+      ? summarizeTypeErrors(record, failed[0])
+      : formatTypeErrors(record, { paint, unfold }),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
@@ -128,21 +130,25 @@ function formatFailureNames(failed: readonly TestResult[], paint: Paint): string
   ].join('\n');
 }
 
-/** Lists the type errors, except for one that the folded `failure` already shows. */
+/** Lists the type errors apart from any failure. */
 export function formatTypeErrors(
-  { typeErrors, tests }: ResultRecord,
+  { typeErrors }: ResultRecord,
   { paint = plainPaint, unfold = false }: TextOptions = {},
-  failure: TestResult | null = listFailures(tests)[0] ?? null,
 ): string {
-  const likely = failure && !unfold && findLikelyTypeError(failure, typeErrors);
-  const others = (typeErrors ?? []).filter((error) => error !== likely);
-  if (others.length === 0) return '';
-  const lines = (unfold ? others : others.slice(0, maxListedTypeErrors)).map(
+  if (!typeErrors?.length) return '';
+  const lines = (unfold ? typeErrors : typeErrors.slice(0, maxListedTypeErrors)).map(
     ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
   );
-  // The caveat comes last, because the start of the list may have scrolled off the screen.
-  const caveat = failure ? [wording.unrelatedTypeErrors(others.length)] : [];
-  return [wording.typeErrors(others.length), ...lines, ...caveat].join('\n');
+  return [wording.typeErrors(typeErrors.length), ...lines].join('\n');
+}
+
+/**
+ * Counts the type errors that a folded failure doesn't show. Listing them would put line numbers on
+ * the screen that readers take for the cause.
+ */
+export function summarizeTypeErrors({ typeErrors }: ResultRecord, failure: TestResult): string {
+  const count = (typeErrors?.length ?? 0) - (findLikelyTypeError(failure, typeErrors) ? 1 : 0);
+  return count > 0 ? wording.otherTypeErrors(count) : '';
 }
 
 function formatNextAction(

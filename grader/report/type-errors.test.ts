@@ -87,3 +87,18 @@ it.each(withSymptom)('blames %s only if the failure shows its effect', (code, fa
   expect(isBlamed(code, failure)).toBe(true);
   expect(isBlamed(code, differs('pods', '1', '2'))).toBe(false);
 });
+
+it("blames a return value's type for a wrong result, but not the type of one of its fields", () => {
+  const failure = { message: '', at: null, did: ['run()'], ...differs('', '"a"', 'undefined') };
+  const isBlamedAt = (code: string, column: number) =>
+    !!findLikelyTypeError(failure, [
+      {
+        at: { file: 'a.ts', line: 1, column },
+        message: "TS2322: Type 'string | undefined' is not assignable to type 'string'.",
+        code,
+        within: 'run',
+      },
+    ]);
+  expect(isBlamedAt('return name;', 1)).toBe(true);
+  expect(isBlamedAt('return { name: name };', 10)).toBe(false);
+});

@@ -105,7 +105,7 @@ function describesDifference(
   const [, actual, declared] =
     /^TS2322: Type '(.*)' is not assignable to type '(.*)'/.exec(message) ?? [];
   const isSameValue =
-    path === '' ? isInLastCall && /^\s*return\b/.test(code) : field !== '' && word === field;
+    path === '' ? isInLastCall && word === 'return' : field !== '' && word === field;
   if (!actual || !declared || !isSameValue || expected === null) return false;
   const value = received ?? 'undefined';
   if (actual === value) return true;

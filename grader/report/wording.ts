@@ -34,7 +34,7 @@ export const wording = {
   mustBeMissing: msg('nothing (should be absent)'),
   isMissing: msg('nothing (missing)'),
   moreDifferences: (count: number) =>
-    plural(', and {count} more place', ', and {count} more places', count),
+    plural(' ({count} more difference not shown)', ' ({count} more differences not shown)', count),
   calledFrom: (lines: readonly number[]) =>
     plural(', called from line {lines}', ', called from lines {lines}', lines.length, {
       lines: joinItems(lines.map(String)),
@@ -42,10 +42,10 @@ export const wording = {
   rule: (number: number, text: string) => t('Rule {number}: {text}', { number, text }),
   checksRules: (rules: string) => t('This test checks {rules} of the brief.', { rules }),
   typeError: (error: string) => t('Type error on {error}', { error }),
-  unrelatedTypeErrors: (count: number) =>
+  otherTypeErrors: (count: number) =>
     plural(
-      'The type error above may be unrelated to the failure.',
-      'The type errors above may be unrelated to the failure.',
+      'Found {count} type error that seems unrelated. Use --unfold to see it.',
+      'Found {count} type errors that seem unrelated. Use --unfold to see them.',
       count,
     ),
   moreCalls: (count: number) =>

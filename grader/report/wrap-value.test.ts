@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { wrapValue } from './rows.ts';
 import { wrapValueLines } from './wrap-value.ts';
 
 it('wraps a call before its result, and a value between its outer fields', () => {
@@ -31,5 +32,13 @@ it('never breaks inside an index', () => {
   expect(wrapValueLines('terms[0].values[10], next', 12)).toEqual([
     'terms[0].values[10],',
     '  next',
+  ]);
+});
+
+it("wraps an error's message as prose, and keeps it indented", () => {
+  expect(wrapValue('parse("!") -> threw Error: found !, expected a key or the end', 34)).toEqual([
+    'parse("!")',
+    '  -> threw Error: found !,',
+    '    expected a key or the end',
   ]);
 });

@@ -60,7 +60,9 @@ function splitAtOutermost(breakPoints: readonly BreakPoint[], to: number) {
   }));
 }
 
-const tokens = /"(?:[^"\\]|\\.)*"|\(\)|\[\w*\]|\{\}|[([{] ?|[)\]}]|[,;] |(?<= )(?:->|→)/g;
+// An error's message is prose, so its commas and brackets don't separate fields.
+const tokens =
+  /"(?:[^"\\]|\\.)*"|\bthrew\b.*|\(\)|\[\w*\]|\{\}|[([{] ?|[)\]}]|[,;] |(?<= )(?:->|→)/g;
 
 function findBreakPoints(text: string): BreakPoint[] {
   const breakPoints: BreakPoint[] = [];

@@ -4,8 +4,8 @@ import { type Doc, type DocGroup, printInline } from './doc.ts';
 const minSavedChars = 40;
 
 /**
- * Removes repetition from an array's items: `5 times "a"`, or `{ to: 2 }, { to: 3 }, each with {
- * term: 1 }`.
+ * Removes repetition from an array's items: `5 times "a"`, or `{ to: 2, term: 1 }, { ...same, to: 3 }`.
+ * Both stay true if the screen cuts the array short.
  */
 export function compactItems(items: readonly Doc[]): readonly Doc[] {
   return [collapseRepeats, factorOutSharedFields].reduce((current, shorten) => {
@@ -33,8 +33,9 @@ function factorOutSharedFields(items: readonly Doc[]): readonly Doc[] {
   const fields = items.map(({ parts }) => new Set(parts.map(printInline)));
   const isShared = (part: Doc) =>
     part !== '...' && fields.every((itemFields) => itemFields.has(printInline(part)));
-  const rest = items.map((item) => ({ ...item, parts: item.parts.filter((p) => !isShared(p)) }));
-  return [...rest, { open: 'each with { ', parts: items[0]!.parts.filter(isShared), close: ' }' }];
+  return items.map((item, i) =>
+    i === 0 ? item : { ...item, parts: ['...same', ...item.parts.filter((p) => !isShared(p))] },
+  );
 }
 
 function hasFields(doc: Doc): doc is DocGroup {

@@ -76,7 +76,7 @@ describe('an array', () => {
   it('prints shared fields only once', () => {
     const votes = [2, 3, 4].map((to) => ({ type: 'MsgVote', from: 1, to, term: 7 }));
     expect(printBriefly(votes)).toBe(
-      '[{ to: 2 }, { to: 3 }, { to: 4 }, each with { type: "MsgVote", from: 1, term: 7 }]',
+      '[{ type: "MsgVote", from: 1, to: 2, term: 7 }, { ...same, to: 3 }, { ...same, to: 4 }]',
     );
   });
 

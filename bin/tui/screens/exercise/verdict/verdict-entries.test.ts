@@ -109,8 +109,12 @@ it("drops extra differences to make space for the call's input", () => {
     received: null,
   }));
   const input = Array.from({ length: 7 }, (_, i) => `  policy${i}: {}`);
-  const changes = { differences, did: [['decide(policies)', ...input].join('\n')] };
-  expect(renderFirstScreen(18, changes).join('\n')).toMatch(/allowed, and 2 more.*policy6/s);
+  const changes = {
+    expected: '{\n}',
+    differences,
+    did: [['decide(policies)', ...input].join('\n')],
+  };
+  expect(renderFirstScreen(18, changes).join('\n')).toMatch(/allowed \(2 more.*policy6/s);
   expect(renderFirstScreen(40, changes).join('\n')).toMatch(/isolatedBy.*policy6/s);
 });
 
