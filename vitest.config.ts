@@ -1,5 +1,4 @@
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { layerNames } from './test/import-rules.ts';
@@ -67,17 +66,16 @@ export default defineConfig({
     ],
   },
   test: {
-    // Many tests mostly wait on child processes, so two cores can keep up with three workers.
-    maxWorkers: 3,
+    // Many tests mostly wait on child processes, so the cores can keep up with an extra worker.
+    // test/support/own-network.ts has networks for twelve.
+    maxWorkers: Math.min(availableParallelism() + 1, 12),
     // Generous, because a busy machine is many times slower than an idle one. A test that takes
     // longer has hung.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 30_000 } },
-    // Test workspaces store their backup copies in XDG_DATA_HOME. React runs in production mode, as
-    // it does when shipped.
     env: {
-      XDG_DATA_HOME: join(tmpdir(), `course-tests-${process.getuid?.()}`),
+      // React runs in production mode, as it does when shipped.
       NODE_ENV: 'production',
       // Keeps tests independent of the developer's locale.
       LANG: 'C.UTF-8',
@@ -87,7 +85,7 @@ export default defineConfig({
       LC_MESSAGES: '',
       COURSE_LANGUAGE: '',
     },
-    setupFiles: ['test/support/load-tls-first.ts'],
+    setupFiles: ['test/support/load-tls-first.ts', 'test/support/own-data-directory.ts'],
     experimental: { fsModuleCache: true },
     tags: [
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },

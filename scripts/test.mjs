@@ -1,5 +1,5 @@
-// Runs a test tier for `npm test`, `npm run test:e2e` or `npm run test:all`. Continues after
-// failures, then lists them and prints the totals.
+// Runs a test tier for `npm test`, `npm run test:e2e` or `npm run test:all`. A failed build or
+// static check stops the run. Otherwise it continues after failures, and lists them at the end.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -29,33 +29,40 @@ const vitest = (...args) => ['vitest', 'run', ...args, ...reporters];
 const authorCheck = (...args) => ['node', 'dist/course.js', 'author', 'check', ...args];
 const notNightly = '--tags-filter=!nightly';
 
+const inShard = `--shard=${values.shard}`;
+// Steps that can't be divided run in the first shard, or in the last one to even out the work.
+const [isFirstShard, isLastShard] = [shard === 1, shard === shards];
+
 const build = { build: ['node', 'scripts/build-when-old.mjs'] };
-const checks = {
+const staticChecks = {
   lint: ['biome', 'check', '--error-on-warnings', '.'],
   // Use the full path, because the site's TypeScript 6 also provides a `tsc`.
   types: ['node', 'node_modules/typescript/bin/tsc', '-p', '.'],
+  'unused code': ['knip'],
+};
+const checks = {
+  ...staticChecks,
   'suites under plain vitest': vitest('--config', 'vitest.suites.config.ts'),
 };
-const unusedCode = { 'unused code': ['knip'] };
 const tiers = {
   quick: {
     ...build,
-    ...checks,
-    'author check': authorCheck('lessons', 'start/warm-up'),
-    'unit tests': vitest('--project=unit*', notNightly),
+    ...(isFirstShard && { ...checks, 'author check': authorCheck('lessons', 'start/warm-up') }),
+    'unit tests': vitest('--project=unit*', notNightly, inShard),
   },
   e2e: {
     ...build,
-    ...unusedCode,
-    'integration tests': vitest('--project=integration*', notNightly),
-    'end-to-end tests': vitest('--project=e2e*', notNightly),
-    'author check': authorCheck('--no-mutants'),
-    'mutants of one exercise': authorCheck('etcd/mvcc-store'),
+    'integration tests': vitest('--project=integration*', notNightly, inShard),
+    'end-to-end tests': vitest('--project=e2e*', notNightly, inShard),
+    ...(isLastShard && {
+      'author check': authorCheck('--no-mutants'),
+      'mutants of one exercise': authorCheck('etcd/mvcc-store'),
+    }),
   },
   all: {
     ...build,
-    ...(shard === 1 && { ...checks, ...unusedCode }),
-    'all tests': vitest(`--shard=${values.shard}`),
+    ...(isFirstShard && checks),
+    'all tests': vitest(inShard),
     'author check': authorCheck('lessons', ...listExercisesOfShard()),
   },
 };
@@ -64,12 +71,17 @@ const chosen = Object.entries(chooseSteps(tiers[values.tier])).filter(
   ([name]) => name !== values.except,
 );
 const results = [];
-await runSteps((name) => name === 'build');
-// Most checks use only one core, so the unit tests run beside them.
-await Promise.all([
-  runSteps((name) => name === 'unit tests'),
-  runSteps((name) => name !== 'unit tests' && name !== 'build'),
-]);
+const hasFailed = () => results.some(({ failures }) => failures.length > 0);
+const isTest = (name) => !(name in build || name in staticChecks);
+await runSteps((name) => name in build);
+if (!hasFailed())
+  await Promise.all(Object.keys(staticChecks).map((check) => runSteps((name) => name === check)));
+// The suites and the author check mostly use one core, so the unit tests run beside them.
+if (!hasFailed())
+  await Promise.all([
+    runSteps((name) => name === 'unit tests'),
+    runSteps((name) => name !== 'unit tests' && isTest(name)),
+  ]);
 rmSync(folder, { recursive: true, force: true });
 const passed = results.reduce((sum, each) => sum + each.passed, 0);
 const failures = results.flatMap((each) => each.failures);

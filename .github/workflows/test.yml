@@ -6,18 +6,25 @@ on:
   workflow_call:
 permissions:
   contents: read
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
 env:
   FAIL_ON_SKIP: 1
 
 jobs:
-  # `npm test` and `npm run test:e2e`, with the programs that they need.
+  # `npm test` and `npm run test:e2e`, with the programs that they need. If one shard fails, for
+  # example on a lint error, the others are canceled.
   ci:
+    strategy:
+      matrix:
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-24.04
-    timeout-minutes: 180 # It takes about an hour on two slow cores.
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare-runner
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" bash .ci/run
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" bash .ci/run ${{ matrix.shard }}/4
 
   # The learner and teacher journeys with the installed package, on stock systems.
   journey:

@@ -25,7 +25,7 @@ function grade(exercise: Exercise, file: string): Promise<ResultRecord> {
   });
 }
 
-it.each(released)('%s, released as %s, passes', async (id, hash) => {
+it.each(released)('%s, released as %s, is kept and passes', async (id, hash) => {
   const exercise =
     catalog.find((each) => each.id === id) ??
     expect.unreachable(`${id} was released, so it must stay.`);
@@ -34,6 +34,8 @@ it.each(released)('%s, released as %s, passes', async (id, hash) => {
     expect.unreachable(
       `A released solution was changed or deleted. Save its previous version in ${exercise.answerKey}/released/.`,
     );
+  // `author check` already grades the reference and the accepted solutions.
+  if (!file.startsWith('released/')) return;
   const { status, problem, tests } = await grade(exercise, file);
   const failed = tests.filter((test) => test.status !== 'passed');
   expect(
