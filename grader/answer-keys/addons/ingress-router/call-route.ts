@@ -71,7 +71,7 @@ function formatBackend(service: IngressServiceBackend | undefined): string {
 function formatService(service: Service): string {
   const ports = (service.spec?.ports ?? []).map(
     ({ name, port, targetPort }) =>
-      `${name ?? 'port'} ${port}${targetPort ? ` (targetPort ${targetPort})` : ''}`,
+      `${name ?? 'unnamed port'} ${port}${targetPort ? ` (targetPort ${targetPort})` : ''}`,
   );
   return `Service ${keyOf(service)}: ${ports.join(', ') || 'no ports'}`;
 }

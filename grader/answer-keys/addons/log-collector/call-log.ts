@@ -1,7 +1,12 @@
-import type { Checkpoint, ContainerLog, LogLine } from '#exercise/addons/log-collector';
+import type { Checkpoint, LogLine } from '#exercise/addons/log-collector';
 
 /** Bounds the log of a collector that loops forever. */
 const maxEntries = 200;
+
+interface LogFile {
+  readonly id: string;
+  readonly text: string;
+}
 
 /** What a test and the collector did. Entries are only formatted if the test fails. */
 export class CallLog {
@@ -13,8 +18,9 @@ export class CallLog {
     this.#add(() => sentence);
   }
 
-  collect(logs: readonly ContainerLog[]): void {
-    this.#add(() => `collect(logs)  // ${logs.map(formatLog).join('; ')}`);
+  collect(logs: ReadonlyMap<string, readonly LogFile[]>): void {
+    const snapshot = structuredClone([...logs]);
+    this.#add(() => formatCollect(snapshot));
   }
 
   read(file: string, position: number, text: string): void {
@@ -51,8 +57,17 @@ export class CallLog {
   }
 }
 
-function formatLog({ path, files }: ContainerLog): string {
-  return `${path}: ${files.map(({ id, size }) => `${id} (size ${size})`).join(', ') || 'no files'}`;
+/** With a few logs, it shows short files' text too, because the collector may never read one. */
+function formatCollect(logs: readonly [path: string, files: readonly LogFile[]][]): string {
+  const showsText = logs.length > 1 && logs.length <= 3;
+  const formatFile = ({ id, text }: LogFile) =>
+    `file ${id} (size ${text.length})${showsText && text.length <= 80 ? ` ${format(text)}` : ''}`;
+  const lines = logs.map(
+    ([path, files]) => `log ${path}: ${files.map(formatFile).join(', ') || 'no files'}`,
+  );
+  return showsText
+    ? ['collect(logs)', ...lines].join('\n  // ')
+    : `collect(logs)  // ${lines.join('; ')}`;
 }
 
 function formatCheckpoint({ file, position, waiting }: Checkpoint): string {

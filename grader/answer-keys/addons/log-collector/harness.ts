@@ -190,7 +190,7 @@ export class CollectorHarness {
 
   #collect(): void {
     const logs = this.#listLogs();
-    this.#log.collect(logs);
+    this.#log.collect(this.disk.logs);
     this.#collector.collect(logs);
   }
 

@@ -56,7 +56,7 @@ type PluginOverrides = Partial<AdmissionPlugin>;
 
 /** Creates fake admission plugins and records every call to them. */
 export class FakePlugins {
-  /** One entry per call, such as `team sees a and b`. */
+  /** One entry per call, with the plugin's name and the labels that it saw. */
   readonly calls: string[] = [];
 
   /** Creates a mutating plugin that replaces the object's labels with the result of `next`. */
@@ -101,7 +101,7 @@ export class FakePlugins {
   unreachable(name: string, overrides: PluginOverrides = {}): AdmissionPlugin {
     const { calls } = this;
     const fail = (): never => {
-      calls.push(`${name} is called`);
+      calls.push(`\`${name}\` is called`);
       throw new NoAnswerError('connection refused');
     };
     return { name, handles: () => true, change: fail, check: fail, ...overrides };
@@ -109,6 +109,7 @@ export class FakePlugins {
 }
 
 function formatCall(name: string, object: Unstructured): string {
-  const labels = Object.keys(labelsOf(object));
-  return `${name} sees ${labels.length > 0 ? labels.join(' and ') : 'no labels'}`;
+  const labels = Object.keys(labelsOf(object)).map((key) => `\`${key}\``);
+  const noun = labels.length > 1 ? 'labels' : 'label';
+  return `\`${name}\` sees ${labels.length > 0 ? `${noun} ${labels.join(', ')}` : 'no labels'}`;
 }

@@ -123,5 +123,5 @@ function describeCall({ now, request, verb, result }: Call): string {
   if (!isDecisions(result)) return event;
   if (result.length === 0)
     return `${event} ${verb === 'arrives' ? 'It waits' : 'You start nothing'}.`;
-  return `${event} You ${formatList(result.map((it) => `${it.do} ${it.id}`))}.`;
+  return `${event} You ${formatList(result.map((it) => `${it.do} request ${it.id}`))}.`;
 }

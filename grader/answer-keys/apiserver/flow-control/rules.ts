@@ -52,6 +52,8 @@ export class RuleChecker {
   readonly #quiet = new Map<Request, Overtakers>();
   /** Requests started in this phase, by sender name. Busy senders have distinct names. */
   readonly #starts = new Map<string, number>();
+  /** Like `#starts`, but also counts the starts after the phase's senders have stopped. */
+  readonly #served = new Map<string, number>();
   #phase: Phase | undefined;
   /** A sentence about the previous phase, whose calls rarely fit on the screen. */
   #history = '';
@@ -71,7 +73,10 @@ export class RuleChecker {
     if (this.#phase?.busy === 'flows' && !this.#hasFlowPaused)
       this.#checkBusyFlows(this.#phase.senders);
     if (this.#phase?.busy === 'levels') this.#checkBusyLevels(this.#phase.senders);
-    if (phase) this.#history = describeHistory([...this.#starts.keys()]);
+    if (phase) {
+      this.#history = describeHistory(this.#served, phase);
+      this.#served.clear();
+    }
     this.#starts.clear();
     this.#hasFlowPaused = false;
     this.#phase = phase;
@@ -144,6 +149,7 @@ export class RuleChecker {
       this.#running++;
       request.level.running++;
       increment(this.#starts, request.sender.flow, 1);
+      increment(this.#served, request.sender.flow, 1);
     }
     return request;
   }
@@ -170,21 +176,21 @@ export class RuleChecker {
     for (const [quiet, overtakers] of this.#quiet) {
       const { level } = quiet;
       const describeWait = () =>
-        `The quiet ${formatRequest(quiet)} is still waiting after ${now - quiet.arrivedAt} ms.`;
+        `The quiet ${formatRequest(quiet)} arrived at ${quiet.arrivedAt} ms, and is still waiting ${now - quiet.arrivedAt} ms later.`;
       if (
         started.level === level &&
         increment(overtakers.startsByFlow, started.flow, 1) > maxOvertakesPerFlow
       )
         throw new RuleViolation(
           8,
-          `${describeWait()} Since it arrived, you've started ${maxOvertakesPerFlow + 1} requests from ${started.flow}. The limit is ${maxOvertakesPerFlow}.${this.#history}`,
+          `${describeWait()} Meanwhile, you've started ${maxOvertakesPerFlow + 1} requests from ${started.flow}. The limit is ${maxOvertakesPerFlow}.${this.#history}`,
         );
       const allShares = sum(this.#levels.map((it) => it.shares));
       const maxOvertakes = Math.floor((10 * allShares) / level.shares);
       if (overtakers.isAloneInLevel && ++overtakers.total > maxOvertakes)
         throw new RuleViolation(
           10,
-          `${describeWait()} Since it arrived, you've started ${overtakers.total} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${maxOvertakes}.${this.#history}`,
+          `${describeWait()} Meanwhile, you've started ${overtakers.total} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${maxOvertakes}.${this.#history}`,
         );
     }
   }
@@ -228,10 +234,15 @@ export function isDecisions(result: unknown): result is FlowDecision[] {
   );
 }
 
-function describeHistory(served: string[]): string {
-  return served.length > 0
-    ? ` In the period before this one, you served only ${formatList(served)}.`
-    : '';
+function describeHistory(served: ReadonlyMap<string, number>, next: Phase): string {
+  if (served.size === 0) return '';
+  const starts = [...served].map(([flow, count]) => `${pluralize(count, 'request')} from ${flow}`);
+  const newcomers = next.senders
+    .filter(({ flow }) => !served.has(flow))
+    .map(({ flow, level }) => `${flow} (${level})`);
+  const when = newcomers.length > 0 ? `Before ${formatList(newcomers)} joined in` : 'Earlier';
+  const pause = next.afterIdleMs ? `, and then ${next.afterIdleMs / 60_000} minutes passed` : '';
+  return ` ${when}, you started ${formatList(starts)}${pause}. The rule holds regardless of history: being idle saves up no turns, and using spare seats costs none.`;
 }
 
 function explainUnthrottled({ flow, isUnthrottled }: Sender): string {

@@ -16,9 +16,10 @@ export function formatCluster(cluster: RbacObjects): string {
 }
 
 /** Formats a request as `ann (in devs): get jobs/scale, apiGroup 'batch', namespace 'dev'`. */
-export function formatRequest(attributes: RequestAttributes): string {
+export function formatRequest(attributes: RequestAttributes, groupPrefix = 'in'): string {
   const { user, verb, path, apiGroup, resource, subresource, name, namespace } = attributes;
-  const caller = user.groups.length > 0 ? `${user.name} (in ${user.groups.join(', ')})` : user.name;
+  const caller =
+    user.groups.length > 0 ? `${user.name} (${groupPrefix} ${user.groups.join(', ')})` : user.name;
   if (!attributes.isResourceRequest) return `${caller}: ${verb} ${path}`;
   const fullResource = subresource ? `${resource}/${subresource}` : resource;
   const details = `${name && ` named '${name}'`}${apiGroup && `, apiGroup '${apiGroup}'`}`;

@@ -169,7 +169,7 @@ function fieldHolds(object: KubernetesObject, term: string): boolean {
 }
 
 const noError = 'returns without an error';
-const outcomeCaption = 'Compared: the outcome of the last call';
+const outcomeCaption = 'Compared: what the last call to the registry returns or throws';
 
 /** Returns the ApiError that a call throws. Any other outcome fails the test. */
 export function catchApiError(call: () => unknown, message: string): ApiError {

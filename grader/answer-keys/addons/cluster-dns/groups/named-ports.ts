@@ -61,10 +61,12 @@ export function testNamedPorts(): void {
     ];
     const { query } = createDnsServer({ services, endpointSlices });
     const expected = `NOERROR, SRV port 8080 target 10-244-1-5.${db}, SRV port 8080 target db-0.${db}, SRV port 9090 target db-2.${db}`;
-    expect(
-      query(`_http._tcp.${db}`, 'SRV').split(', '),
-      'Rule 11: The port http is 8080 for db-0 and 10.244.1.5, and 9090 for db-2. The slice of db-3 has no ports, and db-9 is not ready. Compared: the status, then the records (sorted)',
-    ).toEqual(expected.split(', '));
+    const [status, ...records] = query(`_http._tcp.${db}`, 'SRV').split(', ');
+    const [expectedStatus, ...expectedRecords] = expected.split(', ');
+    const note =
+      'Rule 11: The port `http` is 80 in the Service. In the slices, it is 8080 for db-0 and 10.244.1.5, and 9090 for db-2. The slice of db-3 has no ports, and db-9 is not ready';
+    expect(status, `${note}. Compared: the answer's status`).toBe(expectedStatus);
+    expect(records, `${note}. Compared: the answer's records (sorted)`).toEqual(expectedRecords);
     const admin = `NOERROR, SRV port 9091 target db-2.${db}`;
     expectAnswer(
       query(`_admin._tcp.${db}`, 'SRV'),

@@ -32,12 +32,12 @@ export function testRouting(): void {
     ];
     expect(
       routeTo({ ingresses }, 'shop.example/cart')?.ingress,
-      'The class office belongs to another router. Compared: the ingress that route returned',
+      'The class `office` belongs to another router. Compared: the ingress that route returned',
     ).toBe('default/shop');
     expectTarget(
       routeTo({ ingresses: ingresses.slice(1) }, 'shop.example/cart'),
       undefined,
-      'The class office belongs to another router',
+      'The class `office` belongs to another router',
     );
   });
 
@@ -68,7 +68,7 @@ export function testRouting(): void {
     ];
     expect(
       routeTo({ ingresses }, 'shop.example/')?.ingress,
-      'The Ingress first has only a default backend, and second has a matching rule. Compared: the ingress that route returned',
+      'The Ingress `first` has only a default backend, and `second` has a matching rule. Compared: the ingress that route returned',
     ).toBe('default/second');
   });
 
@@ -82,7 +82,7 @@ export function testRouting(): void {
     for (const order of [ingresses, ingresses.toReversed()])
       expect(
         routeTo({ ingresses: order }, 'blog.example/')?.ingress,
-        'No rule matches. From oldest to newest, the Ingresses are foreign (not yours), plain (no default backend), old and young. Compared: the ingress that route returned',
+        'No rule matches. From oldest to newest, the Ingresses are `foreign` (not yours), `plain` (no default backend), `old` and `young`. Compared: the ingress that route returned',
       ).toBe('default/old');
   });
 
@@ -107,7 +107,7 @@ export function testRouting(): void {
       for (const order of [ingresses, ingresses.toReversed()])
         expect(
           routeTo({ ingresses: order }, 'shop.example/')?.ingress,
-          `Rule ${line.startsWith('default') ? 12 : 9}: The Ingresses blue and green were created in the same second, before a-young. Compared: the ingress that route returned`,
+          `Rule ${line.startsWith('default') ? 12 : 9}: The Ingresses \`blue\` and \`green\` were created in the same second, before a-young. Compared: the ingress that route returned`,
         ).toBe('default/blue');
     }
   });
@@ -121,7 +121,7 @@ export function testRouting(): void {
     ];
     expect(
       routeTo({ ingresses }, 'shop.example/')?.ingress,
-      'The older Ingress, bucket, has a defaultBackend without a service. Compared: the ingress that route returned',
+      'The older Ingress, `bucket`, has a defaultBackend without a service. Compared: the ingress that route returned',
     ).toBe('default/old');
     expectTarget(routeTo({ ingresses: ingresses.slice(0, 1) }, 'shop.example/'), undefined);
   });

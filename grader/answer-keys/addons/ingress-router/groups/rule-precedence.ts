@@ -123,7 +123,7 @@ export function testRulePrecedence(): void {
     ];
     expect(
       findRule(rules, request(`shop.example${path}`))?.service.name,
-      "The rule for the Service long has an 8000-character path, but a wildcard host. The one for short has an exact host. Compared: the winning rule's Service",
+      "The rule for the Service `long` has an 8000-character path, but a wildcard host. The one for `short` has an exact host. Compared: the winning rule's Service",
     ).toBe('short');
   });
 
@@ -154,7 +154,7 @@ export function testRulePrecedence(): void {
     for (const order of [rules, rules.toReversed()])
       expect(
         callFindRule(order, 'shop.example/')?.ingress.metadata?.name,
-        "The rules are equal, and the Ingresses blue and green were created in the same second. Compared: the winning rule's Ingress",
+        "The rules are equal, and the Ingresses `blue` and `green` were created in the same second. Compared: the winning rule's Ingress",
       ).toBe('blue');
   });
 

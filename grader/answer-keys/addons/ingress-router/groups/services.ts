@@ -112,11 +112,11 @@ export function testServices(): void {
     expect(portOf('/right'), 'Compared: the port that route returned').toBe(80);
     expect(
       portOf('/number'),
-      'The Ingress specifies port 81, but the Service has only port 80. Compared: the port that route returned',
+      'The backend has the port { number: 81 }, and the Service has the ports [{ port: 80 }]. Neither has a name. Compared: the port that route returned',
     ).toBe(undefined);
     expect(
       portOf('/name'),
-      'The Ingress specifies the name http, but the port has no name. Compared: the port that route returned',
+      'The backend has the port { name: "http" }, and the Service has the ports [{ port: 80 }]. Compared: the port that route returned',
     ).toBe(undefined);
   });
 
@@ -148,7 +148,7 @@ export function testServices(): void {
         service: 'default/new',
         port: undefined,
       },
-      'The most specific rule names the Service new, which is missing',
+      'The most specific rule names the Service `new`, which is missing',
     );
   });
 

@@ -30,7 +30,7 @@ export function testCrashes(): void {
     harness.print('two');
     expectDelivered(
       harness.collect(),
-      'Rules 5 and 12: The new collector has only the saved checkpoint, in which oo should be waiting',
+      'Rules 5 and 12: The new collector has only the saved checkpoint, in which `oo` should be waiting',
     ).toEqual(['oops', 'two']);
   });
 
@@ -84,7 +84,7 @@ export function testCrashes(): void {
     harness.store.room = 9;
     expectDelivered(
       harness.collect(),
-      'Rules 13 and 5: The store was full during the previous collect, so Hel should still have been waiting',
+      'Rules 13 and 5: The store was full during the previous collect, so `Hel` should still have been waiting',
     ).toEqual(['Hello']);
   });
 
@@ -103,7 +103,7 @@ export function testCrashes(): void {
     ).toBe(2);
     expect(
       harness.checkpoints.saved.has('db'),
-      'Rule 13: The store became full before the log db was reached. Compared: whether db has a checkpoint',
+      'Rule 13: The store became full before the log `db` was reached. Compared: whether db has a checkpoint',
     ).toBe(false);
     harness.store.room = 9;
     expectDelivered(

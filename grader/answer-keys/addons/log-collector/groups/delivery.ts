@@ -75,7 +75,7 @@ export function testDelivery(): void {
     harness.write('09:01 stdout P Hel\n09:02 stderr F oops\n09:03 stdout F lo\n');
     expectDelivered(
       harness.collect(),
-      'Rule 4: Hello starts before oops, but ends after it',
+      'Rule 4: `Hello` starts before `oops`, but ends after it',
     ).toEqual(['oops', 'Hello']);
   });
 
@@ -114,7 +114,7 @@ export function testDelivery(): void {
     harness.print('one', 'db');
     expectDelivered(
       harness.collect(),
-      'Rule 10: The log web has no files, and db has one line',
+      'Rule 10: The log `web` has no files. The next log, `db`, has a line with the text "one"',
     ).toEqual(['one']);
   });
 
@@ -144,7 +144,7 @@ export function testDelivery(): void {
     harness.print('one', 'db');
     expectDelivered(
       harness.collect(),
-      'Rule 11: The log web has no complete line, but db has one',
+      'Rule 11: The log `web` has no complete line. The next log, `db`, has a complete line with the text "one"',
     ).toEqual(['one']);
   });
 
@@ -196,7 +196,7 @@ export function testDelivery(): void {
     const { file, position, waiting } = harness.checkpoints.saved.get('web') ?? {};
     expect(
       { file, position, waiting },
-      `${file && !waiting?.stdout ? 'Rule 5' : 'Rule 12'}: The only piece, Hel, is unfinished, so save a checkpoint after it, with the waiting that joinPieces returned. Compared: the saved checkpoint`,
+      `${file && !waiting?.stdout ? 'Rule 5' : 'Rule 12'}: The only piece, \`Hel\`, is unfinished, so save a checkpoint after it, with the waiting that joinPieces returned. Compared: the saved checkpoint`,
     ).toMatchObject({
       file: 'web-1',
       position: harness.filesOf()[0]!.text.length,
@@ -221,7 +221,7 @@ export function testDelivery(): void {
     harness.write(`${time} stdout F lo\n`);
     expectDelivered(
       harness.collect(),
-      "Rules 5 and 12: The piece Hel from web-1 belongs in the checkpoint's waiting, and web-2 ends the line",
+      "Rules 5 and 12: The piece `Hel` from web-1 belongs in the checkpoint's waiting, and web-2 ends the line",
     ).toEqual(['Hello']);
   });
 
@@ -231,12 +231,12 @@ export function testDelivery(): void {
     harness.print('one', 'db');
     expectDelivered(
       harness.collect(),
-      'Rule 5: The waiting piece Hel belongs to web, not db',
+      'Rule 5: The waiting piece `Hel` belongs to `web`, not `db`',
     ).toEqual(['one']);
     harness.write(`${time} stdout F lo\n`);
     expectDelivered(
       harness.collect(),
-      'Rule 5: The piece Hel was waiting in web, and lo ends the line',
+      'Rule 5: The piece `Hel` was waiting in `web`, and `lo` ends the line',
     ).toEqual(['Hello']);
   });
 
@@ -247,7 +247,7 @@ export function testDelivery(): void {
     harness.print('lo');
     expectDelivered(
       harness.collect(),
-      'Rules 10 and 12: The file web-1 has only the piece Hel, and web-2 ends the line',
+      'Rules 10 and 12: The file web-1 has only the piece `Hel`, and web-2 ends the line',
     ).toEqual(['Hello']);
   });
 }

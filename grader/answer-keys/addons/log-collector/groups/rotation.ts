@@ -30,7 +30,7 @@ export function testRotation(): void {
     ).toBeUndefined();
     expect(
       nextPlace(files('a 90', 'b 0'), checkpoint('a', 90)),
-      'Rule 7: The file a has been read to the end, and b is empty',
+      'Rule 7: The file `a` has been read to the end, and `b` is empty',
     ).toBeUndefined();
     expect(nextPlace([], undefined), 'Rule 8: There are no files').toBeUndefined();
   });
@@ -40,7 +40,7 @@ export function testRotation(): void {
     expect(nextPlace(both, checkpoint('a', 60)), 'Rule 7').toEqual(readFrom('a', 60));
     expect(
       nextPlace(both, checkpoint('a', 90)),
-      'Rule 7: The file a has been read to the end',
+      'Rule 7: The file `a` has been read to the end',
     ).toEqual(readFrom('b', 0));
   });
 
@@ -48,13 +48,13 @@ export function testRotation(): void {
     const many = files('a 90', 'b 20', 'c 50', 'd 5');
     expect(
       nextPlace(many, checkpoint('b', 20)),
-      'Rule 7: The file b has been read to the end, so c is read from its beginning',
+      'Rule 7: The file `b` has been read to the end, so `c` is read from its beginning',
     ).toEqual(readFrom('c', 0));
     expect(nextPlace(many, checkpoint('b', 10)), 'Rule 7').toEqual(readFrom('b', 10));
     const mixed = files('c 90', 'a 20', 'b 50');
     expect(
       nextPlace(mixed, checkpoint('c', 90)),
-      'Rule 7: The file c has been read to the end, and a is next in the array',
+      'Rule 7: The file `c` has been read to the end, and `a` is next in the array',
     ).toEqual(readFrom('a', 0));
   });
 
@@ -87,41 +87,41 @@ export function testRotation(): void {
   it("starts with the oldest file when the checkpoint's file is gone", () => {
     expect(
       nextPlace(files('b 90', 'c 20'), checkpoint('a', 60)),
-      "Rule 8: The checkpoint's file, a, isn't in the array",
+      "Rule 8: The checkpoint's file, `a`, isn't in the array",
     ).toEqual(readFrom('b', 0));
   });
 
   it('reads a truncated file from the beginning', () => {
     expect(
       nextPlace(files('a 30'), checkpoint('a', 60)),
-      "Rule 9: The file a is shorter than the checkpoint's position",
+      "Rule 9: The file `a` is shorter than the checkpoint's position",
     ).toEqual(readFrom('a', 0));
     expect(
       nextPlace(files('a 0'), checkpoint('a', 60)),
-      'Rules 9 and 7: The file a was truncated, and is still empty',
+      'Rules 9 and 7: The file `a` was truncated, and is still empty',
     ).toBeUndefined();
     expect(
       nextPlace(files('a 0', 'b 20'), checkpoint('a', 60)),
-      'Rules 9 and 7: The file a was truncated, and is still empty',
+      'Rules 9 and 7: The file `a` was truncated, and is still empty',
     ).toEqual(readFrom('b', 0));
   });
 
   it("applies the checkpoint's position only to its own file", () => {
     expect(
       nextPlace(files('a 90', 'b 9'), checkpoint('b', 10)),
-      "Rule 9: The file b is shorter than the checkpoint's position",
+      "Rule 9: The file `b` is shorter than the checkpoint's position",
     ).toEqual(readFrom('b', 0));
     expect(
       nextPlace(files('a 9', 'b 90'), checkpoint('a', 10)),
-      "Rule 9: The file a is shorter than the checkpoint's position",
+      "Rule 9: The file `a` is shorter than the checkpoint's position",
     ).toEqual(readFrom('a', 0));
     expect(
       nextPlace(files('a 90', 'b 0'), checkpoint('b', 10)),
-      'Rules 9 and 7: The file b was truncated and is empty, and a comes before the checkpoint',
+      'Rules 9 and 7: The file `b` was truncated and is empty, and `a` comes before the checkpoint',
     ).toBeUndefined();
     expect(
       nextPlace(files('b 0', 'c 60'), checkpoint('a', 60)),
-      "Rule 8: The checkpoint's file, a, isn't in the array",
+      "Rule 8: The checkpoint's file, `a`, isn't in the array",
     ).toEqual(readFrom('c', 0));
     expect(nextPlace([], checkpoint('a', 60)), 'Rule 8: There are no files').toBeUndefined();
   });

@@ -33,7 +33,11 @@ export function testFailurePolicy(): void {
     expectCalls(
       plugins,
       'In each of the three requests, the first plugin throws a NoAnswerError, which stops the chain',
-    ).toEqual(['team.example.com is called', 'team.example.com is called', 'strict is called']);
+    ).toEqual([
+      '`team.example.com` is called',
+      '`team.example.com` is called',
+      '`strict` is called',
+    ]);
   });
 
   it("continues if a plugin with failurePolicy Ignore doesn't respond (rule 9)", () => {
@@ -41,15 +45,15 @@ export function testFailurePolicy(): void {
     const down = plugins.unreachable('down', { failurePolicy: 'Ignore' });
     const object = expectSuccess(
       () => changeObject([plugins.adding('a'), down, plugins.adding('b')], createRequest()),
-      'The plugin down throws a NoAnswerError, and its failurePolicy is Ignore',
+      'The plugin `down` throws a NoAnswerError, and its failurePolicy is Ignore',
     );
     expectLabels(
       object,
-      'a and b each add a label. Between them, down (Ignore) throws a NoAnswerError',
+      '`a` and `b` each add a label. Between them, `down` (Ignore) throws a NoAnswerError',
     ).toEqual({ a: 'yes', b: 'yes' });
     expect(
       () => checkObject([down, plugins.rejecting('a')], createRequest({ a: 'x' })),
-      'down (Ignore) throws a NoAnswerError, and the next plugin rejects the object. Compared: the outcome of the last call',
+      '`down` (Ignore) throws a NoAnswerError, and the next plugin rejects the object. Compared: what your function returns or throws',
     ).toThrow('no a');
   });
 
@@ -62,8 +66,8 @@ export function testFailurePolicy(): void {
     changeObject([down, plugins.adding('b')], createRequest());
     expectCalls(
       plugins,
-      'Rule 9: down (Ignore, IfNeeded) throws a NoAnswerError, and then b adds a label',
-    ).toEqual(['down is called', 'b sees no labels', 'down is called']);
+      'Rule 9: `down` (Ignore, IfNeeded) throws a NoAnswerError, and then `b` adds a label',
+    ).toEqual(['`down` is called', '`b` sees no labels', '`down` is called']);
   });
 
   it("leaves the object alone if a plugin doesn't respond in the second round (rule 9)", () => {
@@ -78,15 +82,15 @@ export function testFailurePolicy(): void {
     );
     const object = expectSuccess(
       () => changeObject([slow, plugins.adding('b')], createRequest()),
-      'slow (Ignore, IfNeeded) throws a NoAnswerError on its second call',
+      '`slow` (Ignore, IfNeeded) throws a NoAnswerError on its second call',
     );
     expectCalls(
       plugins,
-      'slow (Ignore, IfNeeded) throws a NoAnswerError on its second call',
-    ).toEqual(['slow sees no labels', 'b sees slow', 'slow sees slow and b']);
+      '`slow` (Ignore, IfNeeded) throws a NoAnswerError on its second call',
+    ).toEqual(['`slow` sees no labels', '`b` sees label `slow`', '`slow` sees labels `slow`, `b`']);
     expectLabels(
       object,
-      'slow and b each add a label. Then slow (Ignore) throws a NoAnswerError',
+      '`slow` and `b` each add a label. Then `slow` (Ignore) throws a NoAnswerError',
     ).toEqual({ slow: 'yes', b: 'yes' });
   });
 
@@ -102,7 +106,7 @@ export function testFailurePolicy(): void {
     );
     expectApiError(
       () => changeObject([slow, plugins.adding('b')], createRequest()),
-      'slow throws a NoAnswerError on its second call, and has no failurePolicy',
+      '`slow` throws a NoAnswerError on its second call, and has no failurePolicy',
       500,
     );
   });
@@ -116,8 +120,8 @@ export function testFailurePolicy(): void {
     changeObject([plugins.adding('a'), down], createRequest());
     expectCalls(
       plugins,
-      'Rules 9 and 4: down (Ignore, IfNeeded) throws a NoAnswerError, and nothing changes the object after that',
-    ).toEqual(['a sees no labels', 'down is called']);
+      'Rules 9 and 4: `down` (Ignore, IfNeeded) throws a NoAnswerError, and nothing changes the object after that',
+    ).toEqual(['`a` sees no labels', '`down` is called']);
   });
 
   it('propagates rejections and other errors, even with failurePolicy Ignore (rules 7, 9 and 10)', () => {
@@ -139,7 +143,7 @@ export function testFailurePolicy(): void {
     );
     expect(
       () => changeObject([broken], createRequest()),
-      "Rule 10: The plugin throws a TypeError, which isn't a NoAnswerError. Compared: the outcome of the last call",
+      "Rule 10: The plugin throws a TypeError, which isn't a NoAnswerError. Compared: what your function returns or throws",
     ).toThrow('a bug in the plugin');
   });
 
@@ -175,7 +179,7 @@ export function testFailurePolicy(): void {
     const dry = createRequest({ a: 'x' }, { dryRun: true });
     expectApiError(
       () => checkObject(chain, dry),
-      'Rule 8: no-a rejects the object, so the chain never reaches no-b, which has side effects',
+      'Rule 8: `no-a` rejects the object, so the chain never reaches `no-b`, which has side effects',
       403,
       'no a',
     );
@@ -244,7 +248,7 @@ function expectApiError(action: () => unknown, note: string, code: number, messa
         ? `throws ApiError ${JSON.stringify(error.code)}`
         : "throws the plugin's NoAnswerError";
   }
-  expect(outcome, `${note}. Compared: the outcome of the last call`).toBe(
+  expect(outcome, `${note}. Compared: what your function returns or throws`).toBe(
     `throws ApiError ${code}`,
   );
   if (message) expect(thrown?.message, `${note}. Compared: the error's message`).toBe(message);

@@ -10,9 +10,9 @@ export function testMutatingPlugins(): void {
     const object = changeObject([plugins.adding('team'), plugins.adding('cost')], createRequest());
     const note =
       plugins.calls.length > 2
-        ? 'Rule 4: Neither team nor cost has a reinvocationPolicy, so each must be called only once'
-        : 'Rule 1: The plugins team and cost each add a label';
-    expectCalls(plugins, note).toEqual(['team sees no labels', 'cost sees team']);
+        ? 'Rule 4: Neither `team` nor `cost` has a reinvocationPolicy, so each must be called only once'
+        : 'Rule 1: The plugins `team` and `cost` each add a label';
+    expectCalls(plugins, note).toEqual(['`team` sees no labels', '`cost` sees label `team`']);
     expectLabels(object, 'Rule 3').toEqual({ team: 'yes', cost: 'yes' });
   });
 
@@ -40,15 +40,19 @@ export function testMutatingPlugins(): void {
     const object = changeObject([other, plugins.adding('team')], createRequest());
     expectCalls(
       plugins,
-      'handles returns false for the plugin named other, and true for team',
-    ).toEqual(['team sees no labels']);
+      'handles returns false for the plugin named `other`, and true for `team`',
+    ).toEqual(['`team` sees no labels']);
     expectLabels(object, 'Rule 3').toEqual({ team: 'yes' });
   });
 
   it('passes the current object to handles (rule 2)', () => {
     const plugins = new FakePlugins();
+    let passed = '';
     const onlyNew = plugins.adding('late', {
-      handles: ({ object = {} }) => 'new' in labelsOf(object),
+      handles({ object = {} }) {
+        passed ||= `. You called \`late.handles\` with the labels ${JSON.stringify(labelsOf(object))}`;
+        return 'new' in labelsOf(object);
+      },
     });
     const onlyPlain = plugins.adding('plain', {
       handles: ({ object = {} }) => !('new' in labelsOf(object)),
@@ -56,15 +60,15 @@ export function testMutatingPlugins(): void {
     changeObject([plugins.adding('new'), onlyNew, onlyPlain], createRequest());
     expectCalls(
       plugins,
-      'The first plugin adds the label new. late handles only objects with that label, and plain only those without it',
-    ).toEqual(['new sees no labels', 'late sees new']);
+      `The first plugin adds the label \`new\`. The plugin \`late\` handles only objects with that label, and \`plain\` only those without it${passed}`,
+    ).toEqual(['`new` sees no labels', '`late` sees label `new`']);
   });
 
   it('skips a plugin that only validates (rule 2)', () => {
     const plugins = new FakePlugins();
     changeObject([plugins.rejecting('team'), plugins.adding('team')], createRequest({ team: 'x' }));
-    expectCalls(plugins, 'no-team has a check method, but no change method').toEqual([
-      'team sees team',
+    expectCalls(plugins, '`no-team` has a check method, but no change method').toEqual([
+      '`team` sees label `team`',
     ]);
   });
 
@@ -93,10 +97,10 @@ export function testMutatingPlugins(): void {
     const change = () => changeObject([strict, plugins.adding('team')], createRequest());
     expect(
       change,
-      'The plugin strict throws an ApiError. Compared: the outcome of the last call',
+      'The plugin `strict` throws an ApiError. Compared: what changeObject returns or throws',
     ).toThrow('not on Sundays');
-    expectCalls(plugins, 'strict throws an ApiError, so the chain stops there').toEqual([
-      'strict sees no labels',
+    expectCalls(plugins, '`strict` throws an ApiError, so the chain stops there').toEqual([
+      '`strict` sees no labels',
     ]);
   });
 }

@@ -49,8 +49,8 @@ const anyChain = fc.array(
 );
 
 function formatSpec({ does, label, isAgain, needs }: PluginSpec, i: number): string {
-  const action = does === 'nothing' ? 'changes nothing' : `${does} the label ${label}`;
-  const condition = needs ? `, and handles only objects with the label ${needs}` : '';
+  const action = does === 'nothing' ? 'changes nothing' : `${does} the label \`${label}\``;
+  const condition = needs ? `, and handles only objects with the label \`${needs}\`` : '';
   return `plugin ${i + 1}${isAgain ? ' (IfNeeded)' : ''} ${action}${condition}`;
 }
 

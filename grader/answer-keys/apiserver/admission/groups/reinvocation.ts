@@ -28,11 +28,15 @@ export function testReinvocation(): void {
     const object = changeObject([limits, plugins.adding('sidecar')], createRequest());
     expectCalls(
       plugins,
-      'limits has the policy IfNeeded, and sidecar adds a label after it',
-    ).toEqual(['limits sees no labels', 'sidecar sees limits', 'limits sees limits and sidecar']);
+      '`limits` has the policy IfNeeded, and `sidecar` adds a label after it',
+    ).toEqual([
+      '`limits` sees no labels',
+      '`sidecar` sees label `limits`',
+      '`limits` sees labels `limits`, `sidecar`',
+    ]);
     expectLabels(
       object,
-      'Rules 3 and 4: limits sets its label to 0 in the first round, and to 2 in the second',
+      'Rules 3 and 4: `limits` sets its label to 0 in the first round, and to 2 in the second',
     ).toEqual({ limits: '2', sidecar: 'yes' });
   });
 
@@ -43,8 +47,8 @@ export function testReinvocation(): void {
     changeObject(chain, createRequest());
     expectCalls(
       plugins,
-      'Rules 1 and 4: Two plugins, called a and b here, have the same name. Each adds a label, and a has the policy IfNeeded',
-    ).toEqual(['a sees no labels', 'b sees a', 'a sees a and b']);
+      'Rules 1 and 4: Two plugins, called `a` and `b` here, have the same name. Each adds a label, and `a` has the policy IfNeeded',
+    ).toEqual(['`a` sees no labels', '`b` sees label `a`', '`a` sees labels `a`, `b`']);
   });
 
   it('calls a plugin only once by default (rule 4)', () => {
@@ -52,9 +56,9 @@ export function testReinvocation(): void {
     const never = plugins.adding('b', { reinvocationPolicy: 'Never' });
     changeObject([plugins.adding('a'), never, plugins.adding('c')], createRequest());
     expectCalls(plugins, 'Each plugin adds a label, but none has the policy IfNeeded').toEqual([
-      'a sees no labels',
-      'b sees a',
-      'c sees a and b',
+      '`a` sees no labels',
+      '`b` sees label `a`',
+      '`c` sees labels `a`, `b`',
     ]);
   });
 
@@ -64,8 +68,8 @@ export function testReinvocation(): void {
     changeObject([plugins.adding('a', ifNeeded), same], createRequest());
     expectCalls(
       plugins,
-      'a (IfNeeded) adds a label. The next plugin, same, returns an equal copy, so the object is still as a returned it',
-    ).toEqual(['a sees no labels', 'same sees a']);
+      '`a` (IfNeeded) adds a label. The next plugin, `same`, returns an equal copy, so the object is still as `a` returned it',
+    ).toEqual(['`a` sees no labels', '`same` sees label `a`']);
   });
 
   it("doesn't count reordered labels as a change (rule 4)", () => {
@@ -76,8 +80,8 @@ export function testReinvocation(): void {
     changeObject([plugins.adding('a', ifNeeded), reorder], createRequest({ b: 'x' }));
     expectCalls(
       plugins,
-      'After a (IfNeeded), turn only reorders the labels, which deepEqual ignores',
-    ).toEqual(['a sees b', 'turn sees b and a']);
+      'After `a` (IfNeeded), `turn` only reorders the labels, which deepEqual ignores',
+    ).toEqual(['`a` sees label `b`', '`turn` sees labels `b`, `a`']);
   });
 
   it('reinvokes a plugin if another has undone its change (rule 4)', () => {
@@ -86,8 +90,8 @@ export function testReinvocation(): void {
     const object = changeObject([plugins.adding('a', ifNeeded), undo], createRequest());
     expectCalls(
       plugins,
-      "a (IfNeeded) adds a label and undo removes it, so the object isn't as a returned it",
-    ).toEqual(['a sees no labels', 'undo sees a', 'a sees no labels']);
+      "`a` (IfNeeded) adds a label and `undo` removes it, so the object isn't as `a` returned it",
+    ).toEqual(['`a` sees no labels', '`undo` sees label `a`', '`a` sees no labels']);
     expectLabels(object, 'Rule 3').toEqual({ a: 'yes' });
   });
 
@@ -103,8 +107,8 @@ export function testReinvocation(): void {
       );
       expectCalls(
         plugins,
-        `After a (IfNeeded), pause changes only the spec. Its own call isn't listed. dryRun is ${dryRun}`,
-      ).toEqual(['a sees no labels', 'a sees a']);
+        `After \`a\` (IfNeeded), \`pause\` changes only the spec. Its own call isn't listed. dryRun is ${dryRun}`,
+      ).toEqual(['`a` sees no labels', '`a` sees label `a`']);
     }
   });
 
@@ -114,8 +118,8 @@ export function testReinvocation(): void {
     changeObject([first, last], createRequest());
     expectCalls(
       plugins,
-      "a and b (both IfNeeded) each add a label. a's second call changes nothing, so the object is still as b returned it",
-    ).toEqual(['a sees no labels', 'b sees a', 'a sees a and b']);
+      "`a` and `b` (both IfNeeded) each add a label. `a`'s second call changes nothing, so the object is still as `b` returned it",
+    ).toEqual(['`a` sees no labels', '`b` sees label `a`', '`a` sees labels `a`, `b`']);
   });
 
   it('calls two plugins that disagree exactly twice (rules 4 and 5)', () => {
@@ -124,8 +128,8 @@ export function testReinvocation(): void {
     const no = plugins.mutating('no', () => ({ sure: 'no' }), ifNeeded);
     const object = changeObject([yes, no], createRequest());
     expect(
-      plugins.calls.map((each) => each.split(' ')[0]),
-      `${plugins.calls.length > 4 ? 'Rule 5' : 'Rule 4'}: The plugins yes and no (both IfNeeded) overwrite each other's label, so each finds the object changed on its next turn. Compared: the plugins that you called, in order`,
+      plugins.calls.map((each) => each.split('`')[1]),
+      `${plugins.calls.length > 4 ? 'Rule 5' : 'Rule 4'}: The plugins \`yes\` and \`no\` (both IfNeeded) overwrite each other's label, so each finds the object changed on its next turn. Compared: the plugins that you called, in order`,
     ).toEqual(['yes', 'no', 'yes', 'no']);
     expectLabels(object, 'Rule 3').toEqual({ sure: 'no' });
   });
@@ -140,8 +144,13 @@ export function testReinvocation(): void {
     changeObject([reacts, plugins.adding('b', ifNeeded)], createRequest());
     expectCalls(
       plugins,
-      'a and b are both IfNeeded. a adds its label only in the second round, so the object is then no longer as b returned it',
-    ).toEqual(['a sees no labels', 'b sees no labels', 'a sees b', 'b sees b and a']);
+      '`a` and `b` are both IfNeeded. `a` adds its label only in the second round, so the object is then no longer as `b` returned it',
+    ).toEqual([
+      '`a` sees no labels',
+      '`b` sees no labels',
+      '`a` sees label `b`',
+      '`b` sees labels `b`, `a`',
+    ]);
   });
 
   it('reinvokes a plugin even if it changed nothing (rule 4)', () => {
@@ -152,8 +161,8 @@ export function testReinvocation(): void {
     );
     expectCalls(
       plugins,
-      'The plugin same (IfNeeded) changes nothing, and then b adds a label',
-    ).toEqual(['same sees no labels', 'b sees no labels', 'same sees b']);
+      'The plugin `same` (IfNeeded) changes nothing, and then `b` adds a label',
+    ).toEqual(['`same` sees no labels', '`b` sees no labels', '`same` sees label `b`']);
   });
 
   it("doesn't reinvoke a plugin if later changes cancel out (rule 4)", () => {
@@ -162,8 +171,8 @@ export function testReinvocation(): void {
     changeObject([plugins.adding('a', ifNeeded), plugins.adding('b'), undo], createRequest());
     expectCalls(
       plugins,
-      'After a (IfNeeded), b adds a label and undo removes it, so the object is as a returned it',
-    ).toEqual(['a sees no labels', 'b sees a', 'undo sees a and b']);
+      'After `a` (IfNeeded), `b` adds a label and `undo` removes it, so the object is as `a` returned it',
+    ).toEqual(['`a` sees no labels', '`b` sees label `a`', '`undo` sees labels `a`, `b`']);
   });
 
   it("doesn't reinvoke a plugin if the second round has restored its object (rule 4)", () => {
@@ -175,8 +184,13 @@ export function testReinvocation(): void {
     );
     expectCalls(
       plugins,
-      "clean and same are both IfNeeded. clean's second call removes c's label, so the object is again as same returned it",
-    ).toEqual(['clean sees no labels', 'same sees no labels', 'c sees no labels', 'clean sees c']);
+      "`clean` and `same` are both IfNeeded. `clean`'s second call removes `c`'s label, so the object is again as `same` returned it",
+    ).toEqual([
+      '`clean` sees no labels',
+      '`same` sees no labels',
+      '`c` sees no labels',
+      '`clean` sees label `c`',
+    ]);
   });
 
   it('keeps the same order in the second round, skipping the other plugins (rule 4)', () => {
@@ -192,8 +206,8 @@ export function testReinvocation(): void {
     );
     expect(
       plugins.calls.slice(4),
-      'a, b, c and d each add a label. Only a and c are IfNeeded. Compared: the calls after the first four, and the labels each one saw',
-    ).toEqual(['a sees a and b and c and d', 'c sees a and b and c and d']);
+      '`a`, `b`, `c` and `d` each add a label. Only `a` and `c` are IfNeeded. Compared: the calls after the first four, and the labels each one saw',
+    ).toEqual(['`a` sees labels `a`, `b`, `c`, `d`', '`c` sees labels `a`, `b`, `c`, `d`']);
   });
 
   it('skips a plugin in the second round if it was skipped in the first (rule 4)', () => {
@@ -205,8 +219,8 @@ export function testReinvocation(): void {
     const object = changeObject([late, plugins.adding('b')], createRequest());
     expectCalls(
       plugins,
-      'late (IfNeeded) handles only objects with the label b, which is added after its turn',
-    ).toEqual(['b sees no labels']);
+      'The plugin `late` (IfNeeded) handles only objects with the label `b`, so the first round skips it. The next plugin, `b`, then adds that label',
+    ).toEqual(['`b` sees no labels']);
     expectLabels(object, 'Rule 3').toEqual({ b: 'yes' });
   });
 
@@ -219,7 +233,7 @@ export function testReinvocation(): void {
     changeObject([early, plugins.adding('b')], createRequest());
     expectCalls(
       plugins,
-      'Rule 4: a (IfNeeded) handles only objects without the label b, so its handles returns false in the second round',
-    ).toEqual(['a sees no labels', 'b sees a']);
+      'Rule 4: `a` (IfNeeded) handles only objects without the label `b`, so its handles returns false in the second round',
+    ).toEqual(['`a` sees no labels', '`b` sees label `a`']);
   });
 }

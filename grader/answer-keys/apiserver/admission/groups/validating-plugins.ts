@@ -10,15 +10,15 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('secret')];
     expect(
       () => checkObject(chain, createRequest({ secret: 'x' })),
-      'The check method of no-secret throws for an object with the label secret. Compared: the outcome of the last call',
+      'The check method of `no-secret` throws for an object with the label `secret`. Compared: what checkObject returns or throws',
     ).toThrow('no secret');
     expect(
       checkObject(chain, createRequest({ team: 'x' })),
       'Rule 6: No plugin rejects this object',
     ).toBeUndefined();
     expectCalls(plugins, 'Rule 6: The test calls checkObject twice, with one plugin').toEqual([
-      'no-secret sees secret',
-      'no-secret sees team',
+      '`no-secret` sees label `secret`',
+      '`no-secret` sees label `team`',
     ]);
   });
 
@@ -27,12 +27,11 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('a'), plugins.rejecting('b'), plugins.rejecting('c')];
     expect(
       () => checkObject(chain, createRequest({ b: 'x', c: 'x' })),
-      'Rules 6 and 7: no-a accepts the object, and no-b is the first plugin that rejects it. Compared: the outcome of the last call',
+      'Rules 6 and 7: `no-a` accepts the object, and `no-b` is the first plugin that rejects it. Compared: what checkObject returns or throws',
     ).toThrow('no b');
-    expectCalls(plugins, 'Rules 7 and 6: no-a accepts the object, and no-b rejects it').toEqual([
-      'no-a sees b and c',
-      'no-b sees b and c',
-    ]);
+    expectCalls(plugins, 'Rules 7 and 6: `no-a` accepts the object, and `no-b` rejects it').toEqual(
+      ['`no-a` sees labels `b`, `c`', '`no-b` sees labels `b`, `c`'],
+    );
   });
 
   it('calls only validating plugins that handle the request (rule 6)', () => {
@@ -41,15 +40,16 @@ export function testValidatingPlugins(): void {
     const both = plugins.unreachable('both', { handles: () => false });
     const chain = [other, both, plugins.adding('x'), plugins.rejecting('y')];
     const note =
-      'handles returns false for the plugins no-team and both, and x has no check method';
+      'handles returns false for the plugins `no-team` and `both`, and `x` has no check method';
     try {
       checkObject(chain, createRequest({ team: 'x' }));
     } catch (error) {
       // The plugins that must be skipped throw, so report the wrong call rather than its error.
-      if (error instanceof ApiError) expectCalls(plugins, note).toEqual(['no-y sees team']);
+      if (error instanceof ApiError)
+        expectCalls(plugins, note).toEqual(['`no-y` sees label `team`']);
       throw error;
     }
-    expectCalls(plugins, note).toEqual(['no-y sees team']);
+    expectCalls(plugins, note).toEqual(['`no-y` sees label `team`']);
   });
 
   it('calls every plugin, even if some share a name (rule 6)', () => {
@@ -58,11 +58,11 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('a', { name }), plugins.rejecting('b', { name })];
     expect(
       () => checkObject(chain, createRequest({ a: 'x' })),
-      'The first plugin rejects the label a. Compared: the outcome of the last call',
+      'The first plugin rejects the label `a`. Compared: what checkObject returns or throws',
     ).toThrow('no a');
     expect(
       () => checkObject(chain, createRequest({ b: 'x' })),
-      'The second plugin rejects the label b. Compared: the outcome of the last call',
+      'The second plugin rejects the label `b`. Compared: what checkObject returns or throws',
     ).toThrow('no b');
   });
 
@@ -71,7 +71,7 @@ export function testValidatingPlugins(): void {
     const update = { ...request, oldObject: request.object as never };
     expect(
       () => checkObject([new FakePlugins().rejecting('a')], update),
-      'no-a handles this request, and rejects the label a. Compared: the outcome of the last call',
+      '`no-a` handles this request, and rejects the label `a`. Compared: what checkObject returns or throws',
     ).toThrow('no a');
   });
 
@@ -81,9 +81,9 @@ export function testValidatingPlugins(): void {
     const chain = [plugins.rejecting('team')];
     checkObject(chain, { ...request, operation: 'DELETE' });
     checkObject(chain, { ...request, operation: 'CONNECT' });
-    expectCalls(plugins, 'no-team handles both the DELETE and the CONNECT request').toEqual([
-      'no-team sees no labels',
-      'no-team sees no labels',
+    expectCalls(plugins, '`no-team` handles both the DELETE and the CONNECT request').toEqual([
+      '`no-team` sees no labels',
+      '`no-team` sees no labels',
     ]);
   });
 }

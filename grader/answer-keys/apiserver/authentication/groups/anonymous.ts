@@ -78,7 +78,10 @@ export function testAnonymous(): void {
 
   it("doesn't reveal the reason for a 401 (rule 7)", () => {
     const attempt = () => authenticate([rejects('expired in May')], noCredentials, true, now);
-    expect(errorMessageOf(attempt), thrownMessage).toBe('Unauthorized');
+    expect(
+      errorMessageOf(attempt),
+      `The authenticator throws a CredentialError with the message "expired in May". ${thrownMessage}`,
+    ).toBe('Unauthorized');
   });
 
   it('passes the request and the time to each authenticator (rule 1)', () => {

@@ -25,11 +25,11 @@ export function testChain(): void {
     const found = union(chain, 'x', now);
     expect(
       found,
-      `Rule ${calls.join() === 'a' ? 2 : 1}: The three authenticators return undefined, bob and carl. Compared: the result of union`,
+      `Rule ${calls.join() === 'a' ? 2 : 1}: The three authenticators return undefined, the user \`bob\` and the user \`carl\`. Compared: the result of union`,
     ).toEqual(user('bob'));
     expect(
       calls,
-      'The chain is a, b, c, and b returns a user. Compared: the authenticators that you called',
+      'The authenticators are `a`, `b` and `c`, and `b` returns a user. Compared: the authenticators that you called',
     ).toEqual(['a', 'b']);
   });
 
@@ -86,9 +86,10 @@ export function testChain(): void {
     const message = errorMessageOf(() =>
       union([rejects('is forged'), silent, rejects('is old'), rejects('is odd')], 'x', now),
     );
-    expect(message, thrownMessage).toContain('is forged');
-    expect(message, thrownMessage).toContain('is old');
-    expect(message, thrownMessage).toContain('is odd');
+    const note = `Three authenticators throw a CredentialError, with the messages "is forged", "is old" and "is odd". Your message must contain all three. ${thrownMessage}`;
+    expect(message, note).toContain('is forged');
+    expect(message, note).toContain('is old');
+    expect(message, note).toContain('is odd');
   });
 
   it("immediately propagates an error that isn't a CredentialError (rule 4)", () => {

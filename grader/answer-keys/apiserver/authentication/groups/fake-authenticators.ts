@@ -25,10 +25,10 @@ export const silent = () => undefined;
 
 /** Creates an authenticator that rejects the credential. */
 export function rejects(message: string): () => never {
-  const wrong = () => {
+  const rejectsCredential = () => {
     throw new CredentialError(message);
   };
-  return wrong;
+  return rejectsCredential;
 }
 
 /** An authenticator whose backend is down. */

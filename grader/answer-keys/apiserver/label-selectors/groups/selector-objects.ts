@@ -20,10 +20,10 @@ const expressions = (...list: [key: string, operator: string, ...values: string[
 export function testSelectorObjects(): void {
   it('converts each matchLabels entry to an = requirement', () => {
     const selector = { matchLabels: { tier: '', app: 'web' } };
-    expect(fromLabelSelector(selector), 'Rule 14').toEqual([
-      requirement('app', '=', 'web'),
-      requirement('tier', '=', ''),
-    ]);
+    expect(
+      fromLabelSelector(selector),
+      'Rule 14: The result must be sorted by key (sortRequirements), even without matchExpressions',
+    ).toEqual([requirement('app', '=', 'web'), requirement('tier', '=', '')]);
   });
 
   it('handles a dozen matchLabels entries', () => {
@@ -40,7 +40,10 @@ export function testSelectorObjects(): void {
       ['b', 'Exists'],
       ['a', 'DoesNotExist'],
     );
-    expect(fromLabelSelector(selector), 'Rule 14').toEqual([
+    expect(
+      fromLabelSelector(selector),
+      'Rule 14: The requirements must be sorted by key, but their values stay as they are, with any duplicates',
+    ).toEqual([
       requirement('a', '!'),
       requirement('b', 'exists'),
       requirement('c', 'notin', 'x'),
@@ -212,7 +215,7 @@ function expectInvalid(call: () => unknown, field: string, why: string): void {
     outcome = `throws an InvalidSelectorError for ${errors.map((each) => each.field).join(', ')}`;
   }
   const note = `Rule 16: checkLabelSelector rejects this selector, because ${why}`;
-  expect(outcome, `${note}. Compared: the outcome of the last call`).toBe(
+  expect(outcome, `${note}. Compared: what the call returns or throws`).toBe(
     `throws an InvalidSelectorError for ${field}`,
   );
 }

@@ -23,11 +23,11 @@ export function testDeletingEntries(): void {
   it('removes every entry with the key of a $patch: delete, if there are any', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const twice = strategicMergePatch({ containers: [log, web, { name: 'log' }] }, patch, schema);
-    expect(twice, 'Rule 11: The patch deletes log, and two old entries have that name').toEqual({
+    expect(twice, 'Rule 11: The patch deletes `log`, and two old entries have that name').toEqual({
       containers: [web],
     });
     const missing = strategicMergePatch({ containers: [web] }, patch, schema);
-    expect(missing, "Rule 11: The patch deletes log, which isn't in the old list").toEqual({
+    expect(missing, "Rule 11: The patch deletes `log`, which isn't in the old list").toEqual({
       containers: [web],
     });
   });
@@ -37,7 +37,7 @@ export function testDeletingEntries(): void {
     const others = [{ name: 'log2' }, { name: 'my-log' }, { name: 'we' }];
     const object = { containers: [log, ...others, web] };
     const after = strategicMergePatch(object, { containers: deleted }, schema);
-    expect(after, 'Rule 11: The patch deletes log and web').toEqual({ containers: others });
+    expect(after, 'Rule 11: The patch deletes `log` and `web`').toEqual({ containers: others });
   });
 
   it("deletes by the list's merge key, even if it's a number", () => {
@@ -58,7 +58,7 @@ export function testDeletingEntries(): void {
       ],
     };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
-    expect(after, 'Rule 11: The patch deletes log, changes web and adds new').toEqual({
+    expect(after, 'Rule 11: The patch deletes `log`, changes `web` and adds `new`').toEqual({
       containers: [
         { name: 'web', image: 'web:2' },
         { name: 'new', image: 'new:1' },
@@ -69,7 +69,7 @@ export function testDeletingEntries(): void {
   it('deletes adjacent entries and the last entry', () => {
     const patch = { containers: ['web', 'log'].map((name) => ({ name, $patch: 'delete' })) };
     const after = strategicMergePatch({ containers: [web, web, log] }, patch, schema);
-    expect(after, 'Rule 11: The patch deletes web and log').toEqual({ containers: [] });
+    expect(after, 'Rule 11: The patch deletes `web` and `log`').toEqual({ containers: [] });
   });
 
   it("doesn't add an entry with $patch to an empty list", () => {
@@ -89,7 +89,7 @@ export function testDeletingEntries(): void {
     const after = strategicMergePatch({ containers: [web, log, { name: 'mesh' }] }, patch, schema);
     expect(
       after,
-      'Rule 9: The patch deletes web and adds tty to log, which is then the first entry. mesh is unchanged',
+      'Rule 9: The patch deletes `web` and adds tty to `log`, which is then the first entry. `mesh` is unchanged',
     ).toEqual({
       containers: [{ ...log, tty: true }, { name: 'mesh' }],
     });
@@ -105,7 +105,7 @@ export function testDeletingEntries(): void {
       const after = strategicMergePatch({ containers: [web, log] }, { containers }, schema);
       expect(
         after,
-        'Rule 11: The patch both deletes and adds web. The deletion happens first',
+        'Rule 11: The patch both deletes and adds `web`. The deletion happens first',
       ).toEqual({
         containers: [added, log],
       });
@@ -121,7 +121,7 @@ export function testDeletingEntries(): void {
       const after = strategicMergePatch({ containers: [web, log] }, { containers }, schema);
       expect(
         after,
-        'Rule 12: The patch has $patch: replace, so only its ordinary entries remain',
+        'Rule 12: The list is merged by `name`. The whole entry { $patch: "replace" } is a directive, so neither it nor an empty {} belongs in the result. Only the patch\'s other entry remains',
       ).toEqual({
         containers: [{ name: 'web', tty: true }],
       });
@@ -188,7 +188,7 @@ export function testDeletingEntries(): void {
     };
     expect(
       strategicMergePatch(object, patch, pod),
-      "Rules 9 to 11: The patch adds B to web's env, and deletes log",
+      "Rules 9 to 11: The patch adds B to `web`'s env, and deletes `log`",
     ).toEqual({
       metadata: { name: 'shop' },
       spec: {

@@ -49,7 +49,7 @@ export function testFields(): void {
     );
     expect(
       inside,
-      'Rule 6: The schema has finalizers, but not other. The schema for other is therefore empty, and its list is replaced',
+      'Rule 6: The schema has finalizers, but not `other`. The schema for `other` is therefore empty, and its list is replaced',
     ).toEqual({
       other: { finalizers: ['b'] },
     });
@@ -113,7 +113,7 @@ export function testFields(): void {
     const after = strategicMergePatch(object, patch, schema) as { inner: { list: string[] } };
     expect(
       after.inner.list.toSorted(),
-      "Rule 6: In the schema's fields for inner, list has the strategy merge. Compared: inner.list in the result, sorted",
+      "Rule 6: In the schema's fields for `inner`, `list` has the strategy merge. Compared: inner.list in the result, sorted",
     ).toEqual(['a', 'b']);
     expect(after, 'Rule 6: list and inner.inner.list have the strategy replace').toMatchObject({
       list: ['b'],

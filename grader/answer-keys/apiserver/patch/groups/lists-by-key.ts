@@ -18,7 +18,7 @@ export function testListsByKey(): void {
     const after = strategicMergePatch({ containers: [web, log] }, patch, containersSchema);
     expect(
       after,
-      "Rules 9 and 7: The patch changes only log's image, and web is unchanged",
+      "Rules 9 and 7: The patch changes only `log`'s image, and `web` is unchanged",
     ).toEqual({
       containers: [web, { name: 'log', image: 'log:2' }],
     });
@@ -28,7 +28,7 @@ export function testListsByKey(): void {
     const old = [{ name: 'web2' }, { name: 'my-web' }, web];
     const patch = { containers: [{ name: 'web', image: 'web:2' }] };
     const after = strategicMergePatch({ containers: old }, patch, containersSchema);
-    expect(after, 'Rule 9: Only the last old entry is named exactly web').toEqual({
+    expect(after, 'Rule 9: Only the last old entry is named exactly `web`').toEqual({
       containers: [...old.slice(0, 2), { name: 'web', image: 'web:2' }],
     });
   });
@@ -37,7 +37,7 @@ export function testListsByKey(): void {
     const old = { ...web, tty: true, stdin: true };
     const patch = { containers: [{ name: 'web', tty: null, workingDir: '/' }] };
     const after = strategicMergePatch({ containers: [log, old] }, patch, containersSchema);
-    expect(after, "Rule 9: The patch removes web's tty and adds a workingDir").toEqual({
+    expect(after, "Rule 9: The patch removes `web`'s tty and adds a workingDir").toEqual({
       containers: [log, { ...web, stdin: true, workingDir: '/' }],
     });
   });
@@ -56,7 +56,7 @@ export function testListsByKey(): void {
     ).toHaveLength(2);
     expect(
       after,
-      'Rule 9: The old list is web, log, and the patch adds tty to both. The provided code reorders them as log, web',
+      'Rule 9: The old list is `web`, `log`, and the patch adds tty to both. The provided code reorders them as `log`, `web`',
     ).toEqual({
       containers: [
         { ...log, tty: true },
@@ -85,14 +85,14 @@ export function testListsByKey(): void {
     );
     expect(
       after,
-      'Rule 10: No old entry is named new. The provided code orders the list. Compared: the containers in the result',
+      'Rule 10: No old entry is named `new`. The provided code orders the list. Compared: the containers in the result',
     ).toEqual([{ name: 'new', image: 'new:1' }, web]);
   });
 
   it('merges later entries correctly after adding one', () => {
     const patch = { containers: [{ name: 'a' }, { name: 'b' }, { name: 'log', tty: true }] };
     const after = strategicMergePatch({ containers: [log] }, patch, containersSchema);
-    expect(after, 'Rules 9 and 10: The patch adds a and b, and then changes log').toEqual({
+    expect(after, 'Rules 9 and 10: The patch adds `a` and `b`, and then changes `log`').toEqual({
       containers: [{ name: 'a' }, { name: 'b' }, { ...log, tty: true }],
     });
   });

@@ -54,7 +54,7 @@ export function testMergePatch(): void {
     const patch = { a: { b: { c: null, d: 1 }, e: null } };
     expect(
       mergePatch({}, patch),
-      'Rule 2: The target has no a, so the new object is merged into {}',
+      'Rule 2: The target has no `a`, so the new object is merged into {}',
     ).toEqual({ a: { b: { d: 1 } } });
   });
 
@@ -70,7 +70,7 @@ export function testMergePatch(): void {
     for (const old of ['text', ['x', 'y'], null])
       expect(
         mergePatch({ a: old }, { a: { b: 1, c: null } }),
-        "Rule 2: The old a isn't an object, so the new one is merged into {}",
+        "Rule 2: The old `a` isn't an object, so the new one is merged into {}",
       ).toEqual({
         a: { b: 1 },
       });

@@ -19,13 +19,15 @@ export function expectDecisions(
   for (const [request, allowed, why = note] of cases) {
     const attributes = attributesFor(user, request);
     attachRequest(cluster, attributes);
-    expect(authorizer.authorize(attributes).allowed, `${why}. ${allowedField}`).toBe(allowed);
+    const decision = authorizer.authorize(attributes);
+    const reason = decision.reason ? ` Your reason was \`${decision.reason}\`.` : '';
+    expect(decision.allowed, `${why}.${reason} ${allowedField}`).toBe(allowed);
   }
 }
 
 /** Makes a failure show this request and everything in the listers, even what wasn't read. */
 export function attachRequest(cluster: RbacObjects, attributes: RequestAttributes): void {
   attachCalls(() => [
-    `authorize(${formatRequest(attributes)})\n${formatCluster(cluster).replace(/^(?=.)/gm, '  ')}`.trim(),
+    `authorize(user ${formatRequest(attributes, 'groups:')})\n${formatCluster(cluster).replace(/^(?=.)/gm, '  ')}`.trim(),
   ]);
 }

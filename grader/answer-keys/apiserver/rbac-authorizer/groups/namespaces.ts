@@ -104,8 +104,12 @@ export function testNamespaces(): void {
       'Rule 13: The only binding is in dev',
       cluster,
       user('system:serviceaccount:dev:ci'),
-      [dev, true],
-      [everywhere, false],
+      [dev, true, 'Rule 13: The request and the binding are both in `dev`'],
+      [
+        everywhere,
+        false,
+        "Rule 13: The only binding is in `dev`, but the request's namespace is ''",
+      ],
     );
   });
 
@@ -115,11 +119,15 @@ export function testNamespaces(): void {
       roleBindings: [roleBinding('dev', 'read', 'ClusterRole view', 'User ann')],
     };
     expectDecisions(
-      'Rule 14: The only binding is in dev, and refers to a ClusterRole',
+      'Rule 14: The request and the binding are both in `dev`, so the request must be allowed. The binding refers to the ClusterRole `view`, which has no namespace',
       cluster,
       ann,
       [inDev, true],
-      [inProd, false],
+      [
+        inProd,
+        false,
+        'Rules 14 and 13: The only binding is in `dev`, but the request is in `prod`',
+      ],
     );
   });
 
@@ -170,7 +178,7 @@ export function testNamespaces(): void {
       cluster,
       ann,
       [inDev, false],
-      [inProd, false],
+      [inProd, false, 'Rule 13: The only binding is in `dev`, but the request is in `prod`'],
     );
   });
 

@@ -28,7 +28,7 @@ export function testReasons(): void {
     attachRequest(cluster, attributes);
     expect(
       createAuthorizer(cluster).authorize(attributes).reason,
-      'Rules 8 and 11: The binding two allows the request, and Group devs is its first subject that matches ann. Compared: the reason that authorize returned',
+      'Rules 8 and 11: The binding `two` allows the request, and Group devs is its first subject that matches ann. Compared: the reason that authorize returned',
     ).toBe('RBAC: allowed by ClusterRoleBinding "two" of ClusterRole "view" to Group "devs"');
   });
 

@@ -32,6 +32,14 @@ function expectDenied(why: string, rule: PolicyRule, ...requests: RequestInfo[])
     expect(callRuleAllows(rule, each), `${why}. Compared: the result of ruleAllows`).toBe(false);
 }
 
+/** Distinguishes a mistake about missing resourceNames from one in the rest of the matching. */
+function allowsListedName(rule: PolicyRule): boolean {
+  const [outcome] = batch(ruleAllows, [
+    [{ ...rule, resourceNames: ['web'] }, request('get', 'pods', { name: 'web' })],
+  ]);
+  return 'value' in outcome! && outcome.value === true;
+}
+
 /**
  * A solution that passed in an earlier release treats a missing subresource as an empty one. It has
  * to keep passing, so this only shows advice.
@@ -51,11 +59,12 @@ function adviseOnEmptySubresource(): void {
 export function testResources(): void {
   it('requires the verb, group and resource to all match', () => {
     const rule = allow('get', 'pods');
-    expectAllowed(
-      'Rules 1 and 5: The verb, group and resource match. resourceNames is missing, so any name matches too',
-      rule,
-      request('get', 'pods'),
-    );
+    const isAllowed = callRuleAllows(rule, request('get', 'pods'));
+    const why =
+      isAllowed !== true && allowsListedName(rule)
+        ? 'Rule 5: resourceNames is missing, so any name must match. Your code does accept this verb, group and resource when resourceNames lists the requested name'
+        : 'Rules 1 and 5: The verb, group and resource match. resourceNames is missing, so any name matches too';
+    expect(isAllowed, `${why}. Compared: the result of ruleAllows`).toBe(true);
     expectDenied("Rule 1: The verb doesn't match", rule, request('list', 'pods'));
     expectDenied("Rule 1: The resource doesn't match", rule, request('get', 'jobs'));
     expectDenied(

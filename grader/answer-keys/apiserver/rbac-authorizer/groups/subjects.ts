@@ -111,7 +111,7 @@ export function testSubjects(): void {
     const matches = (text: string) => subjectMatches(subject(text), builder, 'dev');
     expect(
       matches('ServiceAccount ci/builder'),
-      'Rule 7: The subject is system:serviceaccount:ci:builder',
+      "Rule 7: The subject has its own namespace, `ci`, so bindingNamespace (`dev`) isn't used. The subject is system:serviceaccount:ci:builder",
     ).toBe(true);
     expect(
       matches('ServiceAccount qa/builder'),

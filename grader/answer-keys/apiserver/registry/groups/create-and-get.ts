@@ -57,11 +57,11 @@ export function testCreateAndGet(): void {
     const [created, second] = createAll(registry, web(), named('b'));
     expect(
       registry.get('default', 'web'),
-      'web was written at revision 2, and b at revision 3',
+      '`web` was written at revision 2, and `b` at revision 3',
     ).toEqual(created);
     expect(
       registry.get('default', 'b'),
-      'web was written at revision 2, and b at revision 3',
+      '`web` was written at revision 2, and `b` at revision 3',
     ).toEqual(second);
   });
 
@@ -134,7 +134,7 @@ export function testCreateAndGet(): void {
     ).toEqual(['a', 'b', 'default']);
     expect(
       registry.get('b', 'web').metadata.uid,
-      'The namespaces a, b and default each have a web, with the uids u1, u2 and u3. Compared: the uid that get returned',
+      'The namespaces `a`, `b` and `default` each have a `web`, with the uids u1, u2 and u3. Compared: the uid that get returned',
     ).toBe('u2');
   });
 

@@ -155,13 +155,13 @@ export function testRaces(): void {
       () => registry.delete('default', 'b', { preconditions: { resourceVersion: '3' } }),
 
       'Conflict',
-      'The delete is for resourceVersion 3, but another client changes b just before your transaction',
+      'The delete is for resourceVersion 3, but another client changes `b` just before your transaction',
     );
     rawEtcd.beforeNextTxn(() => etcd.deleteRange(keyOf('c')));
     expectApiError(
       () => registry.delete('default', 'c'),
       'NotFound',
-      'Another client deletes c just before your transaction',
+      'Another client deletes `c` just before your transaction',
     );
   });
 

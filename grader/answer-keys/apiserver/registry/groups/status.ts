@@ -11,6 +11,7 @@ import {
   rawEtcd,
   relabel,
   seed,
+  storedAt,
 } from './harness.ts';
 
 /**
@@ -36,13 +37,14 @@ export function testStatus(): void {
       status: { ready: 1 },
       data: {},
     });
-    const written = etcd.revision === 2 ? 'nothing' : 'the status';
-    const why =
-      "The sent status is new, so it must be written. #change only writes if next's result differs from `stored` after the call. Compared: what was written to etcd";
-    expect(written, why).toBe('the status');
+    if (etcd.revision === 2)
+      expect(
+        storedAt(webKey).status,
+        'The stored `web` has no status, and the sent one has { ready: 1 }, but nothing was written. If your `next` modifies `stored` in place, #change sees no difference and skips the write. Compared: the status in etcd after updateStatus',
+      ).toEqual({ ready: 1 });
     expect(
       updated,
-      'The stored web has 1 replica, the label a and no data. The sent one has 9 replicas, other metadata and data',
+      'The stored `web` has 1 replica, the label `a` and no data. The sent one has 9 replicas, other metadata and data',
     ).toEqual({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -102,7 +104,7 @@ export function testStatus(): void {
     registry.update(web(2));
     const updateStatusWith = (metadata: object) => () =>
       registry.updateStatus({ ...web(2, metadata), status: { ready: 1 } });
-    expectApiError(updateStatusWith({ name: 'b' }), 'NotFound', 'Rule 4: Nothing is named b');
+    expectApiError(updateStatusWith({ name: 'b' }), 'NotFound', 'Rule 4: Nothing is named `b`');
     expectApiError(
       updateStatusWith({ resourceVersion: '2' }),
       'Conflict',

@@ -63,18 +63,18 @@ export function testWatchEvents(): void {
     const rule = events.some(({ type }) => type !== 'ADDED') ? 'Rule 11' : 'Rule 10';
     expectEvents(
       events,
-      `${rule}: The watch selects app=x. When it starts, a has app=x and b has app=y. Then b is deleted`,
+      `${rule}: The watch selects app=x. When it starts, \`a\` has app=x and \`b\` has app=y. Then \`b\` is deleted`,
     ).toEqual(['ADDED a, resourceVersion 2']);
     registry.delete('default', 'a');
     expectEvents(
       watch.drain(),
-      'Rules 11 and 12: a, which matches the selector, is deleted at version 5',
+      'Rules 11 and 12: `a`, which matches the selector, is deleted at version 5',
     ).toEqual(['DELETED a, resourceVersion 5']);
     seed(named('c'), named('d'));
     const byName = registry.watch('', { fieldSelector: 'metadata.name=d' });
     expectEvents(
       byName.drain(),
-      'Rule 10: c and d exist, and the watch selects metadata.name=d',
+      'Rule 10: `c` and `d` exist, and the watch selects metadata.name=d',
     ).toEqual(['ADDED d, resourceVersion 7']);
   });
 
@@ -86,7 +86,7 @@ export function testWatchEvents(): void {
     registry.update(named('a'));
     expectEvents(
       watch.drain(),
-      'At version 3, a is only marked for deletion. At 4, it loses its finalizer and etcd deletes the key',
+      'At version 3, `a` is only marked for deletion. At 4, it loses its finalizer and etcd deletes the key',
     ).toEqual(['MODIFIED a, resourceVersion 3', 'DELETED a, resourceVersion 4']);
   });
 

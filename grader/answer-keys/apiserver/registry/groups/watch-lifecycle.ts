@@ -106,7 +106,7 @@ export function testWatchLifecycle(): void {
     const watch = registry.watch('', { resourceVersion: metadata.resourceVersion });
     expect(
       watch.drain(),
-      'Rule 9: The watch starts from version 3, and c was created at 4',
+      'Rule 9: The watch starts from version 3, and `c` was created at 4',
     ).toMatchObject([{ type: 'ADDED', object: { metadata: { name: 'c' } } }]);
     createAll(registry, named('d'), named('e'));
     registry.delete('default', 'a');
@@ -118,13 +118,13 @@ export function testWatchLifecycle(): void {
     const relisted = registry.list();
     expect(
       itemNames(relisted),
-      'Rule 2: The test created a to e, and deleted a. Compared: the names that list returned',
+      'Rule 2: The test created `a` to `e`, and deleted `a`. Compared: the names that list returned',
     ).toEqual(['b', 'c', 'd', 'e']);
     const next = registry.watch('', { resourceVersion: relisted.metadata.resourceVersion });
     registry.delete('default', 'b');
     expect(
       next.drain(),
-      'Rule 9: The watch starts from version 7, and b is deleted at 8',
+      'Rule 9: The watch starts from version 7, and `b` is deleted at 8',
     ).toMatchObject([{ type: 'DELETED', object: { metadata: { name: 'b' } } }]);
   });
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
 import { deployments, expectApiError, named, TestEtcd, web } from '../fixtures.ts';
 import { HighRevisionEtcd } from '../high-revision-etcd.ts';
-import { expectEvents } from './expect-events.ts';
+import { expectEvents, formatEvents } from './expect-events.ts';
 import {
   createFastRegistry,
   createRegistry,
@@ -26,8 +26,15 @@ export function testWatchStart(): void {
     registry.delete('default', 'web');
     const last = { ...updated, metadata: { ...updated.metadata, resourceVersion: '4' } };
     const events = watch.drain();
+    attachCalls(() => [
+      'watch = registry.watch("", { resourceVersion: "1" })',
+      'registry.create(web, with 1 replica)',
+      'registry.update(web, with 2 replicas)',
+      'registry.delete("default", "web")',
+      'watch.drain()',
+    ]);
     const note =
-      'The watch starts from version 1. web is created at 2, updated at 3 and deleted at 4';
+      'The watch starts from version 1. `web` is created at 2, updated at 3 and deleted at 4';
     const rules = events.length === 3 ? 'Rule 11' : 'Rules 11, 9 and 8';
     const why = rawEtcd.givesPrevKv
       ? `${rules}: ${note}`
@@ -36,11 +43,15 @@ export function testWatchStart(): void {
       events.map(({ type }) => type),
       `${why}. Compared: the types of the events that drain returned`,
     ).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
-    expect(events, `Rule 12: ${note}. Compared: the events that drain returned`).toEqual([
+    const expected = [
       { type: 'ADDED', object: created },
       { type: 'MODIFIED', object: updated },
       { type: 'DELETED', object: last },
-    ]);
+    ] as const;
+    expectEvents(events, `Rule 12: ${note}`).toEqual(formatEvents(expected));
+    expect(events, `Rule 12: ${note}. Compared: the ADDED, MODIFIED and DELETED events`).toEqual(
+      expected,
+    );
   });
 
   it('reports every change after an old revision (rule 9)', () => {
@@ -50,10 +61,10 @@ export function testWatchStart(): void {
     const watch = registry.watch('', { resourceVersion: '2' });
     expectEvents(
       watch.drain(),
-      'The watch starts from resourceVersion 2, at which a was created. b was created at 3, and a was deleted at 4',
+      'The watch starts from resourceVersion 2, at which `a` was created. `b` was created at 3, and `a` was deleted at 4',
     ).toEqual(['ADDED b, resourceVersion 3', 'DELETED a, resourceVersion 4']);
     seed(named('c'));
-    expectEvents(watch.drain(), 'Since the last drain, c was created at version 5').toEqual([
+    expectEvents(watch.drain(), 'Since the last drain, `c` was created at version 5').toEqual([
       'ADDED c, resourceVersion 5',
     ]);
   });
@@ -70,7 +81,7 @@ export function testWatchStart(): void {
       const before = Number(now) === 5 ? 3 : Number(now) - 1;
       expectEvents(
         events,
-        `a (version 4) and b (version ${before}) exist when the watch starts, with the options ${JSON.stringify(options)}. Then b is updated`,
+        `\`a\` (version 4) and \`b\` (version ${before}) exist when the watch starts, with the options ${JSON.stringify(options)}. Then \`b\` is updated`,
       ).toEqual([
         'ADDED a, resourceVersion 4',
         `ADDED b, resourceVersion ${before}`,
@@ -86,7 +97,7 @@ export function testWatchStart(): void {
     const watch = registry.watch();
     expectEvents(
       watch.drain(),
-      'Another client creates b, at revision 3, right after etcd responds to your first request',
+      'Another client creates `b`, at revision 3, right after etcd responds to your first request',
     ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 3']);
   });
 
@@ -97,7 +108,7 @@ export function testWatchStart(): void {
     seed(named('a'));
     expectEvents(
       one?.drain() ?? [],
-      'The watch starts from version 1, and a is created at 2',
+      'The watch starts from version 1, and `a` is created at 2',
     ).toEqual(['ADDED a, resourceVersion 2']);
     expectEvents(one?.drain() ?? [], 'Nothing has been written since the last drain').toEqual([]);
     seed(named('b'));
@@ -107,7 +118,7 @@ export function testWatchStart(): void {
     ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 3']);
     expectEvents(
       one?.drain() ?? [],
-      'Since this watch was last drained, b was created at version 3',
+      'Since this watch was last drained, `b` was created at version 3',
     ).toEqual(['ADDED b, resourceVersion 3']);
     expect(one?.ended(), 'Nobody has stopped the watch').toBe(false);
   });
