@@ -34,9 +34,9 @@ export function comparePlan(
 function explainSurplus(nodes: readonly DaemonNode[], pods: readonly Pod[], pod: Pod): string {
   const node = nodes.find(({ name }) => name === targetNode(pod));
   if (pod.metadata?.deletionTimestamp)
-    return `Rules 7 and ${node ? 9 : 10}: Pod ${nameOf(pod)} is already terminating`;
+    return `Rules 7 and ${node ? 9 : 10}: Pod \`${nameOf(pod)}\` is already terminating`;
   const unscheduled = pod.spec?.nodeName ? '' : ' has no nodeName yet, but targetNode says that it';
-  const place = `Pod ${nameOf(pod)}${unscheduled} belongs to ${targetNode(pod)}`;
+  const place = `Pod \`${nameOf(pod)}\`${unscheduled} belongs to ${targetNode(pod)}`;
   const onNode = pods.filter((each) => targetNode(each) === targetNode(pod)).map(nameOf);
   return node
     ? `Rule 9: ${place}, where shouldContinue is ${judgeNode(node).shouldContinue}. That node's Pods are [${onNode.join(', ')}]`
@@ -64,7 +64,7 @@ function explainReplaced(
 ): string {
   const first = wrong.find(({ isOld, isAvailable }) => !isOld || !isAvailable);
   if (first)
-    return `Rule ${first.isAvailable ? 14 : 13}: Pod ${nameOf(first.pod)} is ${first.isOld ? 'old and unavailable' : 'new, and only old Pods are deleted'}`;
+    return `Rule ${first.isAvailable ? 14 : 13}: Pod \`${nameOf(first.pod)}\` is ${first.isOld ? 'old and unavailable' : 'new, and only old Pods are deleted'}`;
   const unavailable = pods.filter(({ isAvailable }) => !isAvailable).length;
   const candidates = pods
     .filter(({ isOld, isAvailable }) => isOld && isAvailable)

@@ -48,7 +48,7 @@ export class LeaseRules {
       return this.#checkSpec(2, call, spec, { acquireTime, leaseTransitions });
     const isRetry = call.requests.filter((verb) => verb !== 'get').length > 1;
     if (holderIdentity && !this.#hasExpired(oldSpec, this.#settings.clock.now()))
-      return `${isRetry ? 'Rule 3: By writing again in the same call,' : 'Rules 5 and 2:'} ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}`;
+      return `${isRetry ? 'Rule 3: By writing again in the same call,' : 'Rules 5 and 2:'} ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}${isRetry ? '' : ' The expiry check of step 2 should have prevented this write.'}`;
     return this.#checkSpec(4, call, spec, { leaseTransitions: leaseTransitions + 1 });
   }
 

@@ -70,7 +70,7 @@ export class Replica {
   }
 
   stop(): void {
-    this.#timeline.add(`${this.identity} shuts down.`);
+    this.#timeline.add(`${this.identity} shuts down, which calls stop().`);
     const { call } = this.#invoke('stop');
     this.#finish(call, this.#leaderRules.afterStop(call));
   }

@@ -351,6 +351,9 @@ export function atWrites(count: number, fault: WriteFault | Action): Action {
  */
 export const expectNoWrites: Action = (world) => {
   if (!world.canConverge || world.foreignObjects.size > 0) return;
+  // Minimizing can remove every earlier action. The operator hasn't had its first sync then, and
+  // may still create the directory.
+  if (world.log.length === 0) return;
   const { writes } = world;
   const waitAnHour: Action = () => {
     world.addToLog('Nothing changes for an hour.');
@@ -358,11 +361,13 @@ export const expectNoWrites: Action = (world) => {
   };
   for (const action of [waitAnHour, relist(...cacheNames), stop, start]) {
     action(world);
+    const { length } = world.log;
     world.settle();
     if (world.writes === writes) continue;
+    const write = world.log.slice(length).find((line) => line.startsWith('  The operator'));
     world.violation ??= {
       rule: 7,
-      text: 'Everything was already correct, but the operator sent a write.',
+      text: `Everything was already correct, so no write was needed. ${write?.trim() ?? 'The operator sent one.'}`,
     };
     return;
   }

@@ -207,7 +207,13 @@ function* checkReadyCondition(site: Site, deployment: Stored<Deployment>): Viola
     if (!ready[field]) yield { rule: 4, text: `${subject} has no ${field}.` };
   const problem = describeIncompleteRollout(site, deployment);
   for (const { rule, text } of compare(5, subject, ready.status, problem ? 'False' : 'True'))
-    yield { rule, text: `${text} ${problem ?? 'Its Deployment has rolled out.'}` };
+    yield { rule, text: `${text} ${problem ?? describeRollout(deployment)}` };
+}
+
+function describeRollout({ spec, status }: Stored<Deployment>): string {
+  return spec?.replicas === 0
+    ? `Its Deployment has rolled out 0 replicas. Counts of 0 are omitted, so its status is ${JSON.stringify(status)}.`
+    : 'Its Deployment has rolled out.';
 }
 
 /**
@@ -255,7 +261,10 @@ function* findLeftovers(world: World, sites: readonly Site[]): Violations {
   }
   for (const key of Object.keys(world.directory()?.data ?? {}))
     if (!keys.includes(key) && !world.userKeys.has(key))
-      yield { rule: 8, text: `The key ${key} was left behind in the directory.` };
+      yield {
+        rule: 8,
+        text: `The operator added the key ${key} to the directory, and it's still there, although no Website has that key.`,
+      };
 }
 
 /**

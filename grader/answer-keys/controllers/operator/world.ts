@@ -201,5 +201,6 @@ function describeReplicas({
   updatedReplicas = 0,
   availableReplicas = 0,
 } = {}): string {
+  if (replicas === 0) return 'no Pods, so its status omits the counts';
   return `replicas ${replicas}, updated ${updatedReplicas}, available ${availableReplicas}`;
 }

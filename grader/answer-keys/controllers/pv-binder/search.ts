@@ -35,7 +35,10 @@ export function expectFound(
     explainUnfit(search, found[wrong]!) ??
     (typeof note === 'function' ? note(found[wrong]!) : note);
   const message = [reason, 'Compared: the name of the volume that findVolume returned'];
-  expect(found[wrong], message.filter(Boolean).join('. ')).toBe(expected[wrong]);
+  const [actualName, expectedName] = [found[wrong], expected[wrong]].map((name) =>
+    name === 'none' ? undefined : name,
+  );
+  expect(actualName, message.filter(Boolean).join('. ')).toBe(expectedName);
 }
 
 /** Explains why the claim can't take this volume, whatever its class and labels. */

@@ -55,11 +55,13 @@ function describeReplicaSet(set: ReplicaSet, pods: readonly Pod[]): string {
   return `ReplicaSet ${keyOf(set)}${deletion} ${wants} and starts with ${own || 'no Pods'}`;
 }
 
-/** Lists Pods, grouping those that are alike: `a and b (Running), c (Pending)`. */
+/** Lists Pods, grouping those that are alike: "`a` and `b` (Running), `c` (Pending)". */
 function listPods(pods: readonly Pod[], describe: (pod: Pod) => string): string {
   return [...new Set(pods.map(describe))]
     .map((details) => {
-      const names = pods.filter((pod) => describe(pod) === details).map(nameOf);
+      const names = pods
+        .filter((pod) => describe(pod) === details)
+        .map((pod) => `\`${nameOf(pod)}\``);
       return `${names.join(', ').replace(/, (?!.*,)/, ' and ')} (${details})`;
     })
     .join(', ');

@@ -38,7 +38,7 @@ export class PodKeyRecorder {
    * Finds the first call that passed a Pod's name or uid instead of its key, and explains the
    * mistake.
    */
-  findWrongKey(): { call: string; cause: string } | undefined {
+  explainWrongKey(): string | undefined {
     for (const { method, args } of this.calls)
       for (const passedKey of [args[1]].flat().filter((each) => typeof each === 'string')) {
         const pod = this.pods.find(({ metadata }) =>
@@ -46,10 +46,7 @@ export class PodKeyRecorder {
         );
         if (!pod) continue;
         const key = keyOf({ metadata: { namespace: 'default', ...pod.metadata } });
-        return {
-          call: `expectations.${method}(${args.map((each) => JSON.stringify(each)).join(', ')})`,
-          cause: `Your code ${callDescriptions[method]} "${passedKey}", but its key is "${key}"`,
-        };
+        return `Your code ${callDescriptions[method]} "${passedKey}", but its key is "${key}"`;
       }
     return undefined;
   }

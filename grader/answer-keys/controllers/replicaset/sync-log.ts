@@ -25,7 +25,9 @@ export class SyncLog {
   /** Like `entries`, but with only the matching calls, and the syncs that made them. */
   entriesMatching(pattern: RegExp): string[] {
     const entries = this.calls.flatMap(([title = '', ...lines]) => {
-      const matches = lines.filter((line) => pattern.test(line));
+      const matches = lines
+        .filter((line) => pattern.test(line))
+        .map((line) => line.replace(/^ {2}(?=expectations\.)/, '  your code called '));
       return matches.length > 0 ? summarizeSync([title, ...matches]) : [];
     });
     return entries.length > 0 ? entries : this.entries();

@@ -202,17 +202,13 @@ export class World {
   expectSatisfied(expected: boolean, note: string, key = 'default/web'): void {
     const satisfied = this.expectations.satisfied(key);
     if (satisfied === expected) return;
-    const wrongKey = this.podKeys.findWrongKey();
+    const wrongKey = this.podKeys.explainWrongKey();
     const compared = `expectations.satisfied("${key}") afterward`;
-    if (wrongKey) {
-      attachCalls(() => [wrongKey.call]);
-      const rule = /^Rule \d+: /.exec(note)?.[0] ?? '';
-      expect(satisfied, `${rule}${wrongKey.cause}. Compared: ${compared}`).toBe(expected);
-    }
     // Requests only matter if the test observes Pods while they're in flight.
     const shown = this.afterWrite ? /\.expect|Observed|client\./ : expectationChanges;
     attachCalls(() => this.log.entriesMatching(shown));
-    this.expectEqual(satisfied, expected, compared, note);
+    const rule = /^Rules? [^:]+: /.exec(note)?.[0] ?? '';
+    this.expectEqual(satisfied, expected, compared, wrongKey ? `${rule}${wrongKey}` : note);
   }
 
   /** Syncs and checks that it doesn't throw. */

@@ -12,10 +12,18 @@ export function expectKeysOnLease(lessor: Leases, id: number, keys: string[], no
   expect(lessor.timeToLive(id, 0).keys, message).toEqual(keys);
 }
 
-/** Compares the events of a revoke in a short form, such as `DELETE a at 4`. */
-export function expectEvents(events: readonly KeyValueEvent[], expected: string[]): void {
+/**
+ * Compares the events of a revoke in a short form, such as `DELETE a at 4`. `orderNote` is shown if
+ * only their order is wrong.
+ */
+export function expectEvents(
+  events: readonly KeyValueEvent[],
+  expected: string[],
+  orderNote?: string,
+): void {
   const actual = events.map(({ type, kv }) => `${type} ${kv.key} at ${kv.modRevision}`);
   const isSameSet = `${actual.toSorted()}` === `${expected.toSorted()}`;
   const compared = 'Compared: the changes that revoke made, with their revisions';
-  expect(actual, `Rule ${isSameSet ? 8 : 7}. ${compared}`).toEqual(expected);
+  const note = isSameSet ? `Rule 8${orderNote ? `: ${orderNote}` : ''}` : 'Rule 7';
+  expect(actual, `${note}. ${compared}`).toEqual(expected);
 }

@@ -24,11 +24,16 @@ export function expectKeys(result: RangeResult, keys: string[], note = ''): void
   ).toEqual(keys);
 }
 
-/** Compares the values in a range response, in order. */
-export function expectValues(result: RangeResult, values: string[], note = ''): void {
+/** Compares the values in a range response, in order. `revision` tells similar reads apart. */
+export function expectValues(
+  result: RangeResult,
+  values: string[],
+  note = '',
+  revision?: number,
+): void {
   expect(
     result.kvs.map(({ value }) => value),
-    `${note} Compared: the values that range found`,
+    `${note} Compared: the values that range found${revision ? ` at revision ${revision}` : ''}`,
   ).toEqual(values);
 }
 

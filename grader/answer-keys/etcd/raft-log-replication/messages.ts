@@ -76,10 +76,18 @@ export function expectMessages(actual: Message[], expected: Message[], note: str
   if (Array.isArray(sent) && sent.length === wanted.length)
     for (const [i, each] of wanted.entries()) {
       const description = `${note} Compared: the ${summarize(each)}`;
+      const actualMessage = sent[i];
       // If reject is wrong, the other fields differ only as a consequence.
-      if (each.type === 'MsgAppResp' && sent[i]?.type === each.type)
-        expect(sent[i], description).toMatchObject({ reject: each.reject });
-      expect(sent[i], description).toEqual(each);
+      if (each.type === 'MsgAppResp' && actualMessage?.type === each.type)
+        expect(actualMessage, description).toMatchObject({ reject: each.reject });
+      // These fields all follow from the peer's next, so they're usually wrong together.
+      if (
+        each.type === 'MsgApp' &&
+        actualMessage?.type === each.type &&
+        actualMessage.index !== each.index
+      )
+        expect(summarizePosition(actualMessage), description).toBe(summarizePosition(each));
+      expect(actualMessage, description).toEqual(each);
     }
   expect(sent, message).toEqual(wanted);
 }
@@ -115,6 +123,14 @@ export function termsOf(entries: readonly Entry[]): number[] {
 
 function sortByRecipient(messages: Message[]): Message[] {
   return Array.isArray(messages) ? [...messages].sort((a, b) => a?.to - b?.to) : messages;
+}
+
+/** Formats where a MsgApp starts and what it carries: `index 1, logTerm 1, entries [2, 3]`. */
+function summarizePosition({ index, logTerm, entries }: MsgApp): string {
+  const indexes = Array.isArray(entries)
+    ? `[${entries.map((entry) => entry?.index).join(', ')}]`
+    : entries;
+  return `index ${index}, logTerm ${logTerm}, entries ${indexes}`;
 }
 
 function summarize({ type, to }: Message): string {

@@ -26,6 +26,7 @@ export class FakeEtcd {
    */
   readonly store: MultiVersionStore;
   requests = 0;
+  #lastRequest: TxnRequest | undefined;
   readonly #interleaved: (() => unknown)[] = [];
 
   constructor(graded: object, store: MultiVersionStore = new MvccStore()) {
@@ -47,10 +48,21 @@ export class FakeEtcd {
     this.#interleaved.push(...actions);
   };
 
+  /** Describes the conditions of the last request, which a failure's call list often omits. */
+  describeConditions(): string {
+    if (!this.#lastRequest) return 'Your code sent no transaction';
+    const conditions = this.#lastRequest.compare.map(
+      ({ key, target, result, than }) =>
+        `target "${target}" of "${key}" ${result} ${JSON.stringify(than)}`,
+    );
+    return `Your transaction requires ${conditions.join(' and ') || 'no conditions'}`;
+  }
+
   #handleTxn(request: TxnRequest): TxnResponse {
     this.requests += 1;
     if (this.requests > maxRequests) throw new Error(this.#describeEndlessLoop(request));
     etcdArguments.txn(request);
+    this.#lastRequest = request;
     this.#interleaved.shift()?.();
     return txn(this.rawStore, this.#withLeases(request));
   }

@@ -1,8 +1,8 @@
-import type { Pod, Stored } from 'course/kit';
+import { deepEqual, type Pod, type Stored } from 'course/kit';
 import { expect, it } from 'vitest';
-import { type DaemonNode, planPods } from '#exercise/controllers/daemonset';
-import { copyBack } from '#suite';
-import { comparePlan, type PlanNames } from '../compare-results.ts';
+import { type DaemonNode, type PodPlan, planPods } from '#exercise/controllers/daemonset';
+import { batch, copyBack } from '#suite';
+import { comparePlan, type PlanNames, toPlanNames } from '../compare-results.ts';
 import { callPlanPods } from '../logged-calls.ts';
 import { node, pod, podsOn, unselectedNode } from '../objects.ts';
 
@@ -18,6 +18,24 @@ export function testPlanPods(): void {
     pods: readonly Stored<Pod>[],
     expected: PlanNames,
   ) => comparePlan(nodes, pods, callPlanPods(nodes, pods), expected);
+
+  /** Checks a case with a node named `constructor`, and blames the name if another one works. */
+  function expectPlanForConstructor(
+    rule: number,
+    createCase: (nodeName: string) => Parameters<typeof expectPlan>,
+  ): void {
+    try {
+      expectPlan(...createCase('constructor'));
+    } catch (failure) {
+      const [nodes, pods, expected] = createCase('n0');
+      const outcome = batch(planPods, [[nodes, pods]])[0]!;
+      if ('error' in outcome || !deepEqual(toPlanNames(outcome.value as PodPlan), expected))
+        throw failure;
+      const message = `Rule ${rule}: Your code fails when a node is named \`constructor\`, but works if it's named \`n0\`. A plain object inherits a \`constructor\` property, so even \`{}['constructor']\` isn't undefined. To look things up by node name, use a Map.`;
+      // Unlike expect.fail, this reports no received value.
+      throw Object.assign(new Error(message), { name: 'AssertionError' });
+    }
+  }
 
   it('lists every node that is missing a Pod (rule 8)', () => {
     const nodes = [node('n1'), node('n2'), node('n3')];
@@ -91,9 +109,16 @@ export function testPlanPods(): void {
   });
 
   it('accepts any node name (rules 8 to 10)', () => {
-    const nodes = [node('constructor'), node('n1'), node('n10')];
-    expectPlan(nodes, podsOn('n10', 'a'), { missing: ['constructor', 'n1'], surplus: [] });
-    expectPlan([node('n1')], podsOn('constructor', 'a'), { missing: ['n1'], surplus: ['a'] });
+    expectPlanForConstructor(8, (name) => [
+      [node(name), node('n1'), node('n10')],
+      podsOn('n10', 'a'),
+      { missing: [name, 'n1'], surplus: [] },
+    ]);
+    expectPlanForConstructor(10, (name) => [
+      [node('n1')],
+      podsOn(name, 'a'),
+      { missing: ['n1'], surplus: ['a'] },
+    ]);
   });
 
   it('handles twelve nodes just like two (rules 8 and 9)', () => {

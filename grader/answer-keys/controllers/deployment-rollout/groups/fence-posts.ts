@@ -60,7 +60,7 @@ export function testFencePosts(): void {
         [{ replicas: 10, unavailable: 1 }, 3, 1],
       );
       expectFencePosts(
-        "Rule 1: Only maxUnavailable is missing. A maxSurge of 0 doesn't get the default",
+        "Rule 1: A limit of 0 isn't missing, so maxSurge must stay 0. Only maxUnavailable gets the default here",
         [{ replicas: 10, surge: 0 }, 0, 2],
       );
     });

@@ -246,7 +246,7 @@ export function testProcessNextWorkItem(): void {
     processNextWorkItem(queue, controller, [synced]);
     expect(
       queue.length(),
-      'Rule 15: The sync asks for a delay of 0 ms. Compared: queue.length() afterward',
+      'Rule 15: The queue holds only "d/a". Its sync returns { requeueAfterMs: 0 }, so it should be back in the queue right away. Compared: queue.length() afterward',
     ).toBe(1);
   });
 

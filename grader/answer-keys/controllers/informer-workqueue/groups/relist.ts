@@ -30,7 +30,7 @@ export function testRelist(): void {
     ]);
     expect(
       describePods(informer.list()),
-      'Rule 8. Compared: the objects in the cache afterward, sorted',
+      "Rule 8: The Tombstone is right. But d/a isn't in the new list, so it must also leave the cache, while d/b stays. Compared: the objects in the cache afterward, sorted",
     ).toEqual(['d/b version 2']);
   });
 

@@ -128,6 +128,16 @@ export function testCompletionAndFailure(): void {
 }
 
 /** States the facts behind the expected reason and the one that `endOf` returned. */
+/** Converts the deadline to milliseconds and says whether it has passed, as a clause to append. */
+function describeDeadline(
+  { activeDeadlineSeconds, suspend }: JobSettings,
+  elapsedMs: number,
+): string {
+  if (activeDeadlineSeconds === undefined || suspend) return ', so it has no deadline';
+  const deadlineMs = activeDeadlineSeconds * 1000;
+  return ` (${deadlineMs} ms), so the deadline ${elapsedMs < deadlineMs ? "hasn't been reached yet" : 'has been reached'}`;
+}
+
 function explainEnd(result: unknown, job: JobSettings, counts: JobProgress, now: number): string {
   const { backoffLimit, activeDeadlineSeconds = 'not set', completions = 'not set', suspend } = job;
   const { active, succeeded, failed, startedAt } = counts;
@@ -142,7 +152,7 @@ function explainEnd(result: unknown, job: JobSettings, counts: JobProgress, now:
       [
         'DeadlineExceeded',
         7,
-        `The ${suspend ? 'suspended ' : ''}Job started ${now - startedAt} ms ago, and activeDeadlineSeconds is ${activeDeadlineSeconds}`,
+        `The ${suspend ? 'suspended ' : ''}Job started ${now - startedAt} ms ago, and activeDeadlineSeconds is ${activeDeadlineSeconds}${describeDeadline(job, now - startedAt)}`,
       ],
       [
         'CompletionsReached',

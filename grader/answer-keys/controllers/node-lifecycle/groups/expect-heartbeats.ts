@@ -16,8 +16,13 @@ export function expectHeartbeats(
   expected: readonly number[],
 ): void {
   let seen: Sighting | undefined;
+  const results: Sighting[] = [];
   for (const [i, [seconds, node, renewed]] of observations.entries()) {
-    attachCalls(() => observations.slice(0, i + 1).map(describeObservation));
+    attachCalls(() =>
+      observations
+        .slice(0, i + 1)
+        .map((each, j) => describeObservation(each, observations[j - 1], results[j])),
+    );
     const previous = seen;
     seen = observe(
       seen,
@@ -25,6 +30,7 @@ export function expectHeartbeats(
       renewed === undefined ? undefined : lease('n1', renewed),
       timeAt(seconds),
     );
+    results.push(seen);
     const at = (seen.at - startMs) / 1000;
     if (at === expected[i]) continue;
     const note = explain(observations.slice(0, i), observations[i]!, previous);
@@ -47,16 +53,16 @@ function explain(
     return `Rule 2: At the first observation, the node has ${ready ? 'a' : 'no'} Ready condition and ${renewed === undefined ? 'no' : 'a'} renewTime`;
   const posted = getReady(earlier.at(-1)![1])?.lastHeartbeatTime;
   const latest = Math.max(...earlier.map(([, , each = -Infinity]) => each));
+  const latestSeenAt = earlier.find(([, , each]) => each === latest)?.[0];
   if (seen.ready?.lastHeartbeatTime !== posted)
     return "Rule 3: Your previous result's ready isn't the Ready condition from that observation";
   if (latest > -Infinity && Date.parse(seen.renewTime ?? '') !== timeAt(latest))
-    return `Rules 3 and 1: Your previous result's renewTime is ${seen.renewTime}, but the latest was ${timestampAt(latest)}`;
+    return `Rules 3 and 1: Your previous result's renewTime is ${formatRenewTime(seen.renewTime)}, but the latest was ${timestampAt(latest)}, which you saw at ${latestSeenAt} s`;
   if (ready?.lastHeartbeatTime !== posted)
     return `Rule 1: Ready's lastHeartbeatTime was ${posted ?? 'missing'} at the previous observation, and is now ${ready?.lastHeartbeatTime ?? 'missing'}`;
   if (renewed === undefined)
     return `${latest > -Infinity ? 'Rules 3 and 1' : 'Rule 1'}: Ready's lastHeartbeatTime hasn't changed, and there is no Lease`;
   if (latest === -Infinity) return 'Rule 1: This is the first renewTime so far';
-  const [latestSeenAt] = earlier.find(([, , each]) => each === latest)!;
   return `Rule 1: The renewTime ${timestampAt(renewed)} ${renewed > latest ? 'is' : "isn't"} later than ${timestampAt(latest)}, which you saw at ${latestSeenAt} s. Ready's lastHeartbeatTime hasn't changed`;
 }
 
@@ -64,14 +70,41 @@ function getReady({ status }: Node): NodeCondition | undefined {
   return status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
-/** Describes a call to `observe`, with the node's conditions and its Lease's timestamp. */
-function describeObservation([seconds, { status }, renewed]: Observation, index: number): string {
-  const conditions = status?.conditions?.map(
-    (each) => `${each.type} ${each.status}, lastHeartbeatTime ${each.lastHeartbeatTime}`,
-  );
+/**
+ * Describes a call to `observe` and its result, with its Lease's timestamp. The node's conditions
+ * are listed only if they've changed, so that the earlier calls fit on the screen.
+ */
+function describeObservation(
+  [seconds, node, renewed]: Observation,
+  previous: Observation | undefined,
+  result: Sighting | undefined,
+): string {
+  const conditions = describeConditions(node);
+  const isUnchanged = previous && `${describeConditions(previous[1])}` === `${conditions}`;
+  const call = `observe(${previous ? 'seen' : 'undefined'}, n1, ${renewed === undefined ? 'undefined' : 'lease'}, ${seconds} s)`;
   return [
-    `observe(${index > 0 ? 'seen' : 'undefined'}, n1, ${renewed === undefined ? 'undefined' : 'lease'}, now)  // at ${seconds} s`,
-    ...(conditions ?? ['no conditions']),
-    ...(renewed === undefined ? [] : [`renewTime ${timestampAt(renewed)}`]),
+    result ? `${call} -> ${describeSighting(result)}` : call,
+    ...(isUnchanged ? [] : conditions),
+    ...(renewed === undefined ? [] : [`lease: renewTime ${timestampAt(renewed)}`]),
   ].join('\n  ');
+}
+
+function describeConditions({ status }: Node): string[] {
+  return (
+    status?.conditions?.map(
+      (each) => `${each.type} ${each.status}, lastHeartbeatTime ${each.lastHeartbeatTime}`,
+    ) ?? ['no conditions']
+  );
+}
+
+function describeSighting({ at, renewTime }: Sighting): string {
+  const renewal = renewTime
+    ? `, renewTime ${formatRenewTime(renewTime).replace(/^.*T|Z$/g, '')}`
+    : '';
+  return `at ${(at - startMs) / 1000} s${renewal}`;
+}
+
+/** Drops a Lease's microseconds, which are always 0 here, to match the other timestamps. */
+function formatRenewTime(renewTime: unknown): string {
+  return `${renewTime}`.replace('.000000Z', 'Z');
 }

@@ -12,7 +12,10 @@ export function expectAccepted(world: World, explain: (rejected: string) => stri
   if (outcome === 'no error') return;
   const write = world.cluster.writes.find(({ refused }) => refused);
   const rejected = write ? describeWrite(write) : outcome;
-  expect(rejected, `${explain(rejected)}. Compared: the request that made sync throw`).toBe('none');
+  expect(
+    rejected,
+    `${explain(rejected)}. Compared: the request that failed, although none should`,
+  ).toBe(undefined);
 }
 
 /** Starts an assertion about the claims' states. */
@@ -31,7 +34,11 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** Expects exactly these volumes, and cites the rule for the first one that differs. */
-export function expectVolumes(world: World, expected: Readonly<Record<string, string>>): void {
+export function expectVolumes(
+  world: World,
+  expected: Readonly<Record<string, string>>,
+  note?: string,
+): void {
   const actual = world.volumes();
   for (const name of Object.keys({ ...expected, ...actual })) {
     const state = expected[name] ?? 'deleted';
@@ -40,8 +47,14 @@ export function expectVolumes(world: World, expected: Readonly<Record<string, st
       ? "Rules 15 and 16: No claim has the uid in the volume's claimRef"
       : reasons[state.split(' ')[0]!];
     expect(
-      actual[name] ?? 'deleted',
-      `${reason}. Compared: the phase and claimRef of the volume "${name}" afterward`,
-    ).toBe(state);
+      formatState(actual[name] ?? 'deleted'),
+      `${reason}${note ? `. ${note}` : ''}. Compared: the phase and claimRef of the volume "${name}" afterward`,
+    ).toBe(formatState(state));
   }
+}
+
+/** Spells out `Bound for data` as `phase Bound, claimRef to data`. */
+function formatState(state: string): string {
+  if (state === 'deleted') return 'the volume is deleted';
+  return state.replace(/^(?!no phase)/, 'phase ').replace(' for ', ', claimRef to ');
 }

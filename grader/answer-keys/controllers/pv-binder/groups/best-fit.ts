@@ -55,7 +55,7 @@ export function testBestFit(): void {
       expectFound(
         [[dataClaim, volumes]],
         ['right'],
-        'Rule 4: Only the volume named right can serve the claim',
+        'Rule 4: Only the volume "right" can serve the claim',
       );
     });
 
@@ -113,6 +113,7 @@ export function testBestFit(): void {
           [dataClaim, blank],
         ],
         ['plain', 'blank'],
+        "Of the claim and the 5Gi volume, one has no storageClassName and the other has '', so their classes match",
       );
     });
 

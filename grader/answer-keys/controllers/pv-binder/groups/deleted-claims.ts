@@ -76,7 +76,7 @@ export function testDeletedClaims(): void {
       const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
       const world = createWorld({ volumes, claims: [dataClaim] });
       world.sync();
-      expectVolumes(world, { disk: 'Bound for data' });
+      expectVolumes(world, { disk: 'Bound for data' }, 'That claim has no volumeName yet');
     });
 
     it('treats a claim that is being deleted as still existing (rule 15)', () => {

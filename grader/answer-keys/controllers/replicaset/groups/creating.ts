@@ -165,7 +165,7 @@ export function testCreating(): void {
       world.expectations.creationObserved('default/web');
       world.expectSatisfied(
         true,
-        'Rules 9 and 6: Only 2 Pods were created, and the test observes both. No others will appear',
+        'Rule 10: Only 2 Pods were created, and the test observes both. Your code still expects more, which will never appear',
       );
     });
 
@@ -203,7 +203,7 @@ export function testCreating(): void {
       world.sync();
       world.expectWrites(
         ['change the owner of default/a'],
-        'Pod b is expected, and reaches the cache while a is being adopted',
+        'Pod `b` is expected, and reaches the cache while `a` is being adopted',
       );
     });
 

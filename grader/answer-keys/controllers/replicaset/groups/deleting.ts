@@ -52,7 +52,7 @@ export function testDeleting(): void {
         pods: [ownedPod('a'), ...others],
       });
       world.sync();
-      world.expectWrites(['delete default/a']);
+      world.expectWrites(['delete default/a'], 'Rules 13 and 2: Only `a` counts as a replica');
     });
 
     it('deletes at most burstReplicas Pods per sync (rule 6)', () => {
@@ -80,7 +80,7 @@ export function testDeleting(): void {
       world.sync();
       world.expectWrites(
         ['delete default/b'],
-        'Both belong to one Deployment. Pod a is alone on its node, and b shares one with the old Pods',
+        'Both belong to one Deployment. Pod `a` is alone on n1, and `b` shares n2 with the 3 Pods of ReplicaSet `old`',
       );
     });
 
@@ -94,7 +94,7 @@ export function testDeleting(): void {
       world.sync();
       world.expectWrites(
         ['delete default/young'],
-        'At clock.now(), old has been ready for 50 hours, and young for 1 hour',
+        'At clock.now(), Pod `old` has been ready for 50 hours, and Pod `young` for 1 hour',
       );
     });
 
@@ -171,7 +171,7 @@ export function testDeleting(): void {
       const [, , succeeded = ''] = world.takeWrites();
       world.expectSatisfied(false, 'The third deletion has not been observed', 'dev/web');
       world.expectations.deletionObserved('dev/web', succeeded.replace('delete ', ''));
-      world.expectSatisfied(true, 'The third deletion was observed', 'dev/web');
+      world.expectSatisfied(true, 'The third deletion succeeds, and is then observed', 'dev/web');
     });
 
     it("expects only this sync's deletions, even if the watch beats the response (rules 6 and 14)", () => {

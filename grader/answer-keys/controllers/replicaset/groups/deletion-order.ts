@@ -54,7 +54,7 @@ export function testDeletionOrder(): void {
       expectFirst(pending!, unknown!);
       expectFirst(unknown!, running('Running'));
       expectFirst(pending!, running('Running'));
-      expectFirst(pod('none', { node: 'n1' }), unknown!);
+      expectFirst(pod('no-phase', { node: 'n1' }), unknown!);
     });
 
     it('compares the phase before readiness (rule 11)', () => {
@@ -119,11 +119,11 @@ export function testDeletionOrder(): void {
     });
 
     it("counts only active Pods toward a node's crowding (rule 11)", () => {
-      const finished = ['Failed', 'Succeeded'].map((phase) =>
-        running(phase, { phase, node: 'n2' }),
+      const finished = ['Failed', 'Succeeded'].map((phase, i) =>
+        running(`r${i + 1}`, { phase, node: 'n2' }),
       );
-      const terminating = running('leaving', { deleted: secondsAgo(1), node: 'n2' });
-      const related = [...finished, terminating, pod('starts', { phase: 'Pending', node: 'n1' })];
+      const terminating = running('r3', { deleted: secondsAgo(1), node: 'n2' });
+      const related = [...finished, terminating, pod('r4', { phase: 'Pending', node: 'n1' })];
       expectFirst(ready('crowded'), ready('alone', { node: 'n2' }), related);
     });
 
@@ -155,7 +155,7 @@ export function testDeletionOrder(): void {
       attachCalls(() => ['podsToDelete([r0, ..., r10, last], [], 1, now)']);
       expect(
         podsToDelete(pods, [], 1, startMs).map(nameOf),
-        'Only the Pod named last has no node. Compared: the names of the Pods returned',
+        'Only Pod `last` has no node. Compared: the names of the Pods returned',
       ).toEqual(['last']);
     });
 

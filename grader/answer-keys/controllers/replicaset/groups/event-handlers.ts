@@ -47,11 +47,11 @@ export function testEventHandlers(): void {
         .toEqual(['default/web']);
       world.expectSatisfied(
         false,
-        'The deletions of a and b were expected, and only that of a has reached the cache',
+        'The deletions of `a` and `b` were expected, and only that of `a` has reached the cache',
       );
       world.server.delete('pods', 'default', 'b', { gracePeriodSeconds: 0 });
       world
-        .expect(world.takeKeys(), 'Compared: the keys that were added to the queue for b')
+        .expect(world.takeKeys(), 'Compared: the keys that were added to the queue for Pod b')
         .toEqual(['default/web']);
       world.expectSatisfied(true, 'Both deletions were expected, and have reached the cache');
     });

@@ -31,13 +31,8 @@ export function expectPodsToDelete(calls: readonly DeletionCase[], message: stri
       const isCountWrong = names.length !== deletionCase.expectedNames.length;
       const note = isCountWrong
         ? `Rule 12: The call asks for ${deletionCase.count} of ${deletionCase.pods.length} Pods`
-        : message;
-      const nodes = deletionCase.related
-        .filter(isActive)
-        .map(({ spec }) => spec?.nodeName ?? 'no node');
-      const crowding =
-        nodes.length > 0 ? `. The active Pods in related are on [${nodes.join(', ')}]` : '';
-      expect(names, `${note}${crowding}. Compared: the names of the Pods returned`).toEqual(
+        : `${message}${describeOthers(deletionCase.related)}`;
+      expect(names, `${note}. Compared: the names of the Pods returned`).toEqual(
         deletionCase.expectedNames,
       );
     } catch (failure) {
@@ -45,6 +40,17 @@ export function expectPodsToDelete(calls: readonly DeletionCase[], message: stri
       throw failure;
     }
   }
+}
+
+/** Says which of the related Pods count toward a node's crowding, as a sentence to append. */
+function describeOthers(related: readonly Pod[]): string {
+  if (related.length === 0) return '';
+  const list = (pods: readonly Pod[]) =>
+    pods.map((pod) => `\`${nameOf(pod)}\` on ${pod.spec?.nodeName}`).join(', ');
+  const inactive = related.filter((pod) => !isActive(pod));
+  const rest =
+    inactive.length > 0 ? `. The rest (${list(inactive)}) are finished or terminating` : '';
+  return `, because its node is more crowded. \`others\` must hold only the active Pods in \`related\`: ${list(related.filter(isActive))}${rest}`;
 }
 
 function formatCall({ pods, related, count }: DeletionCase, result: readonly Pod[]): string {

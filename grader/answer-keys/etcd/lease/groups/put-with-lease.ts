@@ -202,7 +202,7 @@ export function testDelete(): void {
       lessor,
       7,
       ['c'],
-      '"a", "b" and "c" were on lease 7, and then "a" and "b" were deleted.',
+      `"a", "b" and "c" were on lease 7, and then "a" and "b" were deleted. The test doesn't ask for prevKv, and without it the store doesn't say which keys it deleted.`,
     );
     store.put('a', 'a new key');
     lessor.revoke(7);

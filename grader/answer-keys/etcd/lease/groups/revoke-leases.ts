@@ -36,6 +36,7 @@ export function testRevoke(): void {
     expectEvents(
       server.store.changes(8),
       ['B', 'a', 'ab', 'é', 'Ａ', '😀'].map((key) => `DELETE ${key} at 8`),
+      `The keys were attached in a different order. In byte order, "Ａ" comes before "😀", while JavaScript's default sort puts it after`,
     );
   });
 

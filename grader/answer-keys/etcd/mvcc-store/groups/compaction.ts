@@ -30,12 +30,14 @@ export function testCompaction(): void {
         "After compact(3), compactRevision should be 3, and a read at revision 3 isn't below that.",
       ),
       ['y'],
-      'Rule 12: "a" is set to "y" at revision 3, and to "z" at 4. Then compact(3) runs.',
+      'Rule 12: "a" is set to "y" at revision 3, and to "z" at 4. After compact(3), the read at revision 2 is correctly rejected, but a read at 3 must still find "y".',
+      3,
     );
     expectValues(
       store.range('a', { revision: 4 }),
       ['z'],
       'Rule 12: The put of "z" at revision 4 is newer than the compacted revision, 3.',
+      4,
     );
     expectValues(
       store.range('a'),
@@ -193,7 +195,13 @@ export function testCompaction(): void {
         'Compacted',
         `After compact(4), a read at revision 3`,
       );
-    expectKeys(store.range('a', { revision: 0 }), ['a'], 'Revision 0 means the current revision.');
+    const note =
+      "The reads at revision 3 are correctly rejected. But revision 0 means the current revision, 4, which isn't below compactRevision.";
+    expectKeys(
+      expectNoEtcdError(() => store.range('a', { revision: 0 }), note),
+      ['a'],
+      note,
+    );
   });
 
   it('can overwrite and delete keys that survived a compaction (rule 10)', () => {
@@ -205,7 +213,10 @@ export function testCompaction(): void {
       value: 'x',
       modRevision: 2,
     });
-    expect(store.deleteRange('b')).toEqual({ revision: 6, deleted: 1 });
+    expect(
+      store.deleteRange('b'),
+      '"b" was put at revision 3, so it still exists after compact(4)',
+    ).toEqual({ revision: 6, deleted: 1 });
   });
 
   it('reports compactRevision as 0 at first, then as the latest compaction (rule 10)', () => {

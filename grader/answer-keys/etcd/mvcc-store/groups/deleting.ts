@@ -113,7 +113,10 @@ export function testDeleting(): void {
   it("deletes nothing if rangeEnd isn't after the key (rule 7)", () => {
     const store = createStore(...putKeys('a', 'b'));
     for (const rangeEnd of ['a', 'b'])
-      expect(store.deleteRange('b', { rangeEnd })).toEqual({ revision: 3, deleted: 0 });
+      expect(
+        store.deleteRange('b', { rangeEnd }),
+        `The range from "b" up to "${rangeEnd}" is empty`,
+      ).toEqual({ revision: 3, deleted: 0 });
   });
 
   it('counts each key in a range once, and only if it currently exists (rules 7 and 9)', () => {
@@ -178,7 +181,10 @@ export function testDeleting(): void {
     const a = { key: 'a', value: 'x', createRevision: 3, modRevision: 3, version: 1, lease: 7 };
     const b = { key: 'b', value: 'y', createRevision: 2, modRevision: 2, version: 1, lease: 0 };
     const all = { rangeEnd: fromKey, prevKv: true };
-    expect(store.deleteRange('a', all)).toEqual({ revision: 4, deleted: 2, prevKvs: [a, b] });
+    expect(
+      store.deleteRange('a', all),
+      'This rangeEnd means every key from "a" on. "b" was put before "a"',
+    ).toEqual({ revision: 4, deleted: 2, prevKvs: [a, b] });
     const emptyResponse = { revision: 4, deleted: 0, prevKvs: [] };
     expect(store.deleteRange('a', all), 'Nothing is left to delete').toEqual(emptyResponse);
     store.put('a', 'z');

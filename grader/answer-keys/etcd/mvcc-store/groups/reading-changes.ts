@@ -47,7 +47,7 @@ export function testReadingChanges(): void {
     const tombstone = { value: '', createRevision: 0, modRevision: 4, version: 0, lease: 0 };
     expect(
       sortDeletions(store.changes(4)),
-      'Compared: the result of changes, with deletions sorted by key',
+      'Revision 4 deletes both "a" and "b". Compared: the result of changes, with deletions sorted by key',
     ).toEqual([
       { type: 'DELETE', kv: { key: 'a', ...tombstone } },
       { type: 'DELETE', kv: { key: 'b', ...tombstone } },
@@ -112,7 +112,10 @@ export function testReadingChanges(): void {
       put('b', 'y'),
       compact(3),
     );
-    expect(store.changes(4)).toMatchObject([
+    expect(
+      store.changes(4),
+      '"b" is put at revision 4, "a" is deleted at 5, and "b" is put at 6. Then compact(3) runs',
+    ).toMatchObject([
       { type: 'PUT', kv: { key: 'b', modRevision: 4 } },
       { type: 'DELETE', kv: { key: 'a', modRevision: 5 } },
       { type: 'PUT', kv: { key: 'b', modRevision: 6 } },

@@ -1,7 +1,13 @@
 import { answerRange, fromKey, prefixEnd, type RangeOptions } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch } from '#suite';
-import { expectEtcdError, expectKeys, expectKvs, expectValues } from '../expectations.ts';
+import {
+  expectEtcdError,
+  expectKeys,
+  expectKvs,
+  expectNoEtcdError,
+  expectValues,
+} from '../expectations.ts';
 import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 import { readOutcome } from '../model.ts';
 
@@ -35,6 +41,7 @@ export function testReadingPast(): void {
       past,
       ['value of a', 'value of b'],
       'At revision 3, only the first two puts had happened.',
+      3,
     );
     expect(
       past.revision,
@@ -86,8 +93,9 @@ export function testReadingPast(): void {
 
   it("rejects a revision that the store hasn't reached (rule 6)", () => {
     const store = createStore(put('a', 'x'));
-    const current = store.range('a', { revision: 2 });
-    expectValues(current, ['x'], "Revision 2 is the store's current revision.");
+    const note = "Revision 2 is the store's current revision, so this read must succeed.";
+    const current = expectNoEtcdError(() => store.range('a', { revision: 2 }), note);
+    expectValues(current, ['x'], note);
     const readFuture = () => store.range('a', { revision: 3 });
     expectEtcdError(readFuture, 'FutureRev', 'The store is at revision 2, so a read at revision 3');
   });

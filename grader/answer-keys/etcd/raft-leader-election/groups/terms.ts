@@ -58,7 +58,7 @@ const expectInEachRole = (
         message.type === 'MsgVote'
           ? `. The sender's log is ${message.index < log.lastIndex ? 'behind' : 'up to date'}`
           : '';
-      const description = `A ${role} that voted for ${vote} in term ${term} receives node ${message.from}'s ${message.type} from term ${message.term}${logs}`;
+      const description = `The rule applies in every role. Here, a ${role} that voted for ${vote} in term ${term} receives node ${message.from}'s ${message.type} from term ${message.term}${logs}`;
       expect(sent.at(-1), `${description}. Compared: the node's response`).toMatchObject(
         expectedResponse,
       );

@@ -161,7 +161,7 @@ export function testWinning(): void {
     node.step(voteGranted(3, term));
     expect(
       node.role,
-      'Node 2 voted before the last timeout. Since then, only nodes 1 and 3 of the 5 have voted',
+      `Node 2 voted in term 1, and then node 1 timed out. In term ${term}, only nodes 1 and 3 have voted, and 2 of 5 isn't a quorum`,
     ).toBe('candidate');
     node.step(voteGranted(4, term));
     expect(node.role, `Nodes 1, 3 and 4 have voted in term ${term}, which is 3 of 5`).toBe(

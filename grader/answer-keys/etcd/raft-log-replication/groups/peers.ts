@@ -70,7 +70,7 @@ export function testPeerProgress(): void {
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), emptyEntry(3, 5)] })],
       sent?.length === 0
         ? "Rules 7 and 10: The leader had 2 entries when it won, so node 2 starts with next 3 but match 0. Its acceptance of index 1 is above match, so it isn't stale."
-        : 'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2, just after index 1.',
+        : 'The leader has 3 entries. Node 2 accepts entry 1, so its next should go from 3 to 2. The MsgApp then has index 1, and starts with entry 2.',
     );
   });
 
@@ -99,7 +99,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(3, 1, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1, 1), emptyEntry(4, 5)] })],
-      'Node 2 rejects index 3. lastUpTo(1, 1) is 1, so its next should go from 4 to 2, just after index 1.',
+      'The leader has the terms 1, 1, 1, 5. Node 2 rejects index 3. lastUpTo(1, 1) is 1, so its next should go from 4 to 2. The MsgApp then has index 1, and starts with entry 2.',
     );
   });
 
@@ -114,7 +114,7 @@ export function testPeerProgress(): void {
           entries: [...entriesFrom(2, 3, 3, 3, 4, 4, 4), emptyEntry(8, 5)],
         }),
       ],
-      'Node 2 rejects index 7. lastUpTo(6, 2) is 1, so its next should go from 8 to 2, just after index 1.',
+      'The leader has the terms 1, 3, 3, 3, 4, 4, 4, 5. Node 2 rejects index 7. lastUpTo(6, 2) is 1, so its next should go from 8 to 2. The MsgApp then has index 1, and starts with entry 2.',
     );
   });
 
@@ -123,7 +123,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(2, 0, 0)),
       [msgApp({ index: 0, logTerm: 0, entries: [...logOf(1, 1), emptyEntry(3, 5)] })],
-      'Node 2 rejects index 2. lastUpTo(0, 0) is 0, so its next should go from 3 to 1, just after index 0.',
+      'Node 2 rejects index 2. lastUpTo(0, 0) is 0, so its next should go from 3 to 1. The MsgApp then has index 0, and starts with entry 1.',
     );
   });
 
@@ -133,7 +133,7 @@ export function testPeerProgress(): void {
     expectMessages(
       node.step(appendRejected(3, 2, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 2, 3, 4), emptyEntry(5, 5)] })],
-      'Node 2 rejects index 4, and then index 3, so its next should go from 5 to 4 to 2, just after index 1.',
+      'Node 2 rejects index 4, and then index 3, so its next should go from 5 to 4 to 2. The MsgApp then has index 1, and starts with entry 2.',
     );
   });
 

@@ -39,9 +39,12 @@ export function testClaims(): void {
   it('runs the operations of whileHeld as long as the claim is valid (rule 16)', () => {
     const anna = joinQueue('anna');
     server.store.put('jobs/anna', 'still here');
+    const response = whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')]);
     expect(
-      whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')]),
-      "Rules 15 and 16: The claim's key was updated, but its createRevision is still 2",
+      response,
+      response?.succeeded
+        ? 'Rule 16: The claim is valid'
+        : `Rules 15 and 16: The claim's key was put again, so its modRevision is 3, but its createRevision is still 2. ${server.describeConditions()}`,
     ).toMatchObject({
       succeeded: true,
       revision: 4,

@@ -56,10 +56,11 @@ export function testLockQueue(): void {
   it('has each owner watch only the key ahead, so a release wakes just one (rule 14)', () => {
     const names = ['anna', 'ben', 'cleo', 'dan'];
     const claims = names.map((name) => acquire(server.etcd, 'jobs', name));
-    expect(
-      claims.map(({ waitFor }) => waitFor?.key),
-      'Compared: waitFor.key in the claims of anna, ben, cleo and dan',
-    ).toEqual([undefined, 'jobs/anna', 'jobs/ben', 'jobs/cleo']);
+    for (const [i, { waitFor }] of claims.entries())
+      expect(
+        waitFor?.key,
+        `The queue is anna, ben, cleo, dan. Compared: waitFor.key in ${names[i]}'s claim`,
+      ).toBe(i === 0 ? undefined : `jobs/${names[i - 1]}`);
   });
 
   it('handles a long queue (rule 14)', () => {

@@ -30,7 +30,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub,
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 3 next. The store is at revision 5, and compacted at 4',
+      'The watcher last drained at revision 2, so it needs 3 next. The store is at revision 5, and compacted at 4',
     );
   });
 
@@ -47,7 +47,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub,
       { watchId: id, revision: 7, compactRevision: 4 },
-      'The watcher needs revision 3 next. The store is at revision 7, and compacted at 4',
+      'The watcher has startRevision 3. The store is at revision 7, and compacted at 4',
     );
   });
 
@@ -59,7 +59,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub,
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 2 next. The store is at revision 5, and compacted at 4',
+      'The watcher on "quiet" has never drained, and needs revision 2 next. The store is at revision 5, and compacted at 4',
     );
   });
 
@@ -84,7 +84,7 @@ export function testCanceledByCompaction(): void {
     expectCompacted(
       hub,
       { watchId: id, revision: 4, compactRevision: 4 },
-      'The watcher needs revision 3 next. The store is at revision 4, and compacted at 4',
+      'The watcher has startRevision 3. The store is at revision 4, and compacted at 4',
     );
   });
 
@@ -103,7 +103,7 @@ export function testCanceledByCompaction(): void {
 }
 
 const drainedInTime =
-  'The watcher drained at revision 6, so it needs 7 next. The store is only compacted at 5.';
+  "It drained at revision 6, so it needs 7 next, and the later compact(5) doesn't affect it.";
 
 export function testSurvivingCompaction(): void {
   it("keeps a watcher that drains, even if its key doesn't change for a long time (rule 13)", () => {
@@ -113,7 +113,12 @@ export function testSurvivingCompaction(): void {
     expectNoEvents(hub.drain(id), 'Rule 2: Only another key has changed.');
     store.compact(5);
     store.put('quiet', 'new');
-    expectDrain(hub, id, ['PUT quiet=new at 7'], drainedInTime);
+    expectDrain(
+      hub,
+      id,
+      ['PUT quiet=new at 7'],
+      `The watcher is on "quiet", and revisions 2 to 6 only changed "busy". ${drainedInTime}`,
+    );
   });
 
   it('keeps a watcher that drains, even if its last event is old (rule 13)', () => {
@@ -124,7 +129,12 @@ export function testSurvivingCompaction(): void {
     expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
     store.compact(5);
     store.put('a', 'y');
-    expectDrain(hub, id, ['PUT a=y at 7'], drainedInTime);
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=y at 7'],
+      `The watcher is on "a", and revisions 3 to 6 only changed "busy". ${drainedInTime}`,
+    );
   });
 
   it('keeps a watcher that drains, even if its filters skip every event (rule 13)', () => {
@@ -134,7 +144,12 @@ export function testSurvivingCompaction(): void {
     expectNoEvents(hub.drain(id), 'Rule 8: The watcher has noput, and all the changes are puts.');
     store.compact(5);
     store.deleteRange('a');
-    expectDrain(hub, id, ['DELETE a at 7'], drainedInTime);
+    expectDrain(
+      hub,
+      id,
+      ['DELETE a at 7'],
+      `The watcher has noput, and revisions 2 to 6 were all puts. ${drainedInTime}`,
+    );
   });
 
   it('keeps an up-to-date watcher when the current revision is compacted (rule 13)', () => {

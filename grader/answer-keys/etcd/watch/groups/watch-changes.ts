@@ -210,6 +210,11 @@ export function testManyWatchers(): void {
     const id = hub.watch('__proto__');
     store.put('constructor', 'x');
     store.put('__proto__', 'y');
-    expectDrain(hub, id, ['PUT __proto__=y at 3'], 'Rule 2.');
+    expectDrain(
+      hub,
+      id,
+      ['PUT __proto__=y at 3'],
+      'Rule 2: The watcher is on the key "__proto__".',
+    );
   });
 }
