@@ -50,15 +50,15 @@ export function explainActions(
       : '';
   if (actions.killPod && !expected.killPod) {
     if (startsNextInit(scene, expected))
-      return `Your code ends the Pod, but next is ${expected.start![0]}, which hasn't failed.`;
-    return `Your code ends the Pod, but ${expected.start?.length ? `${expected.start[0]} has to start` : 'a container has to keep running'}.`;
+      return `Your code ends the Pod, but next is \`${expected.start![0]}\`, which hasn't failed.`;
+    return `Your code ends the Pod, but ${expected.start?.length ? `\`${expected.start[0]}\` has to start` : 'a container has to keep running'}.`;
   }
   const [killed] = actions.kill ?? [];
   if (!killed || expected.killPod) return '';
   if (Object.hasOwn({ ...scene.init, ...scene.main }, killed.id))
-    return `The newest run of ${killed.id} has the id ${killed.id}-new.`;
+    return `The newest run of \`${killed.id}\` has the id \`${killed.id}-new\`.`;
   return /Probe/.test(killed.reason) && !hasProbes(scene)
-    ? `Your code kills ${killed.id} for a failed probe, but results returns undefined for every probe.`
+    ? `Your code kills \`${killed.id}\` for a failed probe, but results returns undefined for every probe.`
     : '';
 }
 

@@ -189,7 +189,7 @@ function describeContainers(title: string, containers: Readonly<Record<string, R
   const list = Object.entries(containers).map(([name, runs]) => {
     const [newest, ...older] = toRunList(runs).map(describeRun);
     const history = older.map((run) => `, and an older run ${run}`).join('');
-    return `${name}${name.startsWith('side') ? ' (a sidecar)' : ''} ${newest ?? 'has no run'}${history}`;
+    return `\`${name}\`${name.startsWith('side') ? ' (a sidecar)' : ''} ${newest ?? 'has no run'}${history}`;
   });
   return list.length > 0 ? [`${title}: ${list.join('; ')}.`] : [];
 }

@@ -28,8 +28,11 @@ export function describePackCall(
   current: readonly Endpoint[],
   max: number,
 ): string {
+  const podName = ({ targetRef }: Endpoint) => targetRef?.name;
+  const listed = new Set(slices.flatMap((slice) => (slice.endpoints ?? []).map(podName)));
+  const hasNewPods = current.some((each) => !listed.has(podName(each)));
   return [
-    `packSlices(existing, endpoints, empty, ${max}), which calls keepPods and placePods`,
+    `packSlices(existing, endpoints, empty, ${max}), which calls keepPods${hasNewPods ? ' and placePods' : ''}`,
     ...slices.map(
       (slice) => `  slice ${slice.metadata.name} lists ${formatEndpoints(slice.endpoints)}`,
     ),

@@ -88,7 +88,10 @@ function citeScheduler(scheduler: Scheduler, { servers, picks }: Situation): str
   return picks.at(-1) ? 'Rules 1 and 2' : 'Rule 2';
 }
 
-function describeChoice(scheduler: Scheduler, { servers, picks, hasDeletions }: Situation): string {
+function describeChoice(
+  scheduler: Scheduler,
+  { servers, connection, picks, hasDeletions }: Situation,
+): string {
   if (servers.length === 0) return 'The list is empty.';
   const list = servers.map(({ address, weight, activeConn, inactiveConn }) => {
     const name = weight === 1 ? address : `${address} (weight ${weight})`;
@@ -98,7 +101,9 @@ function describeChoice(scheduler: Scheduler, { servers, picks, hasDeletions }: 
   });
   if (scheduler === 'lc') return `In list order, ${list.join(', ')}.`;
   const last = picks.findLast(Boolean);
-  const index = hasDeletions ? -1 : servers.findIndex(({ address }) => address === last);
+  // For a returning client, the mistake is more likely in the connection table than in `#last`.
+  const index =
+    hasDeletions || connection ? -1 : servers.findIndex(({ address }) => address === last);
   const since =
     last && !picks.at(-1)
       ? ' Since then, there was a call in which no server could be picked.'

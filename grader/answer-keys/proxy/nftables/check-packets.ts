@@ -121,6 +121,13 @@ function findLongPath(outcomes: readonly NftOutcome[]): Mistake | undefined {
 function suggestCause({ chains }: NftTable, { kind, outcome }: Mistake): string {
   if (kind !== 'dnat') return '';
   if (chains.get(natChain)!.length === 0) return ` The chain ${natChain} is empty.`;
+  const missed = outcome.path.find(({ result }) => result === 'not in the map')?.rule.action;
+  if (missed?.type === 'dnat') {
+    const keys = new Set(Object.keys(missed.to));
+    let draw = 0;
+    while (keys.has(String(draw))) draw++;
+    return ` With mod ${missed.mod}, numgen can draw ${draw}, but the map has no entry ${draw}.`;
+  }
   const step = outcome.path.find(({ result }) => result === outcome.endpoint);
   if (!step || chains.get(step.chain)!.at(-1) === step.rule) return '';
   return ` The packet doesn't get to the nftables rules that were appended to ${step.chain} later.`;

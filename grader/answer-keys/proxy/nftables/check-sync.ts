@@ -57,10 +57,10 @@ function checkUpdate(
   const input = [
     ...earlier,
     portsSection(
-      'partialSync(before, after), with these ports only in before:',
+      'partialSync(before, after). The ports that differ, in before:',
       subtract(oldPorts, ports),
     ),
-    portsSection('And these only in after:', added),
+    portsSection('And in after:', added),
   ];
   const loaded = load(oldTable, input, () => partialSync(before, after));
   checkPackets({ ...loaded, ports }, listProbes(after, before), {

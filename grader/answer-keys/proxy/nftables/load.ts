@@ -19,20 +19,37 @@ export function load(table: NftTable, input: readonly Section[], call: () => unk
   return {
     operations,
     sections,
-    table: explain('The kernel rejects your transaction.', () =>
-      applyTransaction(table, operations),
+    table: explain(
+      'The kernel rejects your transaction.',
+      () => applyTransaction(table, operations),
+      (error) => locateKey(table, error),
     ),
   };
 }
 
 /** Turns an NftError into a test failure. */
-export function explain<T>(summary: string, run: () => T): T {
+export function explain<T>(
+  summary: string,
+  run: () => T,
+  addDetail?: (error: NftError) => string,
+): T {
   try {
     return run();
   } catch (error) {
     if (!(error instanceof NftError)) throw error;
-    throw new BrokenRule(`${citeRule(error)}${summary} ${error.message}`);
+    throw new BrokenRule(
+      `${citeRule(error)}${summary} ${error.message}${addDetail?.(error) ?? ''}`,
+    );
   }
+}
+
+/** Says which map held a key that the transaction tried to delete from another one. */
+function locateKey({ maps }: NftTable, { message }: NftError): string {
+  const [, map, key = ''] = /^"delete element (\S+) \{ (.+?) \}"/.exec(message) ?? [];
+  const holder = [...maps].find(([, elements]) => elements.has(key))?.[0];
+  return holder && !maps.get(map!)?.has(key)
+    ? ` Before this update, the key was in the map \`${holder}\`.`
+    : '';
 }
 
 /** Names the rule behind a rejection, if only one rule can cause it. */

@@ -76,9 +76,11 @@ export function expectShares(
   const forAllAddresses = (value: string) =>
     Object.fromEntries(addresses.map((address) => [address, value]));
   const received = { ...forAllAddresses('0%'), ...Object.fromEntries(shares) };
-  expect(received, `${message}. Compared: the share of packets that each endpoint gets`).toEqual(
-    forAllAddresses(share),
-  );
+  const inOrder = addresses.map((address) => received[address]).join(', ');
+  expect(
+    received,
+    `${message}. In the order of the endpoints argument, they get ${inOrder}. Compared: the share of packets that each endpoint gets`,
+  ).toEqual(forAllAddresses(share));
 }
 
 function joinOutcomes(outcomes: readonly string[]): string {

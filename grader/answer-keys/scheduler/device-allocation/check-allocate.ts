@@ -41,7 +41,7 @@ function findMistake([claims, inventory]: Case, value: unknown): string | undefi
     const missed = findAllocation(claims, inventory);
     return (
       missed &&
-      `allocate returned undefined, but this allocation is valid: ${formatAllocation(missed)}.`
+      `Rule 12: allocate returned undefined, but this allocation is valid: ${formatAllocation(missed)}.`
     );
   }
   const isWellFormed = isAllocation(value) && value.length === claims.length;

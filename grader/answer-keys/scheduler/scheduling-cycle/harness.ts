@@ -118,13 +118,13 @@ export class SchedulerHarness {
   /** Makes one attempt, and starts an assertion about its outcome. */
   expectSchedule(now: number, note: string): Assertion {
     const outcome = outcomeOrError(() => this.schedule(now), 'PluginError');
-    return expect(outcome, `${note}. Compared: the result of scheduleOne(${now})`);
+    return expect(outcome, `${note}. Compared: the result of the last call, scheduleOne(${now})`);
   }
 
   /** Sends the next binding, and starts an assertion about its outcome. */
   expectBind(now: number, note: string): Assertion {
     const outcome = outcomeOrError(() => this.bind(now), 'ApiError');
-    return expect(outcome, `${note}. Compared: the result of bindOne(${now})`);
+    return expect(outcome, `${note}. Compared: the result of the last call, bindOne(${now})`);
   }
 
   expectPodsByNode(expected: Record<string, string[]>, note: string): void {

@@ -120,7 +120,7 @@ export function testLifecycles(): void {
     if (firstMismatch >= 0) {
       attachCalls(() => runtime.trace.slice(0, firstMismatch + 1));
       const message =
-        'The Pod has the init container copy, the sidecar side and the container app. The kubelet carries out your actions. Compared: the last of the events below';
+        'The Pod has the init container `copy`, the sidecar `side` and the container `app`. The kubelet carries out your actions. Compared: the last of the events below';
       expect(runtime.trace[firstMismatch], message).toBe(expectedTrace[firstMismatch]);
     }
     expect(runtime.trace, "Compared: the events in the Pod's life").toEqual(expectedTrace);

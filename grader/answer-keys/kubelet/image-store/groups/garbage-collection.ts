@@ -36,6 +36,17 @@ function expectRemoved(
   expectRemovals(imagesToRemove(...node), digests(removed), node);
 }
 
+/** Checks that removal starts, and in the right order. Another test checks where it stops. */
+function expectRemovalsToStart(node: Node, removed: readonly string[]): void {
+  const actual = imagesToRemove(...node);
+  const expected = digests(removed);
+  const startsRight =
+    Array.isArray(actual) &&
+    actual.length > 0 &&
+    actual.slice(0, expected.length).every((digest, i) => digest === expected[i]);
+  if (!startsRight) expectRemovals(actual, expected, node);
+}
+
 /** On failure, shows the thresholds, and how the expected removals lower the usage. */
 function expectRemovals(
   actual: unknown,
@@ -57,9 +68,10 @@ function expectRemovals(
   const byAge = images
     .toSorted((a, b) => a.lastUsed - b.lastUsed)
     .map(({ digest }) => (inUse.includes(digest) ? `${digest} (in use)` : digest));
+  const usage = `The disk holds ${usageAfter(0)} bytes, including ${otherBytes} otherBytes${inUse.length > 0 ? ' and the images in use' : ''}. The high threshold is ${(capacity * highPercent) / 100}, and the low one is ${(capacity * lowPercent) / 100}.`;
   const note = isWrongImage
-    ? `Rule 16: From the oldest lastUsed to the newest, the images are ${byAge.join(', ')}.`
-    : `${countRules}: The disk holds ${usageAfter(0)} bytes, including ${otherBytes} otherBytes${inUse.length > 0 ? ' and the images in use' : ''}. The high threshold is ${(capacity * highPercent) / 100}, and the low one is ${(capacity * lowPercent) / 100}.`;
+    ? `Rule 16: From the oldest lastUsed to the newest, the images are ${byAge.join(', ')}. ${usage}`
+    : `${countRules}: ${usage}`;
   const removals = steps.length > 0 && !isWrongImage ? ` Removing ${steps.join(', then ')}.` : '';
   const stop =
     !isWrongImage && received.length > 0 && expected.length > 0
@@ -74,6 +86,7 @@ function expectRemovals(
 export function testGarbageCollection(): void {
   describe('Garbage collection', () => {
     testDiskUsage();
+    testOldestFirst();
     testThresholds();
     testRemovalOrder();
     testSharedLayers();
@@ -94,7 +107,7 @@ function testDiskUsage(): void {
     const a = image('a', 1, { base: 60, one: 5 });
     expect(
       diskUsage([a, image('b', 2, { two: 7, base: 60 })]),
-      'Both images have the layer base, so they take 60 + 5 + 7 bytes.',
+      'Both images have the layer `base`, so they take 60 + 5 + 7 bytes.',
     ).toBe(72);
     expect(
       diskUsage([{ ...a, layers: [...a.layers, ...a.layers] }]),
@@ -103,18 +116,34 @@ function testDiskUsage(): void {
   });
 }
 
+const mixed = [
+  image('a', 100, { one: 70 }),
+  image('b', 9, { two: 6 }),
+  image('c', 200, { three: 6 }),
+  image('d', 20, { four: 8 }),
+];
+
+/** Comes before the thresholds, whose tests also fail if the order is wrong. */
+function testOldestFirst(): void {
+  it('removes the least recently used image first (rule 16)', () => {
+    expectRemovalsToStart([mixed, [], disk], ['b', 'd']);
+  });
+}
+
 function testThresholds(): void {
   const small = [image('a', 1, { one: 3 }), image('b', 2, { two: 3 }), image('c', 3, { three: 3 })];
 
   it('starts removing images at the high threshold, counting otherBytes (rule 15)', () => {
     expectRemoved(small, [], { otherBytes: 75 });
-    expectRemoved(small, ['a', 'b'], { otherBytes: 76 });
+    expectRemovalsToStart([small, [], { ...disk, otherBytes: 76 }], ['a', 'b']);
   });
 
   it('stops removing images as soon as the low threshold is reached (rule 15)', () => {
+    expectRemoved(small, ['a', 'b'], { otherBytes: 76 });
     expectRemoved(small, ['a', 'b'], { otherBytes: 77 });
     expectRemoved(small, ['a', 'b', 'c'], { otherBytes: 78 });
     expectRemoved(small, [], { otherBytes: 41, highPercent: 50, lowPercent: 50 });
+    expectRemoved(mixed, ['b', 'd']);
   });
 
   it('applies the percentages to a large disk without rounding (rule 15)', () => {
@@ -127,17 +156,6 @@ function testThresholds(): void {
 }
 
 function testRemovalOrder(): void {
-  const mixed = [
-    image('a', 100, { one: 70 }),
-    image('b', 9, { two: 6 }),
-    image('c', 200, { three: 6 }),
-    image('d', 20, { four: 8 }),
-  ];
-
-  it('removes the least recently used image first (rule 16)', () => {
-    expectRemoved(mixed, ['b', 'd']);
-  });
-
   it('keeps an image that is in use, even if the disk stays too full (rules 15 and 16)', () => {
     expectRemoved(mixed, ['d', 'a'], { inUse: ['b'] });
     expectRemoved(mixed, ['b'], { inUse: ['a', 'c', 'd'] });

@@ -70,7 +70,10 @@ function buildLayers(paths: readonly (readonly string[])[]): ImageFiles[] {
 function expectVisibleFiles([layers, visible]: Case): void {
   const paths = layers.map((layer) => layer.split(' ').filter(Boolean));
   const files = Object.entries(visible).map(([path, layer]) => [path, layerContent(layer)]);
-  expect(mergeLayers(buildLayers(paths))).toEqual(Object.fromEntries(files));
+  expect(
+    mergeLayers(buildLayers(paths)),
+    'Each file contains the number of its layer, as in "layer 1".',
+  ).toEqual(Object.fromEntries(files));
 }
 
 const randomPath = fc

@@ -74,7 +74,10 @@ function defineTests(): void {
     const before = { capacity: { cpu: '2' }, conditions: [ready] };
     const hasChangedWith = (fields: NodeStatus) =>
       statusHasChanged(before, { ...before, ...fields });
-    expect(hasChangedWith({ capacity: { cpu: '3' } }), 'Only capacity differs.').toBe(true);
+    expect(
+      hasChangedWith({ capacity: { cpu: '3' } }),
+      'Only capacity differs: its cpu changes from "2" to "3".',
+    ).toBe(true);
     expect(hasChangedWith({ phase: 'x' }), 'Only phase differs.').toBe(true);
     const addresses = [{ type: 'InternalIP', address: '10.0.0.1' }];
     expect(hasChangedWith({ addresses }), 'Only addresses differs.').toBe(true);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { attachCalls } from '#suite';
 import type { World } from '../world.ts';
 import { createWorld, etcdDownError } from './harness.ts';
 
@@ -94,9 +95,14 @@ export function testWriteTiming(): void {
     world.writes();
     world.wait(10);
     world.heartbeat.syncStatus();
+    attachCalls(() => [
+      'at 0 s: syncStatus()',
+      'at 300 s: syncStatus(), while updateStatus throws ApiError: etcd is down',
+      'at 310 s: syncStatus(), with the apiserver working again',
+    ]);
     expect(
       world.writes(),
-      'The apiserver rejected status writes during the call at 300 s. At 310 s, the last successful write is still the one at 0 s. Compared: the write requests of the call at 310 s',
+      'The apiserver rejected status writes during the call at 300 s. At 310 s, the last successful write is still the one at 0 s, and statusReportMs is 300 s. Compared: the write requests of the call at 310 s',
     ).toEqual(['updateStatus nodes']);
   });
 }

@@ -64,7 +64,7 @@ export function testPhase(): void {
       statuses.unshift({ ...statuses[0]!, name: 'gone', state: { waiting: {} } });
       expect(
         podPhase(pod, false),
-        "Rule 3: Container app is running, and log has exited. The status named gone doesn't count, because the spec has no such container.",
+        "Rule 3: Container `app` is running, and `log` has exited. The status named `gone` doesn't count, because the spec has no such container.",
       ).toBe('Running');
     });
 

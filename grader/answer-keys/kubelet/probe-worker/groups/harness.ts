@@ -76,10 +76,10 @@ export function expectResults(
 /** The endings of failure messages, which say what the expected and received values are. */
 export const compared = {
   asks: 'Compared: the number of calls to ask so far',
-  asksAndResult: 'Compared: the number of calls to ask so far, and result',
+  asksAndResult: "Compared: two fields, the worker's `result` and its calls to `ask` so far",
   state: "Compared: the worker's containerID and result",
   tick: 'Compared: the result of tick',
-  tickAndResult: 'Compared: what tick returned, and result afterward',
+  tickAndResult: "Compared: what tick returned, and the worker's `result` afterward",
 };
 
 /** Returns the value of each call in a batch, or rethrows the first error. */

@@ -138,7 +138,7 @@ export function testNewPods(): void {
       const slices = [minimalSlice('s', 'a'), minimalSlice('t', 'bc'), minimalSlice('u', 'def')];
       expect(
         formatChanges(pack(slices, 'abcdefgh')),
-        `Rule 9: All three slices belong in untouched. The new g and h fit into s or t (2 + 2 = max), and t is fuller. ${compared.writes}`,
+        `Rule 9: All three slices belong in untouched. max is 4, so the new Pods g and h fit into s (1 Pod) or t (2 Pods), and t is fuller. ${compared.writes}`,
       ).toEqual(['update t with b, c, g, h']);
       expect(
         formatChanges(pack(slices, 'abcdefg')),

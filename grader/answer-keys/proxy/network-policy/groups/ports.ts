@@ -13,7 +13,9 @@ function expectPorts(item: NetworkPolicyPort, matched: string[], others: string[
     const attempt = connection(outside, to, Number(port), protocol);
     const rule = protocol === (item.protocol ?? 'TCP') ? '' : 'Rule 8: ';
     const named =
-      typeof item.port === 'string' ? `. The destination's containers list ${formatPorts(to)}` : '';
+      typeof item.port === 'string'
+        ? `. The source isn't a Pod. The destination lists ${formatPorts(to)}`
+        : '';
     expect(
       matchesPort(item, attempt),
       `${rule}The connection is to ${protocol} port ${port}${named}`,
@@ -25,8 +27,8 @@ function formatPorts({ pod }: End): string {
   return pod!
     .spec!.containers.flatMap(({ ports = [] }) => ports)
     .map(
-      ({ name = 'an unnamed port', containerPort, protocol }) =>
-        `${name} (${containerPort}${protocol ? `/${protocol}` : ', no protocol'})`,
+      ({ name, containerPort, protocol }) =>
+        `{ ${name ? `name: "${name}", ` : ''}containerPort: ${containerPort}${protocol ? `, protocol: "${protocol}"` : ''} }`,
     )
     .join(', ');
 }

@@ -118,7 +118,7 @@ function testResult(): void {
       createPolicies(),
       connection(web, db),
       denied('Ingress', 'second', 'first'),
-      'Of the policies second, web, out and first, only second and first isolate shop/db for Ingress',
+      'Of the policies `second`, `web`, `out` and `first`, only `second` and `first` isolate shop/db for Ingress',
     );
   });
 

@@ -208,6 +208,10 @@ export function testDestinations(): void {
   describe('Preserving the client IP', () => {
     const local = { ...nodePort, ...externalIPs, externalPolicy: 'Local' } as const;
     const internalOutcomes = { pod: ['to SVC'], node: ['to SVC, masqueraded'] };
+    const explainInternal = (situation: string) => (onlyMasquerading: boolean) =>
+      onlyMasquerading
+        ? "Rule 12: The mistake is in masquerading internal packets. With the externalPolicy Local, the node's own packets are masqueraded, and those from Pods aren't"
+        : `Rule 12: The externalPolicy is Local, and ${situation}. Packets from Pods and the node aren't external, so they must still go to SVC`;
 
     it('sends an external packet to an endpoint on this node and keeps its source', () => {
       const rules = rulesWithStubChains(externalRules, localAndRemote, local);
@@ -220,7 +224,7 @@ export function testDestinations(): void {
       expectOutcomes(
         rules,
         internalOutcomes,
-        "Rule 12: External packets are right, but this one isn't external",
+        explainInternal('this node has an endpoint'),
         toNodePort,
       );
     });
@@ -233,12 +237,7 @@ export function testDestinations(): void {
         'Rule 13: The externalPolicy is Local, and only other nodes have endpoints',
         toNodePort,
       );
-      expectOutcomes(
-        rules,
-        internalOutcomes,
-        'Rule 12: External packets are dropped correctly, but Pods and the node must still go to SVC when usable.local is empty',
-        toNodePort,
-      );
+      expectOutcomes(rules, internalOutcomes, explainInternal('usable.local is empty'), toNodePort);
     });
 
     it('applies the Local policy to external addresses too', () => {

@@ -38,11 +38,11 @@ export function testConstraints(): void {
     const choices = onNuma(2, 1, 1).map((each, i) => ({ ...each, request: names[i]! }));
     expect(
       meetsConstraint(choices, match(numaNode, 'train', 'test')),
-      'The constraint lists train and test, whose GPUs are on NUMA node 1. The GPU for render is on node 2',
+      'The constraint lists `train` and `test`, whose GPUs are on NUMA node 1. The GPU for `render` is on node 2',
     ).toBe(true);
     expect(
       meetsConstraint(choices, match(numaNode, 'render', 'test')),
-      'The constraint lists render and test, whose GPUs are on NUMA nodes 2 and 1',
+      'The constraint lists `render` and `test`, whose GPUs are on NUMA nodes 2 and 1',
     ).toBe(false);
   });
 
@@ -50,7 +50,7 @@ export function testConstraints(): void {
     expect(meetsConstraint([], sameNuma)).toBe(true);
     expect(
       meetsConstraint([chooseNic(device('nic-0'))], match(numaNode, 'gpus')),
-      'The constraint lists only the request gpus, and the only choice is for link',
+      'The constraint lists only the request `gpus`, and the only choice is for `link`',
     ).toBe(true);
   });
 
@@ -123,7 +123,7 @@ export function testConstraints(): void {
     const nic = chooseNic(device('nic-0', { numaNode: 1 }));
     expect(
       meetsConstraint([...onNuma(1), nic], sameNuma),
-      `The key numaNode on nic-0 means ${nicDriver}/numaNode, but the constraint is for ${numaNode}`,
+      `The key numaNode on nic-0 means ${nicDriver}/numaNode, but the constraint is for ${numaNode}, so nic-0 doesn't have the attribute`,
     ).toBe(false);
     expect(
       meetsConstraint([nic], match(`${nicDriver}/numaNode`)),

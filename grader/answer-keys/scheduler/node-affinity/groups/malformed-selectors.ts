@@ -57,7 +57,7 @@ export function testMalformedSelectors(): void {
     ).toBe(true);
     expectResult(
       () => matches(anyOf(bad, good), disk),
-      'Rule 9: The first term, cores Gt (many), is malformed, because Gt needs an integer. The second, disk In (ssd), matches',
+      "Rule 9: The first term, cores Gt (many), is malformed, because Gt needs an integer. The second, disk In (ssd), matches the node's label disk=ssd",
     ).toBe(true);
   });
 

@@ -38,10 +38,16 @@ export function testScore(): void {
     const b = node('b', { disk: 'ssd', zone: 'eu-2', cores: '2' });
     const scores = scoreNodeAffinity(pod, [a, b]);
     // These are scaled correctly, but from a single weight or from the number of matches.
-    const rules = [40, 50, 66].includes(scores?.[1] ?? 0) ? 'Rule 13' : 'Rules 14 and 13';
+    const hasWrongSum = [40, 50, 66].includes(scores?.[1] ?? 0);
+    // Scaling can't put b ahead, though reordering the right scores can.
+    const hasWrongWinner = scores?.[1] === 100 && scores[0] !== 25;
+    const rules = hasWrongSum || hasWrongWinner ? 'Rule 13' : 'Rules 14 and 13';
+    const advice = hasWrongWinner
+      ? '. Your code gives `b` the top score, so check its sum first'
+      : '';
     expect(
       scores,
-      `${rules}: Node a matches the weights 30 and 50, and b matches 20, so the sums are 80 and 20`,
+      `${rules}: Node \`a\` matches the weights 30 and 50, and \`b\` matches 20, so the sums are 80 and 20${advice}`,
     ).toEqual([100, 25]);
     expect(
       scoreNodeAffinity(pod, [b, a]),

@@ -62,7 +62,7 @@ export function testInsufficientResources(): void {
     const full = nodeInfo({ cpu: '1', memory: '1Gi' }, pod({ cpu: '2', memory: '4Gi' }));
     expect(
       insufficientResources(pod(), full),
-      'The node is overfull, but the new Pod requests nothing',
+      'The node is overfull, but the new Pod (the first argument) has no containers, so it requests nothing',
     ).toEqual([]);
     expect(
       insufficientResources(pod({ cpu: '0' }), full),

@@ -38,7 +38,7 @@ export function testEligibility(): void {
     const nodes = [nodeInfo('n2'), nodeInfo('n1', pod('db', 500), preemptedPod('old', 10))];
     expect(
       mayPreempt(nominated, nodes),
-      'The Pod shop (priority 100) is nominated for n1, which has db (500) and the preempted Pod old (10)',
+      'The Pod `shop` (priority 100) is nominated for n1, which has `db` (500) and the preempted Pod `old` (10)',
     ).toBe(false);
     expect(
       mayPreempt(nominated, [nodeInfo('n2'), nodeInfo('n1', pod('db', 500))]),
@@ -83,7 +83,7 @@ export function testEligibility(): void {
   it('ignores a Pod that is being deleted for another reason (rule 2)', () => {
     expect(
       mayPreempt(nominated, [nodeInfo('n1', asTerminating(pod('old', 10)))]),
-      "The Pod old is being deleted, but hasn't been preempted",
+      "The Pod `old` is being deleted, but hasn't been preempted",
     ).toBe(true);
   });
 
@@ -121,7 +121,7 @@ export function testEligibility(): void {
 
   it('waits for even one lower-priority victim, of any kind (rule 2)', () => {
     const cases = podVariants(preemptedPod('old', 10)).map(([description, old]) => ({
-      message: `Of the two preempted Pods on the nominated node, only old has a lower priority than shop. It's a Pod ${description}`,
+      message: `Of the two preempted Pods on the nominated node, only \`old\` has a lower priority than \`shop\`. It's a Pod ${description}`,
       args: [nominated, [nodeInfo('n1', preemptedPod('db', 500), old)]] as Parameters<
         typeof mayPreempt
       >,

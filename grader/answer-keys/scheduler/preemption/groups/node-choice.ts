@@ -41,7 +41,7 @@ export function testNodeChoice(): void {
       expectPick(
         candidates,
         'n2',
-        'Node n1 has one victim with priority 50, and n2 has three with priority 10',
+        'The violations are equal. Node n1 has one victim with priority 50, and n2 has three with priority 10',
       );
   });
 
@@ -51,7 +51,7 @@ export function testNodeChoice(): void {
     expectPick(
       [more, less],
       less.nodeName,
-      'The victims have the priorities 50 and 40 on n1, and 50 and 10 on n2',
+      'The violations are equal. The victims have the priorities 50 and 40 on n1, and 50 and 10 on n2',
     );
   });
 
@@ -98,13 +98,13 @@ export function testNodeChoice(): void {
     expectPick(
       [old, recent],
       recent.nodeName,
-      "The priorities are equal. n1's victim started at 10:05, and n2's at 10:30",
+      "The violations and priorities are equal. n1's victim started at 10:05, and n2's at 10:30",
     );
     const waiting = candidate('n3', [pod('c', 10)]);
     expectPick(
       [recent, waiting],
       waiting.nodeName,
-      "The priorities are equal. n3's victim hasn't started yet, which startOf treats as the most recent",
+      "The violations and priorities are equal. n3's victim hasn't started yet, which startOf treats as the most recent",
     );
   });
 
@@ -114,7 +114,7 @@ export function testNodeChoice(): void {
     expectPick(
       [two, one],
       one.nodeName,
-      "The priorities are equal. n1's most important victim started at 10:20, and n2's at 10:10",
+      "The violations and priorities are equal. n1's most important victim started at 10:20, and n2's at 10:10",
     );
   });
 
@@ -133,10 +133,8 @@ export function testNodeChoice(): void {
         withPriorities(50, 11),
         withPriorities(50, 10),
       ],
-      "Rule 13: n2's three victims have a smaller sum than n1's two": [
-        withPriorities(high, high),
-        withPriorities(high, low, low),
-      ],
+      "Rule 13: n2's three victims (priorities 1000000000, -2000000000 and -2000000000) have a smaller sum than n1's two (1000000000 each)":
+        [withPriorities(high, high), withPriorities(high, low, low)],
       "Rule 14: n2's victim started 30 days after n1's, though it was created earlier": [
         victimStartedAt('2026-01-01T00:00:00Z', '2026-01-01T00:00:00Z'),
         victimStartedAt('2026-01-31T00:00:00Z', '2025-12-31T00:00:00Z'),

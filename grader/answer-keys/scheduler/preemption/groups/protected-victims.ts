@@ -99,7 +99,7 @@ export function testProtectedVictims(): void {
     expectVictims(
       result,
       { ...victims('old', 'web'), violations: 1 },
-      'Both Pods have priority 10, and neither can stay. old started at 10:05, and web, which is protected, at 10:30',
+      'Both Pods have priority 10, and neither can stay. `old` started at 10:05, and `web`, which is protected, at 10:30',
     );
   });
 }

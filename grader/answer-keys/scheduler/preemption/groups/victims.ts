@@ -116,7 +116,7 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fits),
       victims('large'),
-      'The Pod shop leaves room for 3 CPUs. In order of importance, large needs 4, medium 2 and small 1',
+      'The Pod shop leaves room for 3 CPUs. In order of importance, `large` needs 4, `medium` 2 and `small` 1',
     );
   });
 
@@ -130,12 +130,12 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(2)),
       victims('newest'),
-      'Two of three equal-priority Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
+      'Two of three equal-priority Pods can stay. `old` started at 10:05, `new` at 10:30, and `newest` not yet',
     );
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(1)),
       victims('new', 'newest'),
-      'One of three equal-priority Pods can stay. old started at 10:05, new at 10:30, and newest not yet',
+      'One of three equal-priority Pods can stay. `old` started at 10:05, `new` at 10:30, and `newest` not yet',
     );
   });
 
@@ -162,7 +162,7 @@ export function testVictims(): void {
     expectVictims(
       selectVictims(shop, info, [], fitsWithin(0)),
       victims('old'),
-      'The Pod shop needs the whole node. The Pod old has a lower priority, and is being deleted',
+      'The Pod shop needs the whole node. The Pod `old` has a lower priority, and is being deleted',
     );
   });
 

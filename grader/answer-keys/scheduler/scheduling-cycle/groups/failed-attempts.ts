@@ -277,12 +277,12 @@ export function testFailedAttempts(): void {
     harness.changePod(pod('big', { priority: 9 }), 0);
     harness.addPods(1, 'small');
     harness
-      .expectSchedule(2, 'The Pod big has the higher priority, but Label rejects it')
+      .expectSchedule(2, 'The Pod `big` has the higher priority, but Label rejects it')
       .toEqual(unschedulable('big', '0/1 nodes are available: 1 Not for this Pod.'));
     harness
-      .expectSchedule(2, 'The Pod big is waiting, so small is next')
+      .expectSchedule(2, 'The Pod `big` is waiting, so `small` is next')
       .toEqual(placed('small', 'n1'));
-    harness.expectSchedule(2, 'The Pod big is still waiting').toBeUndefined();
+    harness.expectSchedule(2, 'The Pod `big` is still waiting').toBeUndefined();
   });
 }
 

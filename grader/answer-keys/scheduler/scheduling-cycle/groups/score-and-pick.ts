@@ -88,7 +88,7 @@ export function testScoreAndPick(): void {
     score([plugin], 'n1', 'n2');
     expect(
       receivedArgs,
-      "The plugin must run once. n1 and n2 are feasible, and the node named full isn't. Compared: the arguments of each call to the plugin's score",
+      "The plugin must run once. n1 and n2 are feasible, and the node named `full` isn't. Compared: the arguments of each call to the plugin's score",
     ).toEqual([{ feasible: emptyNodes('n1', 'n2'), nodeInfos: emptyNodes('n1', 'n2', 'full') }]);
   });
 

@@ -56,11 +56,11 @@ export function testScore(): void {
   it('rounds the fraction down before subtracting it from 100 (rule 11)', () => {
     expect(
       scoreTaints(pod(), [node(old), node(old, slow, far)]),
-      'The counts are 1 and 3, so the first node scores 100 − ⌊33.3⌋ = 67',
+      'The nodes have 1 and 3 untolerated PreferNoSchedule taints, so the first node scores 100 − ⌊33.3⌋ = 67',
     ).toEqual([67, 0]);
     expect(
       scoreTaints(pod(), [node(old, slow), node(old, slow, far)]),
-      'The counts are 2 and 3, so the first node scores 100 − ⌊66.7⌋ = 34',
+      'The nodes have 2 and 3 untolerated PreferNoSchedule taints, so the first node scores 100 − ⌊66.7⌋ = 34',
     ).toEqual([34, 0]);
   });
 
@@ -82,7 +82,7 @@ export function testScore(): void {
     );
     expect(
       scoreTaints(testPod, [node(), node(old, slow), node(old, slow, far)]),
-      'The Pod tolerates the taints old and slow, but not far, so the counts are 0, 0 and 1',
+      'The Pod tolerates the taints `old` and `slow`, but not `far`, so the counts are 0, 0 and 1',
     ).toEqual([100, 100, 0]);
   });
 
@@ -95,7 +95,7 @@ export function testScore(): void {
     const general = pod({ key: 'old', operator: 'Exists' });
     expect(
       scoreTaints(general, [node(), node(old)]),
-      'The Pod tolerates the taint old with any effect, so both counts are 0',
+      'The Pod tolerates the taint `old` with any effect, so both counts are 0',
     ).toEqual([100, 100]);
   });
 
@@ -103,7 +103,7 @@ export function testScore(): void {
     const testPod = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
     expect(
       scoreTaints(testPod, [node(old, slow), node(far, slow), node()]),
-      "Both tolerations match the first node's taint old. The counts are 1, 2 and 0",
+      "Both tolerations match the first node's taint `old`. The counts are 1, 2 and 0",
     ).toEqual([50, 0, 100]);
   });
 
