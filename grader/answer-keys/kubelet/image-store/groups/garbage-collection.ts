@@ -36,17 +36,6 @@ function expectRemoved(
   expectRemovals(imagesToRemove(...node), digests(removed), node);
 }
 
-/** Checks that removal starts, and in the right order. Another test checks where it stops. */
-function expectRemovalsToStart(node: Node, removed: readonly string[]): void {
-  const actual = imagesToRemove(...node);
-  const expected = digests(removed);
-  const startsRight =
-    Array.isArray(actual) &&
-    actual.length > 0 &&
-    actual.slice(0, expected.length).every((digest, i) => digest === expected[i]);
-  if (!startsRight) expectRemovals(actual, expected, node);
-}
-
 /** On failure, shows the thresholds, and how the expected removals lower the usage. */
 function expectRemovals(
   actual: unknown,
@@ -126,7 +115,7 @@ const mixed = [
 /** Comes before the thresholds, whose tests also fail if the order is wrong. */
 function testOldestFirst(): void {
   it('removes the least recently used image first (rule 16)', () => {
-    expectRemovalsToStart([mixed, [], disk], ['b', 'd']);
+    expectRemoved(mixed, ['b', 'd']);
   });
 }
 
@@ -135,15 +124,13 @@ function testThresholds(): void {
 
   it('starts removing images at the high threshold, counting otherBytes (rule 15)', () => {
     expectRemoved(small, [], { otherBytes: 75 });
-    expectRemovalsToStart([small, [], { ...disk, otherBytes: 76 }], ['a', 'b']);
+    expectRemoved(small, ['a', 'b'], { otherBytes: 76 });
   });
 
   it('stops removing images as soon as the low threshold is reached (rule 15)', () => {
-    expectRemoved(small, ['a', 'b'], { otherBytes: 76 });
     expectRemoved(small, ['a', 'b'], { otherBytes: 77 });
     expectRemoved(small, ['a', 'b', 'c'], { otherBytes: 78 });
     expectRemoved(small, [], { otherBytes: 41, highPercent: 50, lowPercent: 50 });
-    expectRemoved(mixed, ['b', 'd']);
   });
 
   it('applies the percentages to a large disk without rounding (rule 15)', () => {

@@ -36,12 +36,6 @@ function startedAndReadyTests(): void {
     return withProbeResults({ name: 'app', ...probes }, status(state), createResultLookup(results));
   };
 
-  const beforeStartup = [
-    [{ startup: 'unknown' }, 'The only probe is a startupProbe, and its result is unknown.'],
-    [{ startup: F }, 'The only probe is a startupProbe, and its result is failure.'],
-    [{}, 'The only probe is a startupProbe, and it has no result yet.'],
-  ] as const;
-
   it('marks a running container without probes as started and ready (rules 12 and 13)', () => {
     expectFlags(
       update([], {}),
@@ -84,8 +78,21 @@ function startedAndReadyTests(): void {
       { started: true, ready: true },
       'The only probe is a startupProbe, and its result is success.',
     );
-    for (const [results, note] of beforeStartup)
-      expectStarted(update(['startup'], results), false, note);
+    expectFlags(
+      update(['startup'], { startup: 'unknown' }),
+      { started: false, ready: false },
+      'The only probe is a startupProbe, and its result is unknown.',
+    );
+    expectFlags(
+      update(['startup'], { startup: F }),
+      { started: false, ready: false },
+      'The only probe is a startupProbe, and its result is failure.',
+    );
+    expectFlags(
+      update(['startup'], {}),
+      { started: false, ready: false },
+      'The only probe is a startupProbe, and it has no result yet.',
+    );
   });
 
   it('sets ready only once the readiness probe succeeds (rule 13)', () => {
@@ -107,8 +114,6 @@ function startedAndReadyTests(): void {
   });
 
   it("isn't ready before it has started, and ignores liveness (rule 13)", () => {
-    for (const [results, note] of beforeStartup)
-      expectReady(update(['startup'], results), false, `${note} The container hasn't started.`);
     const unstarted = { startup: 'unknown', readiness: S } as const;
     expectFlags(
       update(['startup', 'readiness'], unstarted),
@@ -140,16 +145,6 @@ function expectFlags(
   { started, ready }: { started: boolean; ready: boolean },
   note: string,
 ): void {
-  expectStarted(actual, started, note);
-  expectReady(actual, ready, note);
-}
-
-function expectStarted(actual: ContainerStatus, started: boolean, note: string): void {
-  expect(actual.started, `Rule 12: ${note} Compared: \`started\` in the returned status`).toBe(
-    started,
-  );
-}
-
-function expectReady(actual: ContainerStatus, ready: boolean, note: string): void {
-  expect(actual.ready, `Rule 13: ${note} Compared: \`ready\` in the returned status`).toBe(ready);
+  expect(actual.started, `Rule 12: ${note} Compared: started in the returned status`).toBe(started);
+  expect(actual.ready, `Rule 13: ${note} Compared: ready in the returned status`).toBe(ready);
 }
