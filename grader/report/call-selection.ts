@@ -102,9 +102,16 @@ export function getIndent(call: string): number {
   return call.search(/\S|$/);
 }
 
-/** Drops a call's result or, if it threw, its long arguments. */
+/** Drops a call's long result or, if it threw, its long arguments. */
 function shorten(call: string): string {
-  return call.includes(') -> threw ') ? omitArguments(call) : omitResult(call);
+  return call.includes(') -> threw ') ? omitArguments(call) : omitLongResult(call);
+}
+
+/** Keeps a result such as `false` or `{ succeeded: true }`, which takes little more room than `...`. */
+export function omitLongResult(call: string): string {
+  const [, result] = /(?:\)|\n +) -> (.{1,36})$/m.exec(call.replace(notesPattern, '')) ?? [];
+  const isWhole = result !== undefined && !/[[{(,]$/.test(result);
+  return omitResult(call, isWhole ? result : '...');
 }
 
 /** Reduces a call whose arguments span several lines to one: `client.update("pods", ...)`. */
@@ -118,7 +125,7 @@ function omitArguments(call: string): string {
  * Replaces a call's result with `...`. The result is at the end of a one-line call, or in the last
  * lines of a longer one.
  */
-export function omitResult(call: string): string {
+export function omitResult(call: string, replacement = '...'): string {
   const [, invocation] =
     /^(.*?\)) -> (?!threw |throws )(?:.*$|\[\n)/.exec(call) ??
     /^(.*?)\n +-> (?!threw |throws )/s.exec(call) ??
@@ -128,7 +135,7 @@ export function omitResult(call: string): string {
   // The arguments end on the first line on which all parentheses are closed.
   const lines = invocation.replace(notes, '').split('\n');
   const end = lines.findIndex((_, i) => isBalanced(lines.slice(0, i + 1).join()));
-  return lines.with(end, `${lines.at(end)} -> ...${notes}`).join('\n');
+  return lines.with(end, `${lines.at(end)} -> ${replacement}${notes}`).join('\n');
 }
 
 function isBalanced(code: string): boolean {

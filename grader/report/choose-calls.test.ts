@@ -101,3 +101,18 @@ it("fits a suite's prose into every budget", () => {
     expect(choose(did, maxRows).slice(-2)).toEqual(did.slice(-2));
   }
 });
+
+it('keeps a short result when it drops the arguments', () => {
+  const txn = `  your code called txn(request)\n    request: ${long}\n    -> { succeeded: false }`;
+  expect(choose(['create()', txn], 3)).toEqual([
+    'create()',
+    '  your code called txn(...) -> { succeeded: false }',
+  ]);
+});
+
+it("shows only the last of a plain function's calls, unless the file keeps state", () => {
+  const test = { did: ['fits(1) -> true', 'fits(2) -> true'], compared: 'the result of fits' };
+  expect(chooseCalls(test)).toEqual(['fits(2) -> true']);
+  expect(chooseCalls({ ...test, message: 'Your file remembers state.' })).toEqual(test.did);
+  expect(chooseCalls({ ...test, compared: 'the two results' })).toEqual(test.did);
+});

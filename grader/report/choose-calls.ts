@@ -11,11 +11,12 @@ import {
   gapPattern,
   getIndent,
   loggedPattern,
+  omitLongResult,
   omitResult,
 } from './call-selection.ts';
 
 type CallReport = { readonly did: readonly string[] } & Partial<
-  Pick<TestResult, 'compared' | 'expected' | 'received' | 'differences'>
+  Pick<TestResult, 'message' | 'compared' | 'expected' | 'received' | 'differences'>
 >;
 
 interface CallBudget {
@@ -41,12 +42,11 @@ const resultShare = 0.5;
  * during it are kept even if they don't fit. Next come other errors, calls that mention what the
  * failure is about, and the most recent calls. Long results are dropped before whole calls are.
  */
-export function chooseCalls(
-  test: CallReport,
-  { maxRows, width = callWidth, canScroll = false }: CallBudget = {},
-): CallEntry[] {
+export function chooseCalls(test: CallReport, options: CallBudget = {}): CallEntry[] {
   const { did } = test;
   if (did.length === 0) return [];
+  if (areIndependent(test)) return chooseCalls({ ...test, did: did.slice(-1) }, options);
+  const { maxRows, width = callWidth, canScroll = false } = options;
   const failing = findFailingCall(did);
   const budget =
     maxRows ?? Math.max(defaultRows, countRows(did[failing]!, width) + minRowsForOthers);
@@ -67,7 +67,7 @@ export function chooseCalls(
     .slice(0, maxPreferredCalls);
   const described = after.filter((i) => !loggedPattern.test(did[i]!));
 
-  selection.require(failing, test.received ? omitResult(did[failing]!) : did[failing]!);
+  selection.require(failing, test.received ? omitLongResult(did[failing]!) : did[failing]!);
   if (after.includes(throws[0]!)) selection.require(throws[0]!);
   selection.add(throws.slice(0, maxPreferredCalls));
   selection.add(after.filter((i) => /^ +meanwhile /.test(did[i]!)));
@@ -91,6 +91,20 @@ export function chooseCalls(
     for (const i of described.slice(0, defaultRows)) selection.require(i, did[i]!);
   selection.fillGaps(latestFirst);
   return selection.toEntries();
+}
+
+/**
+ * Returns whether the test only tried one plain function on several inputs. The earlier calls were
+ * right then, and would distract from the last one.
+ */
+function areIndependent({ did, compared, message = '' }: CallReport): boolean {
+  const callee = /^the result of (\w+)$/.exec(compared ?? '')?.[1];
+  return (
+    did.length > 1 &&
+    findFailingCall(did) === did.length - 1 &&
+    did.every((call) => getCallee(call) === callee || gapPattern.test(call)) &&
+    !/^Your file remembers|changed its argument/.test(message)
+  );
 }
 
 const testCallPattern = /^(new )?[A-Za-z_$][\w$.]*(\(| ->| →| =|(, [\w$. ]+)*: \d+ calls? ?)/;
@@ -117,7 +131,7 @@ function findRelated(
   failing: number,
 ): number[] {
   const values = (differences ?? [{ expected, received }]).flatMap(Object.values).map(String);
-  const calls = did.map(omitResult);
+  const calls = did.map((call) => omitResult(call));
   return findRelatedCalls(calls.with(failing, ''), [...values, calls[failing]!]);
 }
 

@@ -14,16 +14,21 @@ it('merges the same difference at several paths into one', () => {
   ]);
 });
 
-it('leaves two arrays whole if they are short and one lacks an item', () => {
-  const differences = [{ at: '[0]', expected: null, received: '"a"' }];
-  expect(summarize({ expected: '[]', received: '["a"]', differences })).toEqual([]);
-  expect(summarize({ expected: '[]', received: '[\n"a"]', differences })).toHaveLength(1);
+it('shows two short arrays whole, each on one line', () => {
+  const differences = [{ at: '[0]', expected: null, received: '{ a: 1 }' }];
+  const received = '[\n  {\n    a: 1,\n  },\n  "b",\n]';
+  expect(summarize({ expected: '["b"]', received, differences })).toEqual([
+    { at: '', expected: '["b"]', received: '[{ a: 1 }, "b"]' },
+  ]);
+  expect(summarize({ expected: `["${'b'.repeat(200)}"]`, received, differences })).toEqual([
+    { ...differences[0], at: 'item [0] of the array' },
+  ]);
 });
 
-it('leaves two short values whole, unless they differ in just one field', () => {
+it('shows two short objects whole, unless they differ in just one field', () => {
   const values = { expected: '{ a: 1, b: [2] }', received: '{ a: 3, b: [4] }' };
   const [a, b] = ['a', 'b[0]'].map((at) => ({ at, expected: '1', received: '3' }));
-  expect(summarize({ ...values, differences: [a, b] })).toEqual([]);
-  expect(summarize({ ...values, differences: [b] })).toEqual([]);
+  expect(summarize({ ...values, differences: [a, b] })).toEqual([{ at: '', ...values }]);
+  expect(summarize({ ...values, differences: [b] })).toEqual([{ at: '', ...values }]);
   expect(summarize({ ...values, differences: [a] })).toEqual([{ ...a, at: 'the field a' }]);
 });

@@ -1,21 +1,31 @@
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { withReadablePath } from './readable-path.ts';
 
-/** Matches a value that fits on one row next to its label. */
-const shortValue = /^.{1,62}$/;
+/** A value of this length fits on two rows next to its label. */
+const maxWholeLength = 120;
 
 /**
- * Returns the differences for a failure's summary, or none if it should show both values whole. Two
- * short values are easier to compare than an item's index or a list of differences.
+ * Returns the differences for a failure's summary. Two short values are shown whole, because that's
+ * easier to follow than an item's index or a list of differences.
  */
 export function summarizeDifferences({
   expected,
   received,
   differences = [],
 }: TestResult): Difference[] {
-  const areShort = [expected, received].every((value) => shortValue.test(value ?? ''));
+  const whole = { at: '', expected: inlineIfShort(expected), received: inlineIfShort(received) };
   const isHardToFollow = differences.length > 1 || /\d\]$/.test(differences[0]?.at ?? '');
-  return areShort && isHardToFollow ? [] : mergeDifferences(differences.map(withReadablePath));
+  return isHardToFollow && whole.expected && whole.received
+    ? [whole]
+    : mergeDifferences(differences.map(withReadablePath));
+}
+
+/** Puts a printed array or object on one line. Returns null if it's long, or something else. */
+function inlineIfShort(value: string | null): string | null {
+  const text = (value ?? '')
+    .replace(/(?<=\[)\n *|,?\n *(?=\])/g, '')
+    .replace(/,?\n *(?=\})|\n */g, ' ');
+  return /^[[{]/.test(text) && text.length <= maxWholeLength ? text : null;
 }
 
 /**
