@@ -6,8 +6,8 @@ import { findContainerByCommand } from '../engine/trials/app-checks.ts';
 import { readLog } from '../engine/trials/container-exec.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
-const allocatedMemory = '100M';
-const command = `stress --vm 1 --vm-bytes ${allocatedMemory} --vm-hang 0`;
+const command = 'stress --vm 1 --vm-bytes 100M --vm-hang 0';
+const allocatedMemory = '100Mi';
 const maxMemoryLimit = '512Mi';
 
 /**

@@ -1,6 +1,5 @@
 import { Worker } from 'node:worker_threads';
-import { parseQuantity } from 'course/kit';
-import { parseFlags } from './web/agnhost-ports.ts';
+import { parseStressOptions, type StressOptions } from './stress-options.ts';
 
 /**
  * Memory is allocated in small steps, so that exceeding a limit is noticed before the host suffers.
@@ -15,20 +14,22 @@ const held: Buffer[] = [];
  */
 export function runStress(args: readonly string[]): void {
   process.once('SIGTERM', () => process.exit(0));
-  const flags = parseFlags(args);
-  const processors = Number(flags.cpu ?? flags.c ?? flags.cpus ?? 0);
-  const bytes = parseBytes(flags['vm-bytes'] ?? flags['mem-total'] ?? '0');
-  console.log(`stress: info: ${processors} cpu, ${bytes * Number(flags.vm ?? 1)} bytes`);
+  const { processors, bytes, seconds } = parseOrExit(args);
+  console.log(`stress: info: ${processors} cpu, ${bytes} bytes`);
   for (let i = 0; i < processors; i++) new Worker('for (;;) {}', { eval: true });
-  allocateMemory(bytes * Number(flags.vm ?? 1));
-  const seconds = Number.parseFloat(flags.timeout ?? flags.t ?? '0');
-  if (seconds > 0) setTimeout(() => process.exit(0), seconds * 1000);
+  allocateMemory(bytes);
+  // A longer delay would overflow, and the timer would fire at once.
+  if (seconds > 0) setTimeout(() => process.exit(0), Math.min(seconds * 1000, 2 ** 31 - 1));
   setInterval(() => {}, 2 ** 30);
 }
 
-/** Parses a quantity such as `150M` or `1Gi`. */
-function parseBytes(text: string): number {
-  return Number(parseQuantity(text).nano) / 1e9;
+function parseOrExit(args: readonly string[]): StressOptions {
+  try {
+    return parseStressOptions(args);
+  } catch (error) {
+    console.error(`stress: FAIL: ${(error as Error).message}`);
+    process.exit(1);
+  }
 }
 
 function allocateMemory(bytes: number): void {
