@@ -2,6 +2,8 @@ import type { IncomingMessage } from 'node:http';
 
 interface ResponseInfo {
   readonly image: string;
+  /** The client's address, which a closed socket no longer has. */
+  readonly client: string;
   readonly status: number;
   /** The body size in bytes. */
   readonly length: number;
@@ -13,12 +15,11 @@ interface ResponseInfo {
  */
 export function formatAccessLog(
   request: IncomingMessage,
-  { image, status, length }: ResponseInfo,
+  { image, client, status, length }: ResponseInfo,
 ): string {
-  const { method, url, httpVersion, headers, socket } = request;
+  const { method, url, httpVersion, headers } = request;
   const serverName = /nginx|httpd|apache/.exec(image)?.[0];
   if (!serverName) return `${method} ${url} ${status}`;
-  const client = socket.remoteAddress ?? '127.0.0.1';
   const line = `${client} - - [${formatTimestamp(new Date())}] "${method} ${url} HTTP/${httpVersion}" ${status} ${length}`;
   if (serverName !== 'nginx') return line;
   return `${line} "${headers.referer ?? '-'}" "${headers['user-agent'] ?? '-'}" "-"`;

@@ -43,12 +43,20 @@ export async function serve(
   const { image, identity } = options;
   // Loaded lazily to save memory, because few servers need it.
   const https = identity && (await import('node:https'));
+  const isNginx = image.includes('nginx');
   const host = { name: process.env.HOSTNAME ?? '', image, flags: parseFlags(args) };
   for (const address of getListenAddresses(options)) {
     const handler = async (request: IncomingMessage, response: ServerResponse) => {
+      const client = request.socket.remoteAddress ?? '127.0.0.1';
+      // nginx logs its own status, 499, as soon as a waiting client disconnects.
+      const logDisconnect = () =>
+        console.log(formatAccessLog(request, { image, client, status: 499, length: 0 }));
+      if (isNginx) response.once('close', logDisconnect);
       const { status = 200, type = 'text/plain', headers, body } = await site(request, host);
+      if (isNginx && response.closed) return;
+      response.off('close', logDisconnect);
       const length = Buffer.byteLength(body);
-      console.log(formatAccessLog(request, { image, status, length }));
+      console.log(formatAccessLog(request, { image, client, status, length }));
       response.writeHead(status, { 'Content-Type': type, 'Content-Length': length, ...headers });
       response.end(request.method === 'HEAD' ? undefined : body);
     };
