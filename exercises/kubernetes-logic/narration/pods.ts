@@ -49,10 +49,15 @@ function summarizeBinding(subject: string, { spec }: Pod): WriteSummary {
   };
 }
 
-/** Returns why the scheduler found no node, or undefined if it found one or hasn't tried. */
+/**
+ * Returns why the scheduler found no node, without the part about preemption. Returns undefined if
+ * it found one or hasn't tried.
+ */
 export function getUnschedulableMessage({ status }: Pod): string | undefined {
   const condition = status?.conditions?.find(({ type }) => type === 'PodScheduled');
-  return condition?.status === 'False' ? condition.message : undefined;
+  return condition?.status === 'False'
+    ? condition.message?.replace(/ [a-z ]+, preemption: .*/, '')
+    : undefined;
 }
 
 function summarizeStatus(subject: string, old: Pod, pod: Pod): WriteSummary | undefined {

@@ -22,6 +22,7 @@ import { DeviceRetries } from './devices/device-retries.ts';
 import { DynamicResources } from './devices/dynamic-resources.ts';
 import { isScaledDown } from './effective-requests.ts';
 import { Nominations } from './nominations.ts';
+import { addPostFilterMessage, notHelpful, tallyReasons } from './post-filter-message.ts';
 import { Preemptor } from './preemptor.ts';
 import { createSchedulerPlugins } from './scheduler-plugins.ts';
 import { VolumeBinding } from './volume-binding.ts';
@@ -79,7 +80,7 @@ export class KubeScheduler implements Component {
     this.#preemptor = new Preemptor({ ...options, plugins });
     const scheduler = new parts['scheduler/scheduling-cycle'].Scheduler({
       random,
-      plugins,
+      plugins: plugins.map((each) => this.#preemptor.wrapPlugin(each)),
       bind: (pod, node) => {
         this.#devices.reserve(pod, node);
         client.bind(pod.metadata?.namespace ?? '', pod.metadata?.name ?? '', node);
@@ -140,10 +141,8 @@ export class KubeScheduler implements Component {
     for (const [key, lastMessage] of this.#waiting) {
       const { namespace, name } = splitKey(key);
       const pod = caches.of('pods').get(namespace, name);
-      const waitReason =
-        pod && (this.#volumes.getWaitReason(pod) ?? this.#devices.getWaitReason(pod));
-      if (pod && waitReason) {
-        const message = `0/${caches.of('nodes').list().length} nodes are available: ${waitReason}.`;
+      const message = pod && this.#getWaitMessage(pod);
+      if (pod && message) {
         if (message === lastMessage) continue;
         this.#waiting.set(key, message);
         this.#reportFailure(pod, { pod: key, reason: 'Unschedulable', message });
@@ -152,6 +151,17 @@ export class KubeScheduler implements Component {
         if (pod) this.#scheduler.podChanged(pod, clock.now());
       }
     }
+  }
+
+  #getWaitMessage(pod: Pod): string | undefined {
+    const volumeReason = this.#volumes.getWaitReason(pod);
+    const reason = volumeReason ?? this.#devices.getWaitReason(pod);
+    if (!reason) return undefined;
+    const nodes = this.#options.caches.of('nodes').list();
+    const message = `0/${nodes.length} nodes are available: ${reason}.`;
+    // After a volume's reason, 1.34.3 has no preemption clause, just a stray "not found".
+    if (volumeReason) return message;
+    return addPostFilterMessage(message, tallyReasons(nodes.map(() => [notHelpful])), false);
   }
 
   turn(): void {
@@ -165,6 +175,7 @@ export class KubeScheduler implements Component {
       if (!result) break;
       const outcome = 'message' in result ? result : this.#scheduler.bindOne(clock.now());
       if (outcome) this.#handleOutcome(outcome);
+      this.#preemptor.endCycle();
       searches += this.#devices.endCycle();
       if (searches >= maxDeviceSearchesPerTurn) break;
     }
@@ -180,10 +191,10 @@ export class KubeScheduler implements Component {
     const pod = caches.of('pods').get(namespace, name);
     if (!pod) return;
     if ('message' in outcome) {
-      this.#reportFailure(pod, outcome);
       if (usesDevices(pod)) this.#deviceRetries.add(pod);
       if (outcome.reason === 'Unschedulable' && !this.#devices.releaseUnavailable(pod))
-        this.#preempt(pod);
+        this.#tryPreemption(pod, outcome);
+      else this.#reportFailure(pod, outcome);
     } else {
       this.#nominations.forget(outcome.pod);
       this.#deviceRetries.forget(outcome.pod);
@@ -200,11 +211,18 @@ export class KubeScheduler implements Component {
     this.#markUnscheduled(pod, failure);
   }
 
-  #preempt(pod: Stored<Pod>): void {
-    const nominated = this.#preemptor.preempt(pod, this.#scheduler.nodeInfos());
+  /** Reports the failure, along with the reason if preemption can't help. */
+  #tryPreemption(pod: Stored<Pod>, failure: SchedulingFailure): void {
+    const nodeInfos = this.#scheduler.nodeInfos();
+    const result = nodeInfos.length > 0 ? this.#preemptor.findCandidate(pod, nodeInfos) : undefined;
+    const message =
+      typeof result === 'string'
+        ? addPostFilterMessage(failure.message, result, usesDevices(pod))
+        : failure.message;
+    this.#reportFailure(pod, { ...failure, message });
     // Record the nomination now. The watch event only arrives next turn, and by then another Pod
     // could have taken the space.
-    if (nominated) this.#nominations.update(nominated);
+    if (typeof result === 'object') this.#nominations.update(this.#preemptor.preempt(pod, result));
   }
 
   #markUnscheduled(pod: Stored<Pod>, { reason, message }: SchedulingFailure): void {

@@ -61,6 +61,32 @@ describe('on a full node', () => {
     expect(cluster.pods.map(({ spec }) => spec?.nodeName).filter(Boolean)).toEqual(['node-1']);
   });
 
+  // The wording was recorded from kube-scheduler 1.34.3.
+  it("says why preemption didn't help", () => {
+    const spec = { value: 2000, preemptionPolicy: 'Never' };
+    cluster.you.create('priorityclasses', { metadata: { name: 'patient' }, ...spec });
+    createPod('low', '1');
+    createPod('top', '2', 'urgent');
+    cluster.advance(5);
+    createPod('equal', '2');
+    createPod('giant', '5', 'high');
+    createPod('large', '3', 'high');
+    createPod('patient', '2', 'patient');
+    cluster.advance(5);
+    const start = '0/1 nodes are available: 1 Insufficient cpu.';
+    expect(['equal', 'giant', 'large', 'patient'].map(getMessage)).toEqual(
+      [
+        '0/1 nodes are available: 1 No preemption victims found for incoming pod.',
+        '0/1 nodes are available: 1 Preemption is not helpful for scheduling.',
+        '0/1 nodes are available: 1 Insufficient cpu.',
+        'not eligible due to preemptionPolicy=Never.',
+      ].map((end) => `${start} no new claims to deallocate, preemption: ${end}`),
+    );
+    createPod('winner', '2', 'high');
+    cluster.advance(1);
+    expect(getMessage('winner')).toBe(start);
+  });
+
   it('prefers a victim without a disruption budget, even if its priority is higher', () => {
     const selector = { matchLabels: { app: 'guarded' } };
     cluster.you.create('poddisruptionbudgets', {
@@ -107,6 +133,10 @@ function createPodSpec(cpu: string, priorityClassName?: string) {
 
 function getPod(name: string): Stored<Pod> {
   return cluster.you.get('pods', 'default', name);
+}
+
+function getMessage(name: string): string | undefined {
+  return getPod(name).status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message;
 }
 
 function listPods(app: string): Stored<Pod>[] {

@@ -45,7 +45,7 @@ it("doesn't schedule a Pod on a node that can't access its volume", () => {
   createLocalVolume('node-2');
   expect(getSchedulingState()).toEqual([
     undefined,
-    '0/1 nodes are available: 1 node(s) had volume node affinity conflict.',
+    '0/1 nodes are available: 1 node(s) had volume node affinity conflict. no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.',
   ]);
 });
 

@@ -5,7 +5,8 @@ import { TestCluster } from '../../../testing/test-cluster.ts';
 import { gpuLabel, noDevicesHint } from '../../gpu-driver/gpu-label.ts';
 import { buildSlice, deviceClass } from '../../gpu-driver/objects.ts';
 
-const noneLeft = '0/1 nodes are available: 1 cannot allocate all claims.';
+const noneLeft =
+  '0/1 nodes are available: 1 cannot allocate all claims. still not schedulable, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.';
 let cluster: TestCluster;
 
 beforeEach(async () => {
@@ -34,7 +35,9 @@ describe('the scheduler', () => {
     createPod('a', 'pair');
     expect(getState('a')).toContain('"pair" not found');
     createClaim('pair', { requests: [request('gpu', { count: 2 })] });
-    expect(getState('a')).toContain('device class gpu.example.com does not exist');
+    expect(getState('a')).toContain(
+      'device class gpu.example.com does not exist. no new claims to deallocate, preemption: 0/1',
+    );
     expect(listEvents('NoDevices')).toEqual([noDevicesHint]);
     setGpus('1');
     expect(getState('a')).toBe(noneLeft);
