@@ -136,14 +136,18 @@ export class ClusterMachines {
    * is none.
    */
   async #route(serviceAddress: PeerPort, fromPodUid?: string): Promise<PeerPort> {
-    const source = this.#findAddress(fromPodUid);
+    const pod = this.#network.pods.find(({ uid }) => uid === fromPodUid);
+    const node = [...this.#machines.keys()].find(
+      (_, index) => this.addresses.nodeOf(index + 1) === pod?.node,
+    );
     const response = await this.#core().send({
-      dial: { ...serviceAddress, ...(source && { source }) },
+      dial: { ...serviceAddress, ...(pod && node && { node, source: pod.address }) },
     });
-    const backend = 'dial' in response ? response.dial : 'dropped';
+    const backend = 'dial' in response ? response.dial : 'refused';
     if (typeof backend !== 'string') return backend;
     throw new NoPodError(
       `${serviceAddress.address}:${serviceAddress.port}: the connection was ${backend}`,
+      backend === 'dropped',
     );
   }
 

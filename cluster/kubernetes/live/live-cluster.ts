@@ -195,7 +195,7 @@ export class LiveCluster {
       front,
       random,
       nodes: this.#nodes,
-      externalAddress: `${addresses.podsOf(1)}.254`,
+      hostAddress: `${addresses.podsOf(1)}.254`,
       streams: this.#streams,
       seatQueue: this.#seatQueue,
       switches: this.#switches,
@@ -288,18 +288,19 @@ export class LiveCluster {
   }
 
   /**
-   * Runs the components, restarting any that fail and backing them off. Does nothing without a
-   * quorum, because they would all fail and still be backing off when it returns.
+   * Runs the components, restarting any that fail and backing them off. Without a quorum, only the
+   * kubelets run, because the others would all fail and still be backing off when it returns.
    */
   #runTurns(turns: CoreInput['turns']): void {
-    if (!this.#cluster.etcd.hasQuorum) return;
     const canRun = (name: string) =>
       !this.#switches.stopped.has(name) &&
       !this.#backOffs.isWaiting(name) &&
       (turns === 'all' || turns.includes(name));
-    const failures = this.#cluster.round((programs) =>
-      programs.map((program): ComponentGroup => program.filter(({ name }) => canRun(name))),
-    );
+    const failures = this.#cluster.etcd.hasQuorum
+      ? this.#cluster.round((programs) =>
+          programs.map((program): ComponentGroup => program.filter(({ name }) => canRun(name))),
+        )
+      : this.#nodes.filter(({ name }) => canRun(name)).flatMap((node) => node.syncPods());
     for (const { component, error } of failures) {
       this.#recordFailure(component, error);
       this.#backOffs.recordFailure(component);

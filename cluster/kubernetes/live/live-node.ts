@@ -1,7 +1,7 @@
 import type { Clock, Packet, PacketOutcome, Random } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#kubernetes-logic';
 import type { Access } from '../apiserver/access.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster, Failure } from '../cluster.ts';
 import { KubeProxy } from '../components/kube-proxy/kube-proxy.ts';
 import { createContainerSources } from '../components/kubelet/container-sources.ts';
 import { Kubelet } from '../components/kubelet/kubelet.ts';
@@ -104,6 +104,16 @@ export class LiveNode {
   reconnect(): void {
     this.#isCut = false;
     this.#kubelet.reconnect();
+  }
+
+  /** Runs the kubelet while the control plane is down. Returns its failure, if any. */
+  syncPods(): Failure[] {
+    try {
+      this.#kubelet.syncPods();
+      return [];
+    } catch (error) {
+      return [{ component: this.name, error }];
+    }
   }
 
   handleEvents(events: readonly MachineEvent[]): void {

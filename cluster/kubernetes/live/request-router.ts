@@ -19,9 +19,12 @@ export interface RequestRouterOptions {
   readonly switches: ComponentSwitches;
   readonly tap: CallTap;
   readonly random: Random;
-  /** An unused Pod IP on node-1, which is the source address for clients outside the cluster. */
-  readonly externalAddress: string;
+  /** An unused Pod IP on node-1. The host reaches cluster IPs as if it were that Pod. */
+  readonly hostAddress: string;
 }
+
+/** The source of the host's connections to NodePorts, which come from outside the cluster. */
+const externalAddress = '192.0.2.1';
 
 /** Routes each request to the component that handles it. */
 export class RequestRouter {
@@ -69,12 +72,13 @@ export class RequestRouter {
    * probabilistic.
    */
   #dial({ node, source, address, port, protocol, dice: fixedRoll }: Dial) {
-    const { nodes, random, externalAddress } = this.#options;
+    const { nodes, random, hostAddress } = this.#options;
     // A connection to a NodePort uses the rules of the destination node.
-    const from = nodes.find((each) => each.address === address || each.name === node) ?? nodes[0]!;
+    const destinationNode = nodes.find((each) => each.address === address);
+    const from = destinationNode ?? nodes.find(({ name }) => name === node) ?? nodes[0]!;
     let roll = fixedRoll ?? random.next();
     const outcomes = from.dial({
-      source: source ?? externalAddress,
+      source: source ?? (destinationNode ? externalAddress : hostAddress),
       destination: address,
       port,
       protocol: protocol ?? 'tcp',

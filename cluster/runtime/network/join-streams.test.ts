@@ -1,6 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
 import { joinStreams } from './join-streams.ts';
+import { NoPodError } from './no-pod-error.ts';
 
 it('closes the target if the client disconnects before dialing completes', async () => {
   const [client, target] = [new PassThrough(), new PassThrough()];
@@ -8,4 +9,12 @@ it('closes the target if the client disconnects before dialing completes', async
   client.destroy();
   await joinStreams(client, dialed);
   expect(target.destroyed).toBe(true);
+});
+
+it('disconnects a client that kube-proxy rejects, and ignores one that it drops', async () => {
+  const [rejected, dropped] = [new PassThrough(), new PassThrough()];
+  await joinStreams(rejected, Promise.reject(new NoPodError('refused')));
+  await joinStreams(dropped, Promise.reject(new NoPodError('dropped', true)));
+  expect([rejected.destroyed, dropped.destroyed]).toEqual([true, false]);
+  dropped.destroy();
 });

@@ -1,13 +1,14 @@
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { DroppedError } from './dropped-error.ts';
+import { NoPodError } from './no-pod-error.ts';
 
 /** How long Linux waits for a reply to a TCP handshake. */
 const handshakeTimeoutMs = 127_000;
 
 /**
  * Pipes a client and its target together. If dialing fails, the client is disconnected, or gets no
- * response if a policy denied it. Never rejects.
+ * response if a policy or kube-proxy dropped it. Never rejects.
  */
 export async function joinStreams(client: Duplex, dialed: Promise<Duplex>): Promise<void> {
   client.on('error', () => {});
@@ -21,7 +22,8 @@ export async function joinStreams(client: Duplex, dialed: Promise<Duplex>): Prom
     client.pipe(target);
     target.pipe(client);
   } catch (error) {
-    if (error instanceof DroppedError) blackhole(client);
+    if (error instanceof DroppedError || (error instanceof NoPodError && error.isDropped))
+      blackhole(client);
     else resetConnection(client);
   }
 }

@@ -34,6 +34,13 @@ export interface ContainerEnvQuery {
   readonly container: string;
 }
 
+/** What a kubelet has to tell the apiserver after a sync. */
+interface SyncResult {
+  readonly reports: readonly PodReport[];
+  /** The Events about images and mounted files. */
+  readonly notices: readonly { readonly pod: Stored<Pod>; readonly events: readonly PodEvent[] }[];
+}
+
 export interface KubeletOptions {
   readonly parts: ClusterParts;
   /** The node's name, such as `node-1`. */
@@ -119,17 +126,10 @@ export class Kubelet implements Component {
 
   turn(): void {
     const { caches, client, clock, description } = this.#options;
-    const pods = caches.of('pods');
     if (!this.#isDisconnected) caches.poll();
-    const boundPods = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
-    const nodePods = this.#allocations?.sync(boundPods) ?? boundPods;
-    const pulls = nodePods.map((pod) => ({ pod, events: this.#images?.recordPulls(pod) ?? [] }));
-    this.#images?.collectGarbage();
-    // Wait for the cache to sync, or running Pods would be mistaken for orphans.
-    const reports = pods.hasSynced() ? this.#pods.work(nodePods) : [];
-    const refreshes = this.#refresher?.refresh(nodePods) ?? [];
+    const { reports, notices } = this.syncPods();
     if (this.#isDisconnected) return;
-    for (const { pod, events } of [...pulls, ...refreshes]) this.#recordEvents(pod, events);
+    for (const { pod, events } of notices) this.#recordEvents(pod, events);
     for (const report of reports) this.#recordEvents(report.pod, this.#takeEvents(report));
     postReports(
       client,
@@ -145,6 +145,18 @@ export class Kubelet implements Component {
     if (description)
       updateNodeInfo(client, this.name, description(), this.#images?.getNodeImages() ?? []);
     this.#heartbeat.renewLease();
+  }
+
+  /** Syncs the cached Pods with the container runtime. This doesn't need the apiserver. */
+  syncPods(): SyncResult {
+    const pods = this.#options.caches.of('pods');
+    const boundPods = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
+    const nodePods = this.#allocations?.sync(boundPods) ?? boundPods;
+    const pulls = nodePods.map((pod) => ({ pod, events: this.#images?.recordPulls(pod) ?? [] }));
+    this.#images?.collectGarbage();
+    // Wait for the cache to sync, or running Pods would be mistaken for orphans.
+    const reports = pods.hasSynced() ? this.#pods.work(nodePods) : [];
+    return { reports, notices: [...pulls, ...(this.#refresher?.refresh(nodePods) ?? [])] };
   }
 
   /**
