@@ -126,6 +126,8 @@ export class Kubelet implements Component {
 
   turn(): void {
     const { caches, client, clock, description } = this.#options;
+    // Start the informer before the first poll.
+    caches.of('pods');
     if (!this.#isDisconnected) caches.poll();
     const { reports, notices } = this.syncPods();
     if (this.#isDisconnected) return;
