@@ -283,6 +283,13 @@ describe("a learner's workflow with plain commands", () => {
     expect((await runInProcess('quiz', 'etcd/revisions')).out).toMatch(/1\. /);
   });
 
+  it("quiz prints a checkpoint's three questions and its goal", async () => {
+    const { out } = await runInProcess('quiz', 'checkpoint-4');
+    expect(out.match(/^\d\. /gm)).toHaveLength(3);
+    expect(out).toContain('npx course cluster goal ferry');
+    expect((await runInProcess('quiz', 'checkpoint-9')).code).toBe(2);
+  });
+
   it('launch without a terminal prints the outline and a command for each step', () => {
     const { code, out } = runInChild('launch');
     expect(code).toBe(0);

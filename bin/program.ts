@@ -105,7 +105,7 @@ export function createProgram(setExitCode: SetExitCode): Command {
 
   command(
     'quiz <lesson>',
-    "take a lesson's quiz, one question at a time",
+    "take a lesson's quiz, or one such as checkpoint-1",
     'npx course quiz etcd/revisions',
   )
     .helpGroup(helpGroups.learn)

@@ -108,6 +108,6 @@ export interface Choice {
 }
 
 /** Lists the questions from all of a lesson's quizzes, in order. */
-export function listQuestions(lesson: Lesson): Question[] {
+export function listQuestions(lesson: Pick<Lesson, 'blocks'>): Question[] {
   return lesson.blocks.flatMap((block) => (block.type === 'quiz' ? block.questions : []));
 }

@@ -10,6 +10,19 @@ const id = v.pipe(
   v.regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'use the form component/exercise'),
 );
 const positiveInteger = v.pipe(v.number(), v.integer(), v.minValue(1));
+const text = v.pipe(v.string(), v.minLength(1));
+
+const MilestoneSchema = v.strictObject({
+  title: text,
+  /** The goal that the milestone's checkpoint offers. */
+  goal: name,
+  /** The kubectl command to start that goal with. */
+  command: text,
+  /** The exercise's function, or `Class.method`, that the cluster calls during the goal. */
+  function: text,
+  /** What that function decided, in Markdown. It's shown once the goal is reached. */
+  decision: text,
+});
 
 /**
  * The schema of exercise.json. An exercise has a brief (the instructions), a stub (the starter
@@ -38,8 +51,8 @@ const ExerciseMetadataSchema = v.strictObject({
   heart: v.optional(v.boolean(), false),
   /** Position on the core path, lowest first. Exercises without one come last, in course order. */
   heartOrder: v.optional(positiveInteger),
-  /** Title of the core path milestone that this exercise completes. */
-  milestone: v.optional(v.pipe(v.string(), v.minLength(1))),
+  /** The core path milestone that this exercise completes. */
+  milestone: v.optional(MilestoneSchema),
   /**
    * True if the brief only describes the end result. The reference is then one design among many,
    * so the suite is verified with differently designed accepted solutions instead of a mutation

@@ -59,10 +59,20 @@ export {
   nextFromLastScreen,
   showsAll,
 } from './outline/active-path.ts';
+export {
+  type CheckpointQuestion,
+  checkpointMinutes,
+  describeDecision,
+  findDueCheckpoint,
+  formatCheckpointTitle,
+  listCheckpointLessons,
+  pickQuestions,
+} from './outline/checkpoints.ts';
 export { listPathTexts } from './outline/core-path-texts.ts';
 export { type CourseOutline, readCourseOutline } from './outline/course-outline.ts';
 export {
   announceMilestone,
+  findMilestoneReachedBy,
   isMilestoneReached,
   listMilestones,
   type Milestone,
@@ -119,6 +129,7 @@ export {
   isGraderFailure,
   isPassing,
   listPassingSteps,
+  markCheckpoint,
   markSolutionSeen,
   revealHint,
   setBriefPosition,
@@ -127,6 +138,7 @@ export { openProgress, type ProgressFile, peekProgress } from './progress/progre
 export { parseProgress } from './progress/progress-format.ts';
 export {
   answerQuestion,
+  type CheckpointOutcome,
   goalProgress,
   isNewLearner,
   isReached,
@@ -141,6 +153,7 @@ export {
   type Position,
   type Progress,
   revealGoalHint,
+  reviewQuestion,
   setCurrent,
   setLanguage,
   setPlace,

@@ -30,6 +30,7 @@ import { listPassages } from './reading/search/passages.ts';
 import { writeSimulation } from './simulation/build.ts';
 import { readDeclarations } from './types/read-declarations.ts';
 import { declarationsName } from './types/type-files.ts';
+import { typesetCheckpoints } from './workbench/checkpoint-text.ts';
 import { typesetExercises } from './workbench/exercise/exercise-text.ts';
 import { workbenchPage } from './workbench/page.ts';
 
@@ -95,6 +96,10 @@ function writeLanguageAssets(course: Course, metafiles: readonly Metafile[], out
   write(
     `search.${language}.json`,
     JSON.stringify(withMessages(catalog, () => listPassages(course))),
+  );
+  write(
+    `checkpoints.${language}.json`,
+    JSON.stringify(withMessages(catalog, () => typesetCheckpoints(course))),
   );
   for (const [name, html] of typesetExercises(course)) write(name, JSON.stringify(html));
   if (catalog) for (const asset of listMessageAssets(catalog, metafiles)) write(...asset);

@@ -4,6 +4,8 @@ import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
   assignmentMessages,
+  exerciseProgress,
+  findMilestoneReachedBy,
   findVersion,
   formatAssignmentLines,
   formatEarnedPoints,
@@ -63,6 +65,7 @@ function formatSuggestions(
   const milestone = announceMilestone(session.outline, session.progress.read(), exercise.id);
   const lines = [
     ...(milestone ? [milestone] : []),
+    ...suggestCheckpoint(exercise, session),
     ...suggestWatching(exercise),
     ...suggestGuide(exercise),
     ...announceEnding(session),
@@ -99,6 +102,17 @@ function formatAssignmentStatus(
     ...(next ? [assignmentMessages.next(next)] : []),
   ];
   return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';
+}
+
+function suggestCheckpoint(
+  { id }: Exercise,
+  { outline, progress: file }: LearnerSession,
+): string[] {
+  const progress = file.read();
+  const milestone = findMilestoneReachedBy(outline, progress, id);
+  if (!milestone || exerciseProgress(progress, milestone.id).checkpoint) return [];
+  const { number } = milestone;
+  return [t('Take its ten-minute checkpoint: npx course quiz checkpoint-{number}', { number })];
 }
 
 function suggestWatching({ id, hasScene }: Exercise): string[] {

@@ -1,29 +1,22 @@
 import { createInterface } from 'node:readline/promises';
 import {
-  findLesson,
   formatChoiceFeedback,
   formatNotice,
   formatQuestion,
   formatQuiz,
   formatQuizAnswers,
   getChoiceLetter,
-  type Lesson,
-  listQuestions,
   type Question,
-  readGlossary,
-  readLesson,
-  readLessonHeads,
 } from '../../content/index.ts';
-import { courseRoot } from '../../grader/index.ts';
 import type { ProgressFile } from '../../learner/index.ts';
-import { answerQuestion } from '../../learner/index.ts';
-import { UsageError } from '../../platform/index.ts';
 import type { PrintOptions } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
+import { type Quiz, readQuiz } from './read-quiz.ts';
+import { renderMarkdown } from './cluster/goal/wording.ts';
 
 interface QuizOptions {
   readonly answers?: boolean;
@@ -33,53 +26,49 @@ interface QuizOptions {
 type Ask = (prompt: string) => Promise<string>;
 
 /**
- * Asks a lesson's questions one at a time and explains each answer. Without a terminal, prints the
- * questions instead.
+ * Asks the questions of a lesson or a checkpoint one at a time, and explains each answer. Without a
+ * terminal, prints the questions instead.
  */
 export async function quiz(id: string, { answers, workspace }: QuizOptions): Promise<void> {
   const language = activateLanguage(getCurrentLanguage(workspace));
-  const head = findLesson(readLessonHeads(courseRoot, language), id);
-  const lesson = readLesson(head, readGlossary(courseRoot, language));
-  if (listQuestions(lesson).length === 0)
-    throw new UsageError(
-      `The lesson ${lesson.id} has no questions.`,
-      'Run "npx course list" to see the lessons.',
-    );
+  const chosen = await readQuiz(id, language, workspace);
   const style = getPageStyle();
   if (answers || !process.stdin.isTTY || !process.stdout.isTTY) {
-    printColored((answers ? formatQuizAnswers : formatQuiz)(lesson, style));
-    return;
+    const { wording, questions } = chosen;
+    const format = answers ? formatQuizAnswers : formatQuiz;
+    printColored(format({ wording, blocks: [{ type: 'quiz', questions }] }, style));
+  } else {
+    const { progress } = await openSession(workspace);
+    const readline = createInterface({ input: process.stdin, output: process.stdout });
+    handleSuspend(readline);
+    try {
+      await askQuestions(chosen, progress, style, (prompt) => readline.question(prompt));
+    } finally {
+      readline.close();
+    }
   }
-  const { progress } = await openSession(workspace);
-  const readline = createInterface({ input: process.stdin, output: process.stdout });
-  handleSuspend(readline);
-  try {
-    await askQuestions(lesson, progress, style, (prompt) => readline.question(prompt));
-  } finally {
-    readline.close();
-  }
+  if (chosen.closing) printColored(`\n${renderMarkdown(chosen.closing)}`);
 }
 
 async function askQuestions(
-  lesson: Lesson,
+  { id, wording, questions, record }: Quiz,
   progress: ProgressFile,
   style: PrintOptions,
   ask: Ask,
 ): Promise<void> {
-  const questions = listQuestions(lesson);
   let correctCount = 0;
-  if (lesson.wording) printText(`${formatNotice(lesson.wording)}\n\n`);
+  if (wording) printText(`${formatNotice(wording)}\n\n`);
   for (const [index, question] of questions.entries()) {
     printColored(`${formatQuestion(question, index + 1, style)}\n`);
     const choice = await promptForChoice(question, ask);
-    progress.update((before) => answerQuestion(before, lesson.id, question.id, choice));
+    progress.update((before) => record(before, question, choice));
     if (question.choices[choice]!.correct) correctCount += 1;
     printColored(`\n${formatChoiceFeedback(question, choice, style)}\n`);
   }
   const score = t('{correct} of {total} correct. To try again: npx course quiz {id}', {
     correct: correctCount,
     total: questions.length,
-    id: lesson.id,
+    id,
   });
   printText(`${score}\n`);
 }

@@ -1,5 +1,7 @@
 // @module-tag slow
 import { afterEach, expect, it } from 'vitest';
+import { courseRoot } from '../../grader/index.ts';
+import { readCourseOutline } from '../../learner/index.ts';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
 import { createFixtureCluster } from './fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from './fixture/ports.ts';
@@ -49,6 +51,7 @@ const reachGoal = () => {
   app.ports.runTimers();
 };
 
+const { outline } = await readCourseOutline(courseRoot);
 const cluster = createFixtureCluster();
 
 /**
@@ -57,6 +60,7 @@ const cluster = createFixtureCluster();
 const scenarios: readonly (readonly [FixtureOptions, ...Input[]])[] = [
   [{ hasWorkspace: false }, '?', 'G', 'esc', 'enter', 'G', 'I', 'esc', 'i', 'c'],
   [{ progress: partialProgress }, 'right', 'right', 'i'],
+  [{ progress: partialProgress, outline }, 'g', 'j', 'j', 'j', 'j', 'enter', '1', '2', 'enter'],
   [{ progress: partialProgress }, 'a', 'G', 'enter'],
   [{ progress: partialProgress, hasPanes: true }, 'r', 'enter', 'enter', 'h', reachGoal, 'x', 'y'],
   [{ progress: partialProgress }, '/', 'p', 'enter', 'n', 'esc', 'left', 'f', 'r', 'down'],
@@ -185,6 +189,7 @@ it.each([
       );
     }
   expect([...visitedModes].sort()).toEqual([
+    'checkpoint',
     'cluster',
     'confirm',
     'exercise',

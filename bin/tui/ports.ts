@@ -113,8 +113,8 @@ export interface GoalChecker {
    * false if service has to be restored first.
    */
   runTrial(): Promise<boolean>;
-  /** Returns an outage's chain of causes as Markdown, once it's reached. */
-  getDebrief(): string | undefined;
+  /** Resolves to Markdown for a reached goal: an outage's causes, or what the learner's code did. */
+  getDebrief(): Promise<string | undefined>;
 }
 
 /** Sets up and checks goals. Every promise rejects with a message for the learner. */
@@ -125,6 +125,8 @@ export interface GoalPort {
   open(goal: Goal): Promise<GoalChecker | undefined>;
   /** Deletes everything that the goal created. */
   leave(goal: Goal): Promise<void>;
+  /** Says what this computer lacks to play goals and how to get it, or returns null. */
+  findObstacle(): string | null;
   /** Returns the command that opens a shell for the active goal in a second terminal. */
   shellCommand(): string;
   /**

@@ -1,3 +1,4 @@
+import { checkpointScreen } from './screens/checkpoint/checkpoint-screen.ts';
 import { clusterScreen } from './screens/cluster/cluster-screen.ts';
 import { exerciseScreen } from './screens/exercise/exercise-screen.ts';
 import { findScreen } from './screens/find/find-screen.ts';
@@ -19,6 +20,7 @@ import { typesScreen } from './screens/types/types-screen.ts';
 export const screens = [
   homeScreen,
   lessonScreen,
+  checkpointScreen,
   summaryScreen,
   simulationScreen,
   exerciseScreen,

@@ -16,8 +16,10 @@ import {
   type TypesetOptions,
 } from '../typeset/typeset-options.ts';
 
+type QuizSource = Pick<Lesson, 'blocks' | 'wording'>;
+
 /** Formats all of a lesson's questions without their answers, or returns '' if it has none. */
-export function formatQuiz(lesson: Lesson, style: PrintOptions): string {
+export function formatQuiz(lesson: QuizSource, style: PrintOptions): string {
   const options = createPrintOptions(style, lesson.wording);
   const questions = listQuestions(lesson).map((question, index) =>
     questionLines(question, index + 1, options),
@@ -26,7 +28,7 @@ export function formatQuiz(lesson: Lesson, style: PrintOptions): string {
 }
 
 /** Formats all of a lesson's questions with an explanation for every choice. */
-export function formatQuizAnswers(lesson: Lesson, style: PrintOptions): string {
+export function formatQuizAnswers(lesson: QuizSource, style: PrintOptions): string {
   const options = createPrintOptions(style, lesson.wording);
   const sections = listQuestions(lesson).flatMap((question, index) => [
     questionLines(question, index + 1, options),

@@ -14,7 +14,7 @@ const callPattern = new RegExp(
 /** The translatable fields of `exercise.json`. An exercise's title comes from its brief. */
 interface ExerciseTexts {
   readonly does?: string;
-  readonly milestone?: string;
+  readonly milestone?: { readonly title: string; readonly decision: string };
   readonly steps?: object;
   readonly points?: object;
 }
@@ -53,7 +53,8 @@ function extractFromCode(code: string): string[] {
 
 function extractFromExercise(exercise: ExerciseTexts): string[] {
   const titles = listStepTitles(exercise).map((title) => `step::${title}`);
-  if (exercise.milestone) titles.push(`milestone::${exercise.milestone}`);
+  const { milestone } = exercise;
+  if (milestone) titles.push(`milestone::${milestone.title}`, milestone.decision);
   return exercise.does ? [exercise.does, ...titles] : titles;
 }
 

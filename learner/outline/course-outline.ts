@@ -51,6 +51,9 @@ function translateTitles(exercise: Exercise, wording: Wording): Exercise {
   return {
     ...exercise,
     title: heading?.[1]?.replaceAll('`', '') ?? exercise.title,
-    milestone: exercise.milestone && t(`milestone::${exercise.milestone}`),
+    milestone: exercise.milestone && {
+      ...exercise.milestone,
+      title: t(`milestone::${exercise.milestone.title}`),
+    },
   };
 }

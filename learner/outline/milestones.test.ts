@@ -3,6 +3,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { clearStatus, recordGrading } from '../progress/exercise-progress.ts';
 import { markLessonRead, noProgress } from '../progress/progress-state.ts';
 import { formatPathProgress, minutesLeft } from './active-path.ts';
+import { checkpointMinutes } from './checkpoints.ts';
 import { readCourseOutline } from './course-outline.ts';
 import { announceMilestone, listMilestones, nextMilestone } from './milestones.ts';
 import { getCorePath, nextItem } from './outline.ts';
@@ -26,6 +27,10 @@ it('keeps the first milestone short enough for one evening', () => {
   expect(minutesLeft(milestones[0]!.items, noProgress)).toBeLessThanOrEqual(75);
 });
 
+it.each(milestones)('fits milestone $number and its checkpoint into two hours', ({ items }) => {
+  expect(minutesLeft(items, noProgress) + checkpointMinutes).toBeLessThanOrEqual(120);
+});
+
 it('moves on once the exercises have passed, even if a lesson was skipped', () => {
   expect(nextMilestone(outline, pass('start/warm-up'))?.number).toBe(1);
   expect(nextMilestone(outline, pass('start/warm-up', fit))?.number).toBe(2);
@@ -44,7 +49,7 @@ it('has no next milestone at the end of the core path', () => {
 it('announces a milestone at its last exercise, and only when it is reached', () => {
   const reached = pass('start/warm-up', fit);
   expect(announceMilestone(outline, reached, fit)).toBe(
-    'Milestone 1 of 5 reached: Schedule a Pod.',
+    'Milestone 1 of 8 reached: Schedule a Pod.',
   );
   expect(announceMilestone(outline, reached, 'start/warm-up')).toBeUndefined();
   expect(announceMilestone(outline, pass(fit), fit)).toBeUndefined();
@@ -52,7 +57,7 @@ it('announces a milestone at its last exercise, and only when it is reached', ()
 
 it('announces a milestone when the exercise that was skipped passes', () => {
   const reached = pass(fit, 'start/warm-up');
-  expect(announceMilestone(outline, reached, 'start/warm-up')).toContain('Milestone 1 of 5');
+  expect(announceMilestone(outline, reached, 'start/warm-up')).toContain('Milestone 1 of 8');
 });
 
 it('keeps a milestone when its file is reset, but no longer counts the file as built', () => {

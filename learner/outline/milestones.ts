@@ -1,13 +1,15 @@
+import type { Exercise } from '../../exercises/index.ts';
 import { t } from '../../text/messages.ts';
 import { exerciseProgress, hasPassed } from '../progress/exercise-progress.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { getCorePath, nextItem, type Outline, type OutlineItem } from './outline.ts';
 
 /** A section of the core path that ends with something working. */
-export interface Milestone {
+export interface Milestone extends NonNullable<Exercise['milestone']> {
   /** 1-based. */
   readonly number: number;
-  readonly title: string;
+  /** The id of its last exercise, which also identifies its checkpoint. */
+  readonly id: string;
   readonly items: readonly OutlineItem[];
 }
 
@@ -16,12 +18,12 @@ export function listMilestones(outline: Outline): Milestone[] {
   const path = getCorePath(outline);
   const ends = path.flatMap((item, index) =>
     item.kind === 'exercise' && item.exercise.milestone
-      ? [{ title: item.exercise.milestone, end: index + 1 }]
+      ? [{ ...item.exercise.milestone, id: item.id, end: index + 1 }]
       : [],
   );
-  return ends.map(({ title, end }, index) => ({
+  return ends.map(({ end, ...milestone }, index) => ({
+    ...milestone,
     number: index + 1,
-    title,
     items: path.slice(ends[index - 1]?.end ?? 0, index + 1 < ends.length ? end : undefined),
   }));
 }
@@ -53,15 +55,30 @@ export function announceMilestone(
   progress: Progress,
   exercise: string,
 ): string | undefined {
-  const all = listMilestones(outline);
-  const milestone = all.find(({ items }) => findLastPassed(items, progress) === exercise);
-  if (!milestone || !isMilestoneReached(milestone, progress)) return undefined;
+  const milestone = findMilestoneReachedBy(outline, progress, exercise);
+  if (!milestone) return undefined;
   const { number, title } = milestone;
-  return t('Milestone {number} of {total} reached: {title}.', { number, total: all.length, title });
+  const total = listMilestones(outline).length;
+  return t('Milestone {number} of {total} reached: {title}.', { number, total, title });
+}
+
+/** Returns the milestone that the learner reached by passing this exercise, if any. */
+export function findMilestoneReachedBy(
+  outline: Outline,
+  progress: Progress,
+  exercise: string,
+): Milestone | undefined {
+  return listMilestones(outline).find(
+    (each) =>
+      isMilestoneReached(each, progress) && findLastPassed(each.items, progress) === exercise,
+  );
 }
 
 /** Returns the exercise that was the last to pass, which may be one that the learner had skipped. */
-function findLastPassed(items: readonly OutlineItem[], progress: Progress): string | undefined {
+export function findLastPassed(
+  items: readonly OutlineItem[],
+  progress: Progress,
+): string | undefined {
   const passedAt = (id: string): number => exerciseProgress(progress, id).firstPassedAt ?? 0;
   const ids = items.filter(({ kind }) => kind === 'exercise').map(({ id }) => id);
   return ids.sort((a, b) => passedAt(a) - passedAt(b)).at(-1);

@@ -1,4 +1,5 @@
 import {
+  type CheckpointOutcome,
   type ExerciseProgress,
   getOwn,
   type Position,
@@ -143,6 +144,17 @@ export function setBriefPosition(progress: Progress, exercise: string, brief: Po
 export function markSolutionSeen(progress: Progress, exercise: string): Progress {
   const before = exerciseProgress(progress, exercise);
   return withExercise(progress, exercise, { ...before, solutionSeen: true });
+}
+
+/** Records how the learner left the checkpoint after an exercise. A finished one stays finished. */
+export function markCheckpoint(
+  progress: Progress,
+  exercise: string,
+  checkpoint: CheckpointOutcome,
+): Progress {
+  const before = exerciseProgress(progress, exercise);
+  if (before.checkpoint === 'finished') return progress;
+  return withExercise(progress, exercise, { ...before, checkpoint });
 }
 
 const initialExerciseProgress: ExerciseProgress = {

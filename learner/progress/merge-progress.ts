@@ -3,6 +3,7 @@
 // status, which follows the files there.
 import { exerciseProgress } from './exercise-progress.ts';
 import {
+  type Answer,
   type ExerciseProgress,
   type GoalProgress,
   goalProgress,
@@ -82,12 +83,19 @@ function mergeLesson(ours: LessonProgress, theirs: LessonProgress): LessonProgre
   return {
     ...ours,
     ...pickEarlier('readAt', ours, theirs),
-    answers: mergeValues(ours.answers, theirs.answers, (answer) => answer),
+    answers: mergeValues(ours.answers, theirs.answers, mergeAnswer),
   };
+}
+
+function mergeAnswer(ours: Answer, theirs: Answer): Answer {
+  const { last, reviewedAt = 0 } = theirs;
+  return reviewedAt > (ours.reviewedAt ?? 0) ? { ...ours, last, reviewedAt } : ours;
 }
 
 function mergeExercise(ours: ExerciseProgress, theirs: ExerciseProgress): ExerciseProgress {
   const { attempts, attemptHash } = theirs.attempts > ours.attempts ? theirs : ours;
+  const checkpoint =
+    theirs.checkpoint === 'finished' ? 'finished' : (ours.checkpoint ?? theirs.checkpoint);
   return {
     ...ours,
     ...pickEarlier('firstPassedAt', ours, theirs),
@@ -97,6 +105,7 @@ function mergeExercise(ours: ExerciseProgress, theirs: ExerciseProgress): Exerci
     steps: [...new Set([...ours.steps, ...theirs.steps])],
     hints: mergeValues(ours.hints, theirs.hints, Math.max),
     solutionSeen: ours.solutionSeen || theirs.solutionSeen,
+    ...(checkpoint && { checkpoint }),
   };
 }
 

@@ -11,10 +11,16 @@ const startPosition = { block: 0, line: 0 };
 
 // Loose objects preserve fields added by newer course versions. Missing fields default to "not done
 // yet".
+const AnswerSchema = v.looseObject({
+  first: count,
+  last: count,
+  reviewedAt: v.exactOptional(v.number()),
+});
+
 const LessonSchema = v.looseObject({
   readAt: v.exactOptional(v.number()),
   position: v.optional(v.looseObject({ block: count, line: count }), startPosition),
-  answers: v.optional(v.record(v.string(), v.looseObject({ first: count, last: count })), {}),
+  answers: v.optional(v.record(v.string(), AnswerSchema), {}),
 });
 
 const ExerciseSchema = v.looseObject({
@@ -32,6 +38,7 @@ const ExerciseSchema = v.looseObject({
   firstPassedAt: v.exactOptional(v.number()),
   hints: v.optional(v.record(v.string(), count), {}),
   solutionSeen: v.optional(v.boolean(), false),
+  checkpoint: v.exactOptional(v.picklist(['skipped', 'finished'])),
   brief: v.exactOptional(v.looseObject({ block: count, line: count })),
 });
 

@@ -27,7 +27,12 @@ export interface Answer {
   /** The first answer ever given, which is the one that's scored. */
   readonly first: number;
   readonly last: number;
+  /** When a checkpoint last asked the question, if one has. */
+  readonly reviewedAt?: number;
 }
+
+/** How the learner left a checkpoint. Answering its questions finishes it. */
+export type CheckpointOutcome = 'skipped' | 'finished';
 
 /** Progress in one lesson. Times are in milliseconds since the epoch. */
 export interface LessonProgress {
@@ -58,6 +63,8 @@ export interface ExerciseProgress {
   /** The number of hint levels revealed, by group. */
   readonly hints: Readonly<Record<string, number>>;
   readonly solutionSeen: boolean;
+  /** The checkpoint of the milestone that ends with this exercise. */
+  readonly checkpoint?: CheckpointOutcome;
   /** The scroll position in the brief, the exercise's instructions. */
   readonly brief?: Position;
 }
@@ -142,10 +149,18 @@ export function answerQuestion(
   question: string,
   choice: number,
 ): Progress {
-  const before = lessonProgress(progress, lesson);
-  const first = getOwn(before.answers, question)?.first ?? choice;
-  const answers = { ...before.answers, [question]: { first, last: choice } };
-  return withLesson(progress, lesson, { ...before, answers });
+  return withAnswer(progress, lesson, question, { last: choice });
+}
+
+/** Records the first try at a question in a checkpoint. */
+export function reviewQuestion(
+  progress: Progress,
+  lesson: string,
+  question: string,
+  choice: number,
+  now: number,
+): Progress {
+  return withAnswer(progress, lesson, question, { last: choice, reviewedAt: now });
 }
 
 /** Returns a goal's progress, with defaults if it hasn't been started. */
@@ -208,6 +223,20 @@ export function isNewLearner({ place, current }: Progress): boolean {
 
 function withLesson(progress: Progress, id: string, lesson: LessonProgress): Progress {
   return { ...progress, lessons: { ...progress.lessons, [id]: lesson } };
+}
+
+function withAnswer(
+  progress: Progress,
+  lesson: string,
+  question: string,
+  update: Omit<Answer, 'first'>,
+): Progress {
+  const before = lessonProgress(progress, lesson);
+  const answer = { first: update.last, ...getOwn(before.answers, question), ...update };
+  return withLesson(progress, lesson, {
+    ...before,
+    answers: { ...before.answers, [question]: answer },
+  });
 }
 
 function withGoal(progress: Progress, name: string, goal: GoalProgress): Progress {

@@ -30,6 +30,9 @@ export type QuizAction =
   | { readonly type: 'answer' }
   | { readonly type: 'try-again' };
 
+/** A quiz with no answers yet. */
+export const initialQuiz: QuizState = { focused: null, choice: 0, answers: {}, tried: {} };
+
 /** Restores the quiz from saved progress. */
 export function resumeQuiz({ answers }: LessonProgress): QuizState {
   const saved = Object.entries(answers);
@@ -73,7 +76,8 @@ function enterQuestion(
   return { ...quiz, focused, choice: quiz.answers[question.id] ?? 0 };
 }
 
-function submitAnswer(quiz: QuizState, id: string): QuizState {
+/** Submits the selected choice as the answer to a question. */
+export function submitAnswer(quiz: QuizState, id: string): QuizState {
   const tried = [...new Set([...(quiz.tried[id] ?? []), quiz.choice])];
   return {
     ...quiz,

@@ -1,5 +1,6 @@
 import {
   answerQuestion,
+  markCheckpoint,
   markEndSeen,
   markGoalReached,
   markLessonRead,
@@ -9,6 +10,7 @@ import {
   readVerdict,
   revealGoalHint,
   revealHint,
+  reviewQuestion,
   saveGrading,
   setBriefPosition,
   setPlace,
@@ -36,6 +38,9 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
     saveLessonRead: (lesson) => update((before) => markLessonRead(before, lesson, Date.now())),
     saveAnswer: (lesson, question, choice) =>
       update((before) => answerQuestion(before, lesson, question, choice)),
+    saveReview: (lesson, question, choice) =>
+      update((before) => reviewQuestion(before, lesson, question, choice, Date.now())),
+    saveCheckpoint: (id, outcome) => update((before) => markCheckpoint(before, id, outcome)),
     saveBriefPosition: (exercise, position) =>
       update((before) => setBriefPosition(before, exercise, position)),
     saveHint: (exercise, group, level) =>

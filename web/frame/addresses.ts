@@ -28,6 +28,10 @@ export function exerciseAddress(exercise: string): string {
   return `${workbenchPath}#${exercise}`;
 }
 
+export function checkpointAddress(milestone: string): string {
+  return `${workbenchPath}#checkpoint/${milestone}`;
+}
+
 export function simulationAddress(simulation: string): string {
   return `${workbenchPath}#simulation/${simulation}`;
 }

@@ -1,4 +1,6 @@
 import {
+  checkpointMinutes,
+  formatCheckpointTitle,
   getCorePath,
   itemsOf,
   listMilestones,
@@ -12,6 +14,7 @@ import {
 } from '../../learner/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
+import { checkpointAddress } from '../frame/addresses.ts';
 import { formatDuration } from '../frame/format-text.ts';
 import type { Link } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
@@ -37,10 +40,15 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
 }
 
 /** Renders a milestone. `show-progress.ts` fills in its progress bar and count. */
-function milestoneMarkup({ title, items }: Milestone, words: SiteMessages, link: Link): Markup {
+function milestoneMarkup(milestone: Milestone, words: SiteMessages, link: Link): Markup {
+  const { title, items } = milestone;
   const time = formatDuration(minutesLeft(items, noProgress));
   return markup`<li><div class="milestone"><h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span></div>
-<div>${items.map((item) => stepLink(item, words, link))}</div></li>`;
+<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}</div></li>`;
+}
+
+function checkpointLink(milestone: Milestone, link: Link): Markup {
+  return markup`<a href="${link(checkpointAddress(milestone.id))}" data-checkpoint="${milestone.id}"><small>${t('contents::Recall')}</small> <span class="item-title">${formatCheckpointTitle(milestone)}</span> <small>${formatDuration(checkpointMinutes)}</small></a>`;
 }
 
 function stepLink(item: OutlineItem, words: SiteMessages, link: Link): Markup {

@@ -86,7 +86,11 @@ function typesetPart(part: SectionPart, lesson: Lesson, context: RenderContext):
   const score =
     part.questions.at(-1) === all.at(-1) &&
     markup`<p class="score"${context.words.langAttribute(context.course.words.language)} hidden></p>`;
-  return markup`${part.questions.map((question) => typesetQuestion(question, all, context))}${score}`;
+  const questions = part.questions.map((question) => {
+    const position = { number: all.indexOf(question) + 1, total: all.length };
+    return typesetQuestion(question, t('Question {number} of {total}', position), context);
+  });
+  return markup`${questions}${score}`;
 }
 
 function listTopics(more: readonly Section[]): string {

@@ -1,24 +1,26 @@
 /// <reference lib="dom" />
 
 import type { Progress } from '../../learner/index.ts';
-import { isDone, type OutlineItem } from '../../learner/index.ts';
+import { exerciseProgress, isDone, type OutlineItem } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
 
 /** Adds a check mark to every link to a completed item. */
 export function markCompletedItems(progress: Progress): void {
-  for (const link of document.querySelectorAll<HTMLElement>('a[data-kind]:not([data-done])')) {
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-kind]')) {
     const item = readItem(link);
-    if (!isDone(item, progress)) continue;
-    link.dataset.done = '';
-    const mark = {
-      className: 'done-mark',
-      role: 'img',
-      ariaLabel: item.kind === 'lesson' ? t('progress::read') : t('passed'),
-    };
-    link
-      .querySelector('.item-title')!
-      .append(Object.assign(document.createElement('span'), mark, { textContent: '✓' }));
+    if (isDone(item, progress))
+      addMark(link, item.kind === 'lesson' ? t('progress::read') : t('passed'));
   }
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-checkpoint]'))
+    if (exerciseProgress(progress, link.dataset.checkpoint!).checkpoint === 'finished')
+      addMark(link, t('progress::finished'));
+}
+
+function addMark(link: HTMLElement, ariaLabel: string): void {
+  if ('done' in link.dataset) return;
+  link.dataset.done = '';
+  const mark = { className: 'done-mark', role: 'img', ariaLabel, textContent: '✓' };
+  link.querySelector('.item-title')!.append(Object.assign(document.createElement('span'), mark));
 }
 
 /**

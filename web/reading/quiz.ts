@@ -19,12 +19,14 @@ interface QuestionView extends AnswerKey {
  * the browser's find-in-page also expands choices.
  */
 export class Quiz {
-  private readonly questions = [...document.querySelectorAll<HTMLElement>('.question')].map(
-    readQuestion,
-  );
+  private readonly questions: readonly QuestionView[];
   private state: QuizState | undefined;
 
-  constructor(private readonly onAnswer: (question: string, choice: number) => void) {
+  constructor(
+    private readonly onAnswer: (question: string, choice: number) => void,
+    private readonly root: ParentNode = document,
+  ) {
+    this.questions = [...root.querySelectorAll<HTMLElement>('.question')].map(readQuestion);
     for (const question of this.questions)
       question.choices.forEach(({ element }, choice) => {
         element.firstElementChild!.addEventListener('click', (event) => {
@@ -41,7 +43,7 @@ export class Quiz {
         element.open = isExplained(question, choice, state);
         element.dataset.taken = String(wasTried(question, choice, state));
       });
-    const score = document.querySelector<HTMLElement>('.score');
+    const score = this.root.querySelector<HTMLElement>('.score');
     if (!score) return;
     score.hidden = false;
     const right = countCorrectAnswers(this.questions, state);

@@ -32,7 +32,7 @@ export function showProgress(onResume: (title: string, address: string) => void)
 function showMilestones(progress: Progress): void {
   let isNext = true;
   for (const milestone of document.querySelectorAll<HTMLElement>('.short-way > li')) {
-    const items = [...milestone.querySelectorAll('a')].map(readItem);
+    const items = [...milestone.querySelectorAll<HTMLElement>('a[data-kind]')].map(readItem);
     const isReached = isMilestoneReached({ items }, progress);
     const done = isReached ? items.length : items.filter((item) => isDone(item, progress)).length;
     const status = milestone.querySelector<HTMLElement>('.milestone-progress')!;

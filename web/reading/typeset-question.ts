@@ -11,12 +11,12 @@ import { type RenderContext, typesetLine } from './typeset-line.ts';
  */
 export function typesetQuestion(
   question: Question,
-  all: readonly Question[],
+  caption: string,
   context: RenderContext,
 ): Markup {
   const label = `question_${question.id}`;
   return markup`<div class="question" role="group" aria-labelledby="${label}" data-question="${question.id}">
-<p id="${label}"><small>${t('Question {number} of {total}', { number: all.indexOf(question) + 1, total: all.length })}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
+<p id="${label}"><small>${caption}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
 ${question.choices.map((choice) => typesetChoice(choice, context))}
 <p class="visually-hidden" role="status"></p>
 </div>`;

@@ -4,6 +4,7 @@ import { element } from '../frame/element.ts';
 import { wasWorkspaceReplaced } from '../storage/index.ts';
 import { watchQueuedEvents } from '../storage/reading-events.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
+import { mountCheckpoint } from './checkpoint-view.ts';
 import { showMessage } from './dom.ts';
 import { ExerciseView } from './exercise/exercise-view.ts';
 import { readRoute, routeTitle, routeUrl, updateNextLink } from './navigation.ts';
@@ -74,6 +75,7 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
   if (signal.aborted) return;
   host.replaceChildren();
   if (kind === 'summary') mountSummary(host, workbench, signal);
+  else if (kind === 'checkpoint') await mountCheckpoint(host, id, workbench, signal);
   else if (kind === 'finale') mountScene(host, id, workbench, signal).run({ autoplay: true });
   else mountLearnerSimulation(host, id, workbench, signal);
 }

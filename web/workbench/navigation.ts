@@ -48,7 +48,9 @@ export function updateNextLink(from: Route, workbench: Workbench): void {
 }
 
 export function routeTitle({ kind, title = '' }: Route): string {
-  return kind === 'lesson' || kind === 'exercise' ? title : t(routeTitles[kind], { title });
+  return kind === 'lesson' || kind === 'exercise' || kind === 'checkpoint'
+    ? title
+    : t(routeTitles[kind], { title });
 }
 
 export function routeUrl({ hash, redirect }: Route): string {

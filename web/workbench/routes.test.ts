@@ -45,10 +45,12 @@ it('resumes the exercise that was last open until it passes', () => {
   expect(findStartRoute(outline, pass(progress, 'etcd/lease')).hash).toBe('start/warm-up');
 });
 
-it('the core path ends with the finale and the summary', () => {
+it('the core path ends with a checkpoint, the finale and the summary', () => {
   const ids = getCorePath(outline).flatMap(({ kind, id }) => (kind === 'exercise' ? [id] : []));
   const progress = ids.reduce(pass, noProgress);
-  expect(after(ids.at(-1)!, progress)).toBe('finale');
+  const checkpoint = `checkpoint/${ids.at(-1)}`;
+  expect(after(ids.at(-1)!, progress)).toBe(checkpoint);
+  expect(after(checkpoint, progress)).toBe('finale');
   expect(after('finale', progress)).toBe('summary');
   expect(after('summary', progress)).toMatch(/^lesson\//);
 });

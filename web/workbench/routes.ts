@@ -3,9 +3,13 @@ import { listLessonSimulations, storyId } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import {
   currentExercise,
+  findDueCheckpoint,
+  formatCheckpointTitle,
   isDone,
   itemAfter,
   itemsOf,
+  listMilestones,
+  type Milestone,
   nextItem,
   type Outline,
   type OutlineItem,
@@ -22,6 +26,7 @@ export interface Route {
     | 'exercise'
     | 'scene'
     | 'simulation'
+    | 'checkpoint'
     | 'story'
     | 'finale'
     | 'summary'
@@ -42,6 +47,7 @@ export function listRoutes(outline: Outline): Route[] {
   return [
     ...itemsOf(outline).flatMap((item) => [toRoute(item), ...listDemoRoutes(item)]),
     ...listLessonSimulationRoutes(outline),
+    ...listMilestones(outline).map(toCheckpointRoute),
     { hash: `simulation/${storyId}`, kind: 'story', id: storyId },
     { hash: 'map', kind: 'map', id: '', redirect: contentsAddress },
     finale,
@@ -51,6 +57,8 @@ export function listRoutes(outline: Outline): Route[] {
 
 /** Picks what opens without a hash: the exercise that was last open, unless it has passed. */
 export function findStartRoute(outline: Outline, progress: Progress): Route {
+  const milestone = findDueCheckpoint(outline, progress);
+  if (milestone) return toCheckpointRoute(milestone);
   if (isEndingDue(outline, progress)) return summary;
   const findExercise = (id?: string | null) =>
     itemsOf(outline).find((item) => item.kind === 'exercise' && item.id === id);
@@ -67,6 +75,9 @@ export function findNextRoute(
   progress: Progress,
 ): Route | undefined {
   if (from.kind === 'finale') return summary;
+  const milestone = findDueCheckpoint(outline, progress);
+  if (milestone && from.kind !== 'checkpoint' && from.id === progress.current?.id)
+    return toCheckpointRoute(milestone);
   if (from.kind !== 'summary' && isEndingDue(outline, progress)) return finale;
   const item =
     from.kind === 'exercise' || from.kind === 'scene'
@@ -82,6 +93,16 @@ function toRoute(item: OutlineItem): Route {
   return kind === 'lesson'
     ? { ...route, hash: `lesson/${id}`, redirect: lessonAddress(id) }
     : route;
+}
+
+function toCheckpointRoute(milestone: Milestone): Route {
+  const { id } = milestone;
+  return {
+    hash: `checkpoint/${id}`,
+    kind: 'checkpoint',
+    id,
+    title: formatCheckpointTitle(milestone),
+  };
 }
 
 function listLessonSimulationRoutes(outline: Outline): Route[] {

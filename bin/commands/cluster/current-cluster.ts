@@ -31,7 +31,7 @@ export function addWorkspaceFlag(text: string, { workspace }: ClusterOptions): s
   const cwd = process.cwd();
   const flag = ` --workspace ${quotePath(resolve(cwd, workspace), cwd)}`;
   return text.replace(
-    /npx course (cluster [a-z]+|reset [\w/-]+|undo|scene|built)/g,
+    /npx course (cluster [a-z]+|reset [\w/-]+|undo|scene|built|quiz)/g,
     (command) => command + flag,
   );
 }

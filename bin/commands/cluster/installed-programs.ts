@@ -1,5 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { isWindows } from '../../../platform/index.ts';
+import { t } from '../../../text/messages.ts';
 
 const installHints: Partial<Record<NodeJS.Platform, string>> = {
   darwin: 'brew install kubectl',
@@ -22,4 +24,12 @@ export function isInstalled(program: string): boolean {
 export function getKubectlInstallHint(): string | null {
   if (isInstalled('kubectl')) return null;
   return installHints[process.platform] ?? 'https://kubernetes.io/docs/tasks/tools/';
+}
+
+/** Says what this computer lacks to play goals and how to get it, or returns null. */
+export function findGoalObstacle(): string | null {
+  if (isWindows)
+    return t('On Windows, this goal needs WSL: run `wsl --install`, and install the course there.');
+  const hint = getKubectlInstallHint();
+  return hint && t('To play this goal, install kubectl first: {hint}', { hint });
 }

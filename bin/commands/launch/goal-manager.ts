@@ -11,6 +11,7 @@ import {
 import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
+import { creditLearner } from '../cluster/goal/credit-learner.ts';
 import { withGoalErrors } from '../cluster/goal/goal.ts';
 import { GoalJudge } from '../cluster/goal/goal-judge.ts';
 import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
@@ -86,7 +87,7 @@ export class GoalManager {
         this.pendingTrials = Promise.all([this.pendingTrials, trial]);
         return trial;
       },
-      getDebrief: () => judge.debrief,
+      getDebrief: async () => judge.debrief ?? creditLearner(name, this.workspace),
     };
   }
 

@@ -4,6 +4,7 @@ import type { LearnerContext } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import { printColored } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
+import { findGoalObstacle } from '../cluster/installed-programs.ts';
 import type { GoalManager } from './goal-manager.ts';
 import { courseCommand, runInTerminal } from './run-course.ts';
 
@@ -38,6 +39,7 @@ export function createGoalPort(
       return checker && { ...checker, check: () => checker.check().catch(rethrowWithFix) };
     },
     close: async () => (await loaded?.catch(() => undefined))?.close() ?? [],
+    findObstacle: findGoalObstacle,
     shellCommand: () => `${formatCd(context.path)} && npx course cluster shell`,
     async runShell(goal) {
       const { formatNamespaceNote, renderMarkdown } = await import('../cluster/goal/wording.ts');

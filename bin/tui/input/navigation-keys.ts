@@ -2,6 +2,7 @@ import { warmUpId } from '../../../content/index.ts';
 import { storyId } from '../../../exercises/index.ts';
 import { type ItemRef, lookUpExercise } from '../../../presenter/index.ts';
 import { msg, t } from '../../../text/messages.ts';
+import { openDueCheckpoint } from '../screens/checkpoint/checkpoint-navigation.ts';
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { initialFindState } from '../screens/find/find-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
@@ -75,8 +76,8 @@ export function playKey<State>(
 
 /**
  * Binds `]` to go to the next lesson or exercise, preferring the core path (the essential subset of
- * the course). Two detours come first: the summary screen if a pass just completed a component or
- * the course, and the home screen's map after the warm-up exercise.
+ * the course). Detours come first: a milestone's checkpoint, the summary screen if a pass just
+ * completed a component or the course, and the map after the warm-up.
  */
 export function nextStepKey<State extends ItemRef>(
   leave: LeaveHandler<State> = leaveImmediately,
@@ -87,6 +88,7 @@ export function nextStepKey<State extends ItemRef>(
     footer: ({ done }) => ({ rank: done ? 1 : 8, label: msg('key::next') }),
     disabledReason: ifLastStep,
     press: (state, context) =>
+      openDueCheckpoint(state, context) ??
       openCompletionSummary(state, context) ??
       showMapAfterWarmUp(state, context) ??
       leave(state, navigateToAdjacent(state, context, 1), context),

@@ -1,4 +1,4 @@
-import type { LostWorkspace } from '../../../learner/index.ts';
+import type { CheckpointOutcome, LostWorkspace } from '../../../learner/index.ts';
 import type { ResetTarget, SimulationEffect } from '../../../presenter/index.ts';
 import type { Goal, MachineAction, Place, Position } from '../ports.ts';
 import type { EditTarget } from '../screens/exercise/edit-target.ts';
@@ -54,6 +54,13 @@ export type Effect =
       readonly question: string;
       readonly choice: number;
     }
+  | {
+      readonly effect: 'save-review';
+      readonly lesson: string;
+      readonly question: string;
+      readonly choice: number;
+    }
+  | { readonly effect: 'save-checkpoint'; readonly id: string; readonly outcome: CheckpointOutcome }
   | {
       readonly effect: 'save-lesson-position';
       readonly lesson: string;

@@ -97,8 +97,9 @@ export class GoalRunner {
       this.checker = checker;
       if (lastReported === undefined) this.reportStatus(goal, 'playing');
       const missing = await checker.check();
+      const debrief = missing === undefined ? await checker.getDebrief() : undefined;
       if (generation !== this.generation) return;
-      if (missing === undefined) return this.markReached(goal, checker.getDebrief());
+      if (missing === undefined) return this.markReached(goal, debrief);
       if (missing !== lastReported) this.reportStatus(goal, 'playing', missing);
       const pollAgain = () => void this.poll(goal, async () => checker, missing);
       this.cancelTimer = this.ports.clock.after(pollIntervalMs, pollAgain);

@@ -2,9 +2,10 @@
 // or an exercise, and a place is the saved screen that the next launch resumes. The functions are
 // pure: they return the new stack, and effects that start the top screen's background work and stop
 // the rest.
-import { isJustFinished, isNewLearner } from '../../../learner/index.ts';
+import { findDueCheckpoint, isJustFinished, isNewLearner } from '../../../learner/index.ts';
 import { findItem, type ItemRef } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
+import { createCheckpointState } from '../screens/checkpoint/checkpoint-state.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
 import type { ForegroundOptions } from '../screens/screen.ts';
@@ -36,6 +37,13 @@ export function restoreScreens(context: ScreenContext): NavigationResult {
     return activateTopScreen([createHomeState(selected)], context);
   const item = findItem(context.outline, { kind: screen, id });
   if (!item) return activateTopScreen([createHomeState(selected)], context);
+  const milestone = findDueCheckpoint(context.outline, context.progress);
+  if (milestone && isJustFinished(item, context.progress))
+    return openScreen(
+      [createHomeState(next ?? item)],
+      createCheckpointState(milestone, context),
+      context,
+    );
   if (context.completed && isJustFinished(item, context.progress))
     return openScreen([createHomeState(next ?? item)], createSummaryState(null), context);
   if (next && isJustFinished(item, context.progress))

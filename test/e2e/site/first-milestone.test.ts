@@ -22,11 +22,12 @@ const english = {
   secondLesson: 'Resource requests',
   hint: 'Show a hint',
   usesReference: 'uses the reference solution',
-  milestone: 'Milestone 1 of 5 reached',
+  milestone: 'Milestone 1 of 8 reached',
   usesOwnCode: 'Your code runs',
   download: 'Download',
   watch: 'Watch it run',
   back: 'Back to the task',
+  checkpoint: 'Checkpoint 1',
   nextLesson: 'ReplicaSets',
   firstNode: 'the first',
   code: 'Code',
@@ -41,11 +42,12 @@ const chinese: typeof english = {
   secondLesson: '资源请求',
   hint: '查看提示',
   usesReference: '参考答案',
-  milestone: '已达成里程碑 1/5',
+  milestone: '已达成里程碑 1/8',
   usesOwnCode: '你的代码在模拟集群上运行',
   download: '下载',
   watch: '观看运行',
   back: '返回练习说明',
+  checkpoint: '检查站 1',
   nextLesson: 'ReplicaSet',
   firstNode: '选第一个',
   code: '代码',
@@ -132,6 +134,11 @@ describeInBrowsers((context) => {
     await visitor.skipScene();
     await visitor.expectText('.caption .pass').toContain('✓');
     await inspect('7-scene');
+    await visitor.click('#next');
+    await visitor.expectText('#page h1').toBe(texts.checkpoint);
+    await visitor.click('#page .choice.wrong summary');
+    await visitor.expectText('#page .score').toMatch(/0.*3|3.*0/);
+    await inspect('8-checkpoint');
     await visitor.click('#next');
     await visitor.expectText('article h1').toBe(texts.nextLesson);
     const catalogs = [...context.host.loaded.keys()].filter((path) => path.includes('/messages/'));

@@ -28,6 +28,7 @@ import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 import { type ClusterOptions, findWorkspaceRoot } from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
+import { creditLearner } from './credit-learner.ts';
 import { findGoal } from './find-goal.ts';
 import { followGoal } from './follow-goal.ts';
 import { GoalJudge } from './goal-judge.ts';
@@ -91,7 +92,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   }
   const result = await (options.check ? checkGoal : setUpAndTrackGoal)(selected, progress, options);
   if (result === undefined) return exitCode.success;
-  const { isReached, debrief } = result;
+  const { isReached } = result;
   const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   // A terminal that's watching the goal needs the cluster to find out that it's reached.
   const isKept = throwaway.isWatchedElsewhere;
@@ -100,6 +101,8 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findMissingPrerequisites(goals) };
+  const debrief =
+    result.debrief ?? (await creditLearner(selected.name, findWorkspaceRoot(options)));
   print(formatGoalReached(selected, suggestNextGoal(goals, player, selected), { debrief, isKept }));
   return exitCode.success;
 }

@@ -44,6 +44,7 @@ import {
 } from '../../session/screen-context.ts';
 import { clampTop, topLineAt, visibleLines } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
+import { checkpointNotice } from '../checkpoint/checkpoint-navigation.ts';
 import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
@@ -68,7 +69,10 @@ import { messages } from './wording.ts';
 export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,
   status: (state, context) =>
-    resetStatus(state) ?? completionNotice(context) ?? drawStatus(state, context),
+    resetStatus(state) ??
+    checkpointNotice(state, context) ??
+    completionNotice(context) ??
+    drawStatus(state, context),
   body: drawBody,
 };
 

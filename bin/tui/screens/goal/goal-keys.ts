@@ -7,6 +7,7 @@ import { pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, moveTop } from '../../text/page.ts';
+import { continueAfterCheckpoint } from '../checkpoint/checkpoint-navigation.ts';
 import { initialClusterState } from '../cluster/cluster-state.ts';
 import { goalPage } from './goal-page.ts';
 import {
@@ -31,6 +32,7 @@ export interface GoalKeyContext extends MoveKeyContext {
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly hasPanes: boolean;
+  readonly isCheckpoint: boolean;
 }
 
 /**
@@ -41,7 +43,8 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],
     description: msg("Set up the goal, start an outage's test, or open the next goal"),
-    footer: ({ status, hasTrial }) => {
+    footer: ({ status, hasTrial, isCheckpoint }) => {
+      if (isCheckpoint && status === 'reached') return { rank: 1, label: msg('key::continue') };
       if (hasTrial) return { rank: 1, label: msg('key::start test') };
       return { rank: 1, label: status === 'reached' ? msg('key::next goal') : msg('key::set up') };
     },
@@ -154,6 +157,7 @@ function setUp(state: GoalState): Outcome<GoalState> {
 }
 
 function openNext(state: GoalState, context: ScreenContext): Outcome<GoalState> {
+  if (state.isCheckpoint) return continueAfterCheckpoint(state, context);
   return {
     state,
     navigation: { to: 'screen', screen: createGoalState(goalAfter(state.goal, context)!) },

@@ -74,7 +74,7 @@ function pinnedLines(state: GoalState, context: ScreenContext): Line[] {
 
 /** Renders the goal's status and what to do next. */
 function statusLines(
-  { goal, status, detail }: GoalState,
+  { goal, status, detail, isCheckpoint }: GoalState,
   context: ScreenContext,
   width: number,
 ): Line[] {
@@ -84,7 +84,7 @@ function statusLines(
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [
       lesson && messages.lesson(titleOf(lesson)),
-      messages.next(goalAfter(goal, context)),
+      isCheckpoint ? t(messages.continueCourse) : messages.next(goalAfter(goal, context)),
     ];
     return [
       [span(defaultText, 'pass')],

@@ -12,6 +12,8 @@ export type GoalStatus = 'connecting' | 'absent' | 'setting-up' | 'playing' | 'r
 export interface GoalState {
   readonly kind: 'goal';
   readonly goal: Goal;
+  /** Whether a checkpoint opened it, so that it leads back to the course instead of to a goal. */
+  readonly isCheckpoint?: boolean;
   readonly status: GoalStatus;
   /**
    * What's still missing while the goal is in progress, what went wrong if it's absent, or an

@@ -42,6 +42,7 @@ export const messages = {
     next
       ? t('Press `Enter` for the next goal: {title}', { title: next.title })
       : t("You've reached every goal."),
+  continueCourse: msg('Press `Enter` to continue the course.'),
   pods: msg('Pods'),
   noPods: msg('There are no Pods.'),
   morePods: (count: number) => t('{count} more (press K to see all)', { count }),

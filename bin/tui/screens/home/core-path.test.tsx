@@ -63,9 +63,9 @@ it('groups the core path by milestone, and counts progress toward the next one',
   ].reduce((before, exercise) => recordGrading(before, { ...passed, exercise }, 0), noProgress);
   app = renderApp({ outline, progress }, large);
   const frame = await app.lastFrame();
-  expect(frame).toMatch(/milestone 2 of 5 .* 1 of 4 done/);
+  expect(frame).toMatch(/milestone 3 of 8 .* 0 of 2 done/);
   expect(frame).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
-  expect(frame).not.toMatch(/Milestone 2: .*reached/);
+  expect(frame).not.toMatch(/Milestone 3: .*reached/);
 });
 
 it('searches the full course, and returns to the core path afterwards', async () => {

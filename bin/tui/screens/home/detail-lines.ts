@@ -1,7 +1,13 @@
 import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { translateStepTitle } from '../../../../grader/index.ts';
-import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
-import { builtWords, findEnding, findItem } from '../../../../presenter/index.ts';
+import {
+  checkpointMinutes,
+  findDueCheckpoint,
+  formatCheckpointTitle,
+  formatEarnedPoints,
+  titleOf,
+} from '../../../../learner/index.ts';
+import { builtWords, checkpointWords, findEnding, findItem } from '../../../../presenter/index.ts';
 import {
   fitLine,
   indentLines,
@@ -45,6 +51,8 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
+  if (item.kind === 'checkpoint')
+    return [...head, ...wrapLine([span(checkpointWords.about())], width)];
   const componentProgress = componentProgressLines(item, context, width);
   if (item.kind === 'lesson')
     return [...head, ...wrapLine([span(item.lesson.summary)], width), ...componentProgress];
@@ -87,6 +95,7 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
 
 function summaryOf(item: Entry, context: ScreenContext): string {
   if (item.kind === 'goal') return t(goalMessages.onMap);
+  if (item.kind === 'checkpoint') return checkpointWords.about();
   return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
 }
 
@@ -99,20 +108,24 @@ export function nextLine(context: ScreenContext): Line {
 }
 
 /**
- * Returns the title of the final summary if the learner has just finished the core path or the
- * course and hasn't seen that page yet. Until then, the continue key (`c`) opens it.
+ * Returns the title of the checkpoint or final summary that the learner's last pass has led to, if
+ * they haven't seen it yet. Until then, the continue key (`c`) opens it.
  */
 export function pendingCompletionTitle({
   completed,
   outline,
   progress,
 }: ScreenContext): string | null {
+  const milestone = findDueCheckpoint(outline, progress);
+  if (milestone) return formatCheckpointTitle(milestone);
   const end = completed?.component === null && findEnding(outline, progress);
   return end ? builtWords.endingTitles[end] : null;
 }
 
 function formatMetadata(item: Entry, { progress }: ScreenContext): string {
   if (item.kind === 'goal') return formatGoalSummary(item.goal, progress);
+  if (item.kind === 'checkpoint')
+    return t('optional, about {minutes} minutes', { minutes: checkpointMinutes });
   if (item.kind === 'lesson')
     return t('lesson, {minutes} minutes', { minutes: item.lesson.minutes });
   return t('exercise, {difficulty}, about {minutes} minutes', {

@@ -12,12 +12,14 @@ import { listKeys } from '../../input/move-keys.ts';
 import { clusterKey, findKey, storyKey } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { componentOf, nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import { openCheckpoint, openDueCheckpoint } from '../checkpoint/checkpoint-navigation.ts';
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
 import { applyHomeAction, findOfferedScene, toggleFullCourse } from './home-actions.ts';
 import { selectedEntry } from './home-list.ts';
+import { entryComponent } from './home-sections.ts';
 import type { HomeState } from './home-state.ts';
 
 /** The values that the home screen's key bindings depend on. */
@@ -77,7 +79,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
     footer: { rank: 2, label: msg('key::continue') },
     disabledReason: ifAllFinished,
     press: (state, context) => {
-      const completion = openCompletionSummary(state, context);
+      const completion = openDueCheckpoint(state, context) ?? openCompletionSummary(state, context);
       if (completion) return completion;
       const item = nextItem(context.outline, context.progress)!;
       return { state, navigation: { to: 'item', item } };
@@ -111,10 +113,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
     description: msg("Show what you've built of this component"),
     press: (state, context) => {
       const item = selectedEntry(state, context);
-      return openSummary(
-        state,
-        item && item.kind !== 'goal' ? componentOf(context.outline, item)?.id : null,
-      );
+      return openSummary(state, item && entryComponent(item, context.outline));
     },
   },
   {
@@ -153,6 +152,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
 
 function openSelected(state: HomeState, context: ScreenContext): Outcome<HomeState> {
   const item = selectedEntry(state, context);
+  if (item?.kind === 'checkpoint') return openCheckpoint(state, item.milestone, context);
   if (item?.kind === 'goal')
     return { state, navigation: { to: 'screen', screen: createGoalState(item.goal) } };
   return item ? { state, navigation: { to: 'item', item } } : { state };

@@ -3,7 +3,12 @@
 // (`entry.heart`). `homeList` computes the positions for the reducer, and `listLines` renders the
 // same layout.
 import { selectTopic } from '../../../../content/index.ts';
-import { formatEarnedPoints, isMilestoneReached, minutesOf } from '../../../../learner/index.ts';
+import {
+  checkpointMinutes,
+  formatEarnedPoints,
+  isMilestoneReached,
+  minutesOf,
+} from '../../../../learner/index.ts';
 import { highlightMatches, memoizeLast } from '../../../../presenter/index.ts';
 import {
   fitLine,
@@ -19,16 +24,13 @@ import {
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel, kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
-import {
-  componentOf,
-  formatExerciseProgress,
-  type ScreenContext,
-} from '../../session/screen-context.ts';
+import { formatExerciseProgress, type ScreenContext } from '../../session/screen-context.ts';
 import { formatReachedCount } from '../goal/goal-state.ts';
 import { getAssignmentScores } from './assignment-lines.ts';
 import { homeLayout } from './home-layout.ts';
 import {
   type Entry,
+  entryComponent,
   entryStatus,
   entryTitle,
   getSections,
@@ -68,7 +70,7 @@ const layOutList = memoizeLast(
       line += line === 0 ? 1 : 2;
       for (const item of entries) {
         const searchText = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
-        const component = item.kind === 'goal' ? title : componentOf(outline, item)!.id;
+        const component = entryComponent(item, outline) ?? title;
         items.push({ item, component, line, searchText });
         line += 1;
       }
@@ -189,6 +191,8 @@ function componentSuffix(entry: Entry, { showsAll, width }: RowOptions): Line {
 
 function noteOf(entry: Entry, { context, width }: RowOptions): string {
   if (entry.kind === 'goal') return difficultyLabel(entry.goal.level);
+  if (entry.kind === 'checkpoint')
+    return width >= wideListWidth ? t('{minutes} min', { minutes: checkpointMinutes }) : '';
   const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
   if (score) return formatEarnedPoints(score);
   if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')

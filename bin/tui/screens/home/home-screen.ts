@@ -58,11 +58,11 @@ function syncWithProgress(state: HomeState, _: object, context: ScreenContext): 
 }
 
 /**
- * Saves a selected goal without its kind, because older versions of the course treat an unknown
+ * Saves a selected goal or checkpoint without its kind, because older versions of the course treat an unknown
  * kind as corrupt progress.
  */
 function foreground({ selected }: HomeState): ForegroundOptions {
-  const item = selected?.kind === 'goal' ? null : selected;
+  const item = selected?.kind === 'lesson' || selected?.kind === 'exercise' ? selected : null;
   return {
     item,
     place: { screen: 'home', id: selected?.id ?? null, ...(item && { kind: item.kind }) },

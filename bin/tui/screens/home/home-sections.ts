@@ -1,4 +1,5 @@
 import {
+  formatCheckpointTitle,
   getCorePath,
   listMilestones,
   type Milestone,
@@ -10,6 +11,8 @@ import { escapeControlChars } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
 import {
+  componentOf,
+  exerciseProgress,
   getItemStatus,
   type ItemStatus,
   type ScreenContext,
@@ -20,7 +23,13 @@ import type { HomeState } from './home-state.ts';
 /** A row in the home list. `heart` is whether it's on the core path. */
 export type Entry =
   | OutlineItem
-  | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal };
+  | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal }
+  | {
+      readonly kind: 'checkpoint';
+      readonly id: string;
+      readonly heart: true;
+      readonly milestone: Milestone;
+    };
 
 /** A group of rows under a heading. */
 export interface Section {
@@ -86,11 +95,16 @@ export function isOutage(entry: Entry): boolean {
 }
 
 function corePathSections(outline: ScreenContext['outline']): Section[] {
-  const sections = listMilestones(outline).map((milestone) => ({
-    title: t('Milestone {number}: {title}', { number: milestone.number, title: milestone.title }),
-    entries: milestone.items,
-    milestone,
-  }));
+  const sections = listMilestones(outline).map(
+    (milestone): Section => ({
+      title: t('Milestone {number}: {title}', { number: milestone.number, title: milestone.title }),
+      entries: [
+        ...milestone.items,
+        { kind: 'checkpoint', id: milestone.id, heart: true, milestone },
+      ],
+      milestone,
+    }),
+  );
   return sections.length > 0
     ? sections
     : [{ title: t('The core path'), entries: getCorePath(outline) }];
@@ -110,11 +124,23 @@ export function narrowToListed(state: HomeState, context: ScreenContext): Screen
   return { ...context, outline: { components } };
 }
 
+/** Returns the id of an entry's component. A checkpoint shares that of its exercise. */
+export function entryComponent(
+  { kind, id }: Entry,
+  outline: ScreenContext['outline'],
+): string | undefined {
+  if (kind === 'goal') return undefined;
+  return componentOf(outline, { kind: kind === 'checkpoint' ? 'exercise' : kind, id })?.id;
+}
+
 export function entryTitle(entry: Entry): string {
+  if (entry.kind === 'checkpoint') return formatCheckpointTitle(entry.milestone);
   return entry.kind === 'goal' ? entry.goal.title : titleOf(entry);
 }
 
 export function entryStatus(entry: Entry, { progress }: ScreenContext): ItemStatus {
+  if (entry.kind === 'checkpoint')
+    return exerciseProgress(progress, entry.id).checkpoint === 'finished' ? 'done' : 'open';
   return entry.kind === 'goal'
     ? goalItemStatus(entry.goal, progress)
     : getItemStatus(entry, progress);

@@ -10,8 +10,8 @@ import {
   type Search,
 } from '../../text/search.ts';
 
-/** Identifies a lesson, exercise or goal. */
-type EntryRef = ItemRef | { readonly kind: 'goal'; readonly id: string };
+/** Identifies a lesson, exercise, goal or checkpoint. */
+type EntryRef = ItemRef | { readonly kind: 'goal' | 'checkpoint'; readonly id: string };
 
 /**
  * The state of the home screen, which shows the cluster map and lists the full course or only the

@@ -21,7 +21,7 @@ import { isWide } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import { corePathSymbol, statusLegend } from '../../components/symbols.ts';
-import { componentOf, formatMinutes, type ScreenContext } from '../../session/screen-context.ts';
+import { formatMinutes, type ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';
@@ -29,7 +29,7 @@ import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from 
 import { findOfferedScene } from './home-actions.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
-import { isAllShown, narrowToListed } from './home-sections.ts';
+import { entryComponent, isAllShown, narrowToListed } from './home-sections.ts';
 import { findListMatches, type HomeState } from './home-state.ts';
 import { drawSmallMap } from './small-map.ts';
 
@@ -144,8 +144,7 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
 function drawBody(state: HomeState, context: ScreenContext): Line[] {
   const layout = homeLayout(context);
   const item = selectedEntry(state, context);
-  const component =
-    item && item.kind !== 'goal' ? (componentOf(context.outline, item)?.id ?? null) : null;
+  const component = (item && entryComponent(item, context.outline)) ?? null;
   const small = layout.shape === 'small';
   const width = layout.details.width - (small ? 2 : 4);
   const details = item

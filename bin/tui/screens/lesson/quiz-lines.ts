@@ -50,6 +50,15 @@ export function drawQuestion(
   return lines.map((text) => pickable([bar, ...text], 'question', index));
 }
 
+/** Returns the index of the line on which a drawn question's choice starts. */
+export function findChoiceLine(lines: readonly Line[], choice: number): number {
+  return lines.findIndex((line) => line.some(({ text }) => text === formatChoiceNumber(choice)));
+}
+
+function formatChoiceNumber(choice: number): string {
+  return `${choice + 1}. `;
+}
+
 function choiceLines(
   question: Question,
   index: number,
@@ -61,7 +70,7 @@ function choiceLines(
   const { text, why } = question.choices[choice]!;
   const lines = indentLines(wrapLine(inlineMarkdown(text), width - 6), [
     choiceMarker(question, choice, quiz, selected),
-    span(`${choice + 1}. `, 'muted'),
+    span(formatChoiceNumber(choice), 'muted'),
   ]).map((row) => pickable(row, 'question', index, String(choice + 1)));
   if (!isExplained(question, choice, quiz)) return lines;
   return [...lines, ...explanationLines(why, width)];

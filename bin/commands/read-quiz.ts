@@ -1,0 +1,129 @@
+import { readGoals } from '../../cluster/index.ts';
+import {
+  findLesson,
+  type Lesson,
+  listQuestions,
+  type Question,
+  readGlossary,
+  readLesson,
+  readLessonHeads,
+} from '../../content/index.ts';
+import { courseRoot } from '../../grader/index.ts';
+import {
+  answerQuestion,
+  type Progress,
+  listCheckpointLessons,
+  listMilestones,
+  type Milestone,
+  markCheckpoint,
+  noProgress,
+  type Outline,
+  openProgress,
+  pickQuestions,
+  readCourseOutline,
+  reviewQuestion,
+  tryFindWorkspace,
+} from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import {
+  checkpointWords,
+  listReviewQuestions,
+  lookUpExercise,
+  type ReviewQuestion,
+} from '../../presenter/index.ts';
+import { t } from '../../text/messages.ts';
+import { addWorkspaceFlag } from './cluster/current-cluster.ts';
+import { formatShellBlock } from './cluster/goal/wording.ts';
+import { findGoalObstacle } from './cluster/installed-programs.ts';
+
+/** Questions to ask, and where their answers go. */
+export interface Quiz<Asked extends Question = Question> {
+  /** The argument that names it. */
+  readonly id: string;
+  readonly wording: Lesson['wording'];
+  readonly questions: readonly Asked[];
+  record(progress: Progress, question: Asked, choice: number): Progress;
+  /** Markdown to print after the questions. */
+  readonly closing?: string;
+}
+
+/** Reads a lesson's quiz, or a checkpoint's for an id such as `checkpoint-2`. Throws UsageError. */
+export async function readQuiz(
+  id: string,
+  language: string,
+  workspace: string | undefined,
+): Promise<Quiz> {
+  return id.startsWith('checkpoint')
+    ? readCheckpointQuiz(id, language, workspace)
+    : readLessonQuiz(id, language);
+}
+
+function readLessonQuiz(id: string, language: string): Quiz {
+  const head = findLesson(readLessonHeads(courseRoot, language), id);
+  const lesson = readLesson(head, readGlossary(courseRoot, language));
+  const questions = listQuestions(lesson);
+  if (questions.length === 0)
+    throw new UsageError(
+      `The lesson ${lesson.id} has no questions.`,
+      'Run "npx course list" to see the lessons.',
+    );
+  return {
+    id: lesson.id,
+    wording: lesson.wording,
+    questions,
+    record: (progress, question, choice) =>
+      answerQuestion(progress, lesson.id, question.id, choice),
+  };
+}
+
+async function readCheckpointQuiz(
+  id: string,
+  language: string,
+  workspace: string | undefined,
+): Promise<Quiz<ReviewQuestion>> {
+  const { outline, wording } = await readCourseOutline(courseRoot, language);
+  const milestone = findMilestone(outline, id);
+  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
+  const progress = found ? openProgress(found).read() : noProgress;
+  const heads = readLessonHeads(courseRoot, language);
+  const glossary = readGlossary(courseRoot, language);
+  const lessons = listCheckpointLessons(outline, progress, milestone).map((lesson) =>
+    readLesson(findLesson(heads, lesson), glossary),
+  );
+  const questions = pickQuestions(listReviewQuestions(lessons), progress);
+  return {
+    id,
+    wording,
+    questions,
+    record(before, question, choice) {
+      const after = reviewQuestion(before, question.lesson, question.id, choice, Date.now());
+      return question === questions.at(-1)
+        ? markCheckpoint(after, milestone.id, 'finished')
+        : after;
+    },
+    closing: addWorkspaceFlag(formatGoalOffer(outline, milestone, language), { workspace }),
+  };
+}
+
+function findMilestone(outline: Outline, id: string): Milestone {
+  const milestones = listMilestones(outline);
+  const milestone = milestones.find(({ number }) => id === `checkpoint-${number}`);
+  if (milestone) return milestone;
+  throw new UsageError(
+    t('There is no checkpoint named "{id}".', { id }),
+    t('Choose one from checkpoint-1 to checkpoint-{total}.', { total: milestones.length }),
+  );
+}
+
+function formatGoalOffer(outline: Outline, milestone: Milestone, language: string): string {
+  const { title } = readGoals(courseRoot, language).find(({ name }) => name === milestone.goal)!;
+  return [
+    `## ${checkpointWords.goalHeading()}`,
+    checkpointWords.goal(title, lookUpExercise(outline, milestone.id)!.file),
+    findGoalObstacle() ?? [],
+    formatShellBlock(`npx course cluster up\nnpx course cluster goal ${milestone.goal}`),
+    checkpointWords.firstCommand(milestone.command),
+  ]
+    .flat()
+    .join('\n\n');
+}

@@ -1,0 +1,45 @@
+import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import { isReached } from '../../../../learner/index.ts';
+import { checkpointWords, lookUpExercise } from '../../../../presenter/index.ts';
+import { type Line, span, wrapLine } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
+import { bodyRows } from '../../components/layout.ts';
+import type { Goal } from '../../ports.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
+import { createPage, type Page } from '../../text/page.ts';
+import { drawQuestion } from '../lesson/quiz-lines.ts';
+import { type CheckpointState, getOfferedGoal, getQuestion } from './checkpoint-state.ts';
+
+/** Lays out the question on screen or, after the last one, the offer of the goal. */
+export function checkpointPage(state: CheckpointState, context: ScreenContext): Page {
+  const width = Math.min(context.size.columns - 4, 88);
+  const goal = getOfferedGoal(state, context);
+  const blocks = goal
+    ? [typesetAll(parseMarkdown(formatOffer(goal, state, context)), { ...context, width })]
+    : questionBlocks(state, width);
+  return createPage(blocks, bodyRows(context.size));
+}
+
+function questionBlocks(state: CheckpointState, width: number): Line[][] {
+  const { questions, index, quiz, lessons } = state;
+  const question = getQuestion(state);
+  if (!question) return [];
+  return [
+    wrapLine([span(checkpointWords.source(lessons[question.lesson]!.title), 'muted')], width),
+    drawQuestion(question, index, questions!.length, quiz, width),
+  ];
+}
+
+function formatOffer(goal: Goal, { milestone }: CheckpointState, context: ScreenContext): string {
+  const { file } = lookUpExercise(context.outline, milestone.id)!;
+  const invitation = isReached(goal, context.progress)
+    ? t("You've reached this goal. Press `Enter` to open it again.")
+    : t(
+        "Press `Enter` to open the goal. You don't need to know kubectl: it tells you which command to start with, and has hints.",
+      );
+  return [
+    `## ${checkpointWords.goalHeading()}`,
+    checkpointWords.goal(goal.title, file),
+    context.goalObstacle() ?? invitation,
+  ].join('\n\n');
+}

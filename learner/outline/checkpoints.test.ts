@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { courseRoot } from '../../grader/index.ts';
+import { exerciseProgress, markCheckpoint, recordGrading } from '../progress/exercise-progress.ts';
+import { findNews, mergeProgress } from '../progress/merge-progress.ts';
+import { parseProgress, serializeSharedProgress } from '../progress/progress-format.ts';
+import {
+  answerQuestion,
+  markEndSeen,
+  markLessonRead,
+  noProgress,
+  type Progress,
+  reviewQuestion,
+  setCurrent,
+} from '../progress/progress-state.ts';
+import {
+  describeDecision,
+  findDueCheckpoint,
+  listCheckpointLessons,
+  pickQuestions,
+} from './checkpoints.ts';
+import { readCourseOutline } from './course-outline.ts';
+import { listMilestones } from './milestones.ts';
+
+const { outline, catalog } = await readCourseOutline(courseRoot);
+const milestones = listMilestones(outline);
+const fit = 'scheduler/node-resources-fit';
+
+const pass = (...ids: string[]): Progress =>
+  ids.reduce(
+    (progress, exercise, index) =>
+      recordGrading(progress, { exercise, status: 'passed', points: 1, maxPoints: 1 }, index + 1),
+    noProgress,
+  );
+const first = pass('start/warm-up', fit);
+
+const [right, wrong] = [0, 1];
+const choices = [{ correct: true }, { correct: false }];
+const questions = ['a', 'b', 'c', 'd'].flatMap((lesson) =>
+  ['1', '2'].map((id) => ({ lesson, id, choices })),
+);
+const pick = (progress: Progress): string[] =>
+  pickQuestions(questions, progress).map(({ lesson, id }) => lesson + id);
+
+describe('the questions', () => {
+  const allRight = questions.reduce(
+    (progress, { lesson, id }) => answerQuestion(progress, lesson, id, right),
+    noProgress,
+  );
+
+  it('start with missed ones, then skipped ones from other lessons', () => {
+    const progress = answerQuestion(answerQuestion(noProgress, 'a', '1', right), 'b', '2', wrong);
+    expect(pick(progress)).toEqual(['b2', 'a2', 'c1']);
+  });
+
+  it('include a missed one until a checkpoint gets the right answer', () => {
+    const retried = answerQuestion(answerQuestion(noProgress, 'd', '2', wrong), 'd', '2', right);
+    expect(pick(retried)[0]).toBe('d2');
+    expect(pick(reviewQuestion(retried, 'd', '2', wrong, 1))[0]).toBe('d2');
+    expect(pick(reviewQuestion(retried, 'd', '2', right, 1))).not.toContain('d2');
+  });
+
+  it.each([noProgress, allRight])("don't repeat until all have been asked", (start) => {
+    let progress = start;
+    const asked = [1, 2, 3].flatMap((now) =>
+      pickQuestions(questions, progress).map((question) => {
+        progress = reviewQuestion(progress, question.lesson, question.id, right, now);
+        return question;
+      }),
+    );
+    expect(new Set(asked).size).toBe(questions.length);
+  });
+
+  it('come from the lessons so far, without those that the learner jumped over', () => {
+    expect(listCheckpointLessons(outline, first, milestones[2]!)).toEqual([
+      'course/the-whole',
+      'scheduler/resources',
+      'kubelet/pod-sync',
+    ]);
+  });
+});
+
+describe('a checkpoint', () => {
+  const due = (progress: Progress) => findDueCheckpoint(outline, progress)?.number;
+
+  it('is due once its milestone is reached, in whichever order', () => {
+    expect(due(pass(fit))).toBeUndefined();
+    expect(due(first)).toBe(1);
+    expect(due(pass(fit, 'start/warm-up'))).toBe(1);
+  });
+
+  it('is no longer due once the learner skips it or moves on', () => {
+    expect(due(markCheckpoint(first, fit, 'skipped'))).toBeUndefined();
+    expect(due(markLessonRead(first, 'controllers/replicasets', 9))).toBeUndefined();
+  });
+
+  it("isn't due for someone who was already past it", () => {
+    const later = pass('start/warm-up', fit, 'controllers/replicaset');
+    expect(due(setCurrent(later, { kind: 'exercise', id: fit }))).toBeUndefined();
+    expect(due(markEndSeen(later, 'short-way'))).toBeUndefined();
+  });
+
+  it('travels to another computer with its answers, and stays finished', () => {
+    const before = answerQuestion(first, 'd', '2', wrong);
+    const here = markCheckpoint(reviewQuestion(before, 'd', '2', right, 5), fit, 'finished');
+    const there = markCheckpoint(before, fit, 'skipped');
+    const shared = parseProgress(serializeSharedProgress(findNews(there, here)), '') as Progress;
+    for (const merged of [mergeProgress(there, shared), mergeProgress(here, there)]) {
+      const skippedAgain = markCheckpoint(merged, fit, 'skipped');
+      expect(exerciseProgress(skippedAgain, fit).checkpoint).toBe('finished');
+      expect(pick(merged)).not.toContain('d2');
+    }
+  });
+});
+
+it("credits the learner's function only if their file ran throughout the goal", () => {
+  const exercise = catalog.find(({ id }) => id === fit)!;
+  const credit = (progress: Progress, isOwn: boolean, setUpAt: number) =>
+    describeDecision(exercise, progress, { isOwn, setUpAt });
+  expect(credit(first, true, 9)).toContain('`filterResources` in your');
+  expect(credit(first, false, 9)).toMatch(/^Your cluster ran the reference solution/);
+  expect(credit(first, true, 0)).toBeUndefined();
+  expect(credit(noProgress, false, 9)).toBeUndefined();
+});

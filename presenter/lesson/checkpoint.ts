@@ -1,0 +1,26 @@
+import { type Lesson, listQuestions, type Question } from '../../content/index.ts';
+import type { CheckpointQuestion } from '../../learner/index.ts';
+import { t } from '../../text/messages.ts';
+
+/** A question that is asked outside its lesson. */
+export type ReviewQuestion = Question & CheckpointQuestion;
+
+/** Lists the questions of these lessons, for a checkpoint to pick from. */
+export function listReviewQuestions(lessons: readonly Lesson[]): ReviewQuestion[] {
+  return lessons.flatMap((lesson) =>
+    listQuestions(lesson).map((question) => ({ ...question, lesson: lesson.id })),
+  );
+}
+
+/** The wording that every front end's checkpoint shares. Backticks mark code. */
+export const checkpointWords = {
+  about: () => t('Three questions from your lessons so far, then a task with kubectl.'),
+  source: (title: string) => t('From the lesson “{title}”', { title }),
+  goalHeading: () => t('Now try it with kubectl'),
+  goal: (title: string, file: string) =>
+    t(
+      'The goal “{title}” takes about seven minutes. Your cluster runs your `{file}` as long as it passes, and afterward you see what your code decided.',
+      { title, file },
+    ),
+  firstCommand: (command: string) => t('Start with `{command}`.', { command }),
+};

@@ -1,0 +1,51 @@
+import { listCheckpointLessons, listMilestones, pickQuestions } from '../../learner/index.ts';
+import { checkpointWords, initialQuiz, submitAnswer } from '../../presenter/index.ts';
+import { Markup, markup } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
+import { installAddress } from '../frame/addresses.ts';
+import { element } from '../frame/element.ts';
+import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
+import { Quiz } from '../reading/quiz.ts';
+import type { CheckpointTexts } from './checkpoint-text.ts';
+import { inlineCodeMarkup } from './code-markup.ts';
+import type { Workbench } from './workbench.ts';
+
+/** Shows a milestone's checkpoint: its questions, and how to play its goal on a computer. */
+export async function mountCheckpoint(
+  host: HTMLElement,
+  id: string,
+  { outline, progress, context }: Workbench,
+  signal: AbortSignal,
+): Promise<void> {
+  const { lang } = document.documentElement;
+  const { questions, titles } = await fetchJsonAsset<CheckpointTexts>(`checkpoints.${lang}.json`);
+  if (signal.aborted) return;
+  const milestone = listMilestones(outline).find((each) => each.id === id)!;
+  const before = progress.read();
+  const candidates = listCheckpointLessons(outline, before, milestone).flatMap((lesson) =>
+    questions.filter((question) => question.lesson === lesson),
+  );
+  const picked = pickQuestions(candidates, before);
+  const command = `npx course cluster goal ${milestone.goal}`;
+  host.innerHTML = markup`<p><strong>${titles[id]!.milestone}</strong></p>
+<p class="muted">${checkpointWords.about()} ${t('To skip it, choose Next.')}</p>
+${picked.map(({ html }) => new Markup(html))}
+<p class="score" hidden></p>
+<h2>${checkpointWords.goalHeading()}</h2>
+<p>${inlineCodeMarkup(checkpointWords.goal(titles[id]!.goal, context.exercise(id).file))}</p>
+<p>${inlineCodeMarkup(t('Goals need a cluster on your computer, so download your work, install the course and run `{command}`.', { command }))} ${inlineCodeMarkup(checkpointWords.firstCommand(milestone.command))}</p>
+<p class="actions"><button type="button" data-download>${t('Download your work')}</button> <a class="button" href="${installAddress}">${t('Install the course')}</a></p>`.text;
+
+  let state = initialQuiz;
+  const quiz = new Quiz((index, choice) => {
+    const question = questions[Number(index)]!;
+    // Only the first try is saved, so that a missed question comes back in the next checkpoint.
+    if (!state.tried[index]) progress.saveReview(question.lesson, question.id, choice);
+    state = submitAnswer({ ...state, choice }, index);
+    if (Object.keys(state.tried).length === picked.length) progress.saveCheckpoint(id, 'finished');
+    quiz.show(state);
+  }, host);
+  element('next').addEventListener('click', () => progress.saveCheckpoint(id, 'skipped'), {
+    signal,
+  });
+}
