@@ -15,8 +15,8 @@ import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
-import { type Quiz, readQuiz } from './read-quiz.ts';
 import { renderMarkdown } from './cluster/goal/wording.ts';
+import { type Quiz, readQuiz } from './read-quiz.ts';
 
 interface QuizOptions {
   readonly answers?: boolean;

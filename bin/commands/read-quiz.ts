@@ -11,7 +11,6 @@ import {
 import { courseRoot } from '../../grader/index.ts';
 import {
   answerQuestion,
-  type Progress,
   listCheckpointLessons,
   listMilestones,
   type Milestone,
@@ -19,6 +18,7 @@ import {
   noProgress,
   type Outline,
   openProgress,
+  type Progress,
   pickQuestions,
   readCourseOutline,
   reviewQuestion,

@@ -19,8 +19,8 @@ export const checkpointWords = {
   goalHeading: () => t('Now try it with kubectl'),
   goal: (title: string, file: string) =>
     t(
-      'The goal “{title}” takes about seven minutes. Your cluster runs your `{file}` as long as it passes, and afterward you see what your code decided.',
+      'The goal “{title}” takes about seven minutes. Your cluster runs your own `{file}`, provided that it passes. At the end, you see what your code decided.',
       { title, file },
     ),
-  firstCommand: (command: string) => t('Start with `{command}`.', { command }),
+  firstCommand: (command: string) => t('Start with this command: `{command}`', { command }),
 };

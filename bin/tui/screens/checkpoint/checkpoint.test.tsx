@@ -49,7 +49,9 @@ it('leads from a pass through the questions and the goal to the next lesson', as
   app.press('enter');
   await app.lastFrame();
   app.press('enter');
-  expect(await app.lastFrame()).toContain('Start with kubectl -n observatory describe pods');
+  expect(await app.lastFrame()).toContain(
+    'Start with this command: kubectl -n observatory describe pods',
+  );
   Object.assign(app.ports.goals, { missing: undefined, debrief: 'Your function decided.' });
   app.ports.runTimers();
   expect(await app.lastFrame()).toMatch(/Your function decided.*to continue the course/s);
