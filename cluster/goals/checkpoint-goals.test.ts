@@ -31,6 +31,7 @@ it.each(milestones)('the cluster calls $function while $goal is fixed', async (m
   const goal = goals.find((each) => each.name === milestone.goal)!;
   const rules = await loadRules(goal.name);
   const cluster = await setUpGoal(goal, rules, harness);
+  await harness.advanceSeconds(1);
   spy.mockClear();
   await (await import(`./${goal.name}/plays.ts`)).solution(cluster, harness);
   await cluster.waitFor(async () => (await rules.check(cluster)) === undefined);
