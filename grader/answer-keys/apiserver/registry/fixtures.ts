@@ -41,6 +41,7 @@ export class TestEtcd extends EtcdServer {
   /** The conditions of the last transaction, if it failed. */
   #failedConditions: TxnRequest['compare'] | undefined;
   #nextError: Error | undefined;
+  #log: string[] | undefined;
 
   constructor() {
     const store = new MvccStore();
@@ -64,6 +65,10 @@ export class TestEtcd extends EtcdServer {
   override range(key: string, options?: RangeOptions): RangeResponse {
     this.#onRequest();
     const response = super.range(key, options);
+    const [kv] = response.kvs;
+    this.#log?.push(
+      `your code called store.range(...) -> ${kv ? `version ${kv.modRevision}` : 'no key'}`,
+    );
     this.#afterResponse.shift()?.();
     return response;
   }
@@ -81,11 +86,26 @@ export class TestEtcd extends EtcdServer {
 
   override txn(request: TxnRequest): TxnResponse {
     this.#onRequest();
-    this.#beforeTxn.shift()?.();
+    this.#runOtherClient(this.#beforeTxn.shift());
     const response = super.txn(request);
+    this.#log?.push(`your code called store.txn(...) -> succeeded: ${response.succeeded}`);
     this.#failedConditions = response.succeeded ? undefined : request.compare;
     this.#afterResponse.shift()?.();
     return response;
+  }
+
+  /** Describes each range and transaction in `log`, until it's called without one. */
+  logRequests(log?: string[]): void {
+    this.#log = log;
+  }
+
+  #runOtherClient(callback?: () => unknown): void {
+    if (!callback) return;
+    const log = this.#log;
+    this.#log = undefined;
+    callback();
+    this.#log = log;
+    log?.push('meanwhile another client writes');
   }
 
   /** Makes the next range or transaction throw this error. */
@@ -206,9 +226,12 @@ export function expectApiError(
     if (!(error instanceof ApiError)) throw error;
     thrown = error;
   }
-  const outcome = thrown ? `throws ${thrown.reason || thrown}` : noError;
   const note = typeof message === 'string' ? message : message();
-  expect(outcome, `${note}. ${outcomeCaption}`).toBe(`throws ${reason}`);
+  const returned = thrown ? '' : ' The call must throw, but it returned.';
+  expect(
+    thrown && (thrown.reason || String(thrown)),
+    `${note}.${returned} Compared: the reason of the ApiError from the last call`,
+  ).toBe(reason);
   return thrown!;
 }
 

@@ -14,6 +14,7 @@ const maxShownCalls = 6;
 export class SyncLog {
   private readonly calls: string[][] = [];
   private isInGroup = false;
+  private readonly pendingEvents: string[] = [];
 
   /** Returns one entry for each call. The calls made during a sync are indented. */
   entries(): string[] {
@@ -67,6 +68,11 @@ export class SyncLog {
     }
   }
 
+  /** Logs something that happens during the current call, on a line below that call. */
+  meanwhile(event: string): void {
+    this.pendingEvents.push(`  meanwhile ${event}`);
+  }
+
   client(client: Client): Client {
     return {
       ...client,
@@ -117,7 +123,7 @@ export class SyncLog {
     const indent = this.isInGroup ? '  ' : '';
     try {
       const result = invoke();
-      lines.push(`${indent}${call}${formatResult(result)}`);
+      lines.push(`${indent}${call}${formatResult(result)}`, ...this.pendingEvents.splice(0));
       return result;
     } catch (error) {
       lines.push(`${indent}${call} throws ${error}`);

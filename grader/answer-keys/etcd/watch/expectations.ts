@@ -1,8 +1,9 @@
 // Assertions on the result of a drain, the call that returns a watcher's pending responses. The
 // learner's code may group events into responses as it likes, as long as no revision is split, so
 // most checks flatten them first.
-import { EtcdError, type KeyValueEvent, type Watchable, type WatchResponse } from 'course/kit';
+import type { KeyValueEvent, Watchable, WatchResponse } from 'course/kit';
 import { expect } from 'vitest';
+import { expectNoEtcdError } from '../mvcc-store/expectations.ts';
 import type { DrainResult } from './model.ts';
 
 /** The header fields that every response from one drain must have. */
@@ -77,14 +78,12 @@ export function expectCompacted(
   header: ResponseHeader & { readonly compactRevision: number },
   description: string,
 ): void {
-  let outcome: readonly WatchResponse[] | string;
-  try {
-    outcome = hub.drain(header.watchId);
-  } catch (error) {
-    if (!(error instanceof EtcdError)) throw error;
-    outcome = `threw EtcdError ${error.code}`;
-  }
-  const message = `${description}, so drain must cancel the watcher. Compared: the result of drain`;
+  const note = `${description}, so drain must cancel the watcher`;
+  const outcome = expectNoEtcdError(
+    () => hub.drain(header.watchId),
+    `${note}. It reports that in a response, not by throwing.`,
+  );
+  const message = `${note}. Compared: the result of drain`;
   expect(outcome, message).toEqual([{ ...header, events: [], canceled: true }]);
 }
 

@@ -33,9 +33,32 @@ export function findBrokenRules(
     formatContainerActions(name, actions) !== formatContainerActions(name, expected);
   const sidecars = Object.keys(init).filter((name) => name.startsWith('side'));
   if (sidecars.some(differs)) return [expected.killPod ? 16 : 15];
-  if (hasInit) return mustWait && differs(lastInit) ? [13] : [];
+  if (mustWait && differs(lastInit)) return [13];
+  if (hasInit) return sidecars.length > 0 ? [] : findInitRules(scene, lastInit, differs);
   const name = expected.killPod ? undefined : Object.keys(main).find(differs);
   return name ? [findContainerRule(main[name]!, actions)] : [];
+}
+
+/** Returns the rules for a Pod without sidecars, where `lastInit` is the last with a run. */
+function findInitRules(
+  { init = {}, main = {} }: Scene,
+  lastInit: string,
+  differs: (name: string) => boolean,
+): number[] {
+  const wrong = Object.keys({ ...init, ...main }).filter(differs);
+  if (wrong.length === 0) return [];
+  if (hasLiveContainer(main)) return [11];
+  if (!wrong.includes(lastInit) || !hasFailed(init[lastInit]!)) return [];
+  // If another container starts instead, the failed one was probably counted as done.
+  return wrong.length > 1 ? [12, 14] : [14];
+}
+
+function hasLiveContainer(main: NonNullable<Scene['main']>): boolean {
+  return Object.values(main).some((runs) => /^(running|created)/.test(getNewestRun(runs)));
+}
+
+function hasFailed(runs: Runs): boolean {
+  return /^(unknown|exited [^0])/.test(getNewestRun(runs));
 }
 
 /** Returns a sentence about a wrong result that the scene alone doesn't explain, or ''. */
@@ -53,6 +76,12 @@ export function explainActions(
       return `Your code ends the Pod, but next is \`${expected.start![0]}\`, which hasn't failed.`;
     return `Your code ends the Pod, but ${expected.start?.length ? `\`${expected.start[0]}\` has to start` : 'a container has to keep running'}.`;
   }
+  const { main = {} } = scene;
+  const restartsContainer = Object.keys(main).some(
+    (name) => main[name] && actions.start?.includes(name),
+  );
+  if (restartsContainer && startsNextInit(scene, expected))
+    return 'No container is Created or Running, so the init containers come first.';
   const [killed] = actions.kill ?? [];
   if (!killed || expected.killPod) return '';
   if (Object.hasOwn({ ...scene.init, ...scene.main }, killed.id))
@@ -65,7 +94,7 @@ export function explainActions(
 /** Whether a regular init container has to start, and no init container has failed. */
 function startsNextInit({ init = {} }: Scene, { start }: ExpectedActions): boolean {
   const name = start?.[0] ?? '';
-  const hasFailed = (runs: Runs) => /^(unknown|exited [^0])/.test(getNewestRun(runs));
+
   return (
     Object.hasOwn(init, name) && !name.startsWith('side') && !Object.values(init).some(hasFailed)
   );

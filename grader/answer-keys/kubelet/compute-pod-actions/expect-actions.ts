@@ -10,7 +10,13 @@ const policies = ['Always', 'OnFailure', 'Never'] as const;
 
 const call = 'computePodActions(pod, status, results)';
 
-export type Case = readonly [scene: Scene, expected: ExpectedActions];
+/** Why a case is the ordinary one, in a test whose title describes a special case. */
+interface Ordinary {
+  readonly rule: number;
+  readonly reason: string;
+}
+
+export type Case = readonly [scene: Scene, expected: ExpectedActions, ordinary?: Ordinary];
 
 /** Returns one case per restart policy, all with the same containers and expected result. */
 export function forEveryPolicy(main: Scene['main'], expected: ExpectedActions): Case[] {
@@ -29,7 +35,7 @@ export function expectActions(cases: readonly Case[]): void {
       return [pod, status, quiet(results)];
     }),
   );
-  for (const [i, [scene, expected]] of cases.entries()) {
+  for (const [i, [scene, expected, ordinary]] of cases.entries()) {
     const outcome = outcomes[i]!;
     if ('error' in outcome) {
       attachCalls(() => [`${call}\n  ${describeScene(scene)}`]);
@@ -37,9 +43,16 @@ export function expectActions(cases: readonly Case[]): void {
     }
     try {
       const actions = outcome.value as PodActions;
-      const rules = findBrokenRules(scene, actions, expected);
+      const rules = [
+        ...new Set([
+          ...(ordinary ? [ordinary.rule] : []),
+          ...findBrokenRules(scene, actions, expected),
+        ]),
+      ];
       const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.join(' and ')}`;
-      const note = `${describeScene(scene)} ${explainActions(scene, actions, expected)}`.trim();
+      const remark = ordinary ? `This is the ordinary case: ${ordinary.reason}. ` : '';
+      const note =
+        `${remark}${describeScene(scene)} ${explainActions(scene, actions, expected)}`.trim();
       const message = `${rules.length > 0 ? `${label}: ` : ''}${note} Compared: the result of computePodActions`;
       expect(normalizeActions(actions, expected), message).toEqual(
         normalizeActions(expected, actions),

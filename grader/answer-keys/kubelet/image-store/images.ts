@@ -73,8 +73,15 @@ export function expectEnsured(
   // Rules 7 to 9 only apply after a pull.
   const noPullRule =
     expected.outcome === 'Pulled' ? undefined : expected.outcome === 'Present' ? 4 : 6;
-  const check = (part: (each: EnsuredImage) => unknown, cited: number, compared: string) =>
-    expect(part(actual), `Rule ${cited}: ${note} Compared: ${compared}`).toEqual(part(expected));
+  const check = (
+    part: (each: EnsuredImage) => unknown,
+    cited: number,
+    compared: string,
+    detail = '',
+  ) =>
+    expect(part(actual), `Rule ${cited}: ${note}${detail} Compared: ${compared}`).toEqual(
+      part(expected),
+    );
 
   if (Array.isArray(actual?.images)) {
     check(({ outcome }) => outcome, rule, 'the returned outcome');
@@ -85,9 +92,17 @@ export function expectEnsured(
       noPullRule ?? 7,
       'the digests of the returned images, sorted',
     );
-    for (const [i, { digest }] of expected.images.entries()) {
+    for (const [i, { digest, names }] of expected.images.entries()) {
       check(({ images }) => images[i]!.lastUsed, noPullRule ?? 7, `the lastUsed of ${digest}`);
-      check(({ images }) => images[i]!.names, noPullRule ?? 8, `the names of ${digest}, sorted`);
+      const missing = names.filter((name) => !actual.images[i]!.names?.includes?.(name));
+      const detail =
+        missing.length > 0 ? ` In your result, ${digest} lacks ${missing.join(' and ')}.` : '';
+      check(
+        ({ images }) => images[i]!.names,
+        noPullRule ?? 8,
+        `the names of ${digest}, sorted`,
+        detail,
+      );
     }
   }
   check((all) => all, noPullRule ?? 7, 'the result of ensureImage, with its arrays sorted');

@@ -52,9 +52,14 @@ export function checkPackets(
       'The packet was checked against:',
       () => mistake.outcome.path.map(formatStep),
     ];
-    report([...sections, path], renderKey(packet));
+    const unmatched = explainUnmatched(mistake, packet);
+    // The path would only repeat the one nftables rule that the note explains.
+    report(
+      unmatched && mistake.outcome.path.length === 1 ? sections : [...sections, path],
+      renderKey(packet),
+    );
     throw new BrokenRule(
-      `Rule ${rules[mistake.kind]}: A packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.${suggestCause(table, mistake)}`,
+      `Rule ${rules[mistake.kind]}: A packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.${unmatched || suggestCause(table, mistake)}`,
     );
   }
 }
@@ -115,6 +120,19 @@ function findLongPath(outcomes: readonly NftOutcome[]): Mistake | undefined {
       text: `ends up in the right place, but is checked against ${outcome.path.length} nftables rules. The limit is ${maxRules}`,
     }
   );
+}
+
+/** Names the field that kept the packet from matching the only dnat on its path. */
+function explainUnmatched({ kind, outcome }: Mistake, packet: Destination): string {
+  const [step, ...others] = outcome.path.filter(({ rule }) => rule.action.type === 'dnat');
+  if (kind !== 'dnat' || step?.result !== 'no match' || others.length > 0) return '';
+  const { match = {} } = step.rule;
+  const field = (['ip', 'protocol', 'port'] as const).find(
+    (each) => match[each] !== undefined && match[each] !== packet[each],
+  );
+  return field
+    ? ` Your dnat has match.${field} ${match[field]}, but the packet's ${field} is ${packet[field]}.`
+    : '';
 }
 
 /** Points out causes that the packet's path can't show. */

@@ -1,6 +1,6 @@
 import { type ProxiedPort, type ProxyState, proxiedPorts } from 'course/kit';
 import { fullSync, partialSync } from '#exercise/proxy/nftables';
-import { emptyTable, type NftTable, renderRule } from '#nftables';
+import { emptyTable, type NftTable, renderKey, renderRule } from '#nftables';
 import { BrokenRule } from './broken-rule.ts';
 import { checkPackets } from './check-packets.ts';
 import { type Loaded, load } from './load.ts';
@@ -54,10 +54,12 @@ function checkUpdate(
 ): Update {
   const [oldPorts, ports] = [proxiedPorts(before), proxiedPorts(after)];
   const added = subtract(ports, oldPorts);
+  const move = describeMove(oldPorts, ports);
   const input = [
     ...earlier,
+    ...move,
     portsSection(
-      'partialSync(before, after). The ports that differ, in before:',
+      `${move.length > 0 ? '' : 'partialSync(before, after). '}The ports that differ, in before:`,
       subtract(oldPorts, ports),
     ),
     portsSection('And in after:', added),
@@ -70,6 +72,25 @@ function checkUpdate(
     reject: 8,
   });
   return { ...loaded, oldTable, unchanged: subtract(ports, added) };
+}
+
+/** Describes the first destination that moves to another port, if there is one. */
+function describeMove(oldPorts: readonly ProxiedPort[], ports: readonly ProxiedPort[]): Section[] {
+  const owners = new Map(
+    oldPorts.flatMap(({ name, destinations }) =>
+      destinations.map((each) => [renderKey(each), name]),
+    ),
+  );
+  for (const { name, destinations } of ports)
+    for (const key of destinations.map(renderKey))
+      if ((owners.get(key) ?? name) !== name)
+        return [
+          [
+            'partialSync(before, after), where:',
+            () => [`${key} moves from ${owners.get(key)} to ${name}`],
+          ],
+        ];
+  return [];
 }
 
 function checkLeftovers(table: NftTable, fresh: NftTable): void {

@@ -1,5 +1,11 @@
 import type { NftOperation } from 'course/kit';
-import { applyTransaction, NftError, type NftTable, validateTransaction } from '#nftables';
+import {
+  applyTransaction,
+  NftError,
+  type NftTable,
+  renderKey,
+  validateTransaction,
+} from '#nftables';
 import { BrokenRule } from './broken-rule.ts';
 import { report, type Section, transactionSection } from './report.ts';
 
@@ -22,7 +28,10 @@ export function load(table: NftTable, input: readonly Section[], call: () => unk
     table: explain(
       'The kernel rejects your transaction.',
       () => applyTransaction(table, operations),
-      (error) => locateKey(table, error),
+      (error) =>
+        locateKey(table, error) ||
+        findLateDeletion(operations, error) ||
+        tracePath(operations, error),
     ),
   };
 }
@@ -50,6 +59,53 @@ function locateKey({ maps }: NftTable, { message }: NftError): string {
   return holder && !maps.get(map!)?.has(key)
     ? ` Before this update, the key was in the map \`${holder}\`.`
     : '';
+}
+
+/** Says so if the transaction does delete the element that's in the way, but too late. */
+function findLateDeletion(operations: readonly NftOperation[], { message }: NftError): string {
+  const [, map, key] = /^"add element (\S+) \{ (.+?) : .*still leads to/.exec(message) ?? [];
+  const [added, deleted] = ['add element', 'delete element'].map((op) =>
+    operations.findIndex(
+      (each) => each.op === op && 'key' in each && each.map === map && renderKey(each.key) === key,
+    ),
+  );
+  return added! >= 0 && deleted! > added!
+    ? ` Your "delete element" for it comes too late: it's at index ${deleted}, and this one is at ${added}.`
+    : '';
+}
+
+/** Spells out how the transaction's own additions lead to a chain that must be out of reach. */
+function tracePath(operations: readonly NftOperation[], { message }: NftError): string {
+  const [, action, end, start] =
+    /^The (\w+) in (\S+) can be reached from (\S+)\. /.exec(message) ?? [];
+  if (!start) return '';
+  const links = operations.flatMap(toLink);
+  const paths = new Map([[formatChain(start), formatChain(start)]]);
+  for (const [node, path] of paths)
+    for (const [from, to] of links)
+      if (from === node && !paths.has(to)) paths.set(to, `${path} -> ${to}`);
+  const path = paths.get(formatChain(end!));
+  return path ? ` The path is ${path} -> ${action}.` : '';
+}
+
+function toLink(operation: NftOperation): [from: string, to: string][] {
+  if (operation.op === 'add element')
+    return [[formatMap(operation.map), formatChain(operation.goto)]];
+  if (operation.op !== 'add rule') return [];
+  const {
+    chain,
+    rule: { action },
+  } = operation;
+  if (action.type === 'vmap') return [[formatChain(chain), formatMap(action.map)]];
+  return action.type === 'goto' ? [[formatChain(chain), formatChain(action.chain)]] : [];
+}
+
+function formatChain(name: string): string {
+  return `chain \`${name}\``;
+}
+
+function formatMap(name: string): string {
+  return `map \`${name}\``;
 }
 
 /** Names the rule behind a rejection, if only one rule can cause it. */

@@ -1,7 +1,9 @@
 // Assertions on where the learner's iptables rules send a simulated packet. An outcome is a string
 // such as `REJECT` or `50% to 10.180.0.1:80, masqueraded`, where masqueraded means that the source
 // address was rewritten. A packet has several outcomes if the rules choose at random.
+import type { IptablesRule, PacketStep } from 'course/kit';
 import { expect } from 'vitest';
+import { abbreviateChains } from './generate-rules.ts';
 import {
   attachPaths,
   type PacketOptions,
@@ -9,6 +11,7 @@ import {
   type Sender,
   type SentPacket,
   send,
+  senders,
 } from './packets.ts';
 
 /** The start of a failure message. It may depend on whether masquerading is the only difference. */
@@ -99,31 +102,65 @@ function reportMismatch(
   const [expectedText, actualText] = [joinOutcomes(expected), joinOutcomes(sent.outcomes)];
   const stripMasquerading = (text: string) => text.replaceAll(', masqueraded', '');
   const onlyMasquerading = stripMasquerading(expectedText) === stripMasquerading(actualText);
-  const cause =
-    onlyMasquerading && expectedText.length > actualText.length && missesMasquerading(sent)
-      ? ` ${neverReachedMessage}.`
-      : '';
+  const culprit =
+    onlyMasquerading && !expectedText.includes('masqueraded')
+      ? findMasqueradingStep(sent)
+      : undefined;
+  let cause = '';
+  if (culprit) cause = ` It's masqueraded by \`${abbreviateChains(culprit.rule.text)}\`.`;
+  else if (onlyMasquerading && masqueradesTooLate(sent, expected))
+    cause = ` ${neverReachedMessage}.`;
+  const situation = typeof message === 'string' ? message : message(onlyMasquerading);
+  const start = culprit && ignoresDestination(culprit, sent) ? anyDestinationMessage : situation;
   const unchanged = sent.description.endsWith(actualText) ? ', and it passed unchanged' : '';
   const packet =
     typeof sent.rules === 'string'
       ? "Your iptables rules can't be loaded"
       : `The packet is ${sent.description}${unchanged}`;
+  // Several outcomes are easier to compare as arrays than as one long string.
+  const isSplit = Math.max(expected.length, sent.outcomes.length) > 1;
   expect(
-    actualText,
-    `${typeof message === 'string' ? message : message(onlyMasquerading)}. ${packet}.${cause} Compared: where your iptables rules send the packet`,
-  ).toBe(expectedText);
+    isSplit ? sent.outcomes : actualText,
+    `${start}. ${packet}.${cause} Compared: where your iptables rules send the packet`,
+  ).toEqual(isSplit ? expected : expectedText);
 }
 
 const neverReachedMessage =
   'The packet never reaches your iptables rule for KUBE-MARK-MASQ, because an earlier one in the same chain sends it elsewhere';
 
-/** Returns true if the packet left its chains before reaching any of their masquerading rules. */
-function missesMasquerading({ rules, paths }: SentPacket): boolean {
+const anyDestinationMessage =
+  'Rule 7: The mistake is in clusterIPRules, which must masquerade only packets for the cluster IP';
+
+function isMasquerading({ text }: IptablesRule): boolean {
+  return /-j\s+KUBE-MARK-MASQ/.test(text);
+}
+
+function findMasqueradingStep({ paths }: SentPacket): PacketStep | undefined {
+  return paths
+    .flatMap(({ steps }) => steps)
+    .find(({ rule, unmet }) => unmet === undefined && isMasquerading(rule));
+}
+
+/** Whether an external packet matched the iptables rule for the cluster IP, which lacks a `-d`. */
+function ignoresDestination({ chain, rule }: PacketStep, { paths }: SentPacket): boolean {
+  return (
+    paths[0]?.source === senders.outside &&
+    /^KUBE-(SERVICES|SV[CL]-)/.test(chain) &&
+    rule.text.includes('!') &&
+    !/\s(-d|--destination)\s/.test(rule.text)
+  );
+}
+
+/** Whether the outcomes would be right if each chain started with its masquerading rules. */
+function masqueradesTooLate({ rules, resend }: SentPacket, expected: readonly string[]): boolean {
   if (typeof rules === 'string') return false;
-  const steps = paths.flatMap((path) => path.steps).filter(({ table }) => table === 'nat');
-  const visitedLines = new Set(steps.map(({ rule }) => rule.line));
-  const masquerading = steps
-    .flatMap(({ chain }) => rules.nat.get(chain)?.rules ?? [])
-    .filter(({ text }) => /-j\s+KUBE-MARK-MASQ/.test(text));
-  return masquerading.length > 0 && masquerading.every(({ line }) => !visitedLines.has(line));
+  const masqueradingFirst = (a: IptablesRule, b: IptablesRule) =>
+    Number(isMasquerading(b)) - Number(isMasquerading(a));
+  const nat = new Map(
+    [...rules.nat].map(([name, chain]) => [
+      name,
+      { ...chain, rules: chain.rules.toSorted(masqueradingFirst) },
+    ]),
+  );
+  return hasOutcomes(resend({ ...rules, nat }), expected);
 }

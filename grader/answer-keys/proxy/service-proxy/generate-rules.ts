@@ -88,9 +88,13 @@ function formatRules(rules: GeneratedRules): string[] {
   return rules.filter.length > 0 && sorted.length > 0 ? [filter, nat] : [nat, filter];
 }
 
-/** Abbreviates the hashes in chain names, so that more iptables rules fit on the screen. */
 function formatSection(title: string, rules: readonly string[]): string {
   const text = rules.length === 0 ? `${title}: none` : [`${title}:`, ...rules].join('\n  ');
+  return abbreviateChains(text);
+}
+
+/** Abbreviates the hashes in chain names, so that more iptables rules fit on the screen. */
+export function abbreviateChains(text: string): string {
   return text.replace(/(KUBE-[A-Z]{3}-\w{3})\w{13}\b/g, '$1…');
 }
 

@@ -91,6 +91,8 @@ export interface SentPacket {
   readonly rules: RestoreResult;
   readonly paths: readonly PacketOutcome[];
   readonly outcomes: readonly string[];
+  /** Sends the same packet through other rules. */
+  readonly resend: (rules: IptablesRules) => SentPacket;
 }
 
 /** Sends a simulated packet through the rules. */
@@ -98,7 +100,8 @@ export function send(rules: RestoreResult, options?: PacketOptions, source?: str
   const paths = tracePaths(rules, options, source);
   const { from = 'pod', to = clusterAddress, protocol = 'tcp' } = options ?? {};
   const description = `${protocol.toUpperCase()} from ${senderNames[from]} (${source ?? senders[from]}) to ${to}`;
-  return { description, rules, paths, outcomes: describeOutcomes(rules, paths) };
+  const resend = (others: IptablesRules) => send(others, options, source);
+  return { description, rules, paths, outcomes: describeOutcomes(rules, paths), resend };
 }
 
 /** Attaches the paths of these packets to the failure trace. */

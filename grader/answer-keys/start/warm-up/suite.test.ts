@@ -38,9 +38,11 @@ describe('Pods go to the node with the fewest Pods', () => {
     const first = choose(ready('node-1', 6), ready('node-2', 1), ready('node-3', 4));
     expectChoice(first, 'node-2 has the fewest Pods').toBe('node-2');
     const second = choose(ready('node-1', 10), ready('node-2', 9));
-    expectChoice(second, 'node-2 has the fewest Pods').toBe('node-2');
+    expectChoice(second, 'node-2, the last node, has the fewest Pods: 9 is less than 10').toBe(
+      'node-2',
+    );
     const third = choose(ready('node-1', 2), ready('node-2', 3));
-    expectChoice(third, 'node-1 has the fewest Pods').toBe('node-1');
+    expectChoice(third, 'node-1, the first node, has the fewest Pods').toBe('node-1');
   });
 
   it('picks one of the tied nodes when there is a tie (rule 1)', () => {
@@ -55,7 +57,9 @@ describe('Pods go to the node with the fewest Pods', () => {
     const empty = choose(ready('node-1', 0), ready('node-2', 3));
     expectChoice(empty, 'node-1 has no Pods, so it has the fewest').toBe('node-1');
     const full = choose(ready('node-1', 1200), ready('node-2', 1100));
-    expectChoice(full, 'node-2 has the fewest Pods').toBe('node-2');
+    expectChoice(full, 'node-2 has the fewest Pods, and a node can have any number of them').toBe(
+      'node-2',
+    );
   });
 
   it('finds the best node wherever it is in the array (rule 1)', () => {
@@ -80,7 +84,9 @@ describe('A node that is not ready gets no Pods', () => {
     const fewest = choose(ready('node-1', 5), ready('node-2', 4), notReady('node-3', 0));
     expectChoice(
       fewest,
-      'Rules 1 and 2: node-1 and node-2 are ready, and node-2 has fewer Pods',
+      fewest === 'node-1'
+        ? 'Rule 1: Skipping node-3 is right. That leaves the ordinary case of two ready nodes, and node-2 has fewer Pods'
+        : "Rule 2: node-3 isn't ready. Of the two nodes that are, node-2 has fewer Pods",
     ).toBe('node-2');
   });
 

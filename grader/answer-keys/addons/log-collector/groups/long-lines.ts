@@ -36,10 +36,15 @@ export function testLongLines(): void {
 
   it('allows the other stream to write between two pieces', () => {
     const mixed = pieces('out P Hel', 'err P oo', 'out F lo', 'err F ps');
-    expect(
-      joinPieces(mixed, {}),
-      'Rule 4: The pieces Hel (t1) and lo (t3) are on stdout, and oo (t2) and ps (t4) are on stderr',
-    ).toEqual({
+    const result = joinPieces(mixed, {});
+    const note =
+      'Rule 4: The pieces "Hel" (t1) and "lo" (t3) are on stdout, and "oo" (t2) and "ps" (t4) are on stderr';
+    if (Array.isArray(result?.lines))
+      expect(
+        result.lines.map((line) => line?.text),
+        `${note}. Compared: the text of each returned line`,
+      ).toEqual(['Hello', 'oops']);
+    expect(result, note).toEqual({
       lines: [out('t1', 'Hello'), err('t2', 'oops')],
       waiting: {},
     });

@@ -47,7 +47,7 @@ export function testReinvocation(): void {
     changeObject(chain, createRequest());
     expectCalls(
       plugins,
-      'Rules 1 and 4: Two plugins, called `a` and `b` here, have the same name. Each adds a label, and `a` has the policy IfNeeded',
+      'Rules 4 and 1: Two different plugins, called `a` and `b` here, have the same name. `a` has the policy IfNeeded, and `b` changes the object after it, so `a` is called again',
     ).toEqual(['`a` sees no labels', '`b` sees label `a`', '`a` sees labels `a`, `b`']);
   });
 

@@ -1,6 +1,7 @@
-import { ApiError } from 'course/kit';
+import { type AdmissionPlugin, ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { checkObject } from '#exercise/apiserver/admission';
+import { attachCalls } from '#suite';
 import { createRequest, expectCalls, FakePlugins } from '../objects.ts';
 
 /** Tests that validating plugins can reject a request. */
@@ -38,9 +39,20 @@ export function testValidatingPlugins(): void {
     const plugins = new FakePlugins();
     const other = plugins.rejecting('team', { handles: () => false });
     const both = plugins.unreachable('both', { handles: () => false });
-    const chain = [other, both, plugins.adding('x'), plugins.rejecting('y')];
+    const calls = ['checkObject([no-team, both, x, no-y], request)'];
+    attachCalls(() => calls);
+    const chain = [other, both, plugins.adding('x'), plugins.rejecting('y')].map(
+      (plugin): AdmissionPlugin => ({
+        ...plugin,
+        handles: (request) => {
+          const handles = plugin.handles(request);
+          calls.push(`  your code called ${plugin.name}.handles(request) -> ${handles}`);
+          return handles;
+        },
+      }),
+    );
     const note =
-      'handles returns false for the plugins `no-team` and `both`, and `x` has no check method';
+      'handles returns false for the plugins `no-team` and `both`, and `x` has no check method. The last one, `no-y`, has a check method and handles the request';
     try {
       checkObject(chain, createRequest({ team: 'x' }));
     } catch (error) {

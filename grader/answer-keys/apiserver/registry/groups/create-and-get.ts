@@ -77,7 +77,7 @@ export function testCreateAndGet(): void {
     expectApiError(
       () => registry.get('default', 'we'),
       'NotFound',
-      'web exists, but nothing is named we',
+      'web exists, but nothing is named `we`',
     );
   });
 

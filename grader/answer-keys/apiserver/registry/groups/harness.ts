@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { Registry } from '#exercise/apiserver/registry';
-import { callAll, quiet, runBeside, shown } from '#suite';
+import { attachCalls, callAll, quiet, runBeside, shown } from '#suite';
 import { deployments, matchesSelectors, TestEtcd, web } from '../fixtures.ts';
 
 /**
@@ -41,7 +41,7 @@ export function createRegistry(
   clock = manualClock();
   uidCount = 0;
   const registry = createRegistryOn(rawEtcd, strategy, random);
-  etcd = shown(rawEtcd, 'etcd', registry);
+  etcd = shown(rawEtcd, 'store', registry);
   return registry;
 }
 
@@ -101,6 +101,20 @@ export function createRegistryWithWeb(): { registry: Registry; first: Stored<Uns
   const registry = createRegistry();
   const [first = web() as never] = seed(web(1, { labels: { a: '1' }, annotations: { b: '2' } }));
   return { registry, first };
+}
+
+/** Wraps a call that races with another client, so that a failure lists its requests in brief. */
+export function showRace<T>(description: string, call: () => T): () => T {
+  return () => {
+    const requests: string[] = [];
+    attachCalls(() => [description, ...requests.map((request) => `  ${request}`)]);
+    rawEtcd.logRequests(requests);
+    try {
+      return call();
+    } finally {
+      rawEtcd.logRequests();
+    }
+  };
 }
 
 /** Reads the object at `key` directly from etcd. */

@@ -11,6 +11,7 @@ import {
   rawEtcd,
   relabel,
   seed,
+  showRace,
   storedAt,
 } from './harness.ts';
 
@@ -29,7 +30,9 @@ export function testRaces(): void {
     const { registry, first } = createRegistryWithWeb();
     rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     expectApiError(
-      () => registry.update({ ...first, spec: { replicas: 2 } }),
+      showRace('registry.update(web, with resourceVersion "2")', () =>
+        registry.update({ ...first, spec: { replicas: 2 } }),
+      ),
       'Conflict',
       'The update is for resourceVersion 2, but another client writes version 3 just before your transaction',
     );
@@ -94,7 +97,7 @@ export function testRaces(): void {
     });
     const { uid } = first.metadata;
     expectApiError(
-      () => registry.update(web(2, { uid })),
+      showRace('registry.update(web, with uid "u1")', () => registry.update(web(2, { uid }))),
       'Conflict',
       'The update is for the uid u1, but another client recreates web as u2 just before your transaction',
     );
@@ -131,7 +134,7 @@ export function testRaces(): void {
     const { registry } = createRegistryWithWeb();
     rawEtcd.beforeNextTxn(() => etcd.deleteRange(webKey));
     expectApiError(
-      () => registry.update(web(2)),
+      showRace('registry.update(web, with no preconditions)', () => registry.update(web(2))),
       'NotFound',
       'Another client deletes web just before your transaction',
     );

@@ -117,7 +117,7 @@ export function testStatus(): void {
     );
     expect(
       updateStatusWith({ resourceVersion: '3', uid: 'u1' })().metadata.resourceVersion,
-      'Both preconditions hold. Compared: the resourceVersion that updateStatus returned',
+      'Rule 7: This is the ordinary case: both preconditions hold. Compared: the resourceVersion that updateStatus returned',
     ).toBe('4');
   });
 

@@ -54,7 +54,7 @@ export function testUpdate(): void {
 
   it("throws 404 when updating an object that doesn't exist (rule 4)", () => {
     const { registry } = createRegistryWithWeb();
-    expectApiError(() => registry.update(named('b')), 'NotFound', 'Nothing is named b');
+    expectApiError(() => registry.update(named('b')), 'NotFound', 'Nothing is named `b`');
     expectApiError(
       () => registry.update(web(2, { namespace: 'x' })),
       'NotFound',
@@ -93,7 +93,8 @@ export function testUpdate(): void {
 
   it('throws 409 Conflict for a stale resourceVersion and writes nothing (rule 4)', () => {
     const { registry, first } = createRegistryWithWeb();
-    const note = "The first update isn't stale: it has the stored uid 'u1' and resourceVersion '2'";
+    const note =
+      "The first update is the ordinary case, not a stale one: it has the stored uid 'u1' and resourceVersion '2'";
     const second = expectSuccess(() => registry.update({ ...first, spec: { replicas: 2 } }), note);
     const error = expectApiError(
       () => registry.update({ ...first, spec: {} }),
@@ -128,9 +129,10 @@ export function testUpdate(): void {
       'Conflict',
       'The update is for the uid u1, but web was recreated as u2',
     );
+    const note = 'This is the ordinary case: the second update is for the stored uid, u2';
     expect(
-      registry.update(web(5, { uid: 'u2' })).metadata.uid,
-      'Compared: the uid that update returned',
+      expectSuccess(() => registry.update(web(5, { uid: 'u2' })), note).metadata.uid,
+      `${note}. Compared: the uid that update returned`,
     ).toBe('u2');
     expect(second?.metadata.uid, 'Compared: the uid of the recreated web').toBe('u2');
   });
@@ -268,9 +270,10 @@ export function testUpdate(): void {
       registry.get('default', 'web'),
       'All four deletes were rejected, so web must be unchanged',
     ).toEqual(created);
+    const ordinary = 'This is the ordinary case: both preconditions hold, so web is deleted';
     expect(
-      deleteWith({ uid: 'u1', resourceVersion: '2' })(),
-      'Both preconditions hold, so web is deleted',
+      expectSuccess(deleteWith({ uid: 'u1', resourceVersion: '2' }), ordinary),
+      ordinary,
     ).toBeUndefined();
   });
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { attachCalls } from '#suite';
 import { named, web, webKey } from '../fixtures.ts';
 import { expectEvents, formatEvents } from './expect-events.ts';
 import { createRegistry, etcd, seed } from './harness.ts';
@@ -25,7 +26,7 @@ export function testWatchEvents(): void {
     registry.delete('default', 'a');
     expectEvents(
       watch.drain(),
-      "The watch selects app=x. a doesn't match at versions 2, 5 and 6, matches at 3, 4 and 7, and is deleted at 8",
+      "The watch selects app=x. `a` doesn't match at versions 2, 5 and 6, matches at 3, 4 and 7, and is deleted at 8",
     ).toEqual([
       'ADDED a, resourceVersion 3',
       'MODIFIED a, resourceVersion 4',
@@ -59,18 +60,31 @@ export function testWatchEvents(): void {
     seed(named('a', { app: 'x' }), named('b', { app: 'y' }));
     const watch = registry.watch('', { labelSelector: 'app=x' });
     registry.delete('default', 'b');
+    const calls = [
+      'watch = registry.watch("", { labelSelector: "app=x" })',
+      'registry.delete("default", "b")',
+      'watch.drain()',
+    ];
+    attachCalls(() => calls);
     const events = watch.drain();
-    const rule = events.some(({ type }) => type !== 'ADDED') ? 'Rule 11' : 'Rule 10';
+    const cause = events.some(({ type }) => type !== 'ADDED')
+      ? 'Rule 11: `b` never matches, even when it is deleted'
+      : 'Rule 10: The watch has no resourceVersion, so these ADDED events are the initial ones';
     expectEvents(
       events,
-      `${rule}: The watch selects app=x. When it starts, \`a\` has app=x and \`b\` has app=y. Then \`b\` is deleted`,
+      `${cause}. When the watch starts, \`a\` has app=x and \`b\` has app=y`,
     ).toEqual(['ADDED a, resourceVersion 2']);
+    calls.push('registry.delete("default", "a")', 'watch.drain()');
     registry.delete('default', 'a');
     expectEvents(
       watch.drain(),
-      'Rules 11 and 12: `a`, which matches the selector, is deleted at version 5',
+      'Rules 11 and 12: This is the ordinary case: `a`, which matches the selector, is deleted at version 5',
     ).toEqual(['DELETED a, resourceVersion 5']);
     seed(named('c'), named('d'));
+    attachCalls(() => [
+      'watch = registry.watch("", { fieldSelector: "metadata.name=d" })',
+      'watch.drain()',
+    ]);
     const byName = registry.watch('', { fieldSelector: 'metadata.name=d' });
     expectEvents(
       byName.drain(),

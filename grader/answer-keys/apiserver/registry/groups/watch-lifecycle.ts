@@ -46,7 +46,7 @@ export function testWatchLifecycle(): void {
     const watch = registry.watch('', watchOptions);
     expect(
       watch.drain(),
-      'The watch starts from version 1 (`since`), and nothing has been written after that',
+      'Rules 9 and 8: This is the ordinary case, with no progress to report. The watch starts from version 1 (`since`), and nothing has been written after that',
     ).toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
     expect(
@@ -66,7 +66,7 @@ export function testWatchLifecycle(): void {
     seed(named('a'));
     expectEvents(
       watch.drain(),
-      'The event for a already has the latest version, so no bookmark is needed',
+      'Rules 9 and 8: This is the ordinary case: the event for `a` already has the latest version, so no bookmark is needed',
     ).toEqual(['ADDED a, resourceVersion 3']);
     expect(watch.drain(), 'Nothing has been written since the last drain').toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');

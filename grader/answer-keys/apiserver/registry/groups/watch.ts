@@ -136,7 +136,10 @@ export function testWatchStart(): void {
       const message = (namespace: string) =>
         `After watch('${namespace}', ${JSON.stringify(optionSets[i])}), the test creates the Deployments x/a, x-y/b and x2/c, and x/p of other resources`;
       expectEvents(x?.drain() ?? [], message('x')).toEqual(['ADDED a, resourceVersion 2']);
-      expectEvents(all?.drain() ?? [], message('')).toEqual([
+      expectEvents(
+        all?.drain() ?? [],
+        `This is the ordinary watch on all namespaces. ${message('')}`,
+      ).toEqual([
         'ADDED a, resourceVersion 2',
         'ADDED b, resourceVersion 3',
         'ADDED c, resourceVersion 4',

@@ -1,5 +1,6 @@
 import {
   availablePods,
+  byAge,
   type Deployment,
   type ReplicaSet,
   replicaSetName,
@@ -44,20 +45,35 @@ function explainOldSizes(deployment: Deployment, newSet: ReplicaSet, olds: Repli
   const { maxUnavailable } = fencePosts(deployment);
   const needed = desired - maxUnavailable;
   const budget = sumOf(olds, sizeOf) + availablePods(newSet) - needed;
-  const start = `With minAvailable ${desired} - ${maxUnavailable} = ${needed}, the budget is ${sumOf(olds, sizeOf)} old + ${availablePods(newSet)} new - ${needed} = ${budget}`;
+  const start = `With ${desired} desired and maxUnavailable ${maxUnavailable}, minAvailable is ${needed}. The budget is ${sumOf(olds, sizeOf)} (old sizes) + ${availablePods(newSet)} (new, available) - ${needed} = ${budget}`;
   if (budget <= 0) return `${start}, so nothing shrinks`;
-  const broken = sumOf(olds, (set) => Math.max(0, sizeOf(set) - availablePods(set)));
+  const sizes = new Map(olds.toSorted(byAge).map((set) => [set, sizeOf(set)]));
+  const broken = describeRemovals(sizes, budget, (set) => sizeOf(set) - availablePods(set));
   const available = sumOf([newSet, ...olds], availablePods);
-  const first =
-    broken > 0
-      ? `so ${Math.min(broken, budget)} of ${broken} unavailable old Pods go`
-      : 'and no old Pod is unavailable';
-  const oldestFirst = olds
-    .map(({ metadata }) => [metadata?.creationTimestamp, metadata?.name])
-    .sort()
-    .map(([, name]) => name);
-  const order = olds.length > 1 ? `. Oldest first, the order is ${oldestFirst.join(', ')}` : '';
-  return `${start}, ${first}. Of the ${available} available Pods, ${available > needed ? `${available} - ${needed} = ${available - needed}` : 'none'} may go${order}`;
+  const healthy = describeRemovals(sizes, available - needed, (set) => sizes.get(set)!);
+  const first = broken ? `It removes unavailable Pods: ${broken}` : 'No old Pod is unavailable';
+  return `${start}. ${first}. Of the ${available} available Pods, ${healthy ? `these go: ${healthy}` : 'none may go'}`;
+}
+
+const maxListedSets = 3;
+
+/** Takes up to `count` Pods out of `sizes`, in order, and says how many each ReplicaSet loses. */
+function describeRemovals(
+  sizes: Map<ReplicaSet, number>,
+  count: number,
+  limit: (set: ReplicaSet) => number,
+): string {
+  const removals: string[] = [];
+  let left = count;
+  for (const [set, size] of sizes) {
+    const removed = Math.min(left, limit(set));
+    if (removed <= 0) continue;
+    left -= removed;
+    sizes.set(set, size - removed);
+    removals.push(`${removed} from \`${replicaSetName(set)}\``);
+  }
+  const rest = removals.length > maxListedSets ? ', and so on' : '';
+  return removals.slice(0, maxListedSets).join(', then ') + rest;
 }
 
 function describeOldSet(set: ReplicaSet): string {

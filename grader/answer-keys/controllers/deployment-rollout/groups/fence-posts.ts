@@ -20,11 +20,24 @@ function expectFencePosts(
     attachCalls(() => [describeCall('fencePosts(web)', [line])]);
     const outcome = outcomes[i]!;
     if ('error' in outcome) throw outcome.error;
-    expect(outcome.value, `${rule}. Compared: the result of fencePosts`).toEqual({
+    const note = hasReplacedZero(options, outcome.value)
+      ? "Rule 1: A maxUnavailable of 0 isn't missing, so it doesn't default to 25%"
+      : rule;
+    expect(outcome.value, `${note}. Compared: the result of fencePosts`).toEqual({
       maxSurge,
       maxUnavailable,
     });
   }
+}
+
+/** Whether the result has the default maxUnavailable, although the Deployment sets it to 0. */
+function hasReplacedZero(
+  { replicas = 1, unavailable }: DeploymentOptions,
+  result: unknown,
+): boolean {
+  const byDefault = Math.floor(replicas / 4);
+  const received = (result as { maxUnavailable?: unknown } | undefined)?.maxUnavailable;
+  return unavailable === 0 && byDefault > 1 && received === byDefault;
 }
 
 /** Tests `fencePosts`, which resolves maxSurge and maxUnavailable to Pod counts. */
@@ -60,7 +73,7 @@ export function testFencePosts(): void {
         [{ replicas: 10, unavailable: 1 }, 3, 1],
       );
       expectFencePosts(
-        "Rule 1: A limit of 0 isn't missing, so maxSurge must stay 0. Only maxUnavailable gets the default here",
+        'Rule 1: A limit of 0 is an ordinary number, not a missing one, so maxSurge must stay 0. Only maxUnavailable gets the default here',
         [{ replicas: 10, surge: 0 }, 0, 2],
       );
     });
@@ -71,11 +84,10 @@ export function testFencePosts(): void {
         [{ replicas: 10, surge: 0, unavailable: 0 }, 0, 1],
         [{ replicas: 3, surge: '0%', unavailable: '10%' }, 0, 1],
       );
-      expectFencePosts('Rule 2: 1% of 3 rounds up to a maxSurge of 1, so only one limit is 0', [
-        { replicas: 3, surge: '1%', unavailable: 0 },
-        1,
-        0,
-      ]);
+      expectFencePosts(
+        'Rules 1 and 2: This is the ordinary case: 1% of 3 rounds up to a maxSurge of 1, so only one limit is 0, and it stays 0',
+        [{ replicas: 3, surge: '1%', unavailable: 0 }, 1, 0],
+      );
     });
 
     it('defaults replicas to 1', () => {
@@ -87,9 +99,9 @@ export function testFencePosts(): void {
     });
 
     it('caps maxUnavailable at the desired count', () => {
+      expectFencePosts('Rule 2', [{ replicas: 5, surge: 1, unavailable: 10 }, 1, 5]);
       expectFencePosts(
-        'Rule 2',
-        [{ replicas: 5, surge: 1, unavailable: 10 }, 1, 5],
+        "Rule 2: The desired count is 0, which isn't the same as missing, and the cap applies last",
         [{ replicas: 0, surge: 1, unavailable: 10 }, 1, 0],
         [{ replicas: 0, surge: 0, unavailable: 0 }, 0, 0],
       );
@@ -109,7 +121,10 @@ export function testFencePosts(): void {
       const results = callAll(
         [4, 8].map((replicas) => ({ on: fencePosts, args: scaleTo(replicas) })),
       );
-      expect(results[0], 'Rule 1: Both limits default to 25%, and 4 Pods are desired').toEqual({
+      expect(
+        results[0],
+        'Rule 1: This is the ordinary case, before any change. The strategy has no rollingUpdate, so both limits are 25% of 4 Pods',
+      ).toEqual({
         maxSurge: 1,
         maxUnavailable: 1,
       });

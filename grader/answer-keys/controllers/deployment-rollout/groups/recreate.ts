@@ -55,7 +55,7 @@ export function testRecreate(): void {
       expectStep(
         world,
         created,
-        'Rules 13 to 15: No size changes and no Pod is left, so #endOldPods must return false',
+        'Rules 13 to 15: The second sync is the ordinary case: no size changes and no Pod is left, so #endOldPods must return false',
       );
     });
 
@@ -73,7 +73,7 @@ export function testRecreate(): void {
       expectStep(
         world,
         created,
-        'Rule 14: No status counts a Pod anymore, so #endOldPods must return false',
+        'Rule 14: The second sync is the ordinary case: no status counts a Pod anymore, so #endOldPods must return false',
       );
     });
 
@@ -124,7 +124,7 @@ export function testRecreate(): void {
       expectStep(
         world,
         created,
-        'Rule 15: The last old Pod is gone, so #endOldPods must return false',
+        'Rule 15: The second sync is the ordinary case: the last old Pod is gone, so #endOldPods must return false',
       );
     });
 
@@ -174,7 +174,11 @@ export function testRecreate(): void {
       for (const phase of ['Running', 'Pending', 'Unknown', undefined]) {
         const world = new World(threeReplicas, [oldSet(0)]);
         world.cluster.server.place('pods', podOwnedBy('a', 'old', phase));
-        expectStep(world, [], "Rule 15: Pod a hasn't finished, so #endOldPods must return true");
+        expectStep(
+          world,
+          [],
+          `Rule 15: An old Pod's phase is ${phase ?? 'missing'}, so it hasn't finished, and #endOldPods must return true`,
+        );
       }
     });
 
@@ -219,7 +223,11 @@ export function testRecreate(): void {
 
     it('waits again on every rollout', () => {
       const world = new World(threeReplicas, [oldSet(0)]);
-      expectStep(world, created, 'Rules 13 to 15: There are no Pods to wait for');
+      expectStep(
+        world,
+        created,
+        'Rules 13 to 15: The first rollout is the ordinary case, with no Pods to wait for',
+      );
       const [v2Set] = world.replicaSets().filter((each) => imageOf(each) === 'v2');
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v3';

@@ -36,27 +36,31 @@ export function testRollingUpdate(): void {
       expectStep(
         world,
         ['young gets size 5'],
-        'Rule 9: The new ReplicaSet, young, has room to grow by 2',
+        'Rule 9: The new ReplicaSet, `young`, has room to grow by 2, and that ends the step',
       );
       expectStep(
         world,
         ['old gets size 5'],
-        "Rule 10: The new ReplicaSet, young, can't grow. Of the 11 available Pods, 11 - 8 = 3 may go",
+        "Rule 10: The new ReplicaSet, `young`, can't grow. Of the 11 available Pods, 11 - 8 = 3 may go",
       );
     });
 
     it('can scale down several old ReplicaSets in one step', () => {
       const older = createReplicaSet('older', 2, { ...scaleAnnotations, at: 1 });
       const world = new World(tenReplicas, [oldSet(3), older, newSet(8)]);
-      expect(world.step().sort(), `Rule 10. ${writes}, sorted`).toEqual([
-        'old gets size 0',
-        'older gets size 0',
-      ]);
+      expect(
+        world.step().sort(),
+        `Rule 10: The new ReplicaSet can't grow, and all the Pods of both old ones may go. ${writes}, sorted`,
+      ).toEqual(['old gets size 0', 'older gets size 0']);
     });
 
     it('scales the new ReplicaSet even if there are no old ones', () => {
       const world = new World(tenReplicas, [newSet(7)]);
-      expectStep(world, ['young gets size 10'], 'Rule 9');
+      expectStep(
+        world,
+        ['young gets size 10'],
+        'Rule 9: The only ReplicaSet, `young`, has size 7 of the desired 10',
+      );
     });
 
     it('continues a rollout after its progress deadline', () => {

@@ -76,6 +76,42 @@ export function testScalingDown(): void {
       });
     });
 
+    it('removes broken Pods from every old ReplicaSet before any healthy ones', () => {
+      const olds = [
+        createReplicaSet('a', 4, { at: 1 }),
+        createReplicaSet('b', 4, { at: 2, available: 1 }),
+      ];
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 5), ...olds], {
+        a: 2,
+        b: 1,
+      });
+    });
+
+    it('spends the budget for broken Pods on the oldest ReplicaSet first', () => {
+      const old = createReplicaSet('old', 6, { at: 5, available: 3 });
+      const older = createReplicaSet('older', 4, { at: 1, available: 2 });
+      expectOldSizes('Rules 7 and 6', tenReplicas, [createReplicaSet('young', 1), old, older], {
+        old: 5,
+        older: 2,
+      });
+    });
+
+    it('takes available Pods only from what is left after removing the broken ones', () => {
+      const partlyBroken = createReplicaSet('old', 6, { available: 2 });
+      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 10), partlyBroken], {
+        old: 0,
+      });
+    });
+
+    it('removes only broken Pods if too few are available', () => {
+      expectOldSizes(
+        'Rules 7 and 8',
+        tenReplicas,
+        [createReplicaSet('young', 3), createReplicaSet('old', 9, { available: 4 })],
+        { old: 5 },
+      );
+    });
+
     it("doesn't count a Pod that is ready but not yet available", () => {
       const newSet = createReplicaSet('young', 5, { ready: 5, available: 1 });
       expectOldSizes('Rules 8 and 6', tenReplicas, [newSet, createReplicaSet('old', 8)], {
@@ -147,26 +183,6 @@ export function testScalingDown(): void {
       });
     });
 
-    it('removes broken Pods from every old ReplicaSet before any healthy ones', () => {
-      const olds = [
-        createReplicaSet('a', 4, { at: 1 }),
-        createReplicaSet('b', 4, { at: 2, available: 1 }),
-      ];
-      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 5), ...olds], {
-        a: 2,
-        b: 1,
-      });
-    });
-
-    it('spends the budget for broken Pods on the oldest ReplicaSet first', () => {
-      const old = createReplicaSet('old', 6, { at: 5, available: 3 });
-      const older = createReplicaSet('older', 4, { at: 1, available: 2 });
-      expectOldSizes('Rules 7 and 6', tenReplicas, [createReplicaSet('young', 1), old, older], {
-        old: 5,
-        older: 2,
-      });
-    });
-
     it('orders by age, even if a rollback gave the oldest a higher revision', () => {
       const olds = [
         createReplicaSet('a', 4, { at: 1, revision: 3 }),
@@ -178,13 +194,6 @@ export function testScalingDown(): void {
       });
     });
 
-    it('takes available Pods only from what is left after removing the broken ones', () => {
-      const partlyBroken = createReplicaSet('old', 6, { available: 2 });
-      expectOldSizes('Rules 7 and 8', tenReplicas, [createReplicaSet('young', 10), partlyBroken], {
-        old: 0,
-      });
-    });
-
     it('finds no broken Pods in an old ReplicaSet with more available Pods than its size', () => {
       const shrinking = createReplicaSet('a', 2, { at: 1, available: 4, running: 4 });
       const broken = createReplicaSet('b', 6, { at: 2, available: 3 });
@@ -193,15 +202,6 @@ export function testScalingDown(): void {
         tenReplicas,
         [createReplicaSet('young', 3), shrinking, broken],
         { a: 0, b: 3 },
-      );
-    });
-
-    it('removes only broken Pods if too few are available', () => {
-      expectOldSizes(
-        'Rules 7 and 8',
-        tenReplicas,
-        [createReplicaSet('young', 3), createReplicaSet('old', 9, { available: 4 })],
-        { old: 5 },
       );
     });
 

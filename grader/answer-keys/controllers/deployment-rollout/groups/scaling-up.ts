@@ -55,6 +55,11 @@ export function testScalingUp(): void {
       expectNewSize(tenReplicas, createReplicaSet('young', 3), olds, 5);
     });
 
+    it('never exceeds the desired count', () => {
+      const largeSurge = { replicas: 6, surge: 10 };
+      expectNewSize(largeSurge, createReplicaSet('young', 2), [createReplicaSet('old', 5)], 6);
+    });
+
     it("treats a ReplicaSet that doesn't exist yet as size 0", () => {
       expectNewSize(tenReplicas, undefined, [createReplicaSet('old', 10)], 3);
       expectNewSize({ replicas: 4 }, undefined, [], 4);
@@ -66,11 +71,6 @@ export function testScalingUp(): void {
       expectNewSize(surgeOfTwo, createReplicaSet('young', 5), [createReplicaSet('old', 10)], 5);
       const noSurge = { replicas: 10, surge: 0 };
       expectNewSize(noSurge, undefined, [createReplicaSet('old', 10)], 0);
-    });
-
-    it('never exceeds the desired count', () => {
-      const largeSurge = { replicas: 6, surge: 10 };
-      expectNewSize(largeSurge, createReplicaSet('young', 2), [createReplicaSet('old', 5)], 6);
     });
 
     it('shrinks an oversized ReplicaSet to the desired count, whatever the other sizes', () => {

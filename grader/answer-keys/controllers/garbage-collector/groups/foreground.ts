@@ -161,9 +161,9 @@ export function testForeground(): void {
       b: { owners: ['!a', '!gone', 'lost'] },
     });
     expectWrites(
-      world.writesOfSync('b'),
-      "The waiting a is both an owner and a dependent of b, so this sync only clears blockOwnerDeletion, and doesn't delete b",
-    ).toEqual(['patch b: owners = a, gone, lost']);
+      markUnblocked(world.writesOfSync('b')),
+      "The waiting `a` is both an owner and a dependent of `b`, so this sync only clears blockOwnerDeletion, and doesn't delete `b`",
+    ).toEqual(['patch b: owners = a, gone, lost (blockOwnerDeletion: false)']);
     expectWrites(
       world.sync('b'),
       'No reference of b has blockOwnerDeletion: true any longer',
@@ -202,9 +202,9 @@ export function testForeground(): void {
       c: { owners: ['b'] },
     });
     expectWrites(
-      world.sync('b'),
-      'Of the dependents of b, a is waiting, so the reference from b to a must lose blockOwnerDeletion',
-    ).toEqual(['patch b: owners = a']);
+      markUnblocked(world.sync('b')),
+      'Of the dependents of `b`, `a` is waiting, so the reference from `b` to `a` must lose blockOwnerDeletion',
+    ).toEqual(['patch b: owners = a (blockOwnerDeletion: false)']);
     const last = createWorld({
       a: waiting,
       b: { owners: ['!a'] },
@@ -212,9 +212,9 @@ export function testForeground(): void {
       d: { ...waiting, owners: ['b'] },
     });
     expectWrites(
-      last.sync('b'),
-      'Of the dependents of b, d is waiting, so the reference from b to a must lose blockOwnerDeletion',
-    ).toEqual(['patch b: owners = a']);
+      markUnblocked(last.sync('b')),
+      'Of the dependents of `b`, `d` is waiting, so the reference from `b` to `a` must lose blockOwnerDeletion',
+    ).toEqual(['patch b: owners = a (blockOwnerDeletion: false)']);
   });
 
   it('throws from sync if the apiserver rejects the finalizer removal (rule 10)', () => {
@@ -292,4 +292,11 @@ export function testForeground(): void {
       [],
     );
   });
+}
+
+/** Spells out that a patch leaves no reference blocking, since it would look like no change. */
+function markUnblocked(writes: readonly string[]): string[] {
+  return writes.map((write) =>
+    /owners = (?!none)[^[]*$/.test(write) ? `${write} (blockOwnerDeletion: false)` : write,
+  );
 }

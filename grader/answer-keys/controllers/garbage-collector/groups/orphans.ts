@@ -19,16 +19,13 @@ export function testOrphans(): void {
   it('removes the references from the dependents, then releases the owner (rules 13 and 14)', () => {
     const world = createWorld({ set: orphaning, x: { owners: ['!set'] }, y: { owners: ['set'] } });
     const writes = world.writesOfSync('set');
-    const rule =
-      writes.slice(0, 2).some((each) => each.includes('finalizers')) && writes.length > 2 ? 14 : 13;
+    const patches = ['patch x: owners = none', 'patch y: owners = none'];
+    if (writes[0] === patches[1]) patches.reverse();
+    const rule = patches.every((patch) => writes.includes(patch)) ? 14 : 13;
     expect(
-      writes.slice(0, 2).sort().join('; '),
-      `Rule ${rule}: Both x and y must lose their reference before set is released. Compared: your first two writes, sorted`,
-    ).toBe('patch x: owners = none; patch y: owners = none');
-    expect(
-      writes.slice(2),
-      'Rule 14: No object refers to set any longer. Compared: your writes after patching x and y',
-    ).toEqual(['patch set: finalizers = none']);
+      writes,
+      `Rule ${rule}: Both \`x\` and \`y\` must lose their reference, in either order, before \`set\` is released. Compared: your writes to the apiserver, in order`,
+    ).toEqual([...patches, 'patch set: finalizers = none']);
     expectRemaining(world, 'Only set was deleted').toEqual(['x', 'y']);
   });
 

@@ -20,12 +20,10 @@ export function testEnqueueKeys(): void {
     handler.onUpdate?.(createPod('d/b', 1), createPod('d/b', 2));
     handler.onDelete?.(createPod('d/c', 3));
     handler.onAdd?.(createPod('n1', 4), true);
-    expect(takeKeys(queue), 'Rule 13. Compared: the keys in the queue afterward').toEqual([
-      'd/a',
-      'd/b',
-      'd/c',
-      'n1',
-    ]);
+    expect(
+      takeKeys(queue),
+      'Rule 13: The handler gets onAdd for d/a, onUpdate for d/b, onDelete for d/c, and an initial onAdd for n1, which has no namespace. Compared: the keys in the queue afterward',
+    ).toEqual(['d/a', 'd/b', 'd/c', 'n1']);
   });
 
   it('enqueues the key of an unchanged object', () => {

@@ -89,10 +89,12 @@ export function expectEventCalls(calls: readonly string[], expected: readonly st
 
 /** Checks the handler's calls for a new list, which may come in any order. */
 export function expectRelistCalls(calls: readonly string[], expected: readonly string[]): void {
-  const rule = isDeletionWrong(calls, expected) ? 8 : 7;
+  const note = isDeletionWrong(calls, expected)
+    ? 'Rule 8: Each cached object that is missing from the new list gets one Tombstone'
+    : 'Rule 7: This is the ordinary case of an object that is in the new list, whether or not it changed';
   expect(
     calls.toSorted(),
-    `Rule ${rule}. Compared: the handler's calls for the last list, sorted`,
+    `${note}. Compared: the handler's calls for the last list, sorted`,
   ).toEqual(expected);
 }
 

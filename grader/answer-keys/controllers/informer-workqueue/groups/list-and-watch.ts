@@ -38,6 +38,22 @@ export function testFirstList(): void {
     ).toEqual(createPod('n1', 3));
   });
 
+  it('notifies every handler of the list, and skips one without onAdd', () => {
+    const { informer, handlerCalls } = createInformer('d/a');
+    const third: string[] = [];
+    informer.addEventHandler({});
+    informer.addEventHandler(recordCalls(third));
+    informer.poll();
+    informer.addEventHandler({});
+    expect(
+      { first: handlerCalls, third },
+      'Rules 1 and 4: Three handlers are added before the list, and the second has no methods. Compared: the calls that the first and third handlers received',
+    ).toEqual({
+      first: ['onAdd(d/a version 1, true)'],
+      third: ['onAdd(d/a version 1, true)'],
+    });
+  });
+
   it('stores an object in the cache before calling the handler', () => {
     const { informer } = createInformer('d/a', 'd/b');
     const found: unknown[] = [];
@@ -48,7 +64,7 @@ export function testFirstList(): void {
     informer.poll();
     expect(
       found.length,
-      "Rule 1: Two handlers are added before the list. Compared: the number of calls to the second handler's onAdd",
+      "Rule 1: This is the ordinary case: every handler receives the list, and two are added before it. Compared: the number of calls to the second handler's onAdd",
     ).toBe(2);
     const message =
       'Rule 2: The handler looks up each object with informer.get during onAdd. Compared: the number of objects that it found';
@@ -87,22 +103,6 @@ export function testFirstList(): void {
       counter.count(),
       'Rule 1: The list has 2 objects. Compared: the number of onAdd calls with the handler as `this`',
     ).toBe(2);
-  });
-
-  it('notifies every handler of the list, and skips one without onAdd', () => {
-    const { informer, handlerCalls } = createInformer('d/a');
-    const third: string[] = [];
-    informer.addEventHandler({});
-    informer.addEventHandler(recordCalls(third));
-    informer.poll();
-    informer.addEventHandler({});
-    expect(
-      { first: handlerCalls, third },
-      'Rules 1 and 4: Three handlers are added before the list, and the second has no methods. Compared: the calls that the first and third handlers received',
-    ).toEqual({
-      first: ['onAdd(d/a version 1, true)'],
-      third: ['onAdd(d/a version 1, true)'],
-    });
   });
 }
 
@@ -252,7 +252,7 @@ export function testWatch(): void {
     expect(
       found,
       found.length === 0
-        ? 'Rules 5 and 6: A second handler, added after the list, was never called. Every handler must receive the events. Compared: the cached version of d/a during each of its calls'
+        ? 'Rules 5 and 6: This is the ordinary case: every handler must receive the events, but a second one, added after the list, was never called. Compared: the cached version of d/a during each of its calls'
         : 'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of d/a that it found in each call',
     ).toEqual(['2', '3', 'gone']);
   });

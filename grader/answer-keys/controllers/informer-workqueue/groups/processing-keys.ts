@@ -94,8 +94,12 @@ export function testProcessNextWorkItem(): void {
   it('requeues the key after the delay that sync asks for', () => {
     const { queue, clock } = createReferenceQueue('d/a');
     const { controller } = createController(() => ({ requeueAfterMs: 500 }));
+
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, 'Rule 15').toEqual({ key: 'd/a' });
+    expect(
+      result,
+      "Rule 15: The result is the ordinary one, because asking for a delay doesn't change it",
+    ).toEqual({ key: 'd/a' });
     clock.advance(499);
     expect(
       queue.length(),
@@ -262,7 +266,10 @@ export function testProcessNextWorkItem(): void {
     expect(queue.numRequeues('d/a'), `Rule 16: The sync throws twice in a row. ${backoff}`).toBe(2);
     clock.advance(10);
     const third = processNextWorkItem(queue, controller, [synced]);
-    expect(third, 'Rule 15').toEqual({ key: 'd/a' });
+    expect(
+      third,
+      'Rule 15: The third sync is the ordinary case: it returns, after two that threw',
+    ).toEqual({ key: 'd/a' });
     expect(
       queue.numRequeues('d/a'),
       `Rule 15: The sync throws twice, and then succeeds. ${backoff}`,

@@ -160,7 +160,9 @@ export function testRelist(): void {
     pollAfterDisconnect(informer);
     expect(
       found.sort(),
-      'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of each object that it found, sorted',
+      found.length < 2
+        ? 'Rules 7 and 8: This is the ordinary case: every handler must receive the changes, but a second one missed a call. Compared: the version of each object that it found in the cache, sorted'
+        : 'Rule 2: A second handler reads the cache in onUpdate and onDelete. Compared: the version of each object that it found, sorted',
     ).toEqual(['a gone', 'b 4']);
   });
 

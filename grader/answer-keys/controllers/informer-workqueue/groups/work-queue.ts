@@ -61,7 +61,7 @@ export function testWorkQueue(): void {
       queue,
       [length],
       [0],
-      'Rule 9: Your get correctly holds back the key a, so length must not count it either',
+      'Rule 9: Your get correctly holds back the key `a`, so length must not count it either',
     );
   });
 
@@ -72,22 +72,54 @@ export function testWorkQueue(): void {
 
   it("requeues a re-added key once when it's done", () => {
     callQueue(queue, add('a'), get, add('a'), add('a'), done('a'));
-    expectResults(queue, [length, get, done('a'), get], [1, 'a', nothing, nothing], 'Rule 11');
+    expectResults(
+      queue,
+      [length, get],
+      [1, 'a'],
+      'Rule 11: The key `a` was added twice while a worker held it, and is now done',
+    );
+    expectResults(
+      queue,
+      [done('a'), get],
+      [nothing, nothing],
+      "Rules 12 and 11: The second done is the ordinary case: `a` wasn't added while it was held this time",
+    );
   });
 
   it("puts a re-added key at the back of the queue when it's done", () => {
     callQueue(queue, add('a'), get, add('a'), add('b'), done('a'));
-    expectResults(queue, [get, get, get], ['b', 'a', nothing], 'Rule 11');
+    expectResults(
+      queue,
+      [get, get, get],
+      ['b', 'a', nothing],
+      'Rule 11: The key `a` is added while held, but only joins the queue on done, after `b` was added',
+    );
   });
 
   it('treats a requeued key like any other', () => {
     const requeue = [add('a'), get, add('a'), done('a')];
     const expectAfterRequeue = (calls: QueueCall[], expected: unknown[], message: string) =>
       expectResults(createQueue(), [...requeue, ...calls], expected, message);
-    expectAfterRequeue([add('a'), length], [1], 'Rule 10');
-    expectAfterRequeue([get, done('a'), get], [nothing], 'Rule 12');
-    expectAfterRequeue([get, add('a'), get], [nothing], 'Rule 11');
-    expectAfterRequeue([get, add('a'), done('a'), get], ['a'], 'Rule 11');
+    expectAfterRequeue(
+      [add('a'), length],
+      [1],
+      'Rule 10: After done requeues `a`, it is waiting, so adding it changes nothing',
+    );
+    expectAfterRequeue(
+      [get, done('a'), get],
+      [nothing],
+      "Rule 12: After done requeues `a`, a worker takes it, and it isn't added again before the second done",
+    );
+    expectAfterRequeue(
+      [get, add('a'), get],
+      [nothing],
+      'Rule 11: After done requeues `a`, a worker takes it, and it is added again while held',
+    );
+    expectAfterRequeue(
+      [get, add('a'), done('a'), get],
+      ['a'],
+      'Rule 11: After done requeues `a`, a worker takes it, and it is added again before the second done',
+    );
   });
 
   it("doesn't let a key that a worker holds block the others", () => {
@@ -107,13 +139,18 @@ export function testWorkQueue(): void {
       queue,
       [get, get, get],
       ['a', 'b', nothing],
-      'Rules 12 and 10: No worker holds a when done is called for it',
+      'Rules 12 and 10: No worker holds `a` when done is called for it',
     );
   });
 
   it('leaves other keys with their workers when one key is done', () => {
     callQueue(queue, add('a'), add('b'), get, get, add('a'), add('b'), done('b'));
-    expectResults(queue, [get, get], ['b', nothing], 'Rule 11');
+    expectResults(
+      queue,
+      [get, get],
+      ['b', nothing],
+      'Rule 11: Both `a` and `b` are added while held, but only `b` is done',
+    );
     expectResults(queue, [done('a'), get], [nothing, 'a'], 'Rule 11');
   });
 
@@ -131,7 +168,12 @@ export function testWorkQueue(): void {
     const queue = createFastQueue();
     const keys = Array.from({ length: 120 }, (_, i) => `d/a${i}`);
     const gets = keys.map(() => get);
-    expectResults(queue, [...keys.map(add), ...gets], keys, 'Rule 9');
+    expectResults(
+      queue,
+      [...keys.map(add), ...gets],
+      keys,
+      'Rule 9: This is the ordinary case: 120 different keys are added once each',
+    );
     callQueue(queue, ...keys.map(add));
     const message =
       'Rule 11: Each of 120 workers holds a key, and all of those keys are added again';

@@ -154,7 +154,7 @@ export function testCounting(): void {
         pods: [ownedPod('a'), former],
       });
       world.sync();
-      world.expectWrites([], 'Pod b belongs to an earlier ReplicaSet with the same name');
+      world.expectWrites([], 'Pod `b` belongs to an earlier ReplicaSet with the same name');
       world.expectCounted(1);
     });
 
@@ -186,7 +186,7 @@ export function testCounting(): void {
         writes,
         [],
         'the requests to change or delete Pods',
-        "Pod a also lists web as an owner that isn't its controller",
+        "Pod `a` also lists web as an owner that isn't its controller",
       );
     });
 

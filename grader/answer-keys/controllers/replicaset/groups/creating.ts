@@ -3,6 +3,9 @@ import { describe, it } from 'vitest';
 import { createReplicaSet, nameOf, otherOwner, ownedPod, pod, serverError } from '../objects.ts';
 import { createWorld, expectSecondSyncToWait } from './create-world.ts';
 
+const nothingExpected =
+  'Rules 5 and 8: This is the ordinary case, with no Pods expected before the sync';
+
 /**
  * Tests that the ReplicaSet controller creates each missing Pod exactly once. Its Pod cache lags
  * behind its own writes, so it records expectations: how many creations it has yet to observe. It
@@ -98,10 +101,7 @@ export function testCreating(): void {
     it("doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)", () => {
       const world = createWorld({ replicaSets: [createReplicaSet(2)] });
       world.sync();
-      world.expectWrites(
-        ['create a Pod of web', 'create a Pod of web'],
-        'Rules 5 and 8: No Pods are expected before this sync',
-      );
+      world.expectWrites(['create a Pod of web', 'create a Pod of web'], nothingExpected);
       expectSecondSyncToWait(
         world,
         "The first sync created 2 Pods. They haven't reached the cache, so they must still be expected",
@@ -125,7 +125,7 @@ export function testCreating(): void {
       world.sync('dev/web');
       world.expectWrites(
         ['create a Pod of web'],
-        'Rule 8: Nothing is expected for dev/web before its sync',
+        'Rules 5 and 8: This is the ordinary case, with no Pods expected for dev/web before its sync',
       );
       world.expectSatisfied(
         false,
@@ -139,10 +139,7 @@ export function testCreating(): void {
     it('resumes once all expected Pods have been observed (rules 8 and 9)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(2)] });
       world.sync();
-      world.expectWrites(
-        ['create a Pod of web', 'create a Pod of web'],
-        'Rules 5 and 8: No Pods are expected before this sync',
-      );
+      world.expectWrites(['create a Pod of web', 'create a Pod of web'], nothingExpected);
       for (let i = 0; i < 2; i++) world.expectations.creationObserved('default/web');
       world.server.delete('pods', 'default', nameOf(world.pods()[0]!));
       world.cluster.deliver();
@@ -156,12 +153,12 @@ export function testCreating(): void {
     it('expects only the Pods that it creates in this sync (rules 6 and 9)', () => {
       const world = createWorld({ replicaSets: [createReplicaSet(9)], burstReplicas: 2 });
       world.sync();
-      world.expectWrites(
-        ['create a Pod of web', 'create a Pod of web'],
-        'Rules 5 and 8: No Pods are expected before this sync',
-      );
+      world.expectWrites(['create a Pod of web', 'create a Pod of web'], nothingExpected);
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(false, 'Of the 2 Pods that were created, 1 is then observed');
+      world.expectSatisfied(
+        false,
+        'Rules 9 and 10: This is the ordinary case: only 1 of the 2 created Pods is observed, so the other stays expected',
+      );
       world.expectations.creationObserved('default/web');
       world.expectSatisfied(
         true,
@@ -173,7 +170,7 @@ export function testCreating(): void {
       const world = createWorld({ replicaSets: [createReplicaSet(2)] });
       world.afterWrite = () => world.expectations.creationObserved('default/web');
       world.sync();
-      world.expectWriteCount(2);
+      world.expectWriteCount(2, 'Rule 5: This is the ordinary count of missing Pods');
       world.expectSatisfied(true, 'Each Pod is observed before the response to its create request');
     });
 
@@ -196,14 +193,16 @@ export function testCreating(): void {
       });
       world.expectations.expectCreations('default/web', 1);
       world.cluster.server.place('pods', ownedPod('b'));
-      world.afterWrite = () => {
+      world.afterWrite = (key) => {
         world.cluster.deliver();
         world.expectations.creationObserved('default/web');
+        if (key === 'default/a')
+          world.log.meanwhile('Pod b, which was expected, reaches the cache');
       };
       world.sync();
       world.expectWrites(
         ['change the owner of default/a'],
-        'Pod `b` is expected, and reaches the cache while `a` is being adopted',
+        'Pod `b` arrives while sync claims `a` by changing its owner',
       );
     });
 
@@ -211,10 +210,19 @@ export function testCreating(): void {
       const world = createWorld({ replicaSets: [createReplicaSet(5)] });
       world.fail({ verb: 'create', resource: 'pods', nth: 2, error: serverError });
       world.sync();
-      world.expectWriteCount(3, 'One call to #control.create stops after 3 requests');
-      world.expectSatisfied(false, 'Two Pods were created, and neither has been observed');
+      world.expectWriteCount(
+        3,
+        'Rules 5 and 7: One call to #control.create stops after 3 requests',
+      );
+      world.expectSatisfied(
+        false,
+        'Rules 9 and 10: This is the ordinary case: two Pods were created, so they stay expected until they are observed',
+      );
       world.expectations.creationObserved('default/web');
-      world.expectSatisfied(false, 'Of the 2 Pods that were created, 1 is then observed');
+      world.expectSatisfied(
+        false,
+        'Rules 9 and 10: This is the ordinary case: only 1 of the 2 created Pods is observed, so the other stays expected',
+      );
       world.expectations.creationObserved('default/web');
       world.expectSatisfied(
         true,

@@ -129,7 +129,7 @@ export function testDeleting(): void {
       });
       world.afterWrite = (key) => world.expectations.deletionObserved('default/web', key);
       world.sync();
-      world.expectWriteCount(2);
+      world.expectWriteCount(2, 'Rule 13: This is the ordinary count of surplus Pods');
       world.expectSatisfied(true, 'Each deletion is observed before the response to its request');
     });
 
@@ -152,10 +152,13 @@ export function testDeleting(): void {
         .toMatchObject([{ reason: 'FailedDelete' }]);
       world.expectSatisfied(
         false,
-        "Rule 14: The other deletion succeeds, but hasn't been observed yet",
+        "Rule 14: The other deletion is the ordinary case: it succeeds, so it stays expected until it's observed",
       );
       world.expectations.deletionObserved('default/web', succeeded.replace('delete ', ''));
-      world.expectSatisfied(true, 'Rule 14: The other deletion succeeds, and is then observed');
+      world.expectSatisfied(
+        true,
+        'Rule 14: The other deletion succeeds and is then observed, so nothing is left to wait for',
+      );
     });
 
     it('stops expecting every rejected deletion, in any namespace (rule 14)', () => {
@@ -169,7 +172,11 @@ export function testDeleting(): void {
         world.fail({ verb: 'delete', resource: 'pods', nth, error: serverError });
       world.sync('dev/web');
       const [, , succeeded = ''] = world.takeWrites();
-      world.expectSatisfied(false, 'The third deletion has not been observed', 'dev/web');
+      world.expectSatisfied(
+        false,
+        "The third deletion is the ordinary case: it succeeds, so it stays expected until it's observed",
+        'dev/web',
+      );
       world.expectations.deletionObserved('dev/web', succeeded.replace('delete ', ''));
       world.expectSatisfied(true, 'The third deletion succeeds, and is then observed', 'dev/web');
     });

@@ -42,11 +42,6 @@ export function testDeletionOrder(): void {
       );
     });
 
-    it("doesn't rank Pods by which node they're on (rule 11)", () => {
-      expectFirst(running('pending', { phase: 'Pending', node: 'n9' }), running('placed'));
-      expectFirst(running('pending', { phase: 'Pending' }), running('placed', { node: 'n9' }));
-    });
-
     it('deletes Pending (or no phase) first, then Unknown, then Running (rule 11)', () => {
       const [pending, unknown] = ['Pending', 'Unknown'].map((phase) =>
         pod(phase, { phase, node: 'n1' }),
@@ -55,6 +50,11 @@ export function testDeletionOrder(): void {
       expectFirst(unknown!, running('Running'));
       expectFirst(pending!, running('Running'));
       expectFirst(pod('no-phase', { node: 'n1' }), unknown!);
+    });
+
+    it("doesn't rank Pods by which node they're on (rule 11)", () => {
+      expectFirst(running('pending', { phase: 'Pending', node: 'n9' }), running('placed'));
+      expectFirst(running('pending', { phase: 'Pending' }), running('placed', { node: 'n9' }));
     });
 
     it('compares the phase before readiness (rule 11)', () => {

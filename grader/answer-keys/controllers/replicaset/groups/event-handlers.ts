@@ -100,7 +100,7 @@ export function testEventHandlers(): void {
       world
         .expect(
           world.pods().filter((each) => !each.metadata.deletionTimestamp).length,
-          "Pod a lost its label, was replaced, and now matches again. Compared: the number of Pods that aren't being deleted",
+          "Pod `a` lost its label, was replaced, and now matches again. Compared: the number of Pods that aren't being deleted",
         )
         .toBe(2);
     });

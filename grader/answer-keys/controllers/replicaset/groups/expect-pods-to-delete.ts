@@ -79,7 +79,10 @@ function formatPod(pod: Pod): string {
 export function explainOrder(first: Pod, second: Pod): string {
   const [a, b] = [first, second].map(({ status }) => status?.phase ?? 'Pending');
   const goesFirst = `Pod "${nameOf(first)}" goes first`;
-  if (!first.spec?.nodeName && second.spec?.nodeName) return `${goesFirst}, because it has no node`;
+  if (!first.spec?.nodeName && second.spec?.nodeName)
+    return `${goesFirst}, because ${first.spec?.nodeName === '' ? 'an empty nodeName means that ' : ''}it has no node`;
+  if (a !== b && !first.status?.phase)
+    return `${goesFirst}, because no phase counts as Pending, which comes before ${b}`;
   if (a !== b) return `${goesFirst}, because the phase ${a} comes before ${b}`;
   if (isPodReady(first) !== isPodReady(second))
     return `The Pods tie on node and phase. ${goesFirst}, because only the other has a Ready condition that is True`;

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { attachCalls } from '#suite';
 import { expectEtcdError, expectKeysOnLease, expectNoEtcdError } from '../expectations.ts';
 import { createLeasedStore } from './harness.ts';
 
@@ -34,12 +35,22 @@ export function testWrite(): void {
     const { leased, lessor } = createLeasedStore();
     const txn = leased.write();
     txn.put('a', 'x', { lease: 7 });
+    const calls = [
+      'txn = leasedStore.write()',
+      'txn.put("a", "x", { lease: 7 })',
+      'txn.put("a", "y", { ignoreLease: true })',
+    ];
+    attachCalls(() => calls);
     expectNoEtcdError(
       () => txn.put('a', 'y', { ignoreLease: true }),
       'An open write has put "a" with lease 7, so "a" exists in that write, but not yet in the store.',
     );
+    calls.push('txn.end()', 'lessor.leaseOf("a")');
     txn.end();
-    expect(lessor.leaseOf('a')).toBe(7);
+    expect(
+      lessor.leaseOf('a'),
+      'The second put keeps the lease from the first. Compared: the result of leaseOf',
+    ).toBe(7);
   });
 
   it('lets ignoreLease see earlier changes in the same write (rule 15)', () => {

@@ -110,7 +110,7 @@ export function testCompaction(): void {
     );
     expect(
       store.versionCount,
-      'Six puts and two deletions make 8 changes, and nothing is compacted yet',
+      'Rules 1 and 7: This is the ordinary case, before any compaction. Six puts and two deletions make 8 changes',
     ).toBe(8);
     store.compact(7);
     expect(
@@ -196,7 +196,7 @@ export function testCompaction(): void {
         `After compact(4), a read at revision 3`,
       );
     const note =
-      "The reads at revision 3 are correctly rejected. But revision 0 means the current revision, 4, which isn't below compactRevision.";
+      "The reads at revision 3 are correctly rejected. This read is the ordinary case: revision 0 means the current revision, 4, which isn't below compactRevision.";
     expectKeys(
       expectNoEtcdError(() => store.range('a', { revision: 0 }), note),
       ['a'],

@@ -43,7 +43,10 @@ export function testDeleting(): void {
       store.deleteRange('b', { rangeEnd: fromKey }),
       'This rangeEnd means every key from "b" on, and two of those are left',
     ).toEqual({ revision: 8, deleted: 2 });
-    expect(store.put('e', 'x'), 'The last deletion created revision 8').toEqual({ revision: 9 });
+    expect(
+      store.put('e', 'x'),
+      'Rules 7 and 1: This is an ordinary put, after the deletion that created revision 8',
+    ).toEqual({ revision: 9 });
   });
 
   it('deletes every key in a large range (rule 7)', () => {
@@ -213,9 +216,10 @@ export function testDeleting(): void {
   it('gives a deletion and a put in the same write one revision (rule 7)', () => {
     const store = createStore(put('a', 'x'));
     const txn = store.write();
-    expect(txn.deleteRange('a')).toEqual({ revision: 3, deleted: 1 });
-    expect(txn.put('a', 'y')).toEqual({ revision: 3 });
-    expect(txn.end()).toBe(3);
+    const note = 'The store is at revision 2, so all the changes in this write share revision 3';
+    expect(txn.deleteRange('a'), note).toEqual({ revision: 3, deleted: 1 });
+    expect(txn.put('a', 'y'), note).toEqual({ revision: 3 });
+    expect(txn.end(), note).toBe(3);
     const recreated = { value: 'y', createRevision: 3, modRevision: 3, version: 1 };
     expectKvs(
       store.range('a'),
@@ -227,7 +231,10 @@ export function testDeleting(): void {
     const store = createStore(put('a', 'x'), put('b', 'y'));
     const txn = store.write();
     const versions = () => txn.range('a', { rangeEnd: fromKey }).kvs.map(({ version }) => version);
-    expect(versions(), 'Rule 2. Compared: the versions that range found').toEqual([1, 1]);
+    expect(
+      versions(),
+      'Rule 2: This is the ordinary case, before the write changes anything. Compared: the versions that range found',
+    ).toEqual([1, 1]);
     applyCalls(txn, put('a', 'x'));
     expect(
       versions(),

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { MvccStore } from '#exercise/etcd/mvcc-store';
 import { attachCalls, batch, batchAll } from '#suite';
-import { expectEtcdError, sortDeletions } from '../expectations.ts';
+import { expectEtcdError, expectNoEtcdError, sortDeletions } from '../expectations.ts';
 import {
   applyCalls,
   compact,
@@ -64,7 +64,10 @@ export function testReadingChanges(): void {
     const store = createStore();
     const txn = store.write();
     applyCalls(txn, put('b', 'x'), put('a', 'y'), deleteRange('b'));
-    expect(store.changes(2), "The write hasn't ended yet").toEqual([]);
+    expect(
+      store.changes(2),
+      "This check isn't about the order. The write hasn't ended yet, so it has no changes to report",
+    ).toEqual([]);
     txn.end();
     store.compact(1);
     expect(
@@ -132,14 +135,20 @@ export function testReadingChanges(): void {
     applyCalls(store, ...putKeys('a', 'a', 'a'), compact(3));
     expectEtcdError(() => store.changes(2), 'Compacted', 'After compact(3), changes(2)');
     expectEtcdError(() => store.changes(3), 'Compacted', 'After compact(3), changes(3)');
-    expect(store.changes(4), 'Revision 4 is above compactRevision, which is 3').toMatchObject([
-      { type: 'PUT', kv: { key: 'a', version: 3 } },
-    ]);
+    const note =
+      'Rules 13 and 14: This is the ordinary case: revision 4 is above compactRevision, which is 3.';
+    expect(
+      expectNoEtcdError(() => store.changes(4), note),
+      note,
+    ).toMatchObject([{ type: 'PUT', kv: { key: 'a', version: 3 } }]);
   });
 
   it('returns new changes to a reader that asks again, even after a compaction (rule 13)', () => {
     const store = createStore(...putKeys('a', 'a'));
-    expect(store.changes(4), 'The store is only at revision 3').toEqual([]);
+    expect(
+      store.changes(4),
+      'The first call is the ordinary case of a future revision: the store is only at 3',
+    ).toEqual([]);
     applyCalls(store, put('b', 'new'), compact(3));
     expect(
       store.changes(4),

@@ -88,12 +88,17 @@ export function testReadingPast(): void {
         readOutcome(results[i]!),
         `Compared: the result of range at revision 7 with ${JSON.stringify(options)}`,
       ).toEqual(answerRange(kvs, options, 8));
-    expectEtcdError(() => store.range(''), 'EmptyKey', 'Rule 4: A range with an empty key');
+    expectEtcdError(
+      () => store.range(''),
+      'EmptyKey',
+      'Rule 4: Sorting, limits and counts are right. But a range with an empty key',
+    );
   });
 
   it("rejects a revision that the store hasn't reached (rule 6)", () => {
     const store = createStore(put('a', 'x'));
-    const note = "Revision 2 is the store's current revision, so this read must succeed.";
+    const note =
+      "Rules 5 and 6: This is the ordinary case: revision 2 is the store's current revision, so the read must succeed.";
     const current = expectNoEtcdError(() => store.range('a', { revision: 2 }), note);
     expectValues(current, ['x'], note);
     const readFuture = () => store.range('a', { revision: 3 });

@@ -3,6 +3,7 @@
 // to the current revision. The store starts at revision 1, `putTimes` puts the values 1 to n, and
 // `PUT a=x at 2` is an event at revision 2.
 import { expect, it } from 'vitest';
+import { attachCalls } from '#suite';
 import { expectNoEtcdError } from '../../mvcc-store/expectations.ts';
 import { expectCompacted, expectNoEvents, expectNoResponses } from '../expectations.ts';
 import { createHub, expectDrain, putTimes } from './harness.ts';
@@ -24,7 +25,12 @@ export function testCanceledByCompaction(): void {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=x at 2'],
+      'Rule 2: This drain is the ordinary case, before any compaction.',
+    );
     putTimes(store, 'a', 3);
     store.compact(4);
     expectCompacted(
@@ -68,12 +74,19 @@ export function testCanceledByCompaction(): void {
     const waiting = hub.watch('a');
     putTimes(store, 'a', 3);
     store.compact(2);
-    for (const id of [waiting, hub.watch('a', { startRevision: 2 })])
+    const replaying = hub.watch('a', { startRevision: 2 });
+    const history = ['store.put("a", ...), at revisions 2, 3 and 4', 'store.compact(2)'];
+    for (const [id, calls] of [
+      [waiting, [`watchHub.watch("a") -> ${waiting}`, ...history]],
+      [replaying, [...history, `watchHub.watch("a", { startRevision: 2 }) -> ${replaying}`]],
+    ] as const) {
+      attachCalls(() => [...calls, `watchHub.drain(${id})`]);
       expectCompacted(
         hub,
         { watchId: id, revision: 4, compactRevision: 2 },
         'The watcher needs revision 2 next. The store is at revision 4, and compacted at 2',
       );
+    }
   });
 
   it('cancels a watcher whose future startRevision has since been compacted (rule 12)', () => {
@@ -110,7 +123,10 @@ export function testSurvivingCompaction(): void {
     const { hub, store } = createHub();
     const id = hub.watch('quiet');
     putTimes(store, 'busy', 5);
-    expectNoEvents(hub.drain(id), 'Rule 2: Only another key has changed.');
+    expectNoEvents(
+      hub.drain(id),
+      'Rule 2: This drain is the ordinary case, before any compaction. Only another key has changed.',
+    );
     store.compact(5);
     store.put('quiet', 'new');
     expectDrain(
@@ -126,7 +142,12 @@ export function testSurvivingCompaction(): void {
     const id = hub.watch('a');
     store.put('a', 'x');
     putTimes(store, 'busy', 4);
-    expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=x at 2'],
+      'Rule 2: This drain is the ordinary case, before any compaction.',
+    );
     store.compact(5);
     store.put('a', 'y');
     expectDrain(
@@ -141,7 +162,10 @@ export function testSurvivingCompaction(): void {
     const { hub, store } = createHub();
     const id = hub.watch('a', { filters: ['noput'] });
     putTimes(store, 'a', 5);
-    expectNoEvents(hub.drain(id), 'Rule 8: The watcher has noput, and all the changes are puts.');
+    expectNoEvents(
+      hub.drain(id),
+      'Rule 8: This drain is the ordinary case, before any compaction. The watcher has noput, and all the changes are puts.',
+    );
     store.compact(5);
     store.deleteRange('a');
     expectDrain(
@@ -211,7 +235,7 @@ export function testCancel(): void {
       hub,
       other,
       ['PUT a=x at 2', 'PUT a=y at 3'],
-      'The test canceled a different watcher.',
+      'Rules 2 and 10: This watcher is the ordinary case, because the test canceled a different one.',
     );
   });
 
@@ -243,7 +267,7 @@ export function testCancel(): void {
     expectDrain(hub, id, ['PUT a=x at 2'], 'The test only canceled an unknown id.');
     hub.cancel(id);
     hub.cancel(id);
-    expectNoResponses(hub.drain(id), 'The watcher was canceled twice');
+    expectNoResponses(hub.drain(id), 'Rules 10 and 11: The watcher was canceled twice');
   });
 
   it('sends nothing more after canceling a watcher that fell behind (rule 12)', () => {
@@ -266,7 +290,7 @@ export function testCancel(): void {
       hub,
       other,
       ['PUT a=new at 7'],
-      "This watcher started after the compaction, so it hasn't missed anything.",
+      "Rules 2 and 12: This watcher is the ordinary case. It started after the compaction, so it hasn't missed anything.",
     );
   });
 

@@ -47,7 +47,12 @@ export function testNewChanges(): void {
     const { hub, store } = createHub();
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectDrain(hub, id, ['PUT a=x at 2'], 'Rule 2.');
+    expectDrain(
+      hub,
+      id,
+      ['PUT a=x at 2'],
+      'Rule 2: The first drain is the ordinary case, with one put since the call to watch.',
+    );
     expectNoResponses(hub.drain(id), 'Rule 3: The first drain already returned the only event');
     store.put('a', 'y');
     expectDrain(
@@ -127,7 +132,11 @@ export function testNewChanges(): void {
     store.put('a', 'x');
     store.put('b', 'not watched');
     const responses = hub.drain(id);
-    expectEvents(responses, ['PUT a=x at 2'], 'Rule 2.');
+    expectEvents(
+      responses,
+      ['PUT a=x at 2'],
+      'Rule 2: This is the ordinary check of the events. Of two watchers, this one is on "a", and both "a" and "b" were put.',
+    );
     expectValidResponses(responses, { watchId: id, revision: 3 });
   });
 

@@ -182,7 +182,7 @@ export function testPreviousValues(): void {
       hub,
       withPrevKv,
       ['PUT a=y at 3, with prevKv a=x at 2'],
-      'This watcher asks for prevKv.',
+      'This watcher is the ordinary case: it asks for prevKv, though a second one does not.',
     );
     expectPrevious(hub, withoutPrevKv, ['PUT a=y at 3'], "This watcher doesn't ask for prevKv.");
   });
@@ -217,7 +217,7 @@ export function testPreviousValues(): void {
       hub,
       other,
       ['PUT a=x at 2'],
-      'Rules 8 and 9: This watcher has prevKv, but no filters.',
+      'Rules 9 and 8: This watcher is the ordinary case: it has prevKv, and only a second one has filters.',
     );
     store.put('a', 'y');
     store.deleteRange('a');

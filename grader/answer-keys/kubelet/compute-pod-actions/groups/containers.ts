@@ -79,8 +79,16 @@ export function testContainers(): void {
       expectActions([
         [{ policy: 'Never', main: { app: 'exited 0', log: 'exited 1' } }, { killPod: true }],
         [{ policy: 'OnFailure', main: { app: 'exited 0', log: 'exited 0' } }, { killPod: true }],
-        [{ policy: 'Never', main: { app: 'exited 0', log: 'running' } }, {}],
-        [{ policy: 'Never', main: { app: 'exited 0', log: null } }, { start: ['log'] }],
+        [
+          { policy: 'Never', main: { app: 'exited 0', log: 'running' } },
+          {},
+          { rule: 3, reason: 'one container is still running' },
+        ],
+        [
+          { policy: 'Never', main: { app: 'exited 0', log: null } },
+          { start: ['log'] },
+          { rule: 1, reason: 'one container has yet to start' },
+        ],
       ]);
     });
 

@@ -73,7 +73,14 @@ export function testInitContainers(): void {
           { policy, removed: 3, init: { one: ['exited 1', 'exited 0'] }, main },
           { killPod: true, attempt: 3 },
         ],
-        [{ init: { one: 'exited 0', on: null }, main }, { start: ['on'] }],
+        [
+          { init: { one: 'exited 0', on: null }, main },
+          { start: ['on'] },
+          {
+            rule: 13,
+            reason: 'each init container has at most one run, and only their names are similar',
+          },
+        ],
       ]);
     });
 
@@ -98,6 +105,7 @@ export function testInitContainers(): void {
         [
           { sandboxes, init: { one: 'exited 0' }, main: before },
           { attempt: 1, start: ['app', 'log'] },
+          { rule: 12, reason: 'the init container is done' },
         ],
         [
           { sandboxes, init: { one: null }, main: { app: ['exited 1', 'created'] } },

@@ -26,7 +26,11 @@ export function testKilling(): void {
     it("doesn't restart an exited container just because its image changed (rules 2, 6)", () => {
       const main = { app: 'exited 0 (image changed since)', log: 'running' } as const;
       expectActions([
-        [{ main }, { start: ['app'] }],
+        [
+          { main },
+          { start: ['app'] },
+          { rule: 2, reason: 'the policy restarts an exited container, whatever its image' },
+        ],
         [{ policy: 'OnFailure', main }, {}],
         [{ policy: 'Never', main }, {}],
       ]);

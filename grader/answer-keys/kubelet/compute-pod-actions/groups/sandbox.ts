@@ -104,6 +104,7 @@ export function testSandbox(): void {
         [
           { ...sandboxLost, main: { app: ['exited 1', 'exited 0'], log: ['running', 'exited 0'] } },
           { ...recreateSandbox, attempt: 1, start: ['app', 'log'] },
+          { rule: 9, reason: 'no newest run has succeeded' },
         ],
         [
           { ...sandboxLost, main: { app: 'exited 0', log: null } },
@@ -116,6 +117,10 @@ export function testSandbox(): void {
         [
           { ...sandboxLost, init: { one: 'exited 0', two: 'exited 0' }, main: { app: 'running' } },
           { ...recreateSandbox, attempt: 1, start: ['one'] },
+          {
+            rule: 9,
+            reason: 'a new sandbox runs the init containers again, even if they succeeded',
+          },
         ],
         [
           { ...sandboxLost, init: { one: 'exited 0' }, main: { app: 'exited 0' } },

@@ -20,8 +20,16 @@ export function testSidecars(): void {
   describe('Sidecars', () => {
     it('starts the next container as soon as a sidecar is running (rule 15)', () => {
       expectActions([
-        [{ init: { side: null, two: null }, main }, { start: ['side'] }],
-        [{ init: { side: null, sidekick: null }, main }, { start: ['side'] }],
+        [
+          { init: { side: null, two: null }, main },
+          { start: ['side'] },
+          { rule: 15, reason: "the sidecar isn't running yet" },
+        ],
+        [
+          { init: { side: null, sidekick: null }, main },
+          { start: ['side'] },
+          { rule: 15, reason: "the first sidecar isn't running yet" },
+        ],
         [{ init: { side: 'running', two: null }, main }, { start: ['two'] }],
         [{ init: { side: 'running', two: 'exited 0' }, main }, { start: ['app'] }],
         [{ init: { side: 'running' }, main }, { start: ['app'] }],
@@ -33,8 +41,16 @@ export function testSidecars(): void {
         [{ init: { side: 'running (still starting)', two: null }, main }, {}],
         [{ init: { side: 'running (still starting)' }, main }, {}],
         [{ init: { side: 'running (startup not tried yet)', two: null }, main }, {}],
-        [{ init: { side: 'running (started)', two: null }, main }, { start: ['two'] }],
-        [{ init: { side: 'running (started)' }, main }, { start: ['app'] }],
+        [
+          { init: { side: 'running (started)', two: null }, main },
+          { start: ['two'] },
+          { rule: 15, reason: 'the startup probe has succeeded' },
+        ],
+        [
+          { init: { side: 'running (started)' }, main },
+          { start: ['app'] },
+          { rule: 15, reason: 'the startup probe has succeeded' },
+        ],
       ]);
     });
 
@@ -113,6 +129,7 @@ export function testSidecars(): void {
         [
           { init: { side: 'running (startup failed)', two: null }, main },
           { kill: kill('StartupProbe'), start: ['side'] },
+          { rule: 15, reason: 'the sidecar was never up, so the others wait' },
         ],
       ]);
     });

@@ -1,5 +1,6 @@
 import { apiResources, conflict, forbidden } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import { attachCalls } from '#suite';
 import { compared, createWorld, etcdDownError, expectResult } from './harness.ts';
 
 /** Tests `register`. */
@@ -59,14 +60,21 @@ function defineTests(): void {
     const world = createWorld().placeNode({
       metadata: { name: 'n1', labels: { 'kubernetes.io/os': 'linux' } },
     });
+    const requests: string[] = [];
+    world.afterRead.set('nodes', () => requests.push(...world.writes(), 'get nodes'));
     expectResult(
       world,
       'register',
       true,
       'Node n1 already exists, and reconciled returns no Node for it.',
     );
+    requests.push(...world.writes());
+    attachCalls(() => [
+      'nodeHeartbeat.register() -> true',
+      ...requests.map((request) => `  your code sent: ${request}`),
+    ]);
     expect(
-      world.writes(),
+      requests.filter((request) => request !== 'get nodes'),
       `Node n1 already exists, and reconciled returns no Node for it. ${compared.writes}`,
     ).toEqual(['create nodes, rejected with 409']);
   });

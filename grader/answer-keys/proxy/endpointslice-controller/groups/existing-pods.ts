@@ -170,10 +170,14 @@ export function testExistingPods(): void {
     it('updates a slice whose labels differ, keeping its name and resourceVersion', () => {
       const old = minimalSlice('s', 'a', { of: 'web', team: 'a' });
       const { update } = pack([old, minimalSlice('t', 'b')], 'ab');
-      expect(
-        update,
-        "Rule 7: Slice s has the label team, but empty doesn't. Compared: the slices to update",
-      ).toEqual([minimalSlice('s', 'a')]);
+      const note =
+        'Rule 7: Slice `s` has the labels of=web and team=a, but `empty` has only of=web';
+      if (Array.isArray(update))
+        expect(
+          update.map((slice) => ({ name: slice?.metadata?.name, labels: slice?.metadata?.labels })),
+          `${note}. Compared: the name and labels of each slice to update`,
+        ).toEqual([{ name: 's', labels: { of: 'web' } }]);
+      expect(update, `${note}. Compared: the slices to update`).toEqual([minimalSlice('s', 'a')]);
     });
 
     it('handles every slice, whatever happened to the earlier ones', () => {

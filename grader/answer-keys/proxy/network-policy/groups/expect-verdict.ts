@@ -40,13 +40,13 @@ export function expectVerdict(
   note: string,
 ): void {
   const verdict = decide(policies, attempt);
-  const cited = /^Rules? [^:]+: /.exec(note)?.[0] ?? '';
+  const [cited, text] = splitCitation(note);
   // If the decision is right, only the way that it's reported can be wrong.
   const rule = verdict?.allowed === expected.allowed ? 'Rule 14: ' : cited;
   const [from, to] = [attempt.from, attempt.to].map(({ pod, ip }) => (pod ? keyOf(pod) : ip));
   expect(
     verdict,
-    `${rule}${note.slice(cited.length)}. The connection is from ${from} to ${to}, ${attempt.protocol} port ${attempt.port}`,
+    `${rule}${text}. The connection is from ${from} to ${to}, ${attempt.protocol} port ${attempt.port}`,
   ).toEqual(expected);
 }
 
@@ -58,28 +58,34 @@ type Probe = readonly [other: End, isAllowed: boolean, port?: number, protocol?:
 
 /**
  * Checks the same rules as ingress to `db` and then as egress from it. Each array of rules becomes
- * one policy.
+ * one policy. `note` may start by citing a rule.
  */
 export function expectBothDirections(
   note: string,
   policyRules: Rule[][],
   ...probes: Probe[]
 ): void {
+  const [cited, text] = splitCitation(note);
   for (const direction of directions) {
     const policies = policyRules.map((rules, i) => forDb(`p${i + 1}`, direction, ...rules));
     const denial = denied(direction, ...policies.map(({ metadata }) => metadata!.name!));
     for (const [other, isAllowed, port, protocol] of probes) {
       const [from, to] = direction === 'Ingress' ? [other, db] : [db, other];
       const attempt = connection(from, to, port, protocol);
-      const rule = isAllowed && policyRules.flat().length > 1 ? 'Rule 12: ' : '';
+      const rule = cited || (isAllowed && policyRules.flat().length > 1 ? 'Rule 12: ' : '');
       expectVerdict(
         policies,
         attempt,
         isAllowed ? allowed : denial,
         direction === 'Ingress'
-          ? `${rule}The Pod shop/db is isolated for Ingress. ${note}`
-          : `${rule}Ingress is right, but now shop/db is isolated for Egress, where a rule's \`to\` must match the destination. ${note}`,
+          ? `${rule}The Pod shop/db is isolated for Ingress. ${text}`
+          : `${rule}Ingress is right, but now shop/db is isolated for Egress, where a rule's \`to\` must match the destination. ${text}`,
       );
     }
   }
+}
+
+function splitCitation(note: string): [cited: string, text: string] {
+  const cited = /^Rules? [^:]+: /.exec(note)?.[0] ?? '';
+  return [cited, note.slice(cited.length)];
 }

@@ -3,19 +3,37 @@ import { expect, it } from 'vitest';
 import { type End, matchesPeer } from '#exercise/proxy/network-policy';
 import { app, db, outside, team, testDb, testWeb, web } from '../objects.ts';
 
-function expectPeer(peer: NetworkPolicyPeer, matched: End[], others: End[], namespace = 'shop') {
+function expectPeer(
+  peer: NetworkPolicyPeer,
+  matched: End[],
+  others: End[],
+  namespace = 'shop',
+  remark = '',
+) {
   for (const end of [...matched, ...others]) {
-    expect(matchesPeer(peer, end, namespace), describeEnd(peer, end, namespace)).toBe(
-      matched.includes(end),
-    );
+    const isMatched = matched.includes(end);
+    const note = describeEnd(peer, end, namespace, isMatched).replace(': ', `: ${remark}`);
+    expect(matchesPeer(peer, end, namespace), note).toBe(isMatched);
   }
+}
+
+/** Like `expectPeer`, for the opposite of what the test's title describes. */
+function expectOrdinary(
+  peer: NetworkPolicyPeer,
+  matched: End[],
+  others: End[],
+  namespace = 'shop',
+) {
+  const remark = `This is the ordinary case, which must ${matched.length > 0 ? '' : 'not '}match. `;
+  expectPeer(peer, matched, others, namespace, remark);
 }
 
 /** Names the rule for this kind of peer, and the facts about the end that it depends on. */
 function describeEnd(
-  { ipBlock, namespaceSelector }: NetworkPolicyPeer,
+  { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer,
   { ip, pod, namespaceLabels }: End,
   policyNamespace: string,
+  isMatched: boolean,
 ): string {
   if (ipBlock) {
     const ranges = [ipBlock.cidr, ...(ipBlock.except ?? [])].filter((each) =>
@@ -26,8 +44,12 @@ function describeEnd(
   if (!pod) return 'Rule 6: The end is only an address';
   const { labels, namespace } = pod.metadata!;
   const podLabels = labels ? `app=${labels.app}` : 'no labels';
+  const elsewhere =
+    isMatched && namespace !== policyNamespace
+      ? `. ${podSelector ? 'Both selectors match' : 'The selector matches'}, so it doesn't matter that the Pod is in ${namespace} and the policy is in ${policyNamespace}`
+      : '';
   return namespaceSelector
-    ? `Rule 5: The Pod has ${podLabels}, and its namespace has ${namespaceLabels ? `team=${namespaceLabels.team}` : 'no labels'}`
+    ? `Rule 5: The Pod has ${podLabels}, and its namespace has ${namespaceLabels ? `team=${namespaceLabels.team}` : 'no labels'}${elsewhere}`
     : `Rule 4: The Pod has ${podLabels} and is in ${namespace}. The policy is in ${policyNamespace}`;
 }
 
@@ -43,23 +65,29 @@ export function testPeers(): void {
 
   it("limits a lone podSelector to the policy's namespace (rule 4)", () => {
     expectPeer({ podSelector: app('web') }, [], [testWeb]);
-    expectPeer({ podSelector: app('web') }, [testWeb], [web], 'shop-test');
-    expectPeer({ podSelector: {} }, [web, db, unlabeled], [testWeb]);
+    expectOrdinary({ podSelector: app('web') }, [testWeb], [], 'shop-test');
+    expectPeer({ podSelector: app('web') }, [], [web], 'shop-test');
+    expectOrdinary({ podSelector: {} }, [web, db, unlabeled], []);
+    expectPeer({ podSelector: {} }, [], [testWeb]);
   });
 
   it('matches every Pod in the namespaces that a lone namespaceSelector selects (rule 5)', () => {
-    expectPeer({ namespaceSelector: team('qa') }, [testWeb, testDb], [web, unlabeled]);
-    expectPeer({ namespaceSelector: team('sales') }, [web], [testWeb]);
+    expectPeer({ namespaceSelector: team('qa') }, [testWeb, testDb], []);
+    expectOrdinary({ namespaceSelector: team('qa') }, [], [web, unlabeled]);
+    expectPeer({ namespaceSelector: team('sales') }, [web], []);
+    expectOrdinary({ namespaceSelector: team('sales') }, [], [testWeb]);
   });
 
   it('requires both selectors of a peer to match (rule 5)', () => {
     const peer = { namespaceSelector: team('qa'), podSelector: app('web') };
-    expectPeer(peer, [testWeb], [testDb, web, db]);
+    expectOrdinary(peer, [testWeb], []);
+    expectPeer(peer, [], [testDb, web, db]);
   });
 
   it('matches every namespace with an empty namespaceSelector (rule 5)', () => {
     expectPeer({ namespaceSelector: {} }, [web, testDb, unlabeled], []);
-    expectPeer({ namespaceSelector: {}, podSelector: app('web') }, [web, testWeb], [db, testDb]);
+    expectPeer({ namespaceSelector: {}, podSelector: app('web') }, [web, testWeb], []);
+    expectOrdinary({ namespaceSelector: {}, podSelector: app('web') }, [], [db, testDb]);
   });
 
   it("keeps a Pod's labels separate from its namespace's labels (rules 4 and 5)", () => {
@@ -91,15 +119,18 @@ export function testPeers(): void {
   });
 
   it('excludes every range in except (rule 7)', () => {
-    expectPeer(
-      { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16', '10.3.0.4/32'] } },
-      addresses('10.2.0.1', '10.3.0.40'),
-      addresses('10.1.2.3', '10.3.0.4', '11.0.0.1'),
-    );
+    const peer = { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16', '10.3.0.4/32'] } };
+    expectOrdinary(peer, addresses('10.2.0.1', '10.3.0.40'), []);
+    expectPeer(peer, [], addresses('10.1.2.3', '10.3.0.4'));
+    expectOrdinary(peer, [], addresses('11.0.0.1'));
   });
 
   it('matches an ipBlock against Pods too, in any namespace (rule 7)', () => {
-    expectPeer({ ipBlock: { cidr: '10.244.1.0/24' } }, [web, testWeb], [db]);
-    expectPeer({ ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.1.0/24'] } }, [db], [web]);
+    const range = { ipBlock: { cidr: '10.244.1.0/24' } };
+    expectPeer(range, [web, testWeb], []);
+    expectOrdinary(range, [], [db]);
+    const withExcept = { ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.1.0/24'] } };
+    expectPeer(withExcept, [db], []);
+    expectOrdinary(withExcept, [], [web]);
   });
 }

@@ -24,13 +24,13 @@ export function testPolicyRules(): void {
       all,
       connection(outside, db),
       denied('Ingress', 'all'),
-      'A policy with no ingress field isolates shop/db in both directions',
+      'The policy isolates shop/db in both directions. It has no ingress field, so no rule can match',
     );
     expectVerdict(
       all,
       connection(db, outside),
       denied('Egress', 'all'),
-      'A policy with no egress field isolates shop/db in both directions',
+      'The policy isolates shop/db in both directions. It has no egress field, so no rule can match',
     );
   });
 
@@ -51,15 +51,24 @@ export function testPolicyRules(): void {
       [[{ peers }]],
       [testDb, true],
       [web, true],
+    );
+    expectBothDirections(
+      "Rule 13: This is the ordinary case: neither of its rule's two peers matches shop/cache",
+      [[{ peers }]],
       [cache, false],
     );
   });
 
   it('limits a podSelector to the namespace of the policy it appears in (rules 4 and 13)', () => {
+    const rules = [[{ peers: [pods('web')] }]];
     expectBothDirections(
-      "Its policy's only peer is the podSelector app=web",
-      [[{ peers: [pods('web')] }]],
+      "Rule 13: This is the ordinary case, within one namespace. Its policy's only peer is the podSelector app=web",
+      rules,
       [web, true],
+    );
+    expectBothDirections(
+      'Rule 4: Its policy is in shop, and its only peer is the podSelector app=web',
+      rules,
       [testWeb, false],
     );
     const inTest = policy('test', { ingress: [{ from: [pods('web')] }] }, 'shop-test');
@@ -78,6 +87,10 @@ export function testPolicyRules(): void {
       rules,
       [web, true],
       [cache, true],
+    );
+    expectBothDirections(
+      'Rule 12: This is the ordinary case: none of its four policies allows shop-test/web',
+      rules,
       [testWeb, false],
     );
   });
@@ -92,7 +105,7 @@ export function testPolicyRules(): void {
         [forDb('db', 'Ingress'), other],
         connection(web, db),
         denied('Ingress', 'db'),
-        `The policy db has no rules. The policy ${other.metadata!.name} allows everything, but doesn't select shop/db`,
+        `The policy \`db\` has no rules. The policy \`${other.metadata!.name}\` allows everything, but doesn't select shop/db`,
       );
   });
 
@@ -115,7 +128,7 @@ export function testPolicyRules(): void {
       [forDb('db', 'Egress'), unlisted],
       connection(db, outside),
       denied('Egress', 'db'),
-      'The policy db isolates shop/db for Egress. Only the other policy has an egress rule, but its policyTypes lacks Egress',
+      'The policy `db` isolates shop/db for Egress. Only the other policy has an egress rule, but its policyTypes lacks Egress',
     );
   });
 
@@ -126,6 +139,10 @@ export function testPolicyRules(): void {
       [[{ ports }]],
       [web, true, 80],
       [outside, true, 443],
+    );
+    expectBothDirections(
+      "Rule 13: This is the ordinary case: neither of its rule's ports, 80 and 443, matches",
+      [[{ ports }]],
       [web, false, 22],
     );
   });
@@ -136,10 +153,14 @@ export function testPolicyRules(): void {
       { peers: [pods('cache')], ports: [{ port: 443 }] },
     ];
     expectBothDirections(
-      'Its first rule allows app=web on port 80, and its second app=cache on 443. Either rule is enough',
+      'Rule 12: This is the ordinary case, where one rule matches as a whole. Its first rule allows app=web on port 80, and its second app=cache on 443',
       [rules],
       [web, true, 80],
       [cache, true, 443],
+    );
+    expectBothDirections(
+      'Its first rule allows app=web on port 80, and its second app=cache on 443, so neither matches as a whole',
+      [rules],
       [web, false, 443],
     );
   });
@@ -147,9 +168,13 @@ export function testPolicyRules(): void {
   it("doesn't let except deny what another peer allows (rules 7 and 13)", () => {
     const block = { ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.1.0/24'] } };
     expectBothDirections(
-      'Its rule has two peers: an ipBlock that excludes web and cache, and the podSelector app=web',
+      'Its rule has two peers: an ipBlock that excludes shop/web, and the podSelector app=web',
       [[{ peers: [block, pods('web')] }]],
       [web, true],
+    );
+    expectBothDirections(
+      "Rules 7 and 13: This is the ordinary case: the ipBlock excludes shop/cache, and the other peer doesn't match it either",
+      [[{ peers: [block, pods('web')] }]],
       [cache, false],
     );
   });

@@ -1,6 +1,6 @@
 import type { NetworkPolicyPort } from 'course/kit';
 import { expect, it } from 'vitest';
-import { type End, matchesPort } from '#exercise/proxy/network-policy';
+import { type Connection, type End, matchesPort } from '#exercise/proxy/network-policy';
 import { connection, db, outside, web, withPorts } from '../objects.ts';
 
 /**
@@ -11,16 +11,22 @@ function expectPorts(item: NetworkPolicyPort, matched: string[], others: string[
   for (const text of [...matched, ...others]) {
     const [protocol, port] = text.split(' ');
     const attempt = connection(outside, to, Number(port), protocol);
-    const rule = protocol === (item.protocol ?? 'TCP') ? '' : 'Rule 8: ';
-    const named =
-      typeof item.port === 'string'
-        ? `. The source isn't a Pod. The destination lists ${formatPorts(to)}`
-        : '';
-    expect(
-      matchesPort(item, attempt),
-      `${rule}The connection is to ${protocol} port ${port}${named}`,
-    ).toBe(matched.includes(text));
+    expect(matchesPort(item, attempt), describeAttempt(item, attempt)).toBe(matched.includes(text));
   }
+}
+
+function describeAttempt(item: NetworkPolicyPort, { protocol, port, to }: Connection): string {
+  const wanted = item.protocol ?? 'TCP';
+  const itemProtocol = `The item is for ${wanted}${item.protocol ? '' : ' by default'}`;
+  if (protocol !== wanted)
+    return `Rule 8: This is the ordinary protocol check, which applies to every item. ${itemProtocol}, but the connection is ${protocol}`;
+  const start = `${itemProtocol}, and the connection is to ${protocol} port ${port}`;
+  if (typeof item.port === 'string')
+    return `${start}. The source isn't a Pod. The destination lists ${formatPorts(to)}`;
+  if (item.port === undefined || item.endPort === undefined) return start;
+  return port < item.port || port > item.endPort
+    ? `This is the ordinary case of a port outside the range. ${start}`
+    : `${start}, which is in the range`;
 }
 
 function formatPorts({ pod }: End): string {

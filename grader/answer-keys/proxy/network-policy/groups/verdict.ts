@@ -16,6 +16,7 @@ import { testPolicyRules } from './policy-rules.ts';
 export function testVerdict(): void {
   testBothEnds();
   testPolicyRules();
+  testSelfConnection();
   testResult();
 }
 
@@ -51,10 +52,12 @@ function testBothEnds(): void {
       [forDb('db', 'Egress')],
       connection(db, web),
       denied('Egress', 'db'),
-      'A policy with no rules isolates shop/db for Egress',
+      'Rules 11 and 12: This is the ordinary case, in the isolated direction. A policy with no rules isolates shop/db for Egress',
     );
   });
+}
 
+function testSelfConnection(): void {
   it('allows a Pod to connect to itself (rule 15)', () => {
     const all = [policy('all', { policyTypes: [...directions] })];
     expectVerdict(
@@ -67,7 +70,7 @@ function testBothEnds(): void {
       all,
       connection(testDb, db),
       denied('Ingress', 'all'),
-      'The Pods share a name, but not an ip. A policy with no rules isolates the one in shop',
+      'Rules 12 and 15: This is the ordinary case, because the Pods share a name but not an ip. A policy with no rules isolates the one in shop',
     );
   });
 }
@@ -109,7 +112,7 @@ function testResult(): void {
       [out([{}]), forDb('in', 'Ingress', {})],
       attempt,
       allowed,
-      "The source's Egress policy and the destination's Ingress policy both have the rule {}",
+      "Rules 13 and 11: This is the ordinary case, where both ends allow it. The source's Egress policy and the destination's Ingress policy both have the rule {}",
     );
   });
 

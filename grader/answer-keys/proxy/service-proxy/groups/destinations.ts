@@ -52,7 +52,7 @@ export function testDestinations(): void {
       const message = citeRules(
         'Rule 6',
         'Rule 7',
-        'The internalPolicy is Local, and the endpoint in usable.local is terminating',
+        'The internalPolicy is Local, and the endpoint in usable.local is terminating but still usable',
       );
       expectOutcomes(
         rulesWithStubChains(clusterIPRules, terminatingLocally, local),
@@ -243,9 +243,17 @@ export function testDestinations(): void {
     it('applies the Local policy to external addresses too', () => {
       for (const [usable, outcome, message] of [
         [localAndRemote, 'to SVL', 'Rule 12: This node has an endpoint'],
-        [terminatingLocally, 'to SVL', 'Rule 12: The endpoint in usable.local is terminating'],
+        [
+          terminatingLocally,
+          'to SVL',
+          'Rule 12: The endpoint in usable.local is terminating but still usable',
+        ],
         [remoteOnly, 'DROP', 'Rule 13: Only other nodes have endpoints'],
-        [noEndpoints, 'REJECT', 'Rule 11: There are no endpoints'],
+        [
+          noEndpoints,
+          'REJECT',
+          'Rule 11: This is the ordinary rejection, which is the same under either policy. There are no endpoints at all',
+        ],
       ] as const) {
         const rules = rulesWithStubChains(externalRules, usable, local);
         expectOutcomes(

@@ -41,9 +41,12 @@ export function testEndpoints(): void {
         usableEndpoints(candidates),
       );
       const readyCount = candidates.filter(({ ready }) => ready).length;
+      const consequence = readyCount
+        ? "the other conditions don't matter"
+        : 'only those that are both serving and terminating count';
       expect(
         received.map(({ address }) => address),
-        `Rule 1: Of the ${candidates.length} endpoints, ${readyCount || 'none'} are ready. Compared: the addresses of the returned endpoints`,
+        `Rule 1: Of the ${candidates.length} endpoints, ${readyCount || 'none'} are ready, so ${consequence}. Compared: the addresses of the returned endpoints`,
       ).toEqual(used.map(addressOf));
     };
 
@@ -153,7 +156,7 @@ export function testEndpoints(): void {
     it("remembers the client under the chain's name when affinity is on", () => {
       expect(
         tracePaths(setUpEndpoint().rules).flatMap(({ remembered }) => remembered),
-        `Rule 3: The port has no affinitySeconds. ${compared}`,
+        `Rule 3: This is the ordinary case: the port has no affinitySeconds, so nothing is remembered. ${compared}`,
       ).toEqual([]);
       for (const policy of ['Cluster', 'Local'] as const) {
         const setup = setUpEndpoint({ ...sticky, externalPolicy: policy, internalPolicy: policy });

@@ -98,19 +98,20 @@ const anyCluster: fc.Arbitrary<Cluster> = fc
  */
 export function testRandomClusters(): void {
   describe('Preserving the client IP', () => {
-    for (const internal of ['Cluster', 'Local'] as const)
-      for (const external of ['Cluster', 'Local'] as const)
-        it(`combines internalPolicy ${internal} with externalPolicy ${external} (rules 6 to 13)`, () => {
-          for (const fixture of examples)
-            checkCluster([
-              { name: 'web', clusterIP: '172.30.0.1', internal, external, ...fixture },
-            ]);
-        });
-
     it('routes every packet as the brief specifies, for random Services', () => {
       fc.assert(fc.property(anyCluster, checkCluster), { numRuns: 40 });
     });
   });
+}
+
+/** Makes the same comparison for fixed Services, under each combination of the two policies. */
+export function testPolicyCombinations(): void {
+  for (const internal of ['Cluster', 'Local'] as const)
+    for (const external of ['Cluster', 'Local'] as const)
+      it(`combines internalPolicy ${internal} with externalPolicy ${external} (rules 6 to 13)`, () => {
+        for (const fixture of examples)
+          checkCluster([{ name: 'web', clusterIP: '172.30.0.1', internal, external, ...fixture }]);
+      });
 }
 
 function checkCluster(fixtures: Cluster): void {

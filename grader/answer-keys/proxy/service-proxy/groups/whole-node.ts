@@ -3,6 +3,7 @@ import { citeRules, expectOutcome, expectOutcomes } from '../expect-outcomes.ts'
 import { rulesFor } from '../generate-rules.ts';
 import type { ServiceFixture } from '../objects.ts';
 import { host, send, senders, tracePaths } from '../packets.ts';
+import { testPolicyCombinations } from './random-clusters.ts';
 
 const web: ServiceFixture = {
   name: 'svc1',
@@ -49,7 +50,7 @@ export function testWholeNode(): void {
 
     it('uses a terminating Pod during a rollout only if no other Pod is ready', () => {
       for (const [endpoints, outcome, when] of [
-        ['10.180.0.1 here', 'to 10.180.0.1:80', 'The only Pod is ready'],
+        ['10.180.0.1 here', 'to 10.180.0.1:80', 'This is the ordinary case: the only Pod is ready'],
         [
           '10.180.0.1 here leaving, 10.180.0.2 here sick',
           'to 10.180.0.1:80',
@@ -63,6 +64,9 @@ export function testWholeNode(): void {
       ] as const)
         expectOutcome(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [outcome]);
     });
+
+    // The next test has both policies and a terminating Pod, so it would be blamed for either.
+    testPolicyCombinations();
 
     it('still sends external clients to a terminating Pod when the policy is Local', () => {
       const rules = rulesFor({
@@ -82,7 +86,7 @@ export function testWholeNode(): void {
         expected,
         citeRules(
           'Rules 12 and 1',
-          'Rules 7 and 12',
+          'Rule 12',
           'Both policies are Local, and the only Pod on this node is terminating but serving',
         ),
         {

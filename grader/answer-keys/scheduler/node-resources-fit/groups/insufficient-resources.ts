@@ -1,6 +1,6 @@
 import type { Pod } from 'course/kit';
 import fc from 'fast-check';
-import { type Assertion, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import {
   filterResources,
   type InsufficientResource,
@@ -21,7 +21,7 @@ import { container, gi, nodeInfo, pod, podWithInit } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 import { testRowAmounts } from './row-amounts.ts';
-import { cpuRequest, shortage, sortRows, tooManyPods } from './rows.ts';
+import { cpuRequest, expectRows, shortage, sortRows, tooManyPods } from './rows.ts';
 
 /**
  * Tests which of a node's resources are insufficient for a Pod. `nodeInfo` takes the node's
@@ -34,76 +34,88 @@ export function testInsufficientResources(): void {
     expectWithFreeSlots(
       insufficientResources(pod({ cpu: '700m' }), info),
       'The node has 4000m of CPU and its Pod uses 3500m, which leaves 500m. The new Pod requests 700m',
-    ).toEqual([shortage('cpu', 700, 3500, 4000)]);
+      [shortage('cpu', 700, 3500, 4000)],
+    );
     expectWithFreeSlots(
       insufficientResources(pod({ cpu: '400m' }), info),
-      'The node has 500m of CPU left, and the new Pod requests 400m',
-    ).toEqual([]);
+      'This is the ordinary case of a Pod that fits. The node has 500m of CPU left, and the new Pod requests 400m',
+      [],
+    );
     const gpu = pod({ 'example.com/gpu': '1' });
-    expect(
+    expectRows(
       insufficientResources(gpu, nodeInfo({ 'example.com/gpu': '1' }, gpu)),
+      [shortage('example.com/gpu', 1, 1, 1)],
       "Rule 1: The new Pod requests a GPU, but the node's only GPU is taken",
-    ).toEqual([shortage('example.com/gpu', 1, 1, 1)]);
+    );
   });
 
   it('accepts a Pod that requests exactly what is left (rule 1)', () => {
     const info = nodeInfo({ cpu: '4', memory: '8Gi' }, pod({ cpu: '3', memory: '4Gi' }));
-    expect(
+    expectRows(
       insufficientResources(pod({ cpu: '1', memory: '4Gi' }), info),
+      [],
       'The node has 1 CPU and 4Gi of memory left, and the new Pod requests exactly that',
-    ).toEqual([]);
-    expect(
+    );
+    expectRows(
       insufficientResources(pod({ cpu: '1001m' }), info),
-      'The node has 1000m of CPU left, and the new Pod requests 1001m',
-    ).toEqual([shortage('cpu', 1001, 3000, 4000)]);
+      [shortage('cpu', 1001, 3000, 4000)],
+      "This is the ordinary case of a Pod that doesn't fit. The node has 1000m of CPU left, and the new Pod requests 1001m",
+    );
   });
 
   it("never reports a resource that the Pod doesn't request (rule 1)", () => {
     const full = nodeInfo({ cpu: '1', memory: '1Gi' }, pod({ cpu: '2', memory: '4Gi' }));
-    expect(
+    expectRows(
       insufficientResources(pod(), full),
+      [],
       'The node is overfull, but the new Pod (the first argument) has no containers, so it requests nothing',
-    ).toEqual([]);
-    expect(
+    );
+    expectRows(
       insufficientResources(pod({ cpu: '0' }), full),
+      [],
       'The node is overfull, but the new Pod requests 0 CPUs',
-    ).toEqual([]);
-    expect(
+    );
+    expectRows(
       insufficientResources(pod({ memory: '1' }), full),
-      'The node is out of both CPU and memory, but the new Pod requests only memory',
-    ).toEqual([shortage('memory', 1, 4 * gi, gi)]);
+      [shortage('memory', 1, 4 * gi, gi)],
+      'The node is out of both CPU and memory. The new Pod requests only memory, so that is an ordinary shortage',
+    );
   });
 
   it('requires a Pod slot even for a Pod with no requests (rule 2)', () => {
     const [one, two] = [nodeInfo({ pods: '2' }, pod()), nodeInfo({ pods: '2' }, pod(), pod())];
-    expect(
+    expectRows(
       insufficientResources(pod(), one),
-      'The node has 2 Pod slots and 1 Pod, so one slot is free',
-    ).toEqual([]);
-    expect(
+      [],
+      'This is the ordinary case: the node has 2 Pod slots and 1 Pod, so one slot is free',
+    );
+    expectRows(
       insufficientResources(pod(), two),
+      [tooManyPods(2, 2)],
       'The node has 2 Pod slots and 2 Pods, so no slot is free',
-    ).toEqual([tooManyPods(2, 2)]);
-    expect(
+    );
+    expectRows(
       insufficientResources({}, { node: {}, pods: [] }),
+      [tooManyPods(0, 0)],
       "The node doesn't list `pods`, so it has 0 Pod slots",
-    ).toEqual([tooManyPods(0, 0)]);
+    );
   });
 
   testRowAmounts();
 
   it('lists every insufficient resource, in order (rules 2 and 3)', () => {
     const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
-    expect(
+    expectRows(
       insufficientResources(pod(request), nodeInfo({ pods: '0' })),
+      [
+        tooManyPods(0, 0),
+        shortage('cpu', 1, 0, 0),
+        shortage('memory', 2, 0, 0),
+        shortage('ephemeral-storage', 3, 0, 0),
+        shortage('example.com/gpu', 4, 0, 0),
+      ],
       'Rule 3: The node has 0 Pod slots, and none of the four resources that the Pod requests',
-    ).toEqual([
-      tooManyPods(0, 0),
-      shortage('cpu', 1, 0, 0),
-      shortage('memory', 2, 0, 0),
-      shortage('ephemeral-storage', 3, 0, 0),
-      shortage('example.com/gpu', 4, 0, 0),
-    ]);
+    );
   });
 
   it('counts Pods on the node that are still starting or being deleted (rules 2 and 4)', () => {
@@ -114,10 +126,11 @@ export function testInsufficientResources(): void {
       status: { phase: 'Running' },
     };
     const info = nodeInfo({ cpu: '3', pods: '2' }, waiting, terminating);
-    expect(
+    expectRows(
       insufficientResources(pod({ cpu: '1' }), info),
+      [tooManyPods(2, 2), shortage('cpu', 1000, 3000, 3000)],
       "Rules 4 and 2: The node's 2 slots and 3 CPUs are taken by a Pending Pod (1 CPU) and a terminating Pod (2 CPUs)",
-    ).toEqual([tooManyPods(2, 2), shortage('cpu', 1000, 3000, 3000)]);
+    );
   });
 
   it('treats every kind of Pod the same (rules 1, 2 and 4)', () => {
@@ -149,27 +162,30 @@ export function testInsufficientResources(): void {
   The node has 250 Pod slots and 120000000120 bytes of memory.
   Each of its 120 Pods requests 1000000001 bytes, and the new Pod requests 1.`,
     ]);
-    expect(
+    expectRows(
       insufficientResources(pod({ memory: '1' }), info),
+      [shortage('memory', 1, 120_000_000_120, 120_000_000_120)],
       "Rules 4 and 2: The node's 120 Pods use all of its memory, but not all 250 slots",
-    ).toEqual([shortage('memory', 1, 120_000_000_120, 120_000_000_120)]);
+    );
   });
 
   it('handles a node with more Pods than slots (rule 2)', () => {
     const info = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
-    expect(
+    expectRows(
       insufficientResources(pod({ cpu: '1' }), info),
+      [tooManyPods(2, 1)],
       'The node has 1 Pod slot and 2 Pods',
-    ).toEqual([tooManyPods(2, 1)]);
+    );
   });
 
   it('accepts a request of 0 for an extended resource too (rule 1)', () => {
     const info = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
-    expect(
+    expectRows(
       insufficientResources(pod({ 'example.com/gpu': '0' }), info),
+      [],
       "The node's Pods use more GPUs than it has, but the new Pod requests 0",
-    ).toEqual([]);
-    expect(insufficientResources(pod(), info), "The new Pod doesn't mention the GPU").toEqual([]);
+    );
+    expectRows(insufficientResources(pod(), info), [], "The new Pod doesn't mention the GPU");
   });
 
   it('keeps a separate total for each resource, whatever its name (rules 3 and 4)', () => {
@@ -191,25 +207,28 @@ export function testInsufficientResources(): void {
     const { spec } = podWithInit([container({ cpu: '2' })], { cpu: '1' }, { cpu: '1500m' });
     const testPod: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
     const tooMuch = shortage('cpu', cpuRequest(testPod), 0, 500);
-    expect(
+    expectRows(
       insufficientResources(testPod, nodeInfo({ cpu: '500m' })),
+      [tooMuch],
       `The node has 500m of CPU, and your podRequest returns ${tooMuch.requested}m for the new Pod`,
-    ).toEqual([tooMuch]);
+    );
   });
 
   it('counts a Pod on the node that has no requests as using nothing (rule 4)', () => {
     const all = { cpu: '1', memory: '1Gi' };
-    expect(
+    expectRows(
       insufficientResources(pod(all), nodeInfo(all, pod({}))),
+      [],
       "The new Pod requests the whole node, and the Pod that's already there requests nothing",
-    ).toEqual([]);
+    );
   });
 
   it("doesn't apply the scoring defaults when checking the fit (rule 4)", () => {
-    expect(
+    expectRows(
       insufficientResources(pod({}, {}), nodeInfo({ cpu: '1m', memory: '1Mi' })),
+      [],
       "The new Pod's two containers request nothing",
-    ).toEqual([]);
+    );
   });
 
   it('reports every reason through filterResources (rule 3)', () => {
@@ -223,7 +242,7 @@ export function testInsufficientResources(): void {
     });
     expect(
       filterResources(pod({ cpu: '1' }), nodeInfo({ cpu: '1' })),
-      'The node is empty, and has the 1 CPU that the Pod requests',
+      'Rule 1: This is the ordinary case of a Pod that fits. The node is empty, and has the 1 CPU that the Pod requests',
     ).toEqual({
       code: 'Success',
       reasons: [],
@@ -269,18 +288,19 @@ export function testInsufficientResources(): void {
   });
 }
 
-/** Starts an assertion about a Pod that requests only CPU, on a node with free Pod slots. */
-function expectWithFreeSlots(rows: InsufficientResource[], note: string): Assertion {
-  if (Array.isArray(rows) && rows.some((row) => row?.resource === 'memory' && row.requested > 0))
-    return expect(
-      rows,
-      'Rule 4: The new Pod requests no memory, and no defaults apply when filtering',
-    );
-  const hasPodsRow = Array.isArray(rows) && rows.some((row) => row?.resource === 'pods');
-  return expect(
+/** Checks the rows for a Pod that requests only CPU, on a node with free Pod slots. */
+function expectWithFreeSlots(
+  rows: InsufficientResource[],
+  note: string,
+  expected: InsufficientResource[],
+): void {
+  const requestsMemory =
+    Array.isArray(rows) && rows.some((row) => row?.resource === 'memory' && row.requested > 0);
+  expectRows(
     rows,
-    hasPodsRow
-      ? 'Rules 2 and 1: The node has free Pod slots, so the pods row fits'
+    expected,
+    requestsMemory
+      ? 'Rule 4: The new Pod requests no memory, and no defaults apply when filtering'
       : `Rule 1: ${note}`,
   );
 }

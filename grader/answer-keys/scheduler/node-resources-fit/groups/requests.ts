@@ -111,7 +111,7 @@ export function testRequests(): void {
     const { cpu = 0 } = podRequest(pod({ cpu: '0' }), { cpu: '100m' });
     expect(
       cpu,
-      "The container requests 0 CPUs, so it doesn't omit cpu. Compared: the field cpu of the result",
+      "Rules 8 and 6: This is the ordinary case: the container requests 0 CPUs, so it doesn't omit cpu. Compared: the field cpu of the result",
     ).toBe(0);
   });
 

@@ -80,17 +80,6 @@ export function testScore(): void {
     expectEach(scoreLeastAllocated, calls, [57]);
   });
 
-  it('scores every node in a large cluster (rule 13)', () => {
-    const nodes = Array.from({ length: 110 }, () => nodeInfo({ cpu: '4' }));
-    attachCalls(() => [
-      'scoreLeastAllocated(pod, nodeInfos), with 110 empty 4-CPU nodes and a Pod that requests 3 CPUs',
-    ]);
-    expect(
-      scoreLeastAllocated(threeCpuPod, nodes)[109],
-      "Each node has 25% of its CPU left. Compared: the last node's score",
-    ).toBe(25);
-  });
-
   it("uses the node's allocatable resources as its capacity (rules 5 and 12)", () => {
     const allocatable = { cpu: '4', memory: '10000' };
     const status = { allocatable, capacity: { cpu: '6', memory: '20000' } };
@@ -140,7 +129,7 @@ export function testScore(): void {
     ).toEqual([70]);
     expect(
       scoreLeastAllocated(pod({ cpu: '0', memory: '0' }), [nodeWith()]),
-      "The new Pod's requests are 0 rather than missing, so the whole node is left",
+      "Rules 12 and 14: This is the ordinary case: the new Pod's requests are 0 rather than missing, so the whole node is left",
     ).toEqual([100]);
   });
 
@@ -151,7 +140,7 @@ export function testScore(): void {
     ).toEqual([50]);
     expect(
       scoreLeastAllocated(threeCpuPod, [{ node: {}, pods: [] }]),
-      'The node lists no resources, so none of them counts',
+      'The node lists no resources, so none of them counts, and there is no sum of weights to divide by',
     ).toEqual([0]);
     const weights = { cpu: 1, memory: 1, 'example.com/gpu': 1 };
     const info = nodeInfo({ cpu: '6', memory: '10000', 'example.com/gpu': '10' });
@@ -162,7 +151,7 @@ export function testScore(): void {
     const twoGpuPod = pod({ cpu: '3', memory: '5000', 'example.com/gpu': '2' });
     expect(
       scoreLeastAllocated(twoGpuPod, [info], weights),
-      'The Pod requests 2 of 10 GPUs, so GPUs count and score 80. CPU and memory both score 50',
+      'This is the ordinary case, where every resource counts. The Pod requests 2 of 10 GPUs, so GPUs score 80. CPU and memory both score 50',
     ).toEqual([60]);
   });
 
@@ -187,6 +176,17 @@ export function testScore(): void {
       scoreLeastAllocated(threeCpuPod, [nodeInfo({ cpu: '0', memory: '10000' })]),
       'The node has 0 CPUs, so only memory counts, and it scores 50',
     ).toEqual([50]);
+  });
+
+  it('scores every node in a large cluster (rule 13)', () => {
+    const nodes = Array.from({ length: 110 }, () => nodeInfo({ cpu: '4' }));
+    attachCalls(() => [
+      'scoreLeastAllocated(pod, nodeInfos), with 110 empty 4-CPU nodes and a Pod that requests 3 CPUs',
+    ]);
+    expect(
+      scoreLeastAllocated(threeCpuPod, nodes)[109],
+      "Each node has 25% of its CPU left. Compared: the last node's score",
+    ).toBe(25);
   });
 
   it('scores a resource that no Pod requests as entirely free (rules 12 and 13)', () => {

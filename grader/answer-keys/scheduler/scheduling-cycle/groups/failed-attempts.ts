@@ -88,7 +88,10 @@ export function testFailedAttempts(): void {
     harness.addNodes('n2', 'n3');
     harness.addPods(0, 'web');
     harness
-      .expectSchedule(0, 'Label rejects n1, and Room rejects n2 and n3')
+      .expectSchedule(
+        0,
+        "This check is about the message, not the plugins' names. Label rejects n1, and Room rejects n2 and n3. fitErrorMessage takes one status for each node, even if a plugin rejects several",
+      )
       .toEqual(
         unschedulable('web', '0/3 nodes are available: 1 Not for this Pod, 2 Too many pods.'),
       );

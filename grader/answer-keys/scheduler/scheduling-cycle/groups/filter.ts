@@ -98,7 +98,11 @@ export function testFilter(): void {
         return rejected('second');
       },
     };
-    const plugins = [filterPlugin('First', { n1: rejected('first') }), second];
+    const calls = ['filterNodes([First, Second], web, [n1, n2])'];
+    attachCalls(() => calls);
+    const plugins = [filterPlugin('First', { n1: rejected('first') }), second].map((plugin) =>
+      logFilterCalls(plugin, calls),
+    );
     const { refusals } = filterNodes(plugins, web, emptyNodes('n1', 'n2'));
     expect(
       calledFor,
@@ -142,4 +146,18 @@ export function testFilter(): void {
       "The plugin runs once for n1 and once for n2, and needs both nodes each time. Compared: the arguments of each call to the plugin's filter",
     ).toEqual(nodes.map((nodeInfo) => ({ nodeInfo, nodeInfos: nodes })));
   });
+}
+
+/** Wraps a plugin so that each call to its filter adds a line to `calls`. */
+function logFilterCalls(plugin: SchedulerPlugin, calls: string[]): SchedulerPlugin {
+  return {
+    ...plugin,
+    filter: (...args) => {
+      const status = plugin.filter!(...args);
+      calls.push(
+        `  your code called ${plugin.name}.filter(web, ${args[1].node.metadata?.name}) -> ${status.code}`,
+      );
+      return status;
+    },
+  };
 }

@@ -28,26 +28,29 @@ export function testCordonedNodes(): void {
   });
 
   it('accepts a Pod that tolerates the unschedulable taint (rule 8)', () => {
-    for (const toleration of [
-      { key, operator: 'Exists', effect: 'NoSchedule' },
-      { key, effect: 'NoSchedule' },
-      { operator: 'Exists' },
-    ])
+    for (const [toleration, reason] of [
+      [
+        { key, operator: 'Exists', effect: 'NoSchedule' },
+        'has the same key and effect, with Exists',
+      ],
+      [{ key, effect: 'NoSchedule' }, 'has the same key and effect, and neither has a value'],
+      [{ operator: 'Exists' }, 'has no key or effect, so it matches every taint (rule 1)'],
+    ] as const)
       expect(
         filterUnschedulable(pod(toleration), cordoned),
-        "The node is cordoned, but the Pod's toleration matches unschedulableTaint",
+        `The node is cordoned, but the Pod tolerates unschedulableTaint. Its toleration ${reason}`,
       ).toEqual(fits);
   });
 
   it('rejects a Pod that tolerates only some other taint (rule 8)', () => {
-    for (const toleration of [
-      { key, operator: 'Exists', effect: 'NoExecute' },
-      { key, value: 'true', effect: 'NoSchedule' },
-      { key: 'node.kubernetes.io/not-ready', operator: 'Exists' },
-    ])
+    for (const [toleration, field] of [
+      [{ key, operator: 'Exists', effect: 'NoExecute' }, 'effect'],
+      [{ key, value: 'true', effect: 'NoSchedule' }, 'value'],
+      [{ key: 'node.kubernetes.io/not-ready', operator: 'Exists' }, 'key'],
+    ] as const)
       expect(
         filterUnschedulable(pod(toleration), cordoned),
-        "The node is cordoned, and the Pod's toleration doesn't match unschedulableTaint",
+        `The node is cordoned, and the Pod's toleration doesn't match unschedulableTaint, because the ${field} differs`,
       ).toEqual(rejected);
   });
 
@@ -65,9 +68,10 @@ export function testCordonedNodes(): void {
 
   it('accepts the node again after kubectl uncordon (rule 8)', () => {
     const metadata = { name: 'node-1' };
-    expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'The node is cordoned').toEqual(
-      rejected,
-    );
+    expect(
+      filterUnschedulable(pod(), { ...cordoned, metadata }),
+      'This is the ordinary case: the node is still cordoned',
+    ).toEqual(rejected);
     expect(
       filterUnschedulable(pod(), { spec: {}, metadata }),
       'The node is no longer cordoned',
@@ -78,7 +82,7 @@ export function testCordonedNodes(): void {
     const metadata = { name: 'web-0' };
     expect(
       filterUnschedulable({ ...pod({ operator: 'Exists' }), metadata }, cordoned),
-      'The Pod tolerates every taint',
+      'This is the ordinary case, before the Pod is recreated. Its toleration has no key, so it matches every taint',
     ).toEqual(fits);
     expect(
       filterUnschedulable({ ...pod(), metadata }, cordoned),
@@ -94,9 +98,10 @@ export function testCordonedNodes(): void {
     const both: Node = {
       spec: { unschedulable: true, taints: [taint('dedicated=db:NoSchedule')] },
     };
-    expect(filterUnschedulable(pod(), both), 'The node is cordoned, and also has a taint').toEqual(
-      rejected,
-    );
+    expect(
+      filterUnschedulable(pod(), both),
+      "Rule 8: This is the ordinary case: the node is cordoned, and its taint doesn't change that",
+    ).toEqual(rejected);
     expect(
       filterUnschedulable(pod({ key, operator: 'Exists' }), both),
       'The Pod tolerates the unschedulable taint, but not the other one',

@@ -1,3 +1,4 @@
+import type { Status } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterTaints } from '#exercise/scheduler/taints-tolerations';
@@ -36,11 +37,15 @@ export function testFilter(): void {
   });
 
   it('puts nothing after the space if the taint has no value (rule 7)', () => {
-    expect(filterTaints(pod(), node('node.kubernetes.io/not-ready:NoSchedule'))).toEqual(
-      taintRejection('node.kubernetes.io/not-ready: '),
+    expectRejection(
+      filterTaints(pod(), node('node.kubernetes.io/not-ready:NoSchedule')),
+      'node.kubernetes.io/not-ready: ',
+      'The Pod has no tolerations',
     );
-    expect(filterTaints(pod(), node('node.kubernetes.io/unschedulable:NoSchedule'))).toEqual(
-      taintRejection('node.kubernetes.io/unschedulable: '),
+    expectRejection(
+      filterTaints(pod(), node('node.kubernetes.io/unschedulable:NoSchedule')),
+      'node.kubernetes.io/unschedulable: ',
+      'The Pod has no tolerations',
     );
   });
 
@@ -50,10 +55,11 @@ export function testFilter(): void {
       filterTaints(testPod, node('dedicated=db:NoSchedule')),
       "The second of the Pod's two tolerations matches the node's only taint",
     ).toEqual(fits);
-    expect(
+    expectRejection(
       filterTaints(testPod, node('dedicated=web:NoSchedule')),
-      "Neither of the Pod's two tolerations matches the taint dedicated=web",
-    ).toEqual(taintRejection('dedicated: web'));
+      'dedicated: web',
+      "This is the ordinary case: neither of the Pod's two tolerations matches the taint dedicated=web",
+    );
     const twice = pod({ key: 'dedicated', value: 'db' }, { key: 'dedicated', value: 'web' });
     expect(
       filterTaints(twice, node('dedicated=db:NoSchedule')),
@@ -63,45 +69,49 @@ export function testFilter(): void {
 
   it('requires a toleration for every taint (rule 6)', () => {
     const testNode = node('dedicated=db:NoSchedule', 'gpu:NoSchedule');
-    expect(
+    expectRejection(
       filterTaints(pod({ key: 'dedicated', value: 'db' }), testNode),
+      'gpu: ',
       'The Pod tolerates the taint dedicated=db, but not the taint gpu',
-    ).toEqual(taintRejection('gpu: '));
+    );
     const both = pod({ key: 'dedicated', value: 'db' }, { key: 'gpu', operator: 'Exists' });
     expect(
       filterTaints(both, testNode),
-      "Each of the node's two taints is matched by a different toleration",
+      "This is the ordinary case: each of the node's two taints is matched by a different toleration",
     ).toEqual(fits);
   });
 
   it('requires both of two taints with the same key to be tolerated (rule 6)', () => {
     const testNode = node('out:NoSchedule', 'out:NoExecute');
     const half = pod({ key: 'out', operator: 'Exists', effect: 'NoSchedule' });
-    expect(
+    expectRejection(
       filterTaints(half, testNode),
+      'out: ',
       'The Pod tolerates out:NoSchedule, but not out:NoExecute',
-    ).toEqual(taintRejection('out: '));
+    );
     expect(
       filterTaints(pod({ key: 'out', operator: 'Exists' }), testNode),
-      "The Pod's toleration has no effect field, so it matches both taints",
+      "This is the ordinary case: the Pod's toleration has no effect field, so it matches both taints",
     ).toEqual(fits);
   });
 
   it('matches each toleration as a whole, and lets it cover several taints (rule 6)', () => {
     const halves = pod({ key: 'a', value: '2' }, { key: 'b', value: '1' });
-    expect(
+    expectRejection(
       filterTaints(halves, node('a=1:NoSchedule')),
+      'a: 1',
       'The Pod tolerates a=2 and b=1, but the taint is a=1',
-    ).toEqual(taintRejection('a: 1'));
+    );
     const testNode = node('a=1:NoSchedule', 'constructor:NoExecute');
     expect(
       filterTaints(pod({ operator: 'Exists' }), testNode),
       "The Pod's only toleration matches both taints",
     ).toEqual(fits);
-    expect(
+    expectRejection(
       filterTaints(pod({ key: 'a', value: '1' }), testNode),
+      'constructor: ',
       'The Pod tolerates the taint a=1, but not the one whose key is "constructor"',
-    ).toEqual(taintRejection('constructor: '));
+    );
   });
 
   it('ignores taints with any other effect (rule 6)', () => {
@@ -125,17 +135,21 @@ export function testFilter(): void {
       'b=2:NoExecute',
       'c=3:NoSchedule',
     );
-    expect(
+    expectRejection(
       filterTaints(pod(), testNode),
-      'The node has a PreferNoSchedule taint, and then the untolerated taints a, b and c',
-    ).toEqual(taintRejection('a: 1'));
-    expect(
+      'a: 1',
+      'The node has a PreferNoSchedule taint, and then the untolerated taints `a`, `b` and `c`',
+    );
+    expectRejection(
       filterTaints(pod({ key: 'a', operator: 'Exists' }), testNode),
-      'The Pod tolerates a, which leaves b=2:NoExecute and then c=3:NoSchedule',
-    ).toEqual(taintRejection('b: 2'));
+      'b: 2',
+      'The Pod tolerates `a`, which leaves b=2:NoExecute and then c=3:NoSchedule',
+    );
     const aAndB = pod({ key: 'b', operator: 'Exists' }, { key: 'a', operator: 'Exists' });
-    expect(filterTaints(aAndB, testNode), 'The Pod tolerates a and b, but not c').toEqual(
-      taintRejection('c: 3'),
+    expectRejection(
+      filterTaints(aAndB, testNode),
+      'c: 3',
+      'The Pod tolerates `a` and `b`, but not `c`',
     );
   });
 
@@ -144,10 +158,11 @@ export function testFilter(): void {
     const testNode = {
       spec: { taints: [{ ...taint(`${key}:NoExecute`), timeAdded: '2025-01-01T00:00:00Z' }] },
     };
-    expect(
+    expectRejection(
       filterTaints(pod(), testNode),
-      'Rule 6: The taint has a timeAdded, and the Pod has no tolerations',
-    ).toEqual(taintRejection(`${key}: `));
+      `${key}: `,
+      'The taint has a timeAdded, and the Pod has no tolerations',
+    );
     const testPod = pod({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
     expect(
       filterTaints(testPod, testNode),
@@ -157,8 +172,10 @@ export function testFilter(): void {
 
   it('uses the new taints of a node recreated with the same name (rule 6)', () => {
     const metadata = { name: 'node-1' };
-    expect(filterTaints(pod(), { ...node('old:NoSchedule'), metadata })).toEqual(
-      taintRejection('old: '),
+    expectRejection(
+      filterTaints(pod(), { ...node('old:NoSchedule'), metadata }),
+      'old: ',
+      'This is the ordinary case, before the node is recreated. The Pod has no tolerations',
     );
     expect(filterTaints(pod(), { ...node(), metadata }), 'The new node-1 has no taints').toEqual(
       fits,
@@ -168,11 +185,15 @@ export function testFilter(): void {
   it('uses the new tolerations of a Pod recreated with the same name (rule 6)', () => {
     const metadata = { name: 'web-0' };
     const testNode = node('old:NoSchedule');
-    expect(filterTaints({ ...pod({ operator: 'Exists' }), metadata }, testNode)).toEqual(fits);
     expect(
+      filterTaints({ ...pod({ operator: 'Exists' }), metadata }, testNode),
+      'This is the ordinary case, before the Pod is recreated. Its toleration has no key, so it matches every taint',
+    ).toEqual(fits);
+    expectRejection(
       filterTaints({ ...pod(), metadata }, testNode),
+      'old: ',
       'The new web-0 has no tolerations',
-    ).toEqual(taintRejection('old: '));
+    );
   });
 
   it('ignores spec.unschedulable (rule 9)', () => {
@@ -182,10 +203,11 @@ export function testFilter(): void {
     ).toEqual(fits);
     const key = 'node.kubernetes.io/unschedulable';
     const both = { spec: { unschedulable: true, taints: [taint(`${key}:NoSchedule`)] } };
-    expect(
+    expectRejection(
       filterTaints(pod(), both),
-      "The cordoned node also has a taint that the Pod doesn't tolerate",
-    ).toEqual(taintRejection(`${key}: `));
+      `${key}: `,
+      "This is the ordinary case: the cordoned node also has a taint that the Pod doesn't tolerate",
+    );
   });
 
   it("doesn't modify the Pod or the node", () => {
@@ -219,4 +241,14 @@ export function testFilter(): void {
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** Expects a rejection that names this taint. If only the reason is wrong, a failure says so. */
+function expectRejection(status: Status, keyAndValue: string, note: string): void {
+  const expected = taintRejection(keyAndValue);
+  const start =
+    status?.code === expected.code
+      ? "Rule 7: Rejecting the node is right, but the reason isn't."
+      : 'Rule 6:';
+  expect(status, `${start} ${note}`).toEqual(expected);
 }

@@ -22,13 +22,12 @@ export function testScore(): void {
   const far = 'far:PreferNoSchedule';
 
   it('gives a lower score to a node with more taints (rules 10 and 11)', () => {
+    const rising = scoreTaints(pod(), [node(), node(old), node(old, slow)]);
+    expect(rising, explainRisingCounts(rising)).toEqual([100, 50, 0]);
+    const falling = scoreTaints(pod(), [node(old, slow), node(old), node()]);
     expect(
-      scoreTaints(pod(), [node(), node(old), node(old, slow)]),
-      'Rules 11, 10 and 12: The nodes have 0, 1 and 2 untolerated PreferNoSchedule taints',
-    ).toEqual([100, 50, 0]);
-    expect(
-      scoreTaints(pod(), [node(old, slow), node(old), node()]),
-      'Rules 12 and 11: The nodes have 2, 1 and 0 untolerated PreferNoSchedule taints',
+      falling,
+      `Rule ${String(falling) === '100,50,0' ? 12 : 11}: The nodes have 2, 1 and 0 untolerated PreferNoSchedule taints, so the first has the highest count`,
     ).toEqual([0, 50, 100]);
   });
 
@@ -145,7 +144,7 @@ export function testScore(): void {
     const nodes = [node(old), node()];
     expect(
       scoreTaints({ ...pod({ operator: 'Exists' }), metadata }, nodes),
-      'The Pod tolerates every taint, so both counts are 0',
+      'Rules 10 and 1: This is the ordinary case, before the Pod is recreated. Its toleration has no key, so it matches every taint, and both counts are 0',
     ).toEqual([100, 100]);
     expect(
       scoreTaints({ ...pod(), metadata }, nodes),
@@ -187,4 +186,15 @@ export function testScore(): void {
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** Tells a wrong count from a wrong formula, for nodes with the counts 0, 1 and 2. */
+function explainRisingCounts(scores: unknown): string {
+  const note = 'The nodes have 0, 1 and 2 untolerated PreferNoSchedule taints';
+  const fitsCounts = (...counts: number[]) => String(scores) === String(expectedScores(counts));
+  if (fitsCounts(0, 1, 3))
+    return `Rule 10: ${note}. Your scores would be right for the counts 0, 1 and 3, which are the running totals`;
+  if (fitsCounts(0, 0, 0))
+    return `Rules 10 and 11: ${note}. Your scores would be right if every count were 0`;
+  return `Rules 11, 10 and 12: ${note}`;
 }

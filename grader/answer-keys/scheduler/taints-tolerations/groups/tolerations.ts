@@ -33,7 +33,7 @@ export function testTolerations(): void {
     const toleration: Toleration = { key: 'gpu', operator: 'Exists', effect: 'NoSchedule' };
     expect(
       tolerates(toleration, 'gpu:NoSchedule'),
-      'The keys and effects are the same, and the taint has no value',
+      'Rules 1 and 3: This is the ordinary case: the keys and effects are the same, and neither has a value',
     ).toBe(true);
     expect(
       tolerates(toleration, 'gpu=a100:NoSchedule'),
@@ -100,7 +100,7 @@ export function testTolerations(): void {
   it('still compares values with an empty key and Equal (rule 2)', () => {
     expect(
       tolerates({ value: 'db' }, 'dedicated=db:NoSchedule'),
-      "Rules 1 and 2: The toleration's key is missing, and the values are the same",
+      "Rule 1: This is the ordinary case: the values are the same, and the toleration's missing key matches any key",
     ).toBe(true);
     expect(tolerates({ value: 'db' }, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
   });
@@ -157,12 +157,16 @@ export function testTolerations(): void {
   });
 
   it('tolerates nothing with an unknown operator, even with no key or value (rule 4)', () => {
-    expect(tolerates({ operator: 'exists' }, 'old:NoSchedule')).toBe(false);
-    expect(tolerates({ key: 'old', operator: 'exists' }, 'old:NoSchedule')).toBe(false);
+    const note = 'The operator is "exists", not "Exists"';
+    expect(tolerates({ operator: 'exists' }, 'old:NoSchedule'), note).toBe(false);
+    expect(tolerates({ key: 'old', operator: 'exists' }, 'old:NoSchedule'), note).toBe(false);
   });
 
   it('matches an empty toleration only to taints with no value (rules 1 and 2)', () => {
-    expect(tolerates({}, 'old:NoExecute')).toBe(true);
+    expect(
+      tolerates({}, 'old:NoExecute'),
+      'The missing key and effect match anything, the operator defaults to Equal, and neither has a value',
+    ).toBe(true);
     expect(
       tolerates({}, 'old=yes:NoExecute'),
       'Rule 2: The toleration has no value, but the taint has one',
@@ -184,11 +188,11 @@ export function testTolerations(): void {
     ).toBe(false);
     expect(
       tolerates({ key: 'team2', operator: 'Exists' }, 'team:NoSchedule'),
-      "Rule 1: The taint's key is shorter",
+      'Rule 1: This is the ordinary case of different keys: `team2` only starts with `team`',
     ).toBe(false);
     expect(
       tolerates({ key: 'old', effect: 'NoSchedule' }, 'old:PreferNoSchedule'),
-      'Rule 1: The effects differ',
+      'Rule 1: This is the ordinary case of different effects: PreferNoSchedule only ends with NoSchedule',
     ).toBe(false);
   });
 
