@@ -16,12 +16,16 @@ export {
 } from './lazy.ts';
 export {
   type Choice,
+  type Experiment,
   type Lesson,
   type LessonBlock,
   type LessonHead,
+  listExperimentInputs,
   listQuestions,
   moreTitle,
   type Question,
+  type SimulationBlock,
+  type Task,
   type TryStep,
 } from './lesson.ts';
 export { addGoalNotice } from './lesson-goals.ts';
@@ -47,6 +51,7 @@ export { extractMessages } from './translations/extract-messages.ts';
 export type { Block } from './typeset/block.ts';
 export { type ListItem, toneLabels } from './typeset/block.ts';
 export { breakCommand, breakOutsideQuotes } from './typeset/break-command.ts';
+export { experimentBlocks } from './typeset/experiment-blocks.ts';
 export { highlight } from './typeset/highlight.ts';
 export { lessonBlocks } from './typeset/lesson-blocks.ts';
 export { inlineMarkdown, parseMarkdown } from './typeset/parse.ts';

@@ -1,4 +1,5 @@
 import type { Token } from 'marked';
+import type { SimulationInput } from '../grader/index.ts';
 import type { Wording } from './wording.ts';
 
 /** A source that a lesson cites. */
@@ -72,6 +73,37 @@ export interface SimulationBlock {
   readonly name: string;
   /** The simulation's own title, if known. */
   readonly title?: string;
+  readonly experiment?: Experiment;
+}
+
+/** A script that guides the reader through a simulation's first run, with the reference solutions. */
+export interface Experiment {
+  /** The inputs that are applied before the reader sees anything. */
+  readonly setup: readonly SimulationInput[];
+  readonly tasks: readonly Task[];
+}
+
+/** One part of an experiment. All of its text is plain. */
+export interface Task {
+  readonly instruction: string;
+  readonly prediction?: Prediction;
+  /** Each move takes one key press or click, and applies these inputs. */
+  readonly moves: readonly (readonly SimulationInput[])[];
+  /** What happened, and why. */
+  readonly result: string;
+}
+
+/** A question that the reader answers before a task's first move. */
+export interface Prediction {
+  readonly question: string;
+  readonly options: readonly string[];
+  /** The index of the correct option. */
+  readonly answer: number;
+}
+
+/** Lists all of an experiment's inputs, in order. */
+export function listExperimentInputs({ setup, tasks }: Experiment): SimulationInput[] {
+  return [...setup, ...tasks.flatMap(({ moves }) => moves.flat())];
 }
 
 /**

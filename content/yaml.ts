@@ -19,3 +19,14 @@ export function readYaml(yaml: string, file: string, part: string): unknown {
     );
   }
 }
+
+/** Adds `part` to the field of any AuthorError that `read` throws. */
+export function withErrorLocation<T>(part: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof AuthorError)) throw error;
+    const field = [part, error.field].filter(Boolean).join(', ');
+    throw new AuthorError(error.file, field, error.problem, error.fix);
+  }
+}

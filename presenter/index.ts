@@ -94,6 +94,18 @@ export { findMatchRanges } from './search/find-match-ranges.ts';
 export { highlightLines, highlightMatches, highlightWords } from './search/highlight.ts';
 export { listSearchDocuments } from './search/list-documents.ts';
 export { type SearchResult, searchDocuments } from './search/search-documents.ts';
+export {
+  continueExperiment,
+  createExperimentRun,
+  describeNextMove,
+  describeProgress,
+  getStop,
+  judgePrediction,
+  predict,
+  rewindExperiment,
+  startExperiment,
+  startFreePlay,
+} from './simulation/experiment.ts';
 export { markedCluster } from './simulation/marked-cluster.ts';
 export {
   applyChoice,
@@ -121,6 +133,7 @@ export {
   isAtEnd,
   type SavedRun,
   type SimulationState,
+  saveRun,
   selectChoiceById,
   selectedChoice,
   simulationReducer,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { AuthorError, validateContent } from '../../exercises/index.ts';
 import type { Question } from '../lesson.ts';
-import { readYaml, text } from '../yaml.ts';
+import { readYaml, text, withErrorLocation } from '../yaml.ts';
 
 const ChoiceSchema = v.strictObject({
   text,
@@ -60,15 +60,5 @@ export function checkQuestionIds(questions: readonly Question[], file: string): 
         'give each question in the lesson a unique id',
       );
     seen.add(id);
-  }
-}
-
-function withErrorLocation<T>(part: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof AuthorError)) throw error;
-    const field = [part, error.field].filter(Boolean).join(', ');
-    throw new AuthorError(error.file, field, error.problem, error.fix);
   }
 }

@@ -5,6 +5,7 @@ import type { LessonBlock } from '../lesson.ts';
 import { readDiagram } from './diagram.ts';
 import { checkMarkdown, getFenceLanguage, isMoreHeading, lex, specialFences } from './markdown.ts';
 import { checkQuestionIds, readQuiz } from './quiz.ts';
+import { readSimulation } from './simulation.ts';
 import { readTry } from './try.ts';
 
 /** Splits a lesson's body into validated blocks. Throws AuthorError. */
@@ -74,15 +75,7 @@ function readSpecialBlock(
   if (fence === 'diagram') return readDiagram(text, file, part);
   if (fence === 'try') return readTry(text, file, part);
   if (fence === 'quiz') return readQuizBlock(text, glossary, file, part);
-  const name = text.trim();
-  if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(name))
-    throw new AuthorError(
-      file,
-      part,
-      `is "${name}"`,
-      'use the id (component/exercise) of an exercise that has a simulation',
-    );
-  return { type: 'simulation', name };
+  return readSimulation(text, file, part);
 }
 
 function readQuizBlock(yaml: string, glossary: Glossary, file: string, part: string): LessonBlock {

@@ -1,11 +1,13 @@
 import type { Token, Tokens } from 'marked';
 import { AuthorError } from '../../exercises/index.ts';
+import type { SimulationInput } from '../../grader/index.ts';
 import type { Glossary } from '../glossary.ts';
 import { readDiagram } from '../markdown/diagram.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from '../markdown/front-matter.ts';
 import { getFenceLanguage, isMoreHeading, lex } from '../markdown/markdown.ts';
 import { toPlainText } from '../markdown/prose.ts';
 import { readQuiz } from '../markdown/quiz.ts';
+import { readSimulation } from '../markdown/simulation.ts';
 import { readYaml } from '../yaml.ts';
 import type { BriefHeadings } from './brief-headings.ts';
 import type { Translation } from './find-translations.ts';
@@ -138,6 +140,7 @@ export class SegmentReader {
     const fence = getFenceLanguage(token);
     const block = this.locate(`${fence || 'code'} block`, token.raw);
     if (fence === 'quiz') return { ...block, parts: this.attempt(() => this.readQuestions(token)) };
+    if (fence === 'simulation') return { ...block, ...this.attempt(() => this.readScript(token)) };
     if (fence === 'diagram') {
       this.attempt(() => readDiagram(token.text, this.file, 'the diagram'));
       return block;
@@ -160,6 +163,21 @@ export class SegmentReader {
         return this.readProse('choice', lex(`${text}\n\n${why}`), 'text:', invariants);
       }),
     }));
+  }
+
+  /** An experiment must do the same thing, and have the same answers, in every language. */
+  private readScript({ text }: Tokens.Code): Pick<Segment, 'invariants' | 'parts'> {
+    const { name, experiment } = readSimulation(text, this.file, 'the simulation');
+    const format = (inputs: readonly SimulationInput[]) =>
+      inputs.map((input) => (input.do === 'step' ? 'step' : input.id)).join(' ');
+    const parts = (experiment?.tasks ?? []).map(({ moves, prediction }) => {
+      this.line += 1;
+      const answer =
+        prediction && `answer ${prediction.answer + 1} of ${prediction.options.length}`;
+      const invariants = [`do: ${moves.map(format).join(', ')}`, answer ?? 'no prediction'];
+      return { ...this.locate('task', 'instruction:'), invariants };
+    });
+    return { invariants: [name, `setup: ${format(experiment?.setup ?? [])}`], parts };
   }
 
   private readProse(

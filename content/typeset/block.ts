@@ -1,6 +1,6 @@
 import type { Line } from '../../text/index.ts';
 import { msg } from '../../text/messages.ts';
-import type { TryStep } from '../lesson.ts';
+import type { Experiment, TryStep } from '../lesson.ts';
 
 /** The type of a callout, which determines its label and color. */
 export type Tone = 'note' | 'warning' | 'history';
@@ -42,6 +42,11 @@ export type Block =
   | { readonly kind: 'callout'; readonly tone: Tone; readonly blocks: readonly Block[] }
   | { readonly kind: 'quote'; readonly blocks: readonly Block[] }
   | { readonly kind: 'quiz'; readonly text: string }
-  | { readonly kind: 'simulation'; readonly id: string; readonly title: string }
+  | {
+      readonly kind: 'simulation';
+      readonly id: string;
+      readonly title: string;
+      readonly experiment?: Experiment | undefined;
+    }
   | { readonly kind: 'try'; readonly steps: readonly TryStep[] }
   | { readonly kind: 'rule' };

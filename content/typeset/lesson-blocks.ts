@@ -12,8 +12,10 @@ export function lessonBlocks(block: Exclude<LessonBlock, { type: 'quiz' }>): Blo
       return tokensToBlocks(block.tokens);
     case 'diagram':
       return [{ kind: 'diagram', alt: block.alt, text: block.lines.join('\n') }];
-    case 'simulation':
-      return [{ kind: 'simulation', id: block.name, title: block.title ?? block.name }];
+    case 'simulation': {
+      const { name, title = name, experiment } = block;
+      return [{ kind: 'simulation', id: name, title, experiment }];
+    }
     case 'try':
       return [{ kind: 'try', steps: block.steps }];
   }

@@ -67,8 +67,10 @@ function readTable(token: Tokens.Table): Block {
 function readFence(token: Tokens.Code): Block {
   const language = getFenceLanguage(token);
   if (language === 'quiz') return { kind: 'quiz', text: token.text };
-  if (language === 'simulation')
-    return { kind: 'simulation', id: token.text.trim(), title: token.text.trim() };
+  if (language === 'simulation') {
+    const id = token.text.trim().split('\n')[0]!;
+    return { kind: 'simulation', id, title: id };
+  }
   if (language === 'diagram') return readDiagram(token.text);
   return { kind: 'code', language, text: token.text };
 }

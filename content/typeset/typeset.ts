@@ -1,4 +1,3 @@
-import { storyId } from '../../exercises/index.ts';
 import {
   fitLine,
   indentLines,
@@ -17,11 +16,15 @@ import { t } from '../../text/messages.ts';
 import { formatHeading } from '../standard-headings.ts';
 import type { Block, ListItem, Tone } from './block.ts';
 import { toneLabels } from './block.ts';
+import { experimentBlocks } from './experiment-blocks.ts';
+import { getSimulationCommand } from './simulation-command.ts';
 import { typesetCode } from './typeset-code.ts';
 import { getGlyphs, reduceWidth, type TypesetOptions } from './typeset-options.ts';
 import { typesetTable } from './typeset-table.ts';
 import { typesetText } from './typeset-text.ts';
 import { typesetTry } from './typeset-try.ts';
+
+type SimulationBlock = Extract<Block, { kind: 'simulation' }>;
 
 /**
  * Lays out one Markdown block as terminal lines, without surrounding blank lines. The default is
@@ -49,7 +52,7 @@ export function typeset(block: Block, options: TypesetOptions): Line[] {
         span(getGlyphs(options).quote, 'border'),
       ]);
     case 'simulation':
-      return typesetSimulation(block.id, block.title, options);
+      return joinBlocks([typesetSimulation(block, options), typesetExperiment(block, options)]);
     case 'try':
       return typesetTry(block.steps, options);
     case 'quiz':
@@ -147,11 +150,17 @@ function addBar(lines: readonly Line[], bar: Line): Line[] {
 }
 
 /** Draws a simulation as a button on screen, or as the command that runs it in print. */
-function typesetSimulation(id: string, title: string, options: TypesetOptions): Line[] {
+function typesetSimulation(
+  { id, title, experiment }: SimulationBlock,
+  options: TypesetOptions,
+): Line[] {
   const { width, screenReader, printed } = options;
+  if (printed && experiment)
+    return typesetCode(getSimulationCommand(id, experiment), 'sh', options);
   if (printed)
     return typesetText([span(t('Simulation: ')), span(getSimulationCommand(id), 'code')], options);
-  const text = [span(t('Simulation: '), 'accent'), span(t(title), 'strong'), span('   ')];
+  const label = experiment ? t('Experiment: ') : t('Simulation: ');
+  const text = [span(label, 'accent'), span(t(title), 'strong'), span('   ')];
   const keyHint = interpolateSpans(t('press {key}'), { key: span('p', 'key') }, 'muted');
   if (screenReader) return typesetText([...text, ...keyHint], options);
   const rule = (left: string, right: string) =>
@@ -161,8 +170,12 @@ function typesetSimulation(id: string, title: string, options: TypesetOptions): 
   return [rule('╭', '╮'), middle, rule('╰', '╯')].map((row) => pickable(row, 'simulation', id));
 }
 
-function getSimulationCommand(id: string): string {
-  return id === storyId ? 'npx course story' : `npx course simulate ${id}`;
+/** Spells out an experiment in print and for screen readers. Otherwise, only the player shows it. */
+function typesetExperiment({ experiment }: SimulationBlock, options: TypesetOptions): Line[] {
+  if (!experiment || !(options.printed || options.screenReader)) return [];
+  const { tasks, results } = experimentBlocks(experiment);
+  const title: Block = { kind: 'paragraph', text: line(t('What you should see:'), 'strong') };
+  return typesetAll([tasks, title, results], options);
 }
 
 /** Draws a horizontal rule: full width on screen, and short in print. */

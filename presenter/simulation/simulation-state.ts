@@ -1,3 +1,4 @@
+import type { Experiment } from '../../content/index.ts';
 import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
 import { t } from '../../text/messages.ts';
 
@@ -11,6 +12,16 @@ export interface SavedRun {
   readonly inputs: readonly SimulationInput[];
   /** The index of the moment on screen. */
   readonly position: number;
+  /** Set while the learner follows an experiment, and absent in free play. */
+  readonly guide?: Guide | undefined;
+}
+
+/** The learner's progress in an experiment. */
+export interface Guide {
+  /** The index of the current stop. */
+  readonly stop: number;
+  /** The option that the learner picked, by task index. */
+  readonly predictions: Readonly<Record<number, number>>;
 }
 
 /**
@@ -25,6 +36,8 @@ export interface SimulationState extends SavedRun {
   readonly id: string;
   /** The ids of all exercises whose code it runs, starting with its own. */
   readonly parts: readonly string[];
+  /** The experiment of the lesson that it was opened from. */
+  readonly experiment?: Experiment | undefined;
   /** The title and introduction. Null until the simulation has loaded. */
   readonly info: SimulationInfo | null;
   /** The progress of the call animation in a cluster picture, from 0 to 1, while it's playing. */
@@ -95,6 +108,13 @@ export function createSimulationState(
     selectedId: null,
     selectedIndex: 0,
   };
+}
+
+/** Returns what it takes to resume a run. Inputs that are still pending count as played. */
+export function saveRun(state: SimulationState): SavedRun {
+  const { learnerParts, passed, seed, inputs, guide } = state;
+  const position = isAtEnd(state) && !guide ? inputs.length : state.position;
+  return { learnerParts, passed, seed, inputs, position, guide };
 }
 
 /** Returns the moment on screen, or null until the run has started. */

@@ -3,11 +3,17 @@
 
 import stringWidth from 'string-width';
 import type { Block, ListItem, TryStep } from '../../content/index.ts';
-import { deferBackgroundOutput, highlight, toneLabels } from '../../content/index.ts';
+import {
+  deferBackgroundOutput,
+  experimentBlocks,
+  highlight,
+  toneLabels,
+} from '../../content/index.ts';
 import { type Line, Markup, markup, plainText } from '../../text/index.ts';
 import { t, withMessages } from '../../text/messages.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
 import { interpolateHtml } from '../frame/format-text.ts';
+import { playFirstFrame } from '../simulation/build.ts';
 import { simulationMarkup } from '../simulation/simulation-markup.ts';
 import { type RenderContext, typesetLine, typesetSpan } from './typeset-line.ts';
 
@@ -33,7 +39,7 @@ export function typeset(block: Block, context: RenderContext): Markup {
       return markup`<blockquote>${typesetAll(block.blocks, context)}</blockquote>`;
     case 'simulation':
       // The player is in the page's language, even in an untranslated lesson.
-      return withMessages(context.course.words.catalog, () => typesetSimulation(block, context));
+      return markup`${withMessages(context.course.words.catalog, () => typesetSimulation(block, context))}${typesetExperiment(block, context)}`;
     case 'try':
       return typesetTry(block.steps, context);
     case 'quiz':
@@ -56,11 +62,26 @@ function typesetDiagram({ text, alt }: BlockOf<'diagram'>): Markup {
 }
 
 /** Renders a simulation's first frame. The page's script takes it from there. */
-function typesetSimulation({ id }: BlockOf<'simulation'>, context: RenderContext): Markup {
+function typesetSimulation(
+  { id, experiment }: BlockOf<'simulation'>,
+  context: RenderContext,
+): Markup {
   const { words, simulations } = context.course;
-  const player = simulationMarkup(simulations.get(id)!.initialState);
-  return markup`<figure data-simulation="${id}"${context.words.langAttribute(words.language)}>${player}
+  const prepared = simulations.get(id)!;
+  const { initialState } = experiment
+    ? playFirstFrame(id, prepared.asset, words.catalog, experiment)
+    : prepared;
+  const player = simulationMarkup(initialState);
+  const script = experiment && markup` data-experiment="${JSON.stringify(experiment)}"`;
+  return markup`<figure data-simulation="${id}"${script}${context.words.langAttribute(words.language)}>${player}
 <figcaption><noscript>${t('This is the simulation’s first frame. Turn on JavaScript to play it.')}</noscript> <a href="${context.link(simulationAddress(id))}">${t('Run it with your code')}</a></figcaption></figure>`;
+}
+
+/** Spells out an experiment, for print and for readers without JavaScript. */
+function typesetExperiment({ experiment }: BlockOf<'simulation'>, context: RenderContext) {
+  if (!experiment) return false;
+  const { tasks, results } = experimentBlocks(experiment);
+  return markup`<div class="experiment-text">${typeset(tasks, context)}<details><summary>${t('What you should see:')}</summary>${typeset(results, context)}</details></div>`;
 }
 
 function installNote(text: Line, context: RenderContext): Markup | false {

@@ -2,11 +2,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { transform } from 'esbuild';
-import type { Lesson } from '../../content/index.ts';
+import type { Experiment, Lesson } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { loadReferenceCode, readBuiltSimulation } from '../../grader/browser.ts';
 import { listSimulationParts } from '../../grader/index.ts';
-import { createSimulationState, type SimulationState } from '../../presenter/index.ts';
+import {
+  createExperimentRun,
+  createSimulationState,
+  type SimulationState,
+} from '../../presenter/index.ts';
 import type { MessageCatalog } from '../../text/messages.ts';
 import { type ReferenceSimulation, referenceSimulationAsset } from './reference-simulation.ts';
 import { createReferenceRunner } from './worker/reference-runner.ts';
@@ -57,15 +61,18 @@ export function translateSimulations(
   );
 }
 
-function playFirstFrame(
+/** Plays a simulation up to the first frame that the reader sees. */
+export function playFirstFrame(
   id: string,
   asset: ReferenceSimulation,
   messages?: MessageCatalog,
+  experiment?: Experiment,
 ): PreparedSimulation {
   const { title, about, code, parts } = asset;
-  const state = createSimulationState(id);
+  const run = experiment && createExperimentRun(experiment);
+  const state = { ...createSimulationState(id, run), experiment };
   const begin = { simulation: code, parts, seed: state.seed, messages };
-  const result = createReferenceRunner().execute({ begin, inputs: [] });
+  const result = createReferenceRunner().execute({ begin, inputs: state.inputs });
   if (result.type === 'error') throw new Error(`The simulation ${id} failed: ${result.message}`);
   return {
     asset,

@@ -27,8 +27,8 @@ function listedChoiceMarkup({ id, label, why }: Choice, canAdvance: boolean): Ma
 }
 
 /** Says that the picture can be tapped. Once it has appeared, it stays for the rest of the run. */
-export function hintMarkup({ moments }: SimulationState): Markup {
-  const hasTargets = moments.some(({ choices }) => choices.some(hasTarget));
+export function hintMarkup({ moments, guide }: SimulationState): Markup {
+  const hasTargets = !guide && moments.some(({ choices }) => choices.some(hasTarget));
   return markup`${hasTargets && markup`${badge} ${t('Tap or click a marked item for its choices.')}`}`;
 }
 

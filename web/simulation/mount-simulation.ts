@@ -1,19 +1,14 @@
 /// <reference lib="dom" />
+import type { Experiment } from '../../content/index.ts';
 import {
-  applyChoice,
   changePace,
+  createExperimentRun,
+  createSimulationState,
   pauseRun,
-  resetRun,
-  type SimulationOutcome,
   type SimulationPlayer,
-  type SimulationState,
-  selectChoiceById,
-  selectedChoice,
   startRun,
-  stepBack,
-  stepForward,
-  toggleRunning,
 } from '../../presenter/index.ts';
+import { runCommand } from './commands.ts';
 import { Playback } from './playback.ts';
 import { SimulationView } from './simulation-view.ts';
 
@@ -22,33 +17,21 @@ interface MountOptions {
   readonly open: () => Promise<SimulationPlayer>;
   /** The exercises for which the player runs the learner's file. */
   readonly learnerParts?: readonly string[];
+  readonly experiment?: Experiment | undefined;
   /** Stops the simulation and closes its player. */
   readonly signal?: AbortSignal;
 }
 
-/** What each button does, by its `name`. */
-const commands: Record<string, (state: SimulationState, value: string) => SimulationOutcome> = {
-  step: (state) => stepForward(pauseRun(state).state),
-  back: stepBack,
-  play: toggleRunning,
-  pause: toggleRunning,
-  reset: resetRun,
-  newRun: (state) => startRun(state, state.seed + 1, state.learnerParts),
-  retry: (state) => startRun(state, state.seed, state.learnerParts),
-  choose: (state, id) => {
-    const selected = selectChoiceById(state, id);
-    return selectedChoice(selected)?.id === id ? applyChoice(selected) : { state };
-  },
-};
-
 /** Plays a simulation in `host`, which is either empty or holds its prerendered first frame. */
 export function mountSimulation(
   host: HTMLElement,
-  { open, learnerParts = [], signal }: MountOptions,
+  { open, learnerParts = [], experiment, signal }: MountOptions,
 ): void {
   if (signal?.aborted) return;
   const view = new SimulationView(host, signal);
-  const playback = new Playback(open, (state) => view.render(state));
+  const run = experiment && createExperimentRun(experiment);
+  const initialState = { ...createSimulationState('', run), experiment };
+  const playback = new Playback(initialState, open, (state) => view.render(state));
   connectControls(view, playback, signal);
   pauseOffScreen(view.root, playback, signal);
   signal?.addEventListener('abort', () => playback.close());
@@ -64,7 +47,7 @@ function connectControls(view: SimulationView, playback: Playback, signal?: Abor
     if (button.matches('[popovertarget]')) playback.run(pauseRun);
     else if (button.matches(':not([aria-disabled=true])')) {
       view.targets.closeMenu();
-      playback.run((state) => commands[name]!(state, value));
+      playback.run((state) => runCommand(state, name, value));
     } else if (name === 'choose' && title) {
       playback.run(pauseRun);
       view.explainUnavailable(title);

@@ -9,7 +9,8 @@ export function mountWhenNear(host: HTMLElement): void {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
       const id = host.dataset.simulation!;
-      mountSimulation(host, { open: () => openReferencePlayer(id) });
+      const experiment = JSON.parse(host.dataset.experiment ?? 'null') ?? undefined;
+      mountSimulation(host, { open: () => openReferencePlayer(id), experiment });
     },
     { rootMargin: '25% 0px' },
   );

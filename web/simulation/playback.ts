@@ -1,5 +1,4 @@
 import {
-  createSimulationState,
   type SimulationOutcome,
   type SimulationPlayer,
   SimulationRunner,
@@ -15,13 +14,15 @@ export type Command = (state: SimulationState) => SimulationOutcome;
 
 /** Holds one simulation's state and runs its effects, as the session does in the terminal. */
 export class Playback {
-  #state = createSimulationState('');
+  #state: SimulationState;
   readonly #runner: SimulationRunner;
 
   constructor(
+    initialState: SimulationState,
     open: () => Promise<SimulationPlayer>,
     private readonly onChange: (state: SimulationState) => void,
   ) {
+    this.#state = initialState;
     this.#runner = new SimulationRunner(
       {
         simulator: { open, parts: () => [] },

@@ -4,6 +4,7 @@ import {
   getChosenLabel,
   getCurrentMoment,
   getEndReason,
+  getStop,
   isAtEnd,
   type SimulationState,
 } from '../../presenter/index.ts';
@@ -11,6 +12,7 @@ import { type Markup, markup } from '../../text/index.ts';
 import { joinSentences, msg, t } from '../../text/messages.ts';
 import { frameMarkup } from '../picture/frame-markup.ts';
 import { choiceListMarkup, hintMarkup } from './choices-markup.ts';
+import { experimentMarkup } from './experiment-markup.ts';
 
 const buttonLabels = {
   reset: msg('Reset'),
@@ -36,20 +38,26 @@ const speeds = [msg('Slow'), msg('Normal'), msg('Fast'), msg('Fastest')];
 /** Renders the whole player. `SimulationView` then updates its parts. */
 export function simulationMarkup(state: SimulationState): Markup {
   const frame = getCurrentMoment(state);
-  return markup`<div class="simulation" role="group" aria-label="${t('Simulation')}">
+  const stop = getStop(state);
+  return markup`<div class="simulation" role="group" aria-label="${t('Simulation')}"${stop && markup` data-phase="${stop.phase}"`}>
 <div class="simulation-intro">${introMarkup(state)}</div>
 <div class="simulation-stage">
 <div class="simulation-picture">${frame && frameMarkup(frame)}</div>
 <div class="simulation-hint">${hintMarkup(state)}</div>
 <div class="simulation-targets"></div>
-<div class="simulation-log" role="group" tabindex="0" aria-label="${t('What happened')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0)}</div></div>
+<div class="simulation-log" role="group" tabindex="0" aria-label="${t('What happened')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, state.position)}</div></div>
 </div>
 <div class="simulation-controls">${controlsMarkup(state)}</div>
 </div>`;
 }
 
-export function introMarkup({ info }: SimulationState): Markup {
-  return markup`${info && markup`<strong>${t(info.title)}</strong><p>${t(info.intro)}</p>`}`;
+export function introMarkup({ info, guide, experiment }: SimulationState): Markup {
+  // An experiment has its own instructions.
+  if (!info || guide) return markup``;
+  const restart =
+    experiment &&
+    markup`<button type="button" name="experiment">${t('Restart the experiment')}</button>`;
+  return markup`<strong>${t(info.title)}</strong><p>${t(info.intro)}</p>${restart}`;
 }
 
 /** Renders the narration of the frame at `index`, with the choice that led to it. */
@@ -78,6 +86,7 @@ export function endMarkup(state: SimulationState): Markup | false {
 export function controlsMarkup(state: SimulationState): Markup {
   if (state.error !== null)
     return markup`<section class="simulation-error"><p role="alert">${state.error}</p><button type="button" name="retry">${t('Try again')}</button></section>`;
+  if (state.guide) return experimentMarkup(state);
   const canAdvance = !state.isStarting && canStep(state);
   const button = (
     name: keyof typeof icons,

@@ -6,6 +6,7 @@ import {
   countPending,
   createSimulationState,
   getCurrentMoment,
+  getStop,
   markedCluster,
   type SimulationState,
 } from '../../presenter/index.ts';
@@ -32,6 +33,7 @@ type Part =
   | 'log'
   | 'history'
   | 'now'
+  | 'task'
   | 'controls';
 
 /** How much of the window a long narration may fill, together with the picture. */
@@ -43,6 +45,7 @@ export class SimulationView {
   readonly targets: TargetLayer;
   readonly #picture: FrameView;
   #frame: SimulationFrame | undefined;
+  #guide: SimulationState['guide'];
   #stageWidth = 0;
 
   constructor(host: HTMLElement, signal?: AbortSignal) {
@@ -57,6 +60,11 @@ export class SimulationView {
     const hasFailed = state.error !== null;
     this.root.dataset.status = hasFailed ? 'failed' : countPending(state) > 0 ? 'busy' : 'ready';
     if (state.isStarting) return;
+    const phase = getStop(state)?.phase;
+    const isAdvancing = this.#frame !== undefined && state.guide !== this.#guide;
+    this.#guide = state.guide;
+    if (phase) this.root.dataset.phase = phase;
+    else delete this.root.dataset.phase;
     // A screen reader can't keep up with autoplay.
     this.#get('now').setAttribute('aria-live', state.running ? 'off' : 'polite');
     const focused = this.root.querySelector<HTMLElement>(':focus');
@@ -67,6 +75,8 @@ export class SimulationView {
       if (this.#frame) keepInPlace(inUse, () => this.#showFrame(frame, state));
       else this.#showFrame(frame, state);
     }
+    this.#holdHeight(state);
+    if (isAdvancing) this.root.scrollIntoView({ block: 'nearest', behavior: 'instant' });
     if (focused && focused !== document.activeElement) this.#restoreFocus(focused);
   }
 
@@ -80,7 +90,8 @@ export class SimulationView {
 
   /** An element loses the focus when it's moved or removed. */
   #restoreFocus(focused: HTMLElement): void {
-    const fallback = this.root.querySelector<HTMLElement>('[name=step], [name=retry]')!;
+    const fallback =
+      this.root.querySelector<HTMLElement>('.primary, [name=retry]') ?? this.#get('task');
     (focused.isConnected ? focused : fallback).focus({ preventScroll: true });
   }
 
@@ -89,11 +100,12 @@ export class SimulationView {
     const cluster = markedCluster(frame, state.learnerParts);
     this.#update('intro', introMarkup(state));
     this.#update('hint', hintMarkup(state));
-    this.targets.choices = canStep(state) ? frame.choices : [];
+    this.targets.choices = canStep(state) && !state.guide ? frame.choices : [];
     this.#picture.show({ ...frame, ...(cluster && { cluster }) });
     this.#showHistory(state);
     this.#update('now', markup`${entryMarkup(state, state.position)}${endMarkup(state)}`);
-    this.#growStage();
+    if (state.guide) this.#get('stage').style.minHeight = '';
+    else this.#growStage();
     this.#get('log').scrollTop = this.#get('history').offsetHeight;
   }
 
@@ -113,6 +125,12 @@ export class SimulationView {
     const overflow = this.#get('now').offsetHeight - this.#get('log').clientHeight;
     const wanted = Math.min(stage.offsetHeight + overflow, innerHeight * maxStageShare);
     stage.style.minHeight = `${Math.max(stage.offsetHeight, Math.floor(wanted))}px`;
+  }
+
+  /** During an experiment the player never shrinks, so that its buttons stay put. */
+  #holdHeight({ guide }: SimulationState): void {
+    const { style, offsetHeight } = this.root;
+    style.minHeight = guide ? `min(${offsetHeight}px, 100svh)` : '';
   }
 
   #update(part: Part, content: Markup): void {

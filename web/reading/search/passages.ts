@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../content/index.ts';
+import { experimentBlocks, type Lesson } from '../../../content/index.ts';
 import { readTextFile } from '../../../exercises/index.ts';
 import { itemsOf } from '../../../learner/index.ts';
 import type { SearchDocument } from '../../../presenter/index.ts';
@@ -66,7 +66,7 @@ function listLessonPassages(lesson: Lesson, course: Course): Passage[] {
   return passages.filter(({ text }) => text !== '');
 }
 
-/** Extracts searchable text. Quizzes are omitted so that results don't reveal their answers. */
+/** Extracts searchable text. Quizzes and experiments' results are omitted, to keep their answers hidden. */
 function extractTexts(part: SectionPart): string[] {
   switch (part.kind) {
     case 'heading':
@@ -87,6 +87,7 @@ function extractTexts(part: SectionPart): string[] {
     case 'prediction':
       return part.steps.map(({ command, shows }) => [command, ...shows].join('\n'));
     case 'simulation':
+      return part.experiment ? extractTexts(experimentBlocks(part.experiment).tasks) : [];
     case 'questions':
     case 'quiz':
     case 'rule':

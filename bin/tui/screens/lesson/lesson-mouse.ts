@@ -1,8 +1,8 @@
 import { t } from '../../../../text/messages.ts';
 import { topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
-import { openSimulation } from '../simulation/open-simulation.ts';
-import { applyLessonAction, leaveLesson } from './lesson-actions.ts';
+import { applyLessonAction } from './lesson-actions.ts';
+import { openLessonSimulation } from './lesson-navigation-keys.ts';
 import { lessonPage } from './lesson-page.ts';
 import type { LessonState } from './lesson-state.ts';
 
@@ -21,10 +21,7 @@ export const lessonMouse: MouseHandlers<LessonState> = {
       }),
     section: (state, context, line) =>
       applyLessonAction(leaveQuiz(state), context, { type: 'show-line', line: Number(line) }),
-    simulation: (state, context, id) => {
-      const opened = openSimulation(id, context);
-      return { ...leaveLesson(state, opened.navigation), ...opened };
-    },
+    simulation: openLessonSimulation,
   },
   // A question loses focus when it scrolls out of view.
   scroll: (state, context, lines) => {

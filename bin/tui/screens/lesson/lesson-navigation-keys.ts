@@ -40,7 +40,17 @@ function playSimulation(state: LessonState, context: ScreenContext): Outcome<Les
   const page = lessonPage(state, context);
   const top = topLineAt(state.position, page);
   const below = page.simulations.find(({ end }) => end > top);
-  const id = (below ?? page.simulations.at(-1))?.id ?? simulationsOf(state)[0]!;
-  const opened = openSimulation(id, context);
+  return openLessonSimulation(state, context, (below ?? page.simulations.at(-1))?.id);
+}
+
+/** Opens the lesson's simulation with this id, or else its first one. */
+export function openLessonSimulation(
+  state: LessonState,
+  context: ScreenContext,
+  id?: string,
+): Outcome<LessonState> {
+  const simulations = simulationsOf(state);
+  const { name, experiment } = simulations.find(({ name }) => name === id) ?? simulations[0]!;
+  const opened = openSimulation(name, context, experiment);
   return { ...leaveLesson(state, opened.navigation), ...opened };
 }

@@ -1,4 +1,4 @@
-import { listQuestions } from '../../../../content/index.ts';
+import { listQuestions, type SimulationBlock } from '../../../../content/index.ts';
 import {
   type QuizAction,
   type QuizState,
@@ -91,9 +91,9 @@ export function getQuestions(state: LessonState): Question[] {
   return state.lesson ? listQuestions(state.lesson) : [];
 }
 
-/** Returns the ids of the lesson's simulations, including those in a collapsed "More" section. */
-export function simulationsOf({ lesson }: LessonState): string[] {
-  return lesson?.blocks.flatMap((block) => (block.type === 'simulation' ? [block.name] : [])) ?? [];
+/** Returns the lesson's simulations, including those in a collapsed "More" section. */
+export function simulationsOf({ lesson }: LessonState): SimulationBlock[] {
+  return lesson?.blocks.filter((block) => block.type === 'simulation') ?? [];
 }
 
 /** Returns whether the reader has reached `bodyEnd`, the end of the main text. */

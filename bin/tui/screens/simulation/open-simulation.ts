@@ -1,26 +1,35 @@
+import { type Experiment, listExperimentInputs } from '../../../../content/index.ts';
 import { canSimulate } from '../../../../learner/index.ts';
-import { createSimulationState } from '../../../../presenter/index.ts';
+import { createExperimentRun, createSimulationState } from '../../../../presenter/index.ts';
 import type { Navigation } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { messages } from './wording.ts';
 
 /**
- * Opens a simulation that uses the learner's passing files, and says which ones. Resumes the
- * previous run unless more files have passed since.
+ * Opens a lesson's experiment, or else a simulation that uses the learner's passing files, and says
+ * which ones. Resumes the previous run unless more files have passed since.
  */
 export function openSimulation(
   id: string,
   context: ScreenContext,
+  experiment?: Experiment,
 ): { readonly navigation: Navigation; readonly message?: string } {
   const parts = context.partsOf(id);
   const passed = parts.filter((part) => canSimulate(context.progress, part));
-  const savedRun = Object.hasOwn(context.savedRuns, id) ? context.savedRuns[id] : undefined;
+  const savedRun = context.savedRuns[getRunKey(id, experiment)];
   const canResume = savedRun?.passed.join() === passed.join();
-  const run = canResume
-    ? savedRun
-    : { learnerParts: passed, passed, seed: 1, inputs: [], position: 0 };
+  const newRun = experiment
+    ? createExperimentRun(experiment)
+    : { learnerParts: passed, seed: 1, inputs: [], position: 0 };
+  const run = canResume ? savedRun : { ...newRun, passed };
   return {
-    navigation: { to: 'screen', screen: createSimulationState(id, run, parts) },
-    ...(!canResume && passed.length > 0 && { message: messages.usesLearnerFiles(passed) }),
+    navigation: { to: 'screen', screen: { ...createSimulationState(id, run, parts), experiment } },
+    ...(!canResume &&
+      run.learnerParts.length > 0 && { message: messages.usesLearnerFiles(passed) }),
   };
+}
+
+/** Lessons can share a simulation, so a run is saved under its experiment's script too. */
+export function getRunKey(id: string, experiment: Experiment | undefined): string {
+  return JSON.stringify([id, experiment && listExperimentInputs(experiment)]);
 }

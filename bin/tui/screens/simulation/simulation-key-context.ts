@@ -1,4 +1,4 @@
-import { canStep, getCurrentMoment } from '../../../../presenter/index.ts';
+import { canStep, getCurrentMoment, getStop } from '../../../../presenter/index.ts';
 import { isWide } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { listLearnerPartSets } from './learner-part-sets.ts';
@@ -16,6 +16,9 @@ export interface SimulationKeyContext {
   readonly choicesVisible: boolean;
   /** Whether any of the learner's files can be used in this simulation. */
   readonly hasLearnerParts: boolean;
+  readonly hasExperiment: boolean;
+  /** What the experiment is waiting for, or undefined in free play. */
+  readonly phase: 'predict' | 'move' | 'result' | undefined;
   readonly screenReader: boolean;
   readonly reducedMotion: boolean;
 }
@@ -26,16 +29,23 @@ export function getSimulationKeyContext(
 ): SimulationKeyContext {
   const moment = getCurrentMoment(state);
   return {
-    ready: moment !== null,
-    canRewind: state.position > 0,
+    ready: moment !== null && !isLoadingExperiment(state),
+    canRewind: (state.guide?.stop ?? state.position) > 0,
     canStep: canStep(state),
     running: state.running,
     choiceCount: moment?.choices.length ?? 0,
     choicesVisible: areChoicesVisible(state, context),
     hasLearnerParts: listLearnerPartSets(state).length > 1,
+    hasExperiment: state.experiment !== undefined,
+    phase: getStop(state)?.phase,
     screenReader: context.screenReader,
     reducedMotion: context.reducedMotion,
   };
+}
+
+/** An experiment has nothing to show until its whole script has been played. */
+export function isLoadingExperiment({ guide, isStarting, error }: SimulationScreenState): boolean {
+  return guide !== undefined && (isStarting || error !== null);
 }
 
 /**

@@ -2,8 +2,10 @@ import {
   applyChoice,
   changePace,
   pauseRun,
+  saveRun,
   selectedChoice,
   simulationReducer,
+  startExperiment,
   startRun,
   stepBack,
   stepManually,
@@ -16,10 +18,11 @@ import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { nextLearnerPartSet } from './learner-part-sets.ts';
+import { getRunKey } from './open-simulation.ts';
 import { areChoicesVisible, type SimulationKeyContext } from './simulation-key-context.ts';
 import type { SimulationScreenState } from './simulation-screen-state.ts';
 
-type SimulationKey = KeyBinding<SimulationScreenState, SimulationKeyContext>;
+export type SimulationKey = KeyBinding<SimulationScreenState, SimulationKeyContext>;
 
 const chooseUpKey: SimulationKey = {
   keys: ['up', 'k'],
@@ -112,11 +115,18 @@ export const simulationKeys: readonly SimulationKey[] = [
       !hasLearnerParts && t('You can use your own code here once it passes its exercise.'),
     press: (state) => startRun(state, state.seed, nextLearnerPartSet(state)),
   },
+  {
+    keys: ['e'],
+    description: msg("Restart the lesson's experiment"),
+    footer: { rank: 5, label: msg('key::experiment') },
+    disabledReason: ({ hasExperiment }) => !hasExperiment && t('There is no experiment here.'),
+    press: (state) => startExperiment(hideChoices(state)),
+  },
   { ...backKey, press: goBack },
   ...appKeys,
 ];
 
-function ifNotReady({ ready }: SimulationKeyContext): DisabledReason {
+export function ifNotReady({ ready }: SimulationKeyContext): DisabledReason {
   return !ready && t("The simulation isn't ready yet.");
 }
 
@@ -124,7 +134,7 @@ function ifOver({ canStep }: SimulationKeyContext): DisabledReason {
   return !canStep && t('This run is over. Press ← to rewind, or n for a new run.');
 }
 
-function ifAtStart(keyContext: SimulationKeyContext): DisabledReason {
+export function ifAtStart(keyContext: SimulationKeyContext): DisabledReason {
   return ifNotReady(keyContext) || (!keyContext.canRewind && t("You're already at the start."));
 }
 
@@ -170,17 +180,16 @@ function hideChoices(state: SimulationScreenState): SimulationScreenState {
  * Closes the choices if they cover the log. Otherwise saves the run, so that it can be resumed, and
  * goes back.
  */
-function goBack(
+export function goBack(
   state: SimulationScreenState,
   { size, savedRuns }: ScreenContext,
 ): Outcome<SimulationScreenState> {
   if (state.choosing && !isWide(size)) return { state: hideChoices(state) };
-  const { id, learnerParts, passed, seed, inputs, position } = state;
   return {
     ...pauseRun(state),
     navigation: { to: 'back' },
     context: {
-      savedRuns: { ...savedRuns, [id]: { learnerParts, passed, seed, inputs, position } },
+      savedRuns: { ...savedRuns, [getRunKey(state.id, state.experiment)]: saveRun(state) },
     },
   };
 }

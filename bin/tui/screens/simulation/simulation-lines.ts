@@ -111,7 +111,7 @@ function currentMomentLines(
 /**
  * Describes where the Pods are now. The moment's sentences already cover the rest of the picture.
  */
-function narrateNodes(state: SimulationState): string[] {
+export function narrateNodes(state: SimulationState): string[] {
   const cluster = getCurrentMoment(state)?.cluster;
   if (!cluster || cluster.isBrief) return [];
   return narrateCluster({ parts: [], nodes: cluster.nodes, waiting: cluster.waiting });

@@ -1,17 +1,21 @@
 import { simulationReducers, tickSimulation } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import type { Screen } from '../screen.ts';
+import { experimentKeys } from './experiment-keys.ts';
 import { getSimulationKeyContext, type SimulationKeyContext } from './simulation-key-context.ts';
 import { simulationKeys } from './simulation-keys.ts';
 import { simulationMouse } from './simulation-mouse.ts';
 import type { SimulationScreenState } from './simulation-screen-state.ts';
 import { simulationView } from './simulation-view.ts';
 
-/** Plays a simulation, either step by step or automatically. */
+/** Plays a simulation, either as a lesson's guided experiment or freely. */
 export const simulationScreen: Screen<SimulationScreenState, SimulationKeyContext> = {
   kind: 'simulation',
-  modes: { simulation: { title: msg('Simulation'), keys: simulationKeys } },
-  mode: () => 'simulation',
+  modes: {
+    experiment: { title: msg('Experiment'), keys: experimentKeys },
+    simulation: { title: msg('Simulation'), keys: simulationKeys },
+  },
+  mode: ({ guide }) => (guide ? 'experiment' : 'simulation'),
   keyContext: getSimulationKeyContext,
   initialEffects: ({ id, learnerParts, seed, runId, inputs }) => [
     { effect: 'play', simulation: id, learnerParts, seed, runId, inputs },

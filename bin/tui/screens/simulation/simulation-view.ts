@@ -1,6 +1,7 @@
 import { drawCluster } from '../../../../exercises/simulation/index.ts';
 import {
   countPending,
+  describeProgress,
   getCurrentMoment,
   lookUpExercise,
   markedCluster,
@@ -22,6 +23,8 @@ import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts'
 import type { SimulationMoment } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
+import { experimentLines } from './experiment-lines.ts';
+import { isLoadingExperiment } from './simulation-key-context.ts';
 import { maxPictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
 import { choiceLines, getTallestPictureRows, logLines } from './simulation-lines.ts';
 import type { SimulationScreenState } from './simulation-screen-state.ts';
@@ -43,6 +46,7 @@ function drawHeader(state: SimulationScreenState, context: ScreenContext): reado
   const title = state.info
     ? t(state.info.title)
     : (lookUpExercise(context.outline, state.id)?.title ?? state.id);
+  if (state.guide) return [[span(title, 'title')], [span(describeProgress(state), 'muted')]];
   const partCount = state.parts.length;
   const whoseCode = messages.learnerCode(state.learnerParts, partCount > state.learnerParts.length);
   return [
@@ -68,19 +72,21 @@ function drawStatus(state: SimulationScreenState): Line {
 
 function drawBody(state: SimulationScreenState, context: ScreenContext): Line[] {
   const moment = getCurrentMoment(state);
-  if (state.error !== null || !moment) return drawPlaceholder(state, context);
+  if (state.error !== null || !moment || isLoadingExperiment(state))
+    return drawPlaceholder(state, context);
+  const pictureColumns = Math.min(maxPictureColumns, context.size.columns - 2);
+  if (state.guide) {
+    const picture = drawMoment(moment, state, pictureColumns, getTallestPictureRows(state));
+    const { size } = context;
+    return fitBlock(experimentLines(state, picture, context), size.columns, bodyRows(size));
+  }
   const layout = simulationLayout(context, {
     tallestPicture: getTallestPictureRows(state),
     choices: moment.choices.length,
     choosing: state.choosing ?? false,
     isNarrationOnly: state.moments.every(({ choices }) => choices.length === 0),
   });
-  const picture = drawMoment(
-    moment,
-    state,
-    Math.min(maxPictureColumns, context.size.columns - 2),
-    layout,
-  );
+  const picture = drawMoment(moment, state, pictureColumns, layout.picture);
   if (layout.sideBySide) return drawSideBySide(state, picture, layout, context);
   const stacked = drawStacked(state, picture, layout, context);
   return state.choosing ? [...stacked, ...choicesPanel(state, layout, context)] : stacked;
@@ -91,7 +97,7 @@ function drawMoment(
   moment: SimulationMoment,
   { learnerParts, callProgress }: SimulationScreenState,
   columns: number,
-  { picture: rows }: SimulationLayout,
+  rows: number,
 ): Line[] {
   const cluster = markedCluster(moment, learnerParts);
   if (!cluster) return renderPicture(moment);
