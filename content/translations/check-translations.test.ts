@@ -66,6 +66,15 @@ key --> end
 \`\`\`
 
 ## More
+
+\`\`\`simulation
+etcd/lease
+tasks:
+  - instruction: Wait.
+    predict: { question: Gone?, options: [Gone, Kept], answer: Gone }
+    do: [step 2]
+    result: It ended.
+\`\`\`
 `,
   'exercises/etcd/lease/brief.md':
     '# Leases\n\n**Granting** (step 1: `grant`)\n\nBegin.\n\n1. One\n2. Two\n\n## Out of scope\n',
@@ -155,6 +164,9 @@ it.each<[string, string, string | RegExp, string, string]>([
   ['a quiz that is not valid YAML', lesson, 'When?', 'a: b', ':38: the quiz is not valid YAML'],
   ['a changed question id', lesson, 'id: ends', 'id: end', ':39: this question has "id: end" and lacks "id: ends"'],
   ['a changed correct answer', lesson, /Early(.*\n.*), correct: true/, 'Early, correct: true$1', ':42: this choice has "correct: true"'],
+  ['a changed simulation', lesson, 'etcd/lease', 'etcd/watch', ':48: this simulation block has "etcd/watch"'],
+  ['a changed experiment', lesson, 'step 2', 'step', ':51: this task has "do: step" and lacks "do: step step"'],
+  ['a changed prediction', lesson, 'answer: Gone', 'answer: Kept', ':51: this task has "answer 2 of 2"'],
   ['a changed rule number', brief, '2. Two', '3. Two', ':10: this list item has "3." and lacks "2."'],
   ['a changed step number', brief, 'step 1', 'step 2', ':5: this paragraph has "**Granting** (step 2)"'],
   ['a step title that is not in the catalog', brief, 'Granting', '授予', ':5: this paragraph has "**授予** (step 1)"'],

@@ -29,6 +29,8 @@ const stripSyntax = (text: string) => text.replace(/[\s`*_|\\[\]"'-]/g, '');
  */
 function listLines(body: string): string[] {
   return body
+    .replace(/^(setup|tasks):.*|^ {4,}(predict|options|answer|do):.*/gm, '')
+    .replace(/^ *(- instruction|result): /gm, '')
     .replace(/^```simulation\n.*|^ *```.*|^ *(- id|choices|correct):.*|^[|: -]+$/gm, '')
     .replace(/^ *(question|- text|why): (>-?$)?|^(alt:|#+|\$|>) |^ *\d+\. /gm, '')
     .replace(/\]\(http\S*\)/g, '')

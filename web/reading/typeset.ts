@@ -72,7 +72,8 @@ function typesetSimulation(
     ? playFirstFrame(id, prepared.asset, words.catalog, experiment)
     : prepared;
   const player = simulationMarkup(initialState);
-  const script = experiment && markup` data-experiment="${JSON.stringify(experiment)}"`;
+  const script =
+    experiment !== undefined && markup` data-experiment="${JSON.stringify(experiment)}"`;
   return markup`<figure data-simulation="${id}"${script}${context.words.langAttribute(words.language)}>${player}
 <figcaption><noscript>${t('This is the simulation’s first frame. Turn on JavaScript to play it.')}</noscript> <a href="${context.link(simulationAddress(id))}">${t('Run it with your code')}</a></figcaption></figure>`;
 }

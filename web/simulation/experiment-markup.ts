@@ -27,7 +27,7 @@ export function experimentMarkup(state: SimulationState): Markup {
 function taskMarkup(state: SimulationState): Markup {
   const { phase, task } = getStop(state)!;
   const verdict = judgePrediction(state);
-  const title = markup`<b${verdict?.isRight && markup` class="right"`}>${verdict?.text ?? describeProgress(state)}</b>`;
+  const title = markup`<b${verdict && markup` class="${verdict.isRight ? 'right' : 'wrong'}"`}>${verdict?.text ?? describeProgress(state)}</b>`;
   return markup`<p>${title} ${phase === 'result' ? task.result : task.instruction}</p>${
     phase === 'predict' && markup`<p><b>${t('Predict: ')}</b>${task.prediction!.question}</p>`
   }`;

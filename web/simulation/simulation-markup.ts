@@ -55,7 +55,7 @@ export function introMarkup({ info, guide, experiment }: SimulationState): Marku
   // An experiment has its own instructions.
   if (!info || guide) return markup``;
   const restart =
-    experiment &&
+    experiment !== undefined &&
     markup`<button type="button" name="experiment">${t('Restart the experiment')}</button>`;
   return markup`<strong>${t(info.title)}</strong><p>${t(info.intro)}</p>${restart}`;
 }

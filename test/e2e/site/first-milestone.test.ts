@@ -88,10 +88,9 @@ describeInBrowsers((context) => {
       await tab.evaluate(
         "document.querySelector('.simulation').scrollIntoView({ behavior: 'instant' })",
       );
-      for (const step of ['1', '2', '3']) {
-        await visitor.click('[name=step][aria-disabled=false]');
-        await visitor.expectText('.simulation-now .simulation-entry > span').toBe(step);
-      }
+      for (let click = 0; click < 4; click++)
+        await visitor.click(':is([name=predict], [name=next])[aria-disabled=false]');
+      await visitor.expectText('.simulation-now .simulation-entry > span').toBe('3');
       await inspect(stop);
       await visitor.click('a.next');
     };

@@ -214,7 +214,7 @@ describeInBrowsers((context) => {
         `${element}.contains(document.elementFromPoint(innerWidth / 2, innerHeight - 10))`,
       );
     };
-    await expectUncoveredAtBottom('.simulation-buttons');
+    await expectUncoveredAtBottom('.simulation-moves');
     await visitor.tab.press('Tab');
     await visitor.tab.evaluate("[...document.querySelectorAll('.choice summary')].at(-1).focus()");
     await expectUncoveredAtBottom('.choice summary:focus');

@@ -27,7 +27,9 @@ const read = ({ tab }: Visitor, part: string) =>
 const readNarration = ({ tab }: Visitor) =>
   tab.evaluate("[...document.querySelectorAll('.simulation-entry p')].map((p) => p.textContent)");
 const scrollToButtons = ({ tab }: Visitor) =>
-  tab.evaluate(`void ${query('.simulation-buttons')}.scrollIntoView({ block: 'end' })`);
+  tab.evaluate(
+    `void ${query('.simulation-buttons, .simulation-moves')}.scrollIntoView({ block: 'end' })`,
+  );
 
 async function click(visitor: Visitor, ...labels: string[]): Promise<void> {
   for (const label of labels) {
@@ -84,7 +86,10 @@ describeInBrowsers((context) => {
     const visitor = await openLesson(address);
     await scrollToButtons(visitor);
     await waitForStatus(visitor, status);
-    if (!status) await scrollToButtons(visitor);
+    if (status) return visitor;
+    if (await visitor.tab.evaluate(`${query('[name=freePlay]')} !== null`))
+      await click(visitor, 'Free play', 'Reset');
+    await scrollToButtons(visitor);
     return visitor;
   }
 
@@ -201,13 +206,13 @@ describeInBrowsers((context) => {
       [...host.loaded].some(([path, file]) => path.endsWith(name) && file === content)
         ? '{'
         : content;
-    const visitor = await openSimulation(revisions, 'failed');
+    const visitor = await openSimulation('lessons/scheduler/overview/', 'failed');
     expect(await read(visitor, 'error')).toContain('Couldn’t load the simulation.');
     host.transform = (content) => content;
     await click(visitor, 'Try again');
     await visitor.tab.press('Enter');
     await waitForStatus(visitor);
-    expect(await readNarration(visitor)).toEqual(narrate(store, 1));
+    expect(await readNarration(visitor)).toEqual(narrate('scheduler/node-resources-fit', 1));
   });
 
   it.runIf(context.name === 'Chromium')('animates nothing with reduced motion', async () => {
@@ -227,7 +232,10 @@ describeInBrowsers((context) => {
       await visitor.waitFor('Turn on JavaScript to play it.');
       expect(await read(visitor, 'picture')).toContain('watcher 1');
       expect(await visitor.readText()).toContain(narrate(store, 0)[0]);
-      expect(await visitor.readText()).not.toMatch(/Reset|Loading|Run it with your code/);
+      expect(await visitor.readText()).toContain('Where will it be after both writes?');
+      expect(await visitor.readText()).not.toMatch(
+        /Free play|Run it with your code|share revision/,
+      );
     },
   );
 

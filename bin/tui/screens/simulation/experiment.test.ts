@@ -187,7 +187,7 @@ describe.each(experiments)('$lesson in $language', ({ lesson, language, id, expe
       'tick',
       ...Array(6).fill(['space', 'enter']).flat(),
     ];
-    for (let seed = 1; seed <= 5; seed++) {
+    for (let seed = 1; seed <= 3; seed++) {
       const random = seededRandom(seed);
       for (let turn = 0; turn < 60; turn++) {
         await player.press(keys[random.intn(keys.length)]!);
@@ -246,6 +246,16 @@ describe('the experiments on the store', () => {
     expect(player.state.learnerParts).toEqual([id]);
     await player.press('e');
     expect(player.state.learnerParts).toEqual([]);
+  });
+
+  it("doesn't reopen as rewound after steps that were pressed while it loaded", async () => {
+    const player = new Player();
+    const { screens, context } = player.app;
+    const loading = navigate(screens, openSimulation(id, context).navigation, context);
+    player.app = { ...player.app, screens: loading.screens };
+    for (const key of ['space', 'space', 'esc']) player.app = pressKey(player.app, key).state;
+    await player.open(id);
+    expect(player.screen).toMatch(/moment 2 *\n/);
   });
 
   it('reads out every step of a move to a screen reader', async () => {

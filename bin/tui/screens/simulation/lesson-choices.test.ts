@@ -8,7 +8,6 @@ const catalog = readCatalog(courseRoot);
 
 /** The choices that lessons tell their readers to make. */
 const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
-  ['etcd/mvcc-store', 'disconnect watcher 2', 'compact at 6, the latest'],
   ['etcd/raft-log-replication', 'stop node 3', 'disconnect node 3'],
   ['scheduler/node-resources-fit', 'delete Pod a on node-1', "halve Pod d's request"],
   ['scheduler/taints-tolerations', 'delete db-3 on b', "double web-6's request"],
@@ -29,13 +28,6 @@ const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
     'pause a',
     'turn fencing on',
     'shut down the leader',
-  ],
-  ['controllers/replicaset', 'turn expectations off', 'delete web-a'],
-  [
-    'controllers/informer-workqueue',
-    'update Pod a',
-    'reconnect after a long outage',
-    'make syncs fail',
   ],
   ['controllers/statefulset', 'disconnect the node of db-1', 'scale down by one Pod'],
 ];
