@@ -181,7 +181,7 @@ it.each(['墓碑', 'tombstone'])(
 
 it("translates the title on a lesson's simulation button", () => {
   open({ kind: 'lesson', id: 'course/the-whole' });
-  expect(currentPage().lines.map(plainText).join()).toContain('模拟：一个集群的故事');
+  expect(currentPage().lines.map(plainText).join()).toContain('实验：一个集群的故事');
 });
 
 it('opens a multi-word term at the spelling that the lesson uses', () => {

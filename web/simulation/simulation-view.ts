@@ -112,8 +112,9 @@ export class SimulationView {
   /** A run can be thousands of frames long, so only the entries at the end are touched. */
   #showHistory(state: SimulationState): void {
     const history = this.#get('history');
-    while (history.childElementCount > state.position) history.lastElementChild!.remove();
-    for (let index = history.childElementCount; index < state.position; index++)
+    const length = state.guide ? 0 : state.position;
+    while (history.childElementCount > length) history.lastElementChild!.remove();
+    for (let index = history.childElementCount; index < length; index++)
       history.insertAdjacentHTML('beforeend', entryMarkup(state, index).text);
   }
 

@@ -241,7 +241,8 @@ describe('the experiments on the store', () => {
   it("switches to the learner's passing files only for free play", async () => {
     const player = new Player();
     await player.open(id, experiment);
-    player.app = { ...player.app, screens: [{ ...player.state, passed: [id] }] };
+    const afterPassing = { ...player.state, passed: [id] };
+    player.app = { ...player.app, screens: [afterPassing] };
     await player.press('f');
     expect(player.state.learnerParts).toEqual([id]);
     await player.press('e');

@@ -13,7 +13,7 @@ export function openSimulation(
   id: string,
   context: ScreenContext,
   experiment?: Experiment,
-): { readonly navigation: Navigation; readonly message?: string } {
+): { readonly navigation: Extract<Navigation, { to: 'screen' }>; readonly message?: string } {
   const parts = context.partsOf(id);
   const passed = parts.filter((part) => canSimulate(context.progress, part));
   const savedRun = context.savedRuns[getRunKey(id, experiment)];
@@ -22,8 +22,9 @@ export function openSimulation(
     ? createExperimentRun(experiment)
     : { learnerParts: passed, seed: 1, inputs: [], position: 0 };
   const run = canResume ? savedRun : { ...newRun, passed };
+  const screen = { ...createSimulationState(id, run, parts), experiment };
   return {
-    navigation: { to: 'screen', screen: { ...createSimulationState(id, run, parts), experiment } },
+    navigation: { to: 'screen', screen },
     ...(!canResume &&
       run.learnerParts.length > 0 && { message: messages.usesLearnerFiles(passed) }),
   };
