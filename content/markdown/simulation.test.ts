@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { formatLesson } from '../print/format-lesson.ts';
-import { readLessons } from '../lessons.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { readLessons } from '../lessons.ts';
+import { formatLesson } from '../print/format-lesson.ts';
 import { readSimulation } from './simulation.ts';
 
 const fence = `etcd/mvcc-store
