@@ -24,7 +24,7 @@ export {
   type Question,
   type TryStep,
 } from './lesson.ts';
-export { addGoalNotice } from './lesson-goals.ts';
+export { addGoalNotice, labelMissing } from './lesson-goals.ts';
 export { readLessonHeads } from './lesson-heads.ts';
 export { checkLessonSize } from './lesson-size.ts';
 export { readLesson, readLessons } from './lessons.ts';

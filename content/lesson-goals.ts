@@ -21,6 +21,11 @@ export function addGoalNotice(goal: Goal, task: string): string {
   ].join('\n\n');
 }
 
+/** Introduces what a goal's check reported, unless it opens with something that's been achieved. */
+export function labelMissing(missing: string): string {
+  return missing.startsWith('✓') ? missing : t('Not yet: {missing}', { missing });
+}
+
 /**
  * Adds a section to a lesson's Markdown that lists its goals. It goes before "More", which is
  * collapsed.

@@ -125,6 +125,7 @@ export {
 } from './progress/exercise-progress.ts';
 export { openProgress, type ProgressFile, peekProgress } from './progress/progress.ts';
 export { parseProgress } from './progress/progress-format.ts';
+export { listNextGoals } from './progress/next-goals.ts';
 export {
   answerQuestion,
   goalProgress,

@@ -137,8 +137,9 @@ export class SimulatedBackend<M extends Machine> implements Backend {
     return this.#roundTrip(this.#assignIds(requests), turns, extraEvents);
   }
 
+  /** A request that's sent again once it has a seat keeps its id. */
   #assignIds(requests: readonly NewRequest[]): CoreRequest[] {
-    return requests.map((request) => ({ ...request, id: ++this.#lastRequestId }) as CoreRequest);
+    return requests.map((request) => ({ id: ++this.#lastRequestId, ...request }) as CoreRequest);
   }
 
   async #roundTrip(

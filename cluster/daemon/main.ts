@@ -11,10 +11,10 @@ import { ClusterFolder } from './cluster-folder.ts';
 import { acquireClusterLock, type ClusterLock } from './cluster-lock.ts';
 import { ControlServer } from './control/control-server.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
+import { isAbandoned } from './is-abandoned.ts';
 import { type OpenCluster, type OpenClusterOptions, openCluster } from './open-cluster.ts';
 import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
 import { type SerializedStartError, serializeStartError } from './start-error.ts';
-import { isAbandoned } from './throwaway-info.ts';
 import { updateKubeconfig } from './update-kubeconfig.ts';
 
 /**
@@ -94,7 +94,7 @@ async function openDebugPort(port: number): Promise<DebugPort> {
 /**
  * Serves the control socket, and shuts the cluster down cleanly on request, on a signal (such as at
  * system shutdown), or when its directory is gone. A throwaway cluster, which is created for one
- * practice task, also shuts down when the process that owns it exits.
+ * practice task, also shuts down once it's abandoned.
  */
 async function serveUntilShutdown(
   cluster: OpenCluster,

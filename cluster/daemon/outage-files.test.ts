@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { isAbandoned } from './is-abandoned.ts';
 import { openOutageFiles } from './outage-files.ts';
 import { getThrowawayRoot, writeThrowawayInfo } from './throwaway-info.ts';
 
@@ -15,6 +16,14 @@ beforeEach(() => {
   mkdirSync(dir, { recursive: true });
   writeThrowawayInfo(root, { goal: 'funfair' });
   return () => rmSync(workspace, { recursive: true });
+});
+
+it('lets a cluster stay for an hour after its outage, and indefinitely before that', () => {
+  const inMinutes = (minutes: number) => Date.now() + minutes * 60_000;
+  openOutageFiles(root).write('trial', { state: 'failed', failure: 'It sank.' });
+  expect(isAbandoned(root, inMinutes(90))).toBe(false);
+  openOutageFiles(root).write('trial', { state: 'passed' });
+  expect([30, 90].map((minutes) => isAbandoned(root, inMinutes(minutes)))).toEqual([false, true]);
 });
 
 it('shares its records and its lock with other commands', () => {

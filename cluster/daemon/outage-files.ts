@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { readlinkSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readlinkSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OutageStore, TrialLock } from '../goals/engine/outage/outage-store.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
@@ -11,7 +11,7 @@ import { readThrowawayInfo } from './throwaway-info.ts';
  * that processes that write different records can't undo each other's changes.
  */
 export function openOutageFiles(root: string): OutageStore {
-  const pathOf = (name: string) => join(root, '.course', `outage-${name}`);
+  const pathOf = (name: string) => getOutagePath(root, name);
   const clusterExists = () => readThrowawayInfo(root) !== undefined;
   return {
     read: (key) => readJson(pathOf(`${key}.json`)) as never,
@@ -23,6 +23,16 @@ export function openOutageFiles(root: string): OutageStore {
     },
     lock: () => (clusterExists() ? acquireLock(pathOf('lock')) : undefined),
   };
+}
+
+/** Returns when the outage's trial was passed, in epoch milliseconds, or undefined if it wasn't. */
+export function readPassTime(root: string): number | undefined {
+  if (openOutageFiles(root).read('trial')?.state !== 'passed') return undefined;
+  return statSync(getOutagePath(root, 'trial.json'), { throwIfNoEntry: false })?.mtimeMs;
+}
+
+function getOutagePath(root: string, name: string): string {
+  return join(root, '.course', `outage-${name}`);
 }
 
 /** The lock is a symlink, because it's created atomically together with its target: the holder. */

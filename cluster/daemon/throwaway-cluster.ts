@@ -7,7 +7,7 @@ import { ClusterFolder } from './cluster-folder.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
 import { findRunningRecord } from './find-running-record.ts';
 import { isAlive } from './is-alive.ts';
-import { openOutageFiles } from './outage-files.ts';
+import { openOutageFiles, readPassTime } from './outage-files.ts';
 import { findCluster } from './running-cluster.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
@@ -49,6 +49,11 @@ export class ThrowawayCluster {
   get isWatchedElsewhere(): boolean {
     const owner = readThrowawayInfo(this.root)?.owner;
     return owner !== undefined && owner !== process.pid && isAlive(owner);
+  }
+
+  /** Whether its outage has been passed, so that the cluster is only still there for a look. */
+  get isOver(): boolean {
+    return readPassTime(this.root) !== undefined;
   }
 
   async isRunning(): Promise<boolean> {

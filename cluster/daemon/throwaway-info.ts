@@ -1,7 +1,6 @@
 import { basename, dirname, join } from 'node:path';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
-import { isAlive } from './is-alive.ts';
 
 /**
  * The saved metadata of a throwaway cluster: a temporary cluster for a goal that breaks the control
@@ -42,12 +41,6 @@ export function readThrowawayInfo(root: string): ThrowawayInfo | undefined {
 
 export function writeThrowawayInfo(root: string, info: ThrowawayInfo): void {
   replaceFile(getInfoPath(root), JSON.stringify(info));
-}
-
-/** Returns whether this is a throwaway cluster whose owner process has exited. */
-export function isAbandoned(root: string): boolean {
-  const owner = readThrowawayInfo(root)?.owner;
-  return owner !== undefined && !isAlive(owner);
 }
 
 function getInfoPath(root: string): string {

@@ -62,8 +62,11 @@ export async function findThrowaway(
       activeKubeconfig !== throwaway.link
         ? `${t('To use kubectl with it, open a new `npx course cluster shell`.')}\n`
         : '';
+    const overHint = throwaway.isOver
+      ? `${t('Its outage is over. To go back to your own cluster: npx course cluster goal --leave')}\n`
+      : '';
     printText(
-      `${t('This is the throwaway cluster for the "{goal}" goal, not your own cluster.', { goal: throwaway.goal! })}\n${shellHint}`,
+      `${t('This is the throwaway cluster for the "{goal}" goal, not your own cluster.', { goal: throwaway.goal! })}\n${addWorkspaceFlag(overHint, options)}${shellHint}`,
       process.stderr,
     );
     return throwaway;
@@ -73,6 +76,21 @@ export async function findThrowaway(
     t("This shell was connected to a goal's throwaway cluster, which no longer exists."),
     t('To connect to your own cluster, run: KUBECONFIG= npx course cluster shell'),
   );
+}
+
+/**
+ * Deletes the cluster of an outage that's over. It's for commands that show that the learner has
+ * moved on, because later commands would otherwise still target it.
+ */
+export async function removeFinishedOutage(options: ClusterOptions): Promise<void> {
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
+  const { goal, isOver } = throwaway;
+  if (!goal || !isOver) return;
+  await throwaway.remove();
+  const notice = t('The "{goal}" outage is over, so its throwaway cluster has been deleted.', {
+    goal,
+  });
+  printText(`${notice}\n`, process.stderr);
 }
 
 /**

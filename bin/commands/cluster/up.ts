@@ -12,6 +12,7 @@ import {
   addWorkspaceFlag,
   addWorkspaceFlagToError,
   findWorkspaceRoot,
+  removeFinishedOutage,
   warnIfOutdated,
 } from './current-cluster.ts';
 import { getKubectlInstallHint } from './installed-programs.ts';
@@ -33,6 +34,7 @@ interface UpOptions extends OwnPartsOptions {
 export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise<void> {
   activateLanguage(getCurrentLanguage(options.workspace));
   const root = findWorkspaceRoot(options);
+  await removeFinishedOutage(options);
   const { own } = await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterDebugPort : debug;
   const { running, remarks, isNew } = await startCluster({

@@ -33,6 +33,7 @@ export class GoalManager {
   private activeGoal: string | undefined;
   private hasStartedOwn = false;
   private hasStartedThrowaway = false;
+  private hasOpenedThrowaway = false;
 
   constructor(
     private readonly workspace: string,
@@ -72,7 +73,8 @@ export class GoalManager {
       : !usesThrowaway && (await findCluster(this.workspace)) !== undefined;
     if (!isAvailable) return undefined;
     const cluster = await openGoalCluster(name, await this.connect());
-    if (!usesThrowaway) {
+    if (usesThrowaway) this.hasOpenedThrowaway = true;
+    else {
       if (!(await withGoalErrors(isGoalSetUp(cluster)))) return undefined;
       this.activeGoal = name;
     }
@@ -97,7 +99,10 @@ export class GoalManager {
   async close(): Promise<string[]> {
     this.closing.abort();
     await this.pendingOperation;
-    if (this.hasStartedThrowaway) await (await getThrowawayCluster(this.workspace)).remove();
+    if (this.hasStartedThrowaway || this.hasOpenedThrowaway) {
+      const throwaway = await getThrowawayCluster(this.workspace);
+      if (this.hasStartedThrowaway || throwaway.isOver) await throwaway.remove();
+    }
     await this.pendingTrials;
     return [
       ...(this.activeGoal

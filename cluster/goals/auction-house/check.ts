@@ -1,5 +1,6 @@
 import type { Pod, Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
+import { explainBackOffs } from '../engine/back-offs.ts';
 import { checkDeployment, checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -19,6 +20,8 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 const shrink = { do: 'shrink', etcdQuotaBytes: 8_000_000 } as const;
 const validLots = 'Walnut desk,300\nSilver spoon,25\n';
 const corruptLots = 'Walnut desk,300\nGrandfather clock\n';
+/** A single attempt's dumps are more than etcd can hold, so no `MAX_ATTEMPTS` is low enough. */
+const corruptLines = 40;
 /** How long the importer may take for all its attempts, in polls. */
 const maxBatchPolls = 400;
 const findRejectedStatus = quoteMetric(/^etcd_request_errors_total\{.*resource="pods"/);
@@ -44,7 +47,7 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 export const outage: OutageRules = {
   challenge: msg(
-    'The test puts another corrupt batch in the inbox, followed by a valid one. `bids` must keep serving, and `importer` must import the valid batch. If you deleted `importer`, the test deploys it again.',
+    'The test sends a far worse batch, with 40 corrupt lines instead of one, and then a valid batch. `bids` must keep serving, and `importer` must import the valid batch. If you deleted `importer`, the test deploys it again.',
   ),
   trial,
   causes: [
@@ -88,15 +91,16 @@ async function trial(
   if (typeof importer === 'string') return importer;
   const before = await readMegabytes(cluster);
   report(t('Sending a corrupt batch …'));
-  let problem = await runBatch(cluster, importer, corruptLots);
+  let problem = await runBatch(cluster, importer, 'Grandfather clock\n'.repeat(corruptLines));
   if (!problem) {
     report(t('Sending a valid batch …'));
     problem = await runBatch(cluster, importer, validLots);
   }
   if (!(await isEtcdFull(cluster))) return problem ?? check(cluster);
+  const dumps = (await cluster.list('configmaps')).filter(({ data }) => data?.heap).length;
   return t(
-    "etcd grew from {before} MB to {after} MB and ran out of space again, so `bids` can't renew its Lease.",
-    { before, after: await readMegabytes(cluster) },
+    "Nothing stopped the importer's dumps in time. With {dumps} of them, etcd grew from {before} MB to {after} MB and ran out of space again, so `bids` can't renew its Lease.",
+    { dumps, before, after: await readMegabytes(cluster) },
   );
 }
 
@@ -107,7 +111,7 @@ async function awaitImporter(cluster: GoalCluster): Promise<Stored<Pod> | string
   const isScaledDown = (await cluster.get('deployments', 'importer'))?.spec?.replicas === 0;
   if (!isScaledDown) await cluster.waitFor(async () => !(await checkImporter()));
   const problem = await checkImporter();
-  if (problem) return problem;
+  if (problem) return explainBackOffs(cluster, problem);
   const pods = await listReadyPods(cluster, 'importer');
   return pods.every((pod) => runsProgram(pod, 'course-importer'))
     ? pods[0]!

@@ -12,13 +12,18 @@ recover() {
 recover
 kubectl create quota objects --hard=count/configmaps=10
 
-# reaches: fewer attempts
+# reaches: no more dumps
 recover
-kubectl set env deployment/importer MAX_ATTEMPTS=3
+kubectl set env deployment/importer SAVE_DUMPS=false
 
 # reaches: the importer may no longer create ConfigMaps
 recover
 kubectl patch role importer --type json -p '[{"op": "replace", "path": "/rules/0/verbs", "value": ["get", "patch"]}]'
+
+# misses: a single attempt
+# says: ran out of space again
+recover
+kubectl set env deployment/importer MAX_ATTEMPTS=1
 
 # misses: delete and disarm, without freeing the space
 # says: responds to every request with 503

@@ -23,11 +23,8 @@ const maxReactionSeconds = 60;
 /** How long the backup goes on after the slowest probe should have reacted. */
 const marginSeconds = 10;
 
-const backup = new TriggerJob('backup', {
-  containers: [
-    { name: 'backup', image: 'busybox', command: ['curl', '-sS', 'http://database/backup'] },
-  ],
-});
+/** The first backup delays each query, and the full one blocks it, so no timeout is long enough. */
+const [backup, fullBackup] = [createBackup('/backup'), createBackup('/backup/full')];
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await requireStep(cluster, () => checkReplicas(cluster, 'database', 1));
@@ -43,7 +40,7 @@ export const check: GoalRules['check'] = (cluster) => checkService(cluster, 'sho
 
 export const outage: OutageRules = {
   challenge: msg(
-    'The test runs the backup again. Orders may be slow, but the catalog must stay up, and no container of `shop` may restart. One that really hangs must still be restarted within a minute.',
+    "The test runs a full backup, which is worse: the database doesn't respond at all. The catalog must stay up, a new Pod of `shop` must become ready, and no container may restart. One that really hangs must still be restarted within a minute.",
   ),
   async trial(cluster, report) {
     report(t('Checking that orders work and that a hung container would be restarted …'));
@@ -52,13 +49,15 @@ export const outage: OutageRules = {
     const problem = (await checkOrders(cluster, pods[0]!)) ?? (await checkGuard(cluster, pods[0]!));
     if (problem) return problem;
     report(t('Starting the backup …'));
-    const before = await listShopPods(cluster);
-    const notStarted = (await backup.start(cluster)) ?? (await checkSlow(cluster));
+    const [replaced, ...others] = await listShopPods(cluster);
+    const notStarted = (await fullBackup.start(cluster)) ?? (await checkSlow(cluster));
     if (notStarted) return notStarted;
-    const seconds = getLongestReaction(before) + marginSeconds;
-    report(t('The database is slow. Watching the shop for {seconds} seconds …', { seconds }));
+    await cluster.delete('pods', replaced!.metadata.name);
+    const seconds = getLongestReaction(others) + marginSeconds;
+    report(t('The database is locked. Watching the shop for {seconds} seconds …', { seconds }));
     return (
-      (await watchFor(cluster, seconds, () => findDamage(cluster, before))) ??
+      (await watchFor(cluster, seconds, () => findDamage(cluster, others))) ??
+      (await checkNewPod(cluster)) ??
       (await checkSlow(cluster)) ??
       check(cluster)
     );
@@ -96,6 +95,11 @@ export const outage: OutageRules = {
   ],
 };
 
+function createBackup(path: string): TriggerJob {
+  const command = ['curl', '-sS', `http://database${path}`];
+  return new TriggerJob('backup', { containers: [{ name: 'backup', image: 'busybox', command }] });
+}
+
 async function listShopPods(cluster: GoalCluster): Promise<Stored<Pod>[]> {
   return listOwnedPods(cluster, await cluster.get('deployments', 'shop'));
 }
@@ -112,7 +116,7 @@ function getReactionSeconds(probe: Probe | undefined): number {
   return initialDelaySeconds + failureThreshold * Math.max(periodSeconds, timeoutSeconds);
 }
 
-/** A real backup takes much longer than the test, so the test has to outlast every probe. */
+/** A real backup takes much longer than the test, so the test has to outlast the probes. */
 function getLongestReaction(pods: readonly Pod[]): number {
   const probes = pods
     .flatMap(({ spec }) => spec?.containers ?? [])
@@ -157,6 +161,15 @@ function checkSlow(cluster: GoalCluster): Promise<string | undefined> {
   return waitUntilPasses(cluster, query, 20);
 }
 
+/** Catches a probe that depends on the database, but is too patient to fail during the test. */
+async function checkNewPod(cluster: GoalCluster): Promise<string | undefined> {
+  const areReady = async () => (await listShopPods(cluster)).every(isPodReady);
+  if (await cluster.waitFor(areReady, 60)) return undefined;
+  return t(
+    "During the backup, a new Pod of `shop` didn't become ready. If a probe waits for the database, making it more patient only postpones the outage.",
+  );
+}
+
 async function findDamage(
   cluster: GoalCluster,
   before: readonly Stored<Pod>[],
@@ -168,11 +181,16 @@ async function findDamage(
   if (pods.length < before.length) return t('A Pod of `shop` was deleted during the test.');
   const restarted = pods.find(({ hasRestarted }) => hasRestarted)?.pod.metadata.name;
   if (restarted)
-    return t('During the backup, the kubelet restarted a container in the Pod `{pod}`.', {
-      pod: restarted,
-    });
+    return t(
+      'During the backup, the kubelet restarted a container in the Pod `{pod}`. A liveness probe that waits for the database fails sooner or later, whatever its timeout.',
+      {
+        pod: restarted,
+      },
+    );
   if (pods.some(({ pod }) => isPodReady(pod))) return undefined;
-  return t('During the backup, no Pod of `shop` was ready, so the catalog was down.');
+  return t(
+    'During the backup, no Pod of `shop` was ready, so the catalog was down. A readiness probe that waits for the database fails in every Pod at once, whatever its timeout.',
+  );
 }
 
 async function readDatabaseLog(cluster: GoalCluster): Promise<string> {

@@ -16,7 +16,8 @@ change "livenessProbe: $own, readinessProbe: $own"
 kubectl delete job backup
 rewrite 's|proxy_pass http://database/ping|return 200 ok|'
 
-# reaches: the probes wait longer than a slow query takes
+# misses: the probes wait longer than a slow query takes
+# says: whatever its timeout
 kubectl delete job backup
 change 'livenessProbe: {timeoutSeconds: 15}, readinessProbe: {timeoutSeconds: 15}'
 

@@ -1,4 +1,5 @@
 import { t } from '../../../text/messages.ts';
+import { explainBackOffs } from './back-offs.ts';
 import type { GoalRules } from './goal.ts';
 import { isGoalSetUp } from './setup-marker.ts';
 import { describeCannotTest } from './trials/cannot-test.ts';
@@ -13,8 +14,10 @@ export async function loadRules(name: string): Promise<GoalRules> {
     t("This goal isn't set up. Start it again: `npx course cluster goal {name}`", { name });
   return {
     ...rules,
-    check: async (cluster) =>
-      (await check(cluster).catch(describeCannotTest)) ??
-      ((await isGoalSetUp(cluster)) ? undefined : describeNotSetUp()),
+    async check(cluster) {
+      const missing = await check(cluster).catch(describeCannotTest);
+      if (missing !== undefined) return explainBackOffs(cluster, missing);
+      return (await isGoalSetUp(cluster)) ? undefined : describeNotSetUp();
+    },
   };
 }

@@ -1,5 +1,6 @@
 import type { Pod, Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
+import { describeBackOffs } from '../engine/back-offs.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -14,7 +15,6 @@ const controllers = ['replicaset controller', 'statefulset controller', 'daemons
 const powerCutSeconds = 11;
 
 const inSecurity = (cluster: GoalCluster) => cluster.inNamespace('security');
-const checkTickets = (cluster: GoalCluster) => checkService(cluster, 'tickets', 2);
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const configuration = await startGuard(inSecurity(cluster));
@@ -29,33 +29,20 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 };
 
 /** Any way of getting the ticket office back counts, even deleting the webhook. */
-export const check: GoalRules['check'] = async (cluster) => {
-  const problem = await checkTickets(cluster);
-  if (!problem || !(await isBackingOff(cluster))) return problem;
-  return t(
-    'The apiserver admits new Pods again, but a controller that has failed many times waits before its next attempt. To skip the wait, use `kubectl rollout restart`.',
-  );
-};
+export const check: GoalRules['check'] = (cluster) => checkService(cluster, 'tickets', 2);
 
 export const outage: OutageRules = {
   challenge: msg(
-    'The test cuts the power again, which stops every Pod at once. The ticket office must come back by itself, and `funfair` must never admit a Pod with the banned label.',
+    'The test is worse than last time: it cuts the power, which stops every Pod, and cuts it again while the cluster recovers. The ticket office must come back by itself, and `funfair` must never admit a Pod with the banned label.',
   ),
   async trial(cluster, report) {
     report(t('Checking the security rule …'));
     const brokenRule = await waitUntilPasses(cluster, () => checkRule(cluster), 40);
     if (brokenRule) return brokenRule;
-    report(t('The power is off, and every Pod is stopping …'));
-    await cutPower(cluster);
-    const gap = await watchFor(cluster, powerCutSeconds, async () =>
-      (await findBanErrors(cluster))
-        ? undefined
-        : t('While the Pods were down, `funfair` admitted a Pod with the banned label.'),
-    );
+    const gap = await simulatePowerCut(cluster, report);
     if (gap) return gap;
-    report(t('The power is back. Waiting for the ticket office …'));
-    await restorePower(cluster);
-    return waitForRecovery(cluster);
+    await cluster.waitFor(async () => (await listAllPods(cluster)).length > 0, 20);
+    return (await simulatePowerCut(cluster, report)) ?? waitForRecovery(cluster);
   },
   stopTrigger: restorePower,
   causes: [
@@ -89,6 +76,24 @@ export const outage: OutageRules = {
   ],
 };
 
+/** Turns the power off and on again. Fails if the security rule lapses in between. */
+async function simulatePowerCut(
+  cluster: GoalCluster,
+  report: (progress: string) => void,
+): Promise<string | undefined> {
+  report(t('The power is off, and every Pod is stopping …'));
+  await cutPower(cluster);
+  const gap = await watchFor(cluster, powerCutSeconds, async () =>
+    (await findBanErrors(cluster))
+      ? undefined
+      : t('While the Pods were down, `funfair` admitted a Pod with the banned label.'),
+  );
+  if (gap) return gap;
+  report(t('The power is back. Waiting for the ticket office …'));
+  await restorePower(cluster);
+  return undefined;
+}
+
 /**
  * Removes every Pod. The controllers are off meanwhile, as they would be in a power cut. Otherwise,
  * the webhook might approve its own replacement just before it stops.
@@ -110,31 +115,27 @@ async function restorePower(cluster: GoalCluster): Promise<void> {
 }
 
 async function waitForRecovery(cluster: GoalCluster): Promise<string | undefined> {
-  const findProblem = async () => (await checkTickets(cluster)) ?? checkRule(cluster);
+  const findProblem = async () => (await check(cluster)) ?? checkRule(cluster);
   const isLockedOut = holdsFor(40, async () => (await listAllPods(cluster)).length === 0);
   let polls = 0;
   await cluster.waitFor(async () => {
     // Restarting the controllers resets their back-off, which could outlast the test.
-    if (++polls % 20 === 0 && (await isBackingOff(cluster))) await restorePower(cluster);
+    if (++polls % 20 === 0 && (await describeBackOffs(cluster)).length > 0)
+      await restorePower(cluster);
     return (await isLockedOut()) || !(await findProblem());
   }, 360);
   const problem = await findProblem();
   if (!problem) return undefined;
   const reason = (await findRejection(cluster, { app: 'tickets' })) ?? problem;
+  if (reason.includes('failed calling webhook') && (await listAllPods(cluster)).length === 0)
+    return t(
+      "No Pod could start after the power cut, because the webhook's own Pods still need its approval: {reason}",
+      { reason },
+    );
   return t("The cluster didn't recover from the power cut: {reason}", { reason });
 }
 
 async function listAllPods(cluster: GoalCluster): Promise<Stored<Pod>[]> {
   const url = '/api/v1/pods';
   return (await cluster.request<{ items: Stored<Pod>[] }>({ method: 'GET', url }))?.items ?? [];
-}
-
-/** Whether the ticket office's Pods would be admitted, but their ReplicaSet hasn't retried yet. */
-async function isBackingOff(cluster: GoalCluster): Promise<boolean> {
-  const hasFailed = (await cluster.list('replicasets')).some(({ status }) =>
-    status?.conditions?.some(({ type }) => type === 'ReplicaFailure'),
-  );
-  if (!hasFailed || (await cluster.list('pods')).length > 0) return false;
-  const template = (await cluster.get('deployments', 'tickets'))?.spec?.template;
-  return !(await findRejection(cluster, template?.metadata?.labels ?? {}));
 }

@@ -13,6 +13,7 @@ import {
   waitUntilPasses,
 } from '../engine/outage/polling.ts';
 import { describeUnschedulable, TriggerJob } from '../engine/outage/trigger-job.ts';
+import { readPodSpec } from '../engine/pod-template.ts';
 import { requestsAtLeast } from '../engine/quantities.ts';
 import {
   checkDeploymentPods,
@@ -59,11 +60,12 @@ export const check: GoalRules['check'] = (cluster) =>
 
 export const outage: OutageRules = {
   challenge: msg(
-    'The test removes the Job `archive`, waits until `ratings` is running, and replaces one Pod of `stream`. Then it starts the Job again. The Job must run, and `stream` must not lose a Pod. `ratings` may wait until the Job is done.',
+    "The test replaces one Pod of `stream`, then starts the Job `archive` again. It's worse this time, because `ratings` gets promoted to a priority just below the Job's. The Job must run, and `stream` must not lose a Pod. `ratings` must run before the Job, but may wait during it.",
   ),
   async trial(cluster, report) {
     report(t('Waiting for an ordinary day, with `ratings` running and no Job …'));
     await archive.remove(cluster);
+    await promoteRatings(cluster);
     const problem = await waitUntilPasses(cluster, () =>
       checkDeploymentPods(cluster, 'ratings', 1, requestsAtLeast('7Gi')),
     );
@@ -110,6 +112,30 @@ export const outage: OutageRules = {
   ],
 };
 
+/**
+ * Moves `ratings` to a class just below the Job's, so that merely outranking its old priority isn't
+ * enough. It keeps the preemption policy that the learner chose.
+ */
+async function promoteRatings(cluster: GoalCluster): Promise<void> {
+  const classes = await cluster.list('priorityclasses');
+  const findClass = (name: string | undefined) =>
+    classes.find((each) => (name ? each.metadata.name === name : each.globalDefault));
+  const current = findClass((await readPodSpec(cluster, 'ratings'))?.priorityClassName);
+  const deadline = findClass('deadline');
+  if (!deadline) return;
+  const name = 'overdue';
+  // A class's value and policy are immutable.
+  await cluster.delete('priorityclasses', name);
+  await cluster.create('priorityclasses', {
+    metadata: { name },
+    value: deadline.value - 1,
+    preemptionPolicy: current?.preemptionPolicy,
+    description: 'For work that has fallen behind.',
+  });
+  const spec = { priorityClassName: name };
+  await cluster.patch('deployments', 'ratings', { spec: { template: { spec } } });
+}
+
 /** Catches a cordon or taint that keeps `ratings` off the stream's node, but the stream too. */
 async function replaceStreamPod(cluster: GoalCluster): Promise<string | undefined> {
   const [pod] = await listReadyPods(cluster, 'stream');
@@ -138,9 +164,14 @@ async function findLoss(
   );
   const preemptor = pods.find(({ metadata }) => event?.message?.includes(metadata.uid));
   return preemptor
-    ? t('The scheduler preempted `{victim}` to make room for `{pod}`.', {
-        victim,
-        pod: preemptor.metadata.name,
-      })
+    ? t(
+        'The scheduler preempted `{victim}` to make room for `{pod}`, whose priority of {higher} beats its {lower}.',
+        {
+          victim,
+          higher: preemptor.spec?.priority ?? 0,
+          lower: lost.spec?.priority ?? 0,
+          pod: preemptor.metadata.name,
+        },
+      )
     : t('`stream` lost its Pod `{victim}`.', { victim });
 }

@@ -18,6 +18,11 @@ change ratings 'priorityClassName: patient'
 # reaches: ratings stays off the stream's node
 change ratings 'nodeSelector: {kubernetes.io/hostname: node-1}'
 
+# misses: the stream only just outranks ratings
+# says: priority of 1999 beats its 1500
+kubectl create priorityclass on-air --value=1500
+change stream 'priorityClassName: on-air'
+
 # misses: a disruption budget for the stream
 # says: to make room for `ratings-
 first_aid

@@ -1,9 +1,6 @@
-import type { Pod, Stored } from 'course/kit';
-import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
-import { msg, t } from '../../../text/messages.ts';
-import { getRequestAttributes } from '../../kubernetes/apiserver/auth/request-attributes.ts';
+import type { Pod, PodSpec, Stored } from 'course/kit';
+import { joinSentences, msg, t } from '../../../text/messages.ts';
 import { dumpRequestsPath } from '../../kubernetes/apiserver/flow-control/dump-requests.ts';
-import { FlowConfig } from '../../kubernetes/apiserver/flow-control/flow-config.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
@@ -17,8 +14,8 @@ import {
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import { holdsFor, requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
-import { getImplicitGroups, serviceAccountUser } from '../engine/trials/permissions.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
+import { checkNotExempt, checkSeparateFlows } from './flows.ts';
 
 /**
  * A list of all tracks is 200 kB, so it holds one of the 8 seats for two seconds, however fast the
@@ -27,6 +24,8 @@ import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
 const shrink = { do: 'shrink', seatBytesPerSecond: 100_000 } as const;
 const tracks = Array.from({ length: 20 }, (_, index) => `track-${index + 1}`);
 const layout = 'rail sleeper '.repeat(750);
+/** The next release sets this itself, so a lower number only lasts until then. */
+const [firstWorkers, nextWorkers] = ['60', '80'];
 /** Well over the 20 seconds for which the Lease of `signals` is valid. */
 const watchSeconds = 35;
 
@@ -35,7 +34,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   for (const name of tracks)
     await cluster.create('configmaps', { metadata: { name }, data: { layout } });
   await requireStep(cluster, () => check(cluster));
-  await createSurveyor(cluster);
+  await createSurveyor(cluster, firstWorkers);
   await requireSymptom(cluster, async () => (await listReadyPods(cluster, 'signals')).length === 0);
 };
 
@@ -44,7 +43,7 @@ export const check: GoalRules['check'] = (cluster) => checkDesk(cluster, 'signal
 
 export const outage: OutageRules = {
   challenge: msg(
-    'The test restarts `surveyor` on every node, or deploys it again if you deleted it. `signals` must keep serving, and each `surveyor` Pod must still be able to list all the tracks.',
+    'The test rolls out the next release of `surveyor`, which is worse: it sets `WORKERS` to 80 on every node. `signals` must keep serving, and each `surveyor` Pod must still be able to list all the tracks.',
   ),
   trial,
   causes: [
@@ -88,9 +87,9 @@ async function trial(
   if (changed) return changed;
   // Restoring a snapshot resets the apiserver's speed.
   await cluster.interfere(shrink);
-  report(t('Restarting `surveyor` …'));
+  report(t('Rolling out the next release of `surveyor` …'));
   await waitForBacklog(cluster);
-  const agents = await restartSurveyor(cluster);
+  const agents = await upgradeSurveyor(cluster);
   if (typeof agents === 'string') return agents;
   const exemption = await checkNotExempt(cluster, agents[0]!);
   if (exemption) return exemption;
@@ -100,7 +99,10 @@ async function trial(
       ? checkNotExempt(cluster, agents[0]!)
       : t("`signals` stopped serving again, because it couldn't renew its Lease in time."),
   );
-  if (relapse) return relapse;
+  const problems = [relapse, await checkSeparateFlows(cluster, agents[0]!)].filter(
+    (each) => each !== undefined,
+  );
+  if (problems.length > 0) return joinSentences(problems);
   for (const pod of agents) {
     const problem = await checkListed(cluster, pod);
     if (problem) return problem;
@@ -140,15 +142,16 @@ async function waitForBacklog(cluster: GoalCluster): Promise<void> {
 }
 
 /** Replaces the agent's Pods. Returns the new ones once they've all started, or what's wrong. */
-async function restartSurveyor(cluster: GoalCluster): Promise<Stored<Pod>[] | string> {
+async function upgradeSurveyor(cluster: GoalCluster): Promise<Stored<Pod>[] | string> {
   const daemonSet = await cluster.get('daemonsets', 'surveyor');
-  if (!daemonSet) await createSurveyor(cluster);
-  for (const { metadata } of await listOwnedPods(cluster, daemonSet))
-    await cluster.delete('pods', metadata.name);
+  const oldPods = await listOwnedPods(cluster, daemonSet);
+  if (daemonSet) await setWorkers(cluster, daemonSet.spec!.template.spec!, nextWorkers);
+  else await createSurveyor(cluster, nextWorkers);
+  for (const { metadata } of oldPods) await cluster.delete('pods', metadata.name);
   const total = (await cluster.list('nodes')).length;
   let pods: Stored<Pod>[] = [];
   await cluster.waitFor(async () => {
-    pods = await listReadyPods(cluster, 'surveyor', 'daemonsets');
+    pods = (await listReadyPods(cluster, 'surveyor', 'daemonsets')).filter(isUpgraded);
     return pods.length >= total;
   });
   if (pods.length < total)
@@ -161,6 +164,23 @@ async function restartSurveyor(cluster: GoalCluster): Promise<Stored<Pod>[] | st
     : t('The code of the program `{name}` has changed.', { name: 'surveyor' });
 }
 
+function isUpgraded({ spec }: Pod): boolean {
+  return (
+    spec?.containers[0]?.env?.findLast(({ name }) => name === 'WORKERS')?.value === nextWorkers
+  );
+}
+
+/** Changes nothing else in the template, because the learner's fix may be there. */
+function setWorkers(cluster: GoalCluster, spec: PodSpec, value: string): Promise<void> {
+  const [agent, ...others] = spec.containers;
+  const env = [
+    ...(agent?.env ?? []).filter(({ name }) => name !== 'WORKERS'),
+    { name: 'WORKERS', value },
+  ];
+  const containers = [{ ...agent, env }, ...others];
+  return cluster.patch('daemonsets', 'surveyor', { spec: { template: { spec: { containers } } } });
+}
+
 async function checkListed(cluster: GoalCluster, pod: Stored<Pod>): Promise<string | undefined> {
   const hasListed = async () => (await findLogLine(cluster, pod, / listed /)) !== undefined;
   if (await cluster.waitFor(hasListed)) return undefined;
@@ -170,27 +190,9 @@ async function checkListed(cluster: GoalCluster, pod: Stored<Pod>): Promise<stri
   });
 }
 
-async function checkNotExempt(
-  cluster: GoalCluster,
-  { spec }: Stored<Pod>,
-): Promise<string | undefined> {
-  const { namespace } = cluster;
-  const config = new FlowConfig(
-    (await cluster.list('flowschemas')) as FlowSchema[],
-    (await cluster.list('prioritylevelconfigurations')) as PriorityLevelConfiguration[],
-  );
-  const name = serviceAccountUser(namespace, spec?.serviceAccountName ?? 'default');
-  const user = { name, uid: '', groups: getImplicitGroups(name), extra: {} };
-  const request = getRequestAttributes(user, { verb: 'list', resource: 'configmaps', namespace });
-  if (!config.classify(request).isExempt) return undefined;
-  return t(
-    "The lists from `surveyor` are exempt from flow control, so nothing would stop them from exhausting a real apiserver's memory.",
-  );
-}
-
-function createSurveyor(cluster: GoalCluster): Promise<void> {
+function createSurveyor(cluster: GoalCluster, workers: string): Promise<void> {
   const labels = { app: 'surveyor' };
-  const env = [{ name: 'WORKERS', value: '60' }];
+  const env = [{ name: 'WORKERS', value: workers }];
   const containers = [{ name: 'surveyor', image: 'course-surveyor', env }];
   const template = { metadata: { labels }, spec: { serviceAccountName: 'railway', containers } };
   return cluster.create('daemonsets', {

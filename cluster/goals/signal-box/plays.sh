@@ -21,7 +21,8 @@ kubectl set serviceaccount deployment signals signals
 # reaches: a FlowSchema for the Lease renewals
 route patch leader-election
 
-# reaches: fewer workers
+# misses: fewer workers
+# says: treats them as one flow
 kubectl set env daemonset/surveyor WORKERS=4
 
 # misses: delete the agent

@@ -42,6 +42,8 @@ export const controllerManager: ComponentDefinition = {
 
 /** More than any correct controller processes in one turn. */
 const maxKeysPerTurn = 200;
+/** A failed key's delay doubles each time. Upstream: client-go, DefaultTypedControllerRateLimiter. */
+const [firstRetryMs, maxRetryMs] = [5, 1_000_000];
 
 /** The controller manager's dependencies. */
 export interface ManagerContext {
@@ -93,7 +95,8 @@ export class ControllerRunner implements Component {
   readonly #informers: Pick<Informer, 'hasSynced'>[] = [];
   readonly #running: RunningController;
   #lastPeriodicRunAt = Number.NEGATIVE_INFINITY;
-  readonly handleQuery?: (query: unknown) => unknown;
+  /** The keys whose last sync failed: how often in a row, and when they're retried at the latest. */
+  readonly #backOffs = new Map<string, { readonly failures: number; readonly retryAt: number }>();
 
   constructor(definition: ControllerDefinition, context: ManagerContext, discovery: Discovery) {
     const { name, queueName, start } = definition;
@@ -124,8 +127,15 @@ export class ControllerRunner implements Component {
       catchUp: () => caches.catchUp(resources),
       expectations: () => new part.ControllerExpectations(clock),
     });
-    const running = this.#running;
-    if (running.handleQuery) this.handleQuery = (query) => running.handleQuery!(query);
+  }
+
+  /**
+   * A controller that has no queries of its own takes a key, and returns how many milliseconds of
+   * its back-off are left.
+   */
+  handleQuery(query: unknown): unknown {
+    if (this.#running.handleQuery) return this.#running.handleQuery(query);
+    return Math.max(0, (this.#backOffs.get(String(query))?.retryAt ?? 0) - this.#clock.now());
   }
 
   /**
@@ -146,6 +156,7 @@ export class ControllerRunner implements Component {
       const result = this.#part.processNextWorkItem(this.#queue, controller, this.#informers);
       if (!result) break;
       const { key, error } = result;
+      this.#recordResult(key, error);
       if (!(error instanceof ApiError)) {
         if (error) errors.push(error);
       } else if (isWebhookPending(error.message)) {
@@ -154,6 +165,15 @@ export class ControllerRunner implements Component {
       }
     }
     return errors;
+  }
+
+  /** Keeps its own count, because the queue may be the learner's and doesn't expose its delays. */
+  #recordResult(key: string, error: unknown): void {
+    if (!error) return void this.#backOffs.delete(key);
+    const failures = this.#backOffs.get(key)?.failures ?? 0;
+    const isPending = error instanceof ApiError && isWebhookPending(error.message);
+    const delayMs = isPending ? 0 : Math.min(firstRetryMs * 2 ** failures, maxRetryMs);
+    this.#backOffs.set(key, { failures: failures + 1, retryAt: this.#clock.now() + delayMs });
   }
 
   #runPeriodicTask(): void {

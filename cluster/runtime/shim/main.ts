@@ -14,10 +14,8 @@ else if (mode === 'agnhost')
 else if (mode === 'client')
   import('./clients/run-client.ts').then(({ runClient }) => runClient(args));
 else if (mode === 'stress') import('./stress.ts').then(({ runStress }) => runStress(args));
-else if (mode === 'importer')
-  import('./api-clients/importer.ts').then(({ runImporter }) => runImporter());
-else if (mode === 'surveyor')
-  import('./api-clients/surveyor.ts').then(({ runSurveyor }) => runSurveyor());
+else if (mode === 'importer' || mode === 'surveyor')
+  import('./api-clients/run-api-client.ts').then(({ runApiClient }) => runApiClient(mode));
 else if (mode === 'lease-port')
   import('./leased-port.ts').then(({ leasePort }) => leasePort(args[0]!));
 else import('./shim.ts').then(({ runShim }) => runShim(parsedOptions));

@@ -83,6 +83,18 @@ it("down deletes a throwaway cluster and leaves the learner's cluster running", 
   expect((await findCluster(workspace))?.pid).toBe(learnerCluster!.pid);
 });
 
+it("an outage's cluster stays after passing, until the learner turns to their own", () => {
+  expect(cluster('goal radio-station --no-wait').code).toBe(0);
+  throwaway.outageStore.write('trial', { state: 'passed' });
+  expect(cluster('goal radio-station --check').code).toBe(0);
+  expect(cluster('get namespaces')).toMatchObject({
+    out: expect.stringContaining('radio-station'),
+    err: expect.stringContaining('Its outage is over'),
+  });
+  expect(cluster('up').err).toContain('its throwaway cluster has been deleted');
+  expectThrowawayRemoved();
+});
+
 it('killing the goal command stops the daemon and leaves a kubeconfig that points nowhere', async () => {
   const args = [builtFile('course.js'), 'cluster', 'goal', 'town-hall'];
   const command = spawn(process.execPath, args, { cwd: workspace });

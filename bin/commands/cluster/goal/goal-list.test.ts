@@ -61,6 +61,24 @@ it('suggests the goal after the one just played, and wraps around at the end', (
   expect(suggestNextGoal(goals, player, goals[0])).toContain('ferry');
 });
 
+it('suggests another outage after an outage, and then the hardest goals', () => {
+  const outage = {
+    ...defaults,
+    title: '',
+    level: 'hard',
+    kind: 'outage',
+    throwaway: true,
+  } as const;
+  const [flood, fire] = [
+    { ...outage, name: 'flood' },
+    { ...outage, name: 'fire' },
+  ];
+  const suggest = (progress: typeof noProgress) =>
+    suggestNextGoal([...goals, flood, fire], { progress, lacking: [] }, fire);
+  expect(suggest(noProgress)).toContain('flood');
+  expect(suggest(markGoalReached(noProgress, 'flood', 1))).toContain('ferry');
+});
+
 it('lists one domain of either exam, and rejects an unknown domain', () => {
   expect(list('design')).toContain('0 of 1 reached. Next: npx course cluster goal ferry');
   expect(list('storage')).toContain('"Storage" is 10% of the CKA.');

@@ -1,6 +1,6 @@
 import { domains, exams, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { listTopics, selectTopic } from '../../../../content/index.ts';
-import { isReached, type Progress } from '../../../../learner/index.ts';
+import { isReached, listNextGoals, type Progress } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import {
   type Line,
@@ -96,18 +96,14 @@ function describeFilters(goals: readonly Goal[]): string[] {
 }
 
 /**
- * Suggests the next unreached goal, preferring one that can run on this machine. The search starts
- * after `played` and wraps around.
+ * Suggests the next unreached goal, preferring one that can run on this machine.
  */
 export function suggestNextGoal(
   goals: readonly Goal[],
   player: PlayerStatus,
   played?: Goal,
 ): string {
-  const start = goals.findIndex(({ name }) => name === played?.name) + 1;
-  const unreached = [...goals.slice(start), ...goals.slice(0, start)].filter(
-    (goal) => !isReached(goal, player.progress),
-  );
+  const unreached = listNextGoals(goals, player.progress, played);
   const next = unreached.find((goal) => getUnmetNeeds(goal, player).length === 0) ?? unreached[0];
   return next
     ? t('Next: npx course cluster goal {name}', { name: next.name })

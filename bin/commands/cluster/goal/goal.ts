@@ -26,7 +26,11 @@ import { activateLanguage, getCurrentLanguage } from '../../../choose-language.t
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
-import { type ClusterOptions, findWorkspaceRoot } from '../current-cluster.ts';
+import {
+  type ClusterOptions,
+  findWorkspaceRoot,
+  removeFinishedOutage,
+} from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
 import { findGoal } from './find-goal.ts';
 import { followGoal } from './follow-goal.ts';
@@ -63,8 +67,8 @@ interface GoalResult {
 /**
  * Depending on the flags, lists the goals, sets one up and tracks it, prints a hint, checks it or
  * removes it. A goal is a kubectl task to solve on the learner's live cluster. A `throwaway` goal
- * gets a temporary cluster instead, which is removed afterwards. After a failed `--check`, that
- * cluster stays so that the learner can keep trying.
+ * gets a temporary cluster instead, which is removed afterwards. It stays after a failed `--check`,
+ * so that the learner can keep trying, and after an outage, so that they can look around.
  */
 export async function goal(name: string | undefined, options: GoalOptions): Promise<ExitCode> {
   const language = activateLanguage(getCurrentLanguage(options.workspace));
@@ -96,7 +100,10 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   // A terminal that's watching the goal needs the cluster to find out that it's reached.
   const isKept = throwaway.isWatchedElsewhere;
   const isSessionOver = isReached || !options.check;
-  if (selected.throwaway && isSessionOver && !isKept) await throwaway.remove();
+  if (selected.throwaway && isSessionOver && !isKept) {
+    if (isReached && throwaway.isOver) throwaway.detach();
+    else await throwaway.remove();
+  }
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findMissingPrerequisites(goals) };
@@ -201,6 +208,7 @@ async function checkGoal(
 ): Promise<GoalResult> {
   const { name } = selected;
   const rules = await loadRules(name);
+  if (!selected.throwaway) await removeFinishedOutage(options);
   const cluster = await openGoalCluster(name, await connectGoal(options));
   const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   // A throwaway cluster's control plane may be too broken to respond, so don't query it.

@@ -8,8 +8,9 @@ import { t } from '../../../../text/messages.ts';
  */
 export function describeOutage(status: OutageStatus, prompt: string): string | undefined {
   if (status.stage === 'over') return undefined;
+  const restored = `✓ ${t('First stage complete: you restored service.')}`;
   if (status.stage === 'trial')
-    return t('The test is running. {progress}', { progress: status.progress });
+    return `${restored}\n${t('The test is running. {progress}', { progress: status.progress })}`;
   const failure = status.failure && t('The last test failed. {reason}', { reason: status.failure });
   const lines =
     status.stage === 'restore'
@@ -19,11 +20,7 @@ export function describeOutage(status: OutageStatus, prompt: string): string | u
             t('Restore service before the next test. {missing}', { missing: status.missing }),
           ]
         : [status.missing]
-      : [
-          failure ?? t('Service is restored, but that was only the first stage.'),
-          status.challenge,
-          prompt,
-        ];
+      : [failure ?? restored, status.challenge, prompt];
   return lines.filter(Boolean).join('\n');
 }
 

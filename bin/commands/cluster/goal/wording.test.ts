@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { readGoals } from '../../../../cluster/index.ts';
+import { type OutageStatus, readGoals } from '../../../../cluster/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
+import { describeOutage } from './outage-wording.ts';
 import { formatGoalReached, formatMissing, formatModelSolution } from './wording.ts';
 
 it('prints only the lines of a checklist that have changed', () => {
@@ -9,6 +10,14 @@ it('prints only the lines of a checklist that have changed', () => {
   expect(formatMissing('No Service.\n✓ Pods\n○ Service', before)).toBe(
     'Not yet: No Service.\n✓ Pods\n',
   );
+});
+
+it('reports restored service and a running test as progress, and a failed test as missing', () => {
+  const format = (status: OutageStatus) => formatMissing(describeOutage(status, 'Go.')!);
+  const prevent = { stage: 'prevent', challenge: 'Survive.', failure: undefined } as const;
+  expect(format(prevent)).toBe('✓ First stage complete: you restored service.\nSurvive.\nGo.\n');
+  expect(format({ stage: 'trial', progress: 'Flooding' })).not.toContain('Not yet');
+  expect(format({ ...prevent, failure: 'It sank.' })).toMatch(/^Not yet: The last test failed/);
 });
 
 it('offers the model solution once a goal is reached', () => {

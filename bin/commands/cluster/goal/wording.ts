@@ -2,6 +2,7 @@ import type { Goal } from '../../../../cluster/index.ts';
 import {
   addGoalNotice,
   createPrintOptions,
+  labelMissing,
   parseMarkdown,
   typesetAll,
 } from '../../../../content/index.ts';
@@ -30,8 +31,7 @@ const throwawayAdvice = msg(
 
 /** Formats what's still missing, omitting the lines that `before` already had. */
 export function formatMissing(missing: string, before = ''): string {
-  const linesOf = (text: string) =>
-    t('Not yet: {missing}', { missing: escapeControlChars(text) }).split('\n');
+  const linesOf = (text: string) => labelMissing(escapeControlChars(text)).split('\n');
   const previousLines = linesOf(before);
   return linesOf(missing)
     .filter((line) => !previousLines.includes(line))
@@ -92,10 +92,11 @@ export function suggestModelSolution(name: string): string {
  * outage's chain of causes, and `isKept` says that another terminal still has the throwaway cluster.
  */
 export function formatGoalReached(
-  { name, explanation, exercises, lesson, source, throwaway }: Goal,
+  goal: Goal,
   next: string,
   { debrief = '', isKept = false }: { debrief?: string | undefined; isKept?: boolean } = {},
 ): string {
+  const { name, explanation, exercises, lesson, source } = goal;
   const briefCommands = exercises
     .filter((id) => !debrief.includes(`${id}\``))
     .map((id) => `npx course brief ${id}`);
@@ -110,16 +111,25 @@ export function formatGoalReached(
     suggestModelSolution(name),
     t('To learn more, read the lesson or build these components yourself:'),
     formatShellBlock([`npx course read ${lesson}`, ...briefCommands].join('\n')),
-    throwaway
-      ? isKept
-        ? t('The throwaway cluster will be deleted when the terminal that started it is done.')
-        : t('The throwaway cluster has been deleted. Run `exit` to leave its shell.')
-      : t('The goal stays set up until you start another one. {removeAdvice}', {
-          removeAdvice: t(removeAdvice),
-        }),
+    describeRemains(goal, isKept),
     next,
   ];
   return `\n${renderMarkdown(paragraphs.join('\n\n'))}`;
+}
+
+/** Says what's left of a goal once it's reached, and how to remove that. */
+function describeRemains({ kind, throwaway }: Goal, isKept: boolean): string {
+  if (kind === 'outage')
+    return t(
+      "The outage's cluster stays up for an hour at most, and `npx course cluster shell` still connects to it, so you can look around. To delete it sooner, run `npx course cluster goal --leave` or `npx course cluster down`, or start another goal.",
+    );
+  if (!throwaway)
+    return t('The goal stays set up until you start another one. {removeAdvice}', {
+      removeAdvice: t(removeAdvice),
+    });
+  return isKept
+    ? t('The throwaway cluster will be deleted when the terminal that started it is done.')
+    : t('The throwaway cluster has been deleted. Run `exit` to leave its shell.');
 }
 
 export function formatShellBlock(commands: string): string {

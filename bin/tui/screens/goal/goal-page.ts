@@ -1,4 +1,9 @@
-import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import {
+  addGoalNotice,
+  labelMissing,
+  parseMarkdown,
+  typesetAll,
+} from '../../../../content/index.ts';
 import { titleOf } from '../../../../learner/index.ts';
 import { findItem } from '../../../../presenter/index.ts';
 import {
@@ -83,6 +88,7 @@ function statusLines(
   if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [
+      goal.kind === 'outage' && t(messages.lookAround),
       lesson && messages.lesson(titleOf(lesson)),
       messages.next(goalAfter(goal, context)),
     ];
@@ -95,9 +101,7 @@ function statusLines(
   }
   if (detail === null) return wrapLine([span(defaultText)], width);
   const [text, style] =
-    status === 'playing'
-      ? [messages.notYet(detail), 'warning' as const]
-      : [detail, 'fail' as const];
+    status === 'playing' ? [labelMissing(detail), 'warning' as const] : [detail, 'fail' as const];
   return text
     .split('\n')
     .flatMap((row) =>

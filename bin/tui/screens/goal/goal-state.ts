@@ -1,4 +1,4 @@
-import { goalProgress, isReached } from '../../../../learner/index.ts';
+import { goalProgress, isReached, listNextGoals } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
 import type { ClusterView, Goal, Progress } from '../../ports.ts';
@@ -64,12 +64,9 @@ export function revealedHints({ goal, hints }: GoalState, progress: Progress): r
   return goal.hints.slice(0, hints ?? goalProgress(progress, goal.name).hints);
 }
 
-/** Returns the next unreached goal after this one, wrapping around. */
-export function goalAfter({ name }: Goal, { goals, progress }: ScreenContext): Goal | undefined {
-  const index = goals.findIndex((each) => each.name === name);
-  return [...goals.slice(index + 1), ...goals.slice(0, index)].find(
-    (each) => !isReached(each, progress),
-  );
+/** Returns the unreached goal to suggest after this one. */
+export function goalAfter(goal: Goal, { goals, progress }: ScreenContext): Goal | undefined {
+  return listNextGoals(goals, progress, goal)[0];
 }
 
 /** Formats a summary such as `goal, easy, not reached yet`. */

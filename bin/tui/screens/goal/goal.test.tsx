@@ -53,12 +53,14 @@ it("Enter starts an outage's test once service is restored, and the debrief foll
   await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, kind: 'outage' }))));
   expect(await press('enter', 'enter')).toContain('Restore service first.');
   app.ports.goals.isRestored = true;
-  expect(await runCheck('Service is restored.')).toContain('start test');
+  expect(await runCheck('✓ Service is restored.')).toMatch(/\n ✓ Service.*start test/s);
   expect(app.ports.calls).not.toContain('run trial');
   await press('enter');
   expect(app.ports.calls).toContain('run trial');
   app.ports.goals.debrief = 'The fuse blew.';
-  expect(await runCheck(undefined)).toMatch(/The fuse blew.*What happened/s);
+  expect(await runCheck(undefined)).toMatch(/The fuse blew.*What happened.*look around/s);
+  await press('s');
+  expect(app.ports.calls).toContain('shell for mill');
 });
 
 it('reveals hints one at a time and scrolls to them', async () => {

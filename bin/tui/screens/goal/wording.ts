@@ -17,7 +17,9 @@ export const messages = {
   },
   settingUpOutage: msg('Setting up the outage. This can take a minute …'),
   restoreFirst: msg('Restore service first. Then you can start the test.'),
-  notYet: (missing: string) => t('Not yet: {missing}', { missing }),
+  lookAround: msg(
+    'Press `s` to look around the cluster, or `x` to delete it. It also goes away when you quit, or after an hour.',
+  ),
   namespace: ({ name }: Goal) => t('Add `-n {name}` to your commands.', { name }),
   temporaryCluster: msg(
     'This goal uses a temporary cluster that is deleted when you quit. Open a new shell to reach it.',

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { GoalCluster } from '../goal-cluster.ts';
 
 /**
@@ -9,6 +10,8 @@ export function makeAbortable(
   signal: AbortSignal,
   beforeEach: () => void = () => {},
 ): GoalCluster {
+  // Each request listens while it's pending, and a check can send many at once.
+  setMaxListeners(0, signal);
   const guard =
     <A extends unknown[], R>(send: (...args: A) => Promise<R>) =>
     (...args: A) =>

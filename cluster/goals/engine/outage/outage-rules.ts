@@ -16,12 +16,12 @@ export interface Cause {
 /** An outage's second stage and its debrief. The first stage is the goal's ordinary `check`. */
 export interface OutageRules {
   /**
-   * Says what the trial will do and what has to survive it. It's shown once service is restored.
-   * Mark it with `msg`.
+   * Says how the trial is worse than the first trigger, and what has to survive it. It's shown once
+   * service is restored. Mark it with `msg`.
    */
   readonly challenge: string;
   /**
-   * Fires the trigger again and watches the service. Returns what went wrong, or undefined if the
+   * Fires a worse trigger and watches the service. Returns what went wrong, or undefined if the
    * service survived. If the trial is interrupted or times out, every request and pause rejects.
    */
   readonly trial: (

@@ -76,10 +76,8 @@ export class Outage {
         onProgress(progress);
       });
       if (lock.isHeld()) await this.#stopTrigger();
-      const evidence = lock.isHeld() && (await collectEvidence(this.#cluster, this.#rules.causes));
+      if (lock.isHeld()) await collectEvidence(this.#cluster, this.#rules.causes);
       save(failure === undefined ? { state: 'passed' } : { state: 'failed', failure });
-      // Once the result is saved, a watching terminal may delete the cluster and the store.
-      if (evidence && failure === undefined) return this.#describeEnd(evidence);
     } finally {
       lock.release();
     }

@@ -13,6 +13,8 @@ import { saveSnapshot } from '../../../servers/etcd/snapshot/save-snapshot.ts';
 import type { GoalConnection, GoalRequest, ThrowawayManager } from '../goal-cluster.ts';
 import { GoalTestMachine } from './goal-test-machine.ts';
 import { createMemoryOutageStore } from './memory-outage-store.ts';
+import { SimulatedDaemon } from './simulated-daemon.ts';
+import { SimulatedPrograms } from './simulated-programs.ts';
 
 const stepSeconds = 0.25;
 /** A `customer` container retries for one second before it gives up. */
@@ -33,6 +35,8 @@ export class GoalHarness implements GoalConnection {
   readonly #outageStore = createMemoryOutageStore();
   #client!: ClusterClient;
   #backend!: SimulatedBackend<GoalTestMachine>;
+  #daemon!: SimulatedDaemon;
+  #programs!: SimulatedPrograms;
   readonly #misses = new Map<string, number>();
   #isBusy = false;
 
@@ -67,13 +71,18 @@ export class GoalHarness implements GoalConnection {
     });
     this.#client = client;
     this.#backend = client.backend;
+    this.#daemon = new SimulatedDaemon(client.backend);
+    const programs = new SimulatedPrograms(this.#daemon);
+    this.#programs = programs;
+    for (const machine of Object.values(client.backend.machines))
+      machine.startProgram = (command, isRunning) => programs.start(command, isRunning);
   }
 
   readonly request = async (request: GoalRequest): Promise<CoreResponse> => {
     const authenticated = 'web' in request ? { web: asAdmin(request.web) } : request;
-    const { responses } = await this.#backend.exchange([authenticated], []);
+    const response = await this.#daemon.send(authenticated);
     this.#throwComponentError();
-    return responses[0]!;
+    return response;
   };
 
   readonly accessContainer: NonNullable<GoalConnection['accessContainer']> = async (request) =>
@@ -93,9 +102,15 @@ export class GoalHarness implements GoalConnection {
     for (let elapsed = 0; elapsed < seconds; elapsed += 2 * stepSeconds) await this.pause();
   }
 
-  async #step(): Promise<void> {
-    this.#backend.skipTime(stepSeconds);
-    await this.#backend.exchange([], 'all');
+  /** Advances in coarse steps, for a long wait in which the learner does nothing. */
+  async idle(minutes: number): Promise<void> {
+    for (let elapsed = 0; elapsed < 60 * minutes; elapsed += 2) await this.#step(2);
+  }
+
+  async #step(seconds = stepSeconds): Promise<void> {
+    this.#backend.skipTime(seconds);
+    await this.#daemon.turn();
+    await this.#programs.run();
     await this.#simulateCustomers();
     this.#throwComponentError();
   }
@@ -121,12 +136,7 @@ export class GoalHarness implements GoalConnection {
     const url = `/api/v1/namespaces/${namespace}/services`;
     const [service] = (await this.#client.get<{ items: Stored<Service>[] }>(url)).items;
     const { clusterIP: address = '', ports = [] } = service?.spec ?? {};
-    const dial = { address, port: ports[0]?.port ?? 0 };
-    const { dial: destination } = await this.#backend.callCore({ dial }, 'dial');
-    if (typeof destination === 'string') return false;
-    return Object.values(this.#backend.machines).some((machine) =>
-      machine.isListening(destination.address, destination.port),
-    );
+    return this.#daemon.isServed(address, ports[0]?.port ?? 0);
   }
 
   #throwComponentError(): void {

@@ -18,9 +18,28 @@ const images: Readonly<Record<string, number>> = {
   pause: 0,
   busybox: 0,
   'polinux/stress': 0,
+  'orders-db': 8080,
+  'course-desk': 8080,
+  'course-importer': 0,
+  'course-surveyor': 0,
+  'registry.k8s.io/e2e-test-images/agnhost': 0,
 };
 /** How long a container that exits on its own runs, not counting sleeps. */
 const shortRunMs = 1000;
+const curlTimeoutSeconds = 3;
+
+/** An HTTP response, and how long it takes. */
+export interface SimulatedPage {
+  readonly status: number;
+  readonly body: string;
+  readonly seconds: number;
+}
+
+/** What a container does, if that can't be predicted from its spec. */
+export interface RunningProgram {
+  readonly log: readonly string[];
+  readonly serve?: (path: string) => SimulatedPage;
+}
 
 /**
  * A fake node machine for testing goals (practice tasks). It takes the kubelet's commands and runs
@@ -32,7 +51,11 @@ export class GoalTestMachine {
   readonly #started: StartCommand[] = [];
   readonly #addresses = new Map<string, string>();
   readonly #exits = new Map<string, ContainerExit & { readonly at: number }>();
+  readonly #programs = new Map<string, RunningProgram | undefined>();
   #events: MachineEvent[] = [];
+  #slowProbes: { readonly at: number; readonly event: MachineEvent }[] = [];
+  /** Called for each new container. */
+  startProgram?: (command: StartCommand, isRunning: () => boolean) => RunningProgram | undefined;
   /** The memory usage of each container. Autoscalers need it to get metrics. */
   readonly memoryBytes = 2 ** 20;
 
@@ -48,8 +71,10 @@ export class GoalTestMachine {
 
   takeEvents(): MachineEvent[] {
     for (const [id, exit] of this.#exits) if (exit.at <= this.clock.now()) this.#exit(id, exit);
-    const events = this.#events;
+    const isDue = ({ at }: { readonly at: number }) => at <= this.clock.now();
+    const events = [...this.#events, ...this.#slowProbes.filter(isDue).map(({ event }) => event)];
     this.#events = [];
+    this.#slowProbes = this.#slowProbes.filter((each) => !isDue(each));
     return events;
   }
 
@@ -79,7 +104,9 @@ export class GoalTestMachine {
       errors: '',
       isConfined: true,
     });
-    if (!start || !command) return respond(start ? predictLog(start) : '');
+    if (!start) return respond('');
+    const program = this.#programs.get(start.id);
+    if (!command) return respond(program?.log.join('\n') ?? predictLog(start));
     // There's no disk or network. Every file in a volume exists, and a remote request succeeds
     // because the check has already verified its route.
     if (command[2]?.startsWith('cat "$POD_FILES')) return respond('made up');
@@ -92,6 +119,9 @@ export class GoalTestMachine {
     const { hostname, port, pathname: path } = new URL(command.at(-1)!);
     if (!['localhost', this.#addresses.get(start.sandbox), '127.0.0.1'].includes(hostname))
       return respond('\n200');
+    const page = program?.serve?.(path);
+    if (page)
+      return respond(page.seconds > curlTimeoutSeconds ? '' : `${page.body}\n${page.status}`);
     const failure = this.#findFailure(start, { httpGet: { port: Number(port || 80), path } });
     return respond(failure ? '' : `${start.files.map(({ text }) => text).join('')}\n200`);
   }
@@ -120,7 +150,7 @@ export class GoalTestMachine {
         if (!this.#running.delete(command.id)) return [];
         return [{ type: 'ended', id: command.id, at, exitCode: 0, reason: 'Completed' }];
       case 'probe':
-        return [this.#runProbe(command)];
+        return this.#runProbe(command);
       default:
         return [];
     }
@@ -132,15 +162,32 @@ export class GoalTestMachine {
     if (!(name in images)) return { type: 'no-image', id, at, message: `no image ${name}` };
     this.#running.set(id, command);
     this.#started.push(command);
+    if (!container.command)
+      this.#programs.set(
+        id,
+        this.startProgram?.(command, () => this.#running.has(id)),
+      );
     const exit = predictExit(command);
     const runMs = shortRunMs + 1000 * (exit?.sleepSeconds ?? 0);
     if (exit) this.#exits.set(id, { ...exit, at: at + runMs });
     return { type: 'started', id, at };
   }
 
-  #runProbe({ probeId, container, probe }: ProbeCommand): MachineEvent {
-    const message = this.#findFailure(this.#running.get(container), probe);
-    return { type: 'probe-result', probeId, result: message ? 'failure' : 'success', message };
+  #runProbe({ probeId, container, probe }: ProbeCommand): MachineEvent[] {
+    const toEvent = (message: string): MachineEvent => ({
+      type: 'probe-result',
+      probeId,
+      result: message ? 'failure' : 'success',
+      message,
+    });
+    const { httpGet, timeoutSeconds = 1 } = probe;
+    const page = httpGet && this.#programs.get(container)?.serve?.(httpGet.path ?? '/');
+    if (!page) return [toEvent(this.#findFailure(this.#running.get(container), probe))];
+    const failure = page.status < 400 ? '' : `HTTP probe failed with statuscode: ${page.status}`;
+    const event = toEvent(page.seconds > timeoutSeconds ? 'context deadline exceeded' : failure);
+    const at = this.clock.now() + 1000 * Math.min(page.seconds, timeoutSeconds);
+    this.#slowProbes.push({ at, event });
+    return [];
   }
 
   /** Returns the message that this probe would fail with, or '' if it would succeed. */

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { createLeaseHolderSite } from '../api-clients/lease-holder.ts';
+import { processIo } from '../api-clients/program-io.ts';
 import { parseFlags } from './agnhost-ports.ts';
 import { courseSite } from './course-site.ts';
 import { colorSite, httpEchoSite, whoamiSite } from './exercise-sites.ts';
@@ -47,7 +48,7 @@ const sites = {
   guestbook: () => guestbookSite,
   hello: () => helloSite,
   hostname: () => hostnameSite,
-  leaseHolder: createLeaseHolderSite,
+  leaseHolder: () => createLeaseHolderSite(processIo),
   netexec: () => netexecSite,
   nginx: (root: string) =>
     withServerHeader(fileSite(`${root}/usr/share/nginx/html`, 'nginx'), 'nginx'),

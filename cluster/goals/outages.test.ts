@@ -1,0 +1,158 @@
+// Plays each outage at a person's pace: nothing happens for five minutes, then a fix that only
+// postpones the outage is refused, and then one that breaks the chain passes.
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { loadReferences } from '../client/load-references.ts';
+import type { GoalCluster } from './engine/goal-cluster.ts';
+import { loadRules } from './engine/load-rules.ts';
+import { Outage } from './engine/outage/outage.ts';
+import { readPodSpec } from './engine/pod-template.ts';
+import { readGoals } from './engine/read-goals.ts';
+import { setUpGoal } from './engine/set-up-goal.ts';
+import { GoalHarness } from './engine/testing/goal-harness.ts';
+
+const goals = readGoals(join(import.meta.dirname, '..', '..'));
+
+async function startLate(name: string) {
+  const harness = new GoalHarness(await loadReferences());
+  const rules = await loadRules(name);
+  const cluster = await setUpGoal(goals.find((goal) => goal.name === name)!, rules, harness);
+  const outage = new Outage(cluster, rules.check, rules.outage!);
+  await harness.idle(5);
+  expect(await outage.getStatus()).toMatchObject({ stage: 'restore' });
+  /** Waits until service is restored, runs a trial, and returns its failure or `passed`. */
+  async function runTrial(): Promise<string | undefined> {
+    await harness.advanceSeconds(2);
+    await cluster.waitFor(async () => (await outage.getStatus()).stage === 'prevent');
+    expect(await outage.getStatus()).toMatchObject({ stage: 'prevent' });
+    const status = await outage.runTrial();
+    return 'failure' in status ? status.failure : status.stage === 'over' ? 'passed' : undefined;
+  }
+  return { harness, cluster, runTrial, check: () => rules.check(cluster) };
+}
+
+function patchPods(cluster: GoalCluster, name: string, spec: object): Promise<void> {
+  return cluster.patch('deployments', name, { spec: { template: { spec } } });
+}
+
+it('funfair explains both back-offs, and more replicas of the webhook are refused', async () => {
+  const { harness, cluster, runTrial, check } = await startLate('funfair');
+  const security = cluster.inNamespace('security');
+  const configure = async (changes: object) => {
+    const { webhooks } = (await cluster.get('validatingwebhookconfigurations', 'guard'))!;
+    const patch = { webhooks: [{ ...webhooks![0], ...changes }] };
+    await cluster.patch('validatingwebhookconfigurations', 'guard', patch);
+    await harness.advanceSeconds(1);
+  };
+  const restart = async (each: GoalCluster, name: string, restartedAt: string) => {
+    const template = { metadata: { annotations: { restartedAt } } };
+    await each.patch('deployments', name, { spec: { template } });
+    await harness.advanceSeconds(15);
+  };
+  const others = [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['security'] }];
+  expect(await check()).toBe('0 of 2 Pods are ready.');
+
+  await configure({ namespaceSelector: { matchExpressions: others } });
+  expect(await check()).toMatch(
+    /^0 of 2 Pods are ready.\n.*`guard`.*back-off for up to \d+ more minutes?.*`kubectl -n security rollout restart deployment guard`$/,
+  );
+  await restart(security, 'guard', '1');
+  expect(await check()).toMatch(/^.*\n.*`kubectl -n funfair rollout restart deployment tickets`$/);
+  await restart(cluster, 'tickets', '1');
+
+  await security.patch('deployments', 'guard', { spec: { replicas: 3 } });
+  await harness.advanceSeconds(5);
+  await configure({ namespaceSelector: {} });
+  expect(await runTrial()).toContain("the webhook's own Pods still need its approval");
+
+  await configure({ namespaceSelector: { matchExpressions: others } });
+  await restart(security, 'guard', '2');
+  await restart(cluster, 'tickets', '2');
+  expect(await runTrial()).toBe('passed');
+});
+
+it('bookshop explains the crash loop, and no probe timeout is long enough', async () => {
+  const { cluster, runTrial, check } = await startLate('bookshop');
+  const setProbes = async (livenessProbe: object, readinessProbe: object) => {
+    const [shop] = (await readPodSpec(cluster, 'shop'))!.containers;
+    await patchPods(cluster, 'shop', { containers: [{ ...shop, livenessProbe, readinessProbe }] });
+  };
+  const probe = (path: string, fields = {}) => ({
+    httpGet: { path, port: 80 },
+    periodSeconds: 2,
+    ...fields,
+  });
+  const patient = (timeoutSeconds: number) => probe('/healthz', { timeoutSeconds });
+  await cluster.waitFor(async () => (await check())!.includes('back-off'));
+  expect(await check()).toMatch(/back-off, for up to \d+ seconds.*-n bookshop delete pod shop-/);
+
+  await setProbes(patient(10), patient(10));
+  expect(await runTrial()).toContain('whatever its timeout');
+  await setProbes(patient(600), patient(600));
+  expect(await runTrial()).toContain('It could take 1800 seconds');
+  await setProbes(probe('/'), patient(600));
+  expect(await runTrial()).toContain("a new Pod of `shop` didn't become ready");
+  await setProbes(probe('/'), probe('/healthz', { failureThreshold: 1000 }));
+  expect(await runTrial()).toContain("a new Pod of `shop` didn't become ready");
+  await setProbes(probe('/'), probe('/'));
+  expect(await runTrial()).toBe('passed');
+});
+
+it('radio-station refuses a priority that only just outranks `ratings`', async () => {
+  const { cluster, runTrial } = await startLate('radio-station');
+  await cluster.create('priorityclasses', { metadata: { name: 'on-air' }, value: 1500 });
+  await patchPods(cluster, 'stream', { priorityClassName: 'on-air' });
+  expect(await runTrial()).toMatch(/room for `ratings-.*priority of 1999 beats its 1500/);
+
+  const preemptionPolicy = 'Never';
+  await cluster.create('priorityclasses', {
+    metadata: { name: 'patient' },
+    value: 1000,
+    preemptionPolicy,
+  });
+  await patchPods(cluster, 'ratings', { priorityClassName: 'patient' });
+  expect(await runTrial()).toBe('passed');
+});
+
+it('auction-house refuses a single attempt and a generous quota', async () => {
+  const { harness, cluster, runTrial } = await startLate('auction-house');
+  const recover = async () => {
+    for (const { metadata } of await cluster.list('configmaps'))
+      if (metadata.name.startsWith('dump-')) await cluster.delete('configmaps', metadata.name);
+    const { revision } = await cluster.etcd({ call: 'range', key: 'any' });
+    await cluster.etcd({ call: 'compact', revision });
+    for (const member of [1, 2, 3]) await cluster.etcd({ call: 'defragment', member });
+    for (const member of [1, 2, 3]) await cluster.etcd({ call: 'disarm', member });
+    await harness.advanceSeconds(5);
+  };
+  const limit = (count: number) => ({ spec: { hard: { 'count/configmaps': String(count) } } });
+  await recover();
+  const [importer] = (await readPodSpec(cluster, 'importer'))!.containers;
+  const env = importer!.env!.map((each) =>
+    each.name === 'MAX_ATTEMPTS' ? { ...each, value: '1' } : each,
+  );
+  await patchPods(cluster, 'importer', { containers: [{ ...importer, env }] });
+  await cluster.create('resourcequotas', { metadata: { name: 'objects' }, ...limit(50) });
+  expect(await runTrial()).toMatch(/Nothing stopped the importer's dumps.*ran out of space again/);
+
+  await harness.advanceSeconds(5);
+  await recover();
+  await cluster.patch('resourcequotas', 'objects', limit(10));
+  await patchPods(cluster, 'importer', { containers: [importer] });
+  expect(await runTrial()).toBe('passed');
+});
+
+it('signal-box refuses fewer workers', async () => {
+  const { cluster, runTrial } = await startLate('signal-box');
+  const containers = [
+    { name: 'surveyor', image: 'course-surveyor', env: [{ name: 'WORKERS', value: '1' }] },
+  ];
+  await cluster.patch('daemonsets', 'surveyor', { spec: { template: { spec: { containers } } } });
+  expect(await runTrial()).toMatch(/stopped serving again.*treats them as one flow/);
+
+  const account = { kind: 'ServiceAccount', name: 'signals', namespace: 'signal-box' };
+  await cluster.create('serviceaccounts', { metadata: { name: 'signals' } });
+  await cluster.patch('rolebindings', 'signals', { subjects: [account] });
+  await patchPods(cluster, 'signals', { serviceAccountName: 'signals' });
+  expect(await runTrial()).toBe('passed');
+});

@@ -1,0 +1,11 @@
+import { runImporter } from './importer.ts';
+import { processIo } from './program-io.ts';
+import { runSurveyor } from './surveyor.ts';
+
+const programs = { importer: runImporter, surveyor: runSurveyor };
+
+/** Runs one of the programs as its container's main process. */
+export function runApiClient(name: keyof typeof programs): Promise<never> {
+  process.once('SIGTERM', () => process.exit(0));
+  return programs[name](processIo);
+}
