@@ -123,9 +123,9 @@ export {
   revealHint,
   setBriefPosition,
 } from './progress/exercise-progress.ts';
+export { listNextGoals } from './progress/next-goals.ts';
 export { openProgress, type ProgressFile, peekProgress } from './progress/progress.ts';
 export { parseProgress } from './progress/progress-format.ts';
-export { listNextGoals } from './progress/next-goals.ts';
 export {
   answerQuestion,
   goalProgress,

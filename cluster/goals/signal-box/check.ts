@@ -99,15 +99,13 @@ async function trial(
       ? checkNotExempt(cluster, agents[0]!)
       : t("`signals` stopped serving again, because it couldn't renew its Lease in time."),
   );
-  const problems = [relapse, await checkSeparateFlows(cluster, agents[0]!)].filter(
-    (each) => each !== undefined,
-  );
-  if (problems.length > 0) return joinSentences(problems);
+  const sharedFlow = await checkSeparateFlows(cluster, agents[0]!);
+  if (relapse) return joinSentences([relapse, sharedFlow ?? '']);
   for (const pod of agents) {
     const problem = await checkListed(cluster, pod);
     if (problem) return problem;
   }
-  return (await checkTracks(cluster)) ?? check(cluster);
+  return sharedFlow ?? (await checkTracks(cluster)) ?? check(cluster);
 }
 
 async function checkTracks(cluster: GoalCluster): Promise<string | undefined> {
