@@ -54,6 +54,8 @@ const nonTextKeys = /^(up|down|left|right|home|end|tab|shift\+tab|page(up|down)|
 
 function textEditFor(name: string): ((text: string) => string) | undefined {
   if (name === 'backspace') return (text) => [...text].slice(0, -1).join('');
+  if (name === 'ctrl+w') return (text) => text.trimEnd().replace(/\S+$/, '');
+  if (name === 'ctrl+u') return () => '';
   if (name === 'space') return (text) => `${text} `;
   return nonTextKeys.test(name) ? undefined : (text) => text + name;
 }

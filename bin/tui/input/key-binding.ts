@@ -51,7 +51,7 @@ export interface Keymap<State, KeyContext> {
   readonly title: string;
   /** In the order they appear in the footer and the help. */
   readonly keys: readonly KeyBinding<State, KeyContext>[];
-  /** Handles text input. `edit` appends a character to the current text, or deletes one. */
+  /** Handles text input. `edit` appends a character to the current text, or deletes some. */
   readonly onTextInput?: (
     state: State,
     context: ScreenContext,

@@ -19,3 +19,14 @@ it('reports two Escapes in one chunk as two keys', () => {
   expect(keyNames('', { ...noFlags, escape: true })).toEqual(['esc']);
   expect(keyNames('\u001B', { ...noFlags, escape: true, meta: true })).toEqual(['esc', 'esc']);
 });
+
+it('keeps the control keys in a chunk', () => {
+  expect(keyNames('a\u007f\b\t\u0017\u0003\u0000', noFlags)).toEqual([
+    'a',
+    'backspace',
+    'backspace',
+    'tab',
+    'ctrl+w',
+    'ctrl+c',
+  ]);
+});

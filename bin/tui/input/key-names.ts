@@ -16,6 +16,16 @@ const specialKeys: readonly [keyof Key, string][] = [
   ['delete', 'backspace'],
 ];
 
+const namesByCharacter: ReadonlyMap<string, string> = new Map([
+  [' ', 'space'],
+  ['\t', 'tab'],
+  ['\r', 'enter'],
+  ['\n', 'enter'],
+  ['\r\n', 'enter'],
+  ['\b', 'backspace'],
+  ['\u007f', 'backspace'],
+]);
+
 /**
  * Converts one chunk of Ink input to the key names that keymaps use. Fast typing and pasting
  * deliver several keys in one chunk.
@@ -30,8 +40,11 @@ export function keyNames(input: string, key: Key): string[] {
   return splitGraphemes(input).flatMap((character) => characterName(character) ?? []);
 }
 
+/** Ink only recognizes a control character that arrives by itself, so the others are named here. */
 function characterName(character: string): string | undefined {
-  if (character === ' ') return 'space';
-  if (character === '\r' || character === '\n' || character === '\r\n') return 'enter';
-  return character >= ' ' && character !== '\u007f' ? character : undefined;
+  const name = namesByCharacter.get(character);
+  if (name || character >= ' ') return name ?? character;
+  // Ctrl+A to Ctrl+Z are the codes 1 to 26.
+  const letter = 'abcdefghijklmnopqrstuvwxyz'[character.charCodeAt(0) - 1];
+  return letter && `ctrl+${letter}`;
 }

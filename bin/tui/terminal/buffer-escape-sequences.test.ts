@@ -118,3 +118,29 @@ it('ignores other buttons and Ctrl+click', async () => {
   await send('\u001b[<2;5;3M\u001b[<2;5;3m\u001b[<16;5;3M\u001b[<16;5;3m\u001b[<66;5;3M');
   expect(received).toEqual([]);
 });
+
+it.each([
+  '\u001b]11;rgb:1e1e/1e1e/1e1e\u0007',
+  '\u001b]10;rgb:ffff/ffff/ffff\u001b\\',
+  '\u001bP>|tmux 3.4\u001b\\',
+  '\u001b[?1;2c',
+  '\u001b[>84;0;0c',
+  '\u001b[?12;2$y',
+  '\u001b[24;80R',
+])("drops the terminal's reply %j, wherever it's split", async (reply) => {
+  const input = `j${reply}k`;
+  for (let cut = 1; cut < input.length; cut++) {
+    await send(input.slice(0, cut));
+    await send(input.slice(cut));
+    expect(received.splice(0)).toEqual(['j', 'k']);
+  }
+  await send(`\u001b${reply}`);
+  expect(received).toEqual(['esc']);
+});
+
+it('recovers from a reply that never ends', async () => {
+  await send('\u001b]11;rgb:1e');
+  vi.advanceTimersByTime(2000);
+  await send('k');
+  expect(received).toEqual(['k']);
+});

@@ -11,8 +11,9 @@ const pasteEnd = `${esc}[201~`;
  * same 40 ms, which isn't noticeable.
  */
 const partialSequences: readonly (readonly [pattern: RegExp, timeoutMs: number])[] = [
-  [/^\u001b{1,2}O?$/, 40],
-  [/^\u001b{1,2}\[(?:<?[\d;-]*|M[^\u001b]{0,2})$/, 2000],
+  [/^\u001b{1,2}[OP\]]?$/, 40],
+  [/^\u001b{1,2}\[(?:[<>?]?[\d;-]*\$?|M[^\u001b]{0,2})$/, 2000],
+  [/^\u001b{1,2}(?:\]\d|P[\d>!])[ -~]*\u001b?$/, 2000],
 ];
 
 /**
@@ -24,10 +25,18 @@ const reportPattern =
   /^\u001b\[(?:<(\d+);(-?\d+);(-?\d+)([Mm])|M([^\u001b]{3})|([IO])|<[\d;-]*[Mm]?|M[^\u001b]*|201~)/;
 
 /**
+ * Matches a terminal's reply to a query, which can arrive after the editor that asked has exited.
+ * In order: an OSC or DCS string, such as the background color, even if it's cut off; the device
+ * attributes or a mode; and the cursor position, status or window size.
+ */
+const replyPattern =
+  /^\u001b(?:(?:\]\d|P[\d>!])[ -~]*(?:\u0007|\u001b\\)?|\[[>?][\d;]*\$?[a-zR]?|\[[\d;]+[Rnt])/;
+
+/**
  * Wraps stdin so that Ink reads whole keys. Over ssh and in tmux, an arrow key can arrive in
  * pieces, the first of which looks like Esc and would close the screen. Incomplete sequences are
  * therefore buffered until they complete or time out. Mouse reports and pastes, which Ink would
- * read as text, go to `source` instead, in order with the keys.
+ * read as text, go to `source` instead, in order with the keys. The terminal's replies are dropped.
  */
 export function bufferEscapeSequences(
   stdin: NodeJS.ReadStream,
@@ -49,17 +58,18 @@ export function bufferEscapeSequences(
         timer.unref?.();
         break;
       }
-      if (!takePaste() && !takeReport() && !takeEsc()) return take(keysLength(buffer));
+      if (!takePaste() && !takeReport() && !takeReply() && !takeEsc())
+        return take(keysLength(buffer));
     }
     return null;
   }
 
   /**
-   * Buffers a chunk. If a mouse report or paste was split so slowly that its leading Esc timed out
+   * Buffers a chunk. If a mouse report, reply or paste was split so slowly that its leading Esc timed out
    * and counted as a key, restores that Esc so that the rest isn't read as text.
    */
   function append(chunk: string): void {
-    buffer += wasEscLast && /^\[(<|200~)/.test(chunk) ? esc + chunk : chunk;
+    buffer += wasEscLast && /^(?:\[(?:<|200~|[>?]\d)|\]\d+;)/.test(chunk) ? esc + chunk : chunk;
     wasEscLast = false;
     hasTimedOut = false;
   }
@@ -88,17 +98,24 @@ export function bufferEscapeSequences(
     return true;
   }
 
+  function takeReply(): boolean {
+    const [reply] = replyPattern.exec(buffer) ?? [];
+    if (reply) take(reply.length);
+    return reply !== undefined;
+  }
+
   function handleMouseReport([code, column, row]: readonly number[], isRelease = false): void {
     const gesture = mouse.read(code!, { column: column! - 1, row: row! - 1 }, isRelease);
     if (gesture) source.gesture(gesture);
   }
 
   /**
-   * Handles an Esc that directly precedes a report as a key. Ink would wait and join it to the next
+   * Handles an Esc that directly precedes a report or reply as a key. Ink would wait and join it to the next
    * key.
    */
   function takeEsc(): boolean {
-    if (!/^\u001b\u001b\[(?:[<MIO]|200~)/.test(buffer)) return false;
+    const rest = buffer.startsWith(esc) ? buffer.slice(1) : '';
+    if (!/^\u001b\[(?:[<MIO]|200~)/.test(rest) && !replyPattern.test(rest)) return false;
     take(1);
     source.press('esc');
     return true;

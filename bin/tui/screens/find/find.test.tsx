@@ -27,6 +27,18 @@ it('shows instructions while the query is empty', async () => {
   expectGolden(folder, 'empty-80x24', await app.lastFrame());
 });
 
+it.each([
+  ['\u007f\u007f\u007f', 'watch revis'],
+  [' \u0017', 'watch '],
+  ['\u0017\u0017lease', 'lease'],
+])('edits the query when %j arrives in one read', async (bytes, query) => {
+  openFind();
+  app.press(...'watch', 'space', ...'revision');
+  app.type(bytes);
+  await app.lastFrame();
+  expect(app.session.current().screens.at(-1)).toMatchObject({ query });
+});
+
 it('says so when there are no results', async () => {
   openFind();
   app.press(...'kubectl apply');
