@@ -48,8 +48,13 @@ export function mountScene(
   signal: AbortSignal,
 ): SceneView {
   host.innerHTML =
-    markup`<div class="scene-controls"></div><div class="stage">${placeholderMarkup}</div><div class="caption"></div>`.text;
-  const [controls, stage, caption] = [...host.children] as [HTMLElement, HTMLElement, HTMLElement];
+    markup`<div class="scene-controls"></div><div class="stage">${placeholderMarkup}</div><div class="caption"></div><div class="scene-notes"></div>`.text;
+  const [controls, stage, caption, notes] = [...host.children] as [
+    HTMLElement,
+    HTMLElement,
+    HTMLElement,
+    HTMLElement,
+  ];
   const view = new PictureView(stage);
   // With reduced motion the terminal skips to the end. Here, the scene waits at its start instead.
   const initial = createSceneState(id, { screenReader: false, reducedMotion: false });
@@ -65,6 +70,7 @@ export function mountScene(
     caption.ariaLive = state.paused ? 'polite' : 'off';
     render(controls, controlsMarkup(state));
     render(caption, captionMarkup(state));
+    render(notes, listStops(state).length > 0 && notesMarkup(state));
   };
   const cluster = {
     playScene: (_: string, stop: AbortSignal) =>
@@ -130,10 +136,15 @@ function controlsMarkup(state: SceneState): Markup {
 function captionMarkup(state: SceneState): Markup {
   if (listStops(state).length === 0)
     return markup`<p class="muted">${t('Starting a simulated cluster …')}</p>`;
+  return markup`${captionEvents(shownEvents(state)).map(eventMarkup)}`;
+}
+
+function notesMarkup(state: SceneState): Markup {
   const shown = shownEvents(state);
-  const events = captionEvents(shown);
-  const commands = events.flatMap((event) => (event.kind === 'step' ? event.commands : []));
-  return markup`${events.map(eventMarkup)}<p class="muted">${findCastEvent(shown)?.text ?? ''}</p>
+  const commands = captionEvents(shown).flatMap((event) =>
+    event.kind === 'step' ? event.commands : [],
+  );
+  return markup`<p class="muted">${findCastEvent(shown)?.text ?? ''}</p>
 ${commands.length > 0 && markup`<details><summary>${t('The equivalent commands')}</summary><pre>${commands.join('\n')}</pre></details>`}`;
 }
 
