@@ -8,7 +8,8 @@ export function formatTermPlan(weeks: readonly Week[]): string {
   const footer = [
     `About ${hours} hours in total. This adds up the estimated times of the lessons`,
     "and exercises; it hasn't been measured with a real class. Allow more time for",
-    'beginners. Goals are optional and take extra time.',
+    'beginners. Goals are optional and take extra time. The last week ends on call:',
+    'npx course cluster goal outages',
     '',
     'To write the assignments: npx course class plan --start YYYY-MM-DD',
   ];

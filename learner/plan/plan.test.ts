@@ -39,15 +39,16 @@ it('never needs an exercise or a term before it is taught', () => {
 });
 
 it('puts each goal in the week of the last lesson it needs', () => {
-  // The plan skips the lessons on device allocation and cascading failures.
+  // The plan skips the lesson on device allocation.
   const planned = goals.filter(
-    ({ kind, exercises }) =>
-      kind !== 'outage' && !exercises.includes('scheduler/device-allocation'),
+    ({ exercises }) => !exercises.includes('scheduler/device-allocation'),
   );
   expect(weeks.flatMap((week) => week.goals).sort()).toEqual(
     planned.map(({ name }) => name).sort(),
   );
   expect(weeks[10]!.goals).toContain('library');
+  const outages = goals.filter(({ kind }) => kind === 'outage').map(({ name }) => name);
+  expect(weeks[11]!.goals).toEqual(expect.arrayContaining(outages));
 });
 
 it('matches the weeks and hours in docs/plan.md', () => {

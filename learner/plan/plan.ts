@@ -25,7 +25,8 @@ export interface Week extends AssignedIds {
 
 /**
  * Reads the term plan of the course in `root`. Each goal goes in the week that teaches the last
- * exercise it needs, or in none if the plan skips one of their lessons. Throws AuthorError.
+ * exercise it needs, or in none if the plan skips one of their lessons. An outage spans many
+ * components, so it goes in the week of its own lesson. Throws AuthorError.
  */
 export function readPlan(root: string, outline: Outline, goals: readonly Goal[]): Week[] {
   const path = join(root, 'lessons', 'plan.json');
@@ -36,10 +37,10 @@ export function readPlan(root: string, outline: Outline, goals: readonly Goal[])
     );
     return weeks.findIndex(({ lessons }) => lessons.includes(lesson?.id ?? ''));
   };
-  const goalWeeks = goals.map(({ kind, exercises }) => {
+  const goalWeeks = goals.map(({ kind, lesson, exercises }) => {
+    if (kind === 'outage') return weeks.findIndex(({ lessons }) => lessons.includes(lesson));
     const needed = exercises.map(lessonWeek);
-    // The plan has no room for the lesson that introduces the outages.
-    return kind === 'outage' || needed.includes(-1) ? undefined : Math.max(...needed);
+    return needed.includes(-1) ? undefined : Math.max(...needed);
   });
   return weeks.map((week, index) => ({
     ...week,
