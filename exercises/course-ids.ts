@@ -7,3 +7,10 @@ export const primerId = 'course/typescript';
 
 /** The ID of the story, a simulation of the whole cluster that belongs to no single exercise. */
 export const storyId = 'course/story';
+
+/**
+ * The outage that the core path leads to. Its chain runs through a failed liveness probe and a
+ * Service without ready Pods, which the core path teaches, and it needs nothing but kubectl. The
+ * others depend on admission webhooks, preemption, etcd's quota or flow control.
+ */
+export const firstOutageId = 'bookshop';

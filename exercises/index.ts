@@ -8,7 +8,7 @@ export {
   type SimulationOwner,
   secretFiles,
 } from './catalog.ts';
-export { primerId, storyId } from './course-ids.ts';
+export { firstOutageId, primerId, storyId } from './course-ids.ts';
 export type { ExerciseMetadata } from './exercise-metadata.ts';
 export { type Guide, guideSections, listExercisesWithGuide, readGuide } from './guide.ts';
 export { type HintLadder, parseHints, readHints } from './hints.ts';

@@ -55,6 +55,7 @@ export {
   isOnFocusedPath,
   itemAfter,
   measurePathProgress,
+  measuresCorePath,
   minutesLeft,
   nextFromLastScreen,
   showsAll,
@@ -80,7 +81,6 @@ export {
   getFullPath,
   getRecommendedOrder,
   isDone,
-  isOnCorePath,
   itemsOf,
   listUnfinished,
   maxPoints,
@@ -148,7 +148,13 @@ export {
   setShowsAll,
 } from './progress/progress-state.ts';
 export { findProjectProblems } from './project-problems.ts';
-export { findCourseStub, hasNewerStub, isStarted, isUntouched } from './saved-stub.ts';
+export {
+  countOwnLines,
+  findCourseStub,
+  hasNewerStub,
+  isStarted,
+  isUntouched,
+} from './saved-stub.ts';
 export {
   completeClone,
   courseContents,

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { publicFiles } from '../exercises/index.ts';
 import {
   addStubVersion,
+  countStudentLines,
   findEqualStub,
   findOrigin,
   listStubVersions,
@@ -52,6 +53,13 @@ export function readSavedStub(
   const isLeft =
     existsSync(conflictPath(workspace, exercise, origin)) && !findEqualStub(text, [origin]);
   return Buffer.from(isLeft ? current : origin);
+}
+
+/** Counts the lines that the learner added to the stub or changed. Null if the file is missing. */
+export function countOwnLines(workspace: Workspace, exercise: ExerciseFile): number | null {
+  const text = readIfExists(learnerFile(workspace, exercise));
+  if (text === null) return null;
+  return countStudentLines(findOrigin(text, listKnownStubs(workspace, exercise)), text);
 }
 
 /** Returns whether the learner's file equals any version of its stub, ignoring formatting. */

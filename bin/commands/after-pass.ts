@@ -18,6 +18,7 @@ import { builtWords, findDueEnding } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { readCurrentProgress } from '../status.ts';
 import { addWorkspaceFlag } from './cluster/current-cluster.ts';
+import { suggestFirstOutage } from './on-call.ts';
 
 /** Returns what follows the verdicts of `grade`: what to do next, and how the assignment stands. */
 export async function formatSummary(
@@ -43,7 +44,8 @@ export async function formatSummary(
 
 /**
  * Returns the commands to suggest after a pass: watching the code in action, reading the guide and,
- * at the end of the core path or course, the finale. After a failure, only points to an earlier pass.
+ * at the end of the core path or course, the finale and an outage. After a failure, only points to
+ * an earlier pass.
  */
 function formatSuggestions(
   { status }: ResultRecord,
@@ -121,5 +123,6 @@ function announceEnding({ outline, progress }: LearnerSession): string[] {
     `\n${t('{achievement}.', { achievement: builtWords.endings[ending] })}`,
     t('Follow a Pod through your components: npx course scene finale'),
     t("See what you've built: npx course built"),
+    ...suggestFirstOutage(),
   ];
 }

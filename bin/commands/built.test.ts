@@ -23,8 +23,10 @@ it("never overwrites an edited page and doesn't save the same page twice", () =>
 it('claims only the tests that passed when a file now fails or has no verdict', () => {
   const failing = { lines: 10, tests: { passed: 3, total: 5 } };
   expect(builtWords.tests(failing)).toBe('3 of 5 tests');
-  expect(builtWords.written('I', 1, [failing])).toContain('10 lines that pass 3 tests');
-  expect(builtWords.written('I', 2, [failing, { lines: 5, tests: null }])).toMatch(/15 lines\.$/);
+  expect(builtWords.written('I', 1, [failing])).toContain('10 added lines that pass 3 tests');
+  expect(builtWords.written('I', 2, [failing, { lines: 5, tests: null }])).toMatch(
+    /15 added lines\.$/,
+  );
 });
 
 it("names the passing files that the cluster doesn't run, and leaves them out of its count", () => {
@@ -32,7 +34,7 @@ it("names the passing files that the cluster doesn't run, and leaves them out of
     ['etcd/watch', 'proxy/nftables'].includes(id),
   );
   const built = { ending: null, passed, remaining: ['etcd/lease', 'proxy/ipvs-balancer'] };
-  expect(builtWords.cluster(built, ['etcd/watch', 'etcd/lease'])).toBe(
+  expect(builtWords.provided(built, ['etcd/watch', 'etcd/lease'])).toContain(
     "The cluster doesn't run proxy/nftables.ts, so this covers 1 of its 2 components. The other component is the course's reference solution.",
   );
 });
@@ -57,8 +59,12 @@ it('grade suggests the scene after a pass, and built then prints and saves a pag
   copyFileSync(join(answerKey, 'reference.ts'), path);
   expect((await course(folder, ['grade', id])).out).toContain(`npx course scene ${id}`);
   const { out } = await course(folder, ['built']);
-  const lines = readFileSync(path, 'utf8').match(/^.*\S.*$/gm)!.length;
-  expect(out).toContain(`[${file}](${file}), ${lines} lines |`);
+  const diff = await course(folder, ['diff', id]);
+  const changed = diff.out.match(/^\+(?!\+\+).*\S/gm)!.length;
+  const credited = Number.parseInt(out.split(`[${file}](${file}), `)[1]!, 10);
+  // A diff also lists the stub's lines that were only indented or wrapped.
+  expect(credited).toBeLessThanOrEqual(changed);
+  expect(credited).toBeGreaterThan(changed / 2);
   expect(out).toContain(
     `The other ${partNames.length - 1} components are the course's reference solutions`,
   );

@@ -19,6 +19,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .description(
       'run your components as a live cluster that works with the real kubectl and etcdctl',
     )
+    .addHelpText('after', '\nTo go on call and fix an outage:\n  npx course cluster goal outages')
     .hook('preAction', async () => (await import('../../cluster/index.ts')).requireUnix());
   const command = (words: string, description: string, example: string) =>
     cluster
@@ -212,7 +213,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .action(async (options) => (await import('../commands/cluster/join.ts')).join(options));
   command(
     'goal [goal]',
-    'fix or build something with kubectl; with a topic such as rbac, or nothing, list the goals',
+    'fix or build something with kubectl; with a topic such as outages or rbac, or nothing, list the goals',
     'npx course cluster goal bakery',
   )
     .helpGroup(clusterGroups.use)

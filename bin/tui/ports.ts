@@ -132,6 +132,8 @@ export interface GoalPort {
    * shell exits.
    */
   runShell(goal: Goal): Promise<void>;
+  /** Says what this computer lacks for playing goals, such as kubectl, or returns null. */
+  describeObstacle(): string | null;
   /** Whether the course is running inside tmux. */
   readonly hasPanes: boolean;
   /** Opens the goal's shell in a new tmux pane. */

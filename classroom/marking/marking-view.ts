@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
+import { findStudentLines } from '../../exercises/stub-updates/index.ts';
 import { formatFailure, getGroupRows, listFailures } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { getUploadId, needsMarking } from '../adjustments/add-marking.ts';
@@ -23,7 +24,6 @@ import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/
 import { words } from '../pages/wording.ts';
 import type { LineComment } from '../store/adjustments.ts';
 import { describeCauses } from './describe-causes.ts';
-import { findStudentLines } from './student-lines.ts';
 
 /** Summary of one student's exercise, for the student list on the marking page. */
 export interface CellSummary {

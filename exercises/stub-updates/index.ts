@@ -4,4 +4,5 @@
 export { findEqualStub, findOrigin } from './find-origin.ts';
 export { mergeStub } from './merge-stub.ts';
 export * from './stub-history.ts';
+export { countStudentLines, findStudentLines } from './student-lines.ts';
 export type { LineRange } from './three-way-merge.ts';

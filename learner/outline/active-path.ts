@@ -6,7 +6,7 @@ import { primerId } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { exerciseProgress } from '../progress/exercise-progress.ts';
-import type { Progress } from '../progress/progress-state.ts';
+import { lessonProgress, type Progress } from '../progress/progress-state.ts';
 import { nextMilestone } from './milestones.ts';
 import {
   getAssignedPath,
@@ -41,6 +41,29 @@ export function isOnFocusedPath(outline: Outline, progress: Progress): boolean {
 }
 
 /**
+ * Returns whether to measure progress on the core path. That includes its finish, until the learner
+ * completes something else, because the rest of the course is an offer rather than work left.
+ */
+export function measuresCorePath(outline: Outline, progress: Progress): boolean {
+  return isOnCorePath(outline, progress) || isAtCorePathEnd(outline, progress);
+}
+
+function isAtCorePathEnd(outline: Outline, progress: Progress): boolean {
+  const doneAt = ({ kind, id }: OutlineItem): number | undefined =>
+    kind === 'lesson'
+      ? lessonProgress(progress, id).readAt
+      : exerciseProgress(progress, id).firstPassedAt;
+  const exercises = getCorePath(outline).filter(({ kind }) => kind === 'exercise');
+  const finishedAt = Math.max(...exercises.map((item) => doneAt(item) ?? Infinity));
+  const others = getFullPath(outline).filter(({ heart }) => !heart);
+  return (
+    Number.isFinite(finishedAt) &&
+    others.every((item) => (doneAt(item) ?? -1) < finishedAt) &&
+    others.some((item) => item.kind === 'exercise' && !isDone(item, progress))
+  );
+}
+
+/**
  * Measures progress on the core path or the whole course. The warm-up counts toward the time left,
  * but not toward the parts built.
  */
@@ -50,12 +73,13 @@ export function measurePathProgress(outline: Outline, progress: Progress, corePa
     (item) => item.kind === 'exercise' && item.exercise.component !== warmUpId,
   );
   const built = parts.filter((item) => isDone(item, progress)).length;
-  return { built, parts: parts.length, minutes: minutesLeft(items, progress) };
+  const isFinished = corePathOnly && built === parts.length;
+  return { built, parts: parts.length, minutes: isFinished ? 0 : minutesLeft(items, progress) };
 }
 
 /** Summarizes the learner's progress: `Core path: 2 of 8 built, about 5 h left.`, then a line on the next milestone. */
 export function formatPathProgress(outline: Outline, progress: Progress): string {
-  const corePathOnly = isOnCorePath(outline, progress);
+  const corePathOnly = measuresCorePath(outline, progress);
   const { built, parts, minutes } = measurePathProgress(outline, progress, corePathOnly);
   const values = {
     path: corePathOnly ? t('Core path') : t('Full course'),

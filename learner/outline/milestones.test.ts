@@ -74,3 +74,12 @@ it('names the next milestone in the progress summary', () => {
     /^Next milestone: Schedule a Pod, about 1 h/m,
   );
 });
+
+it('shows no time left at the finish, until the learner completes something else', () => {
+  const ids = getCorePath(outline).flatMap(({ kind, id }) => (kind === 'exercise' ? [id] : []));
+  const finished = pass('etcd/lease', ...ids);
+  expect(formatPathProgress(outline, finished)).toBe('Core path: 8 of 8 built.');
+  expect(formatPathProgress(outline, markLessonRead(finished, 'etcd/leases', 99))).toMatch(
+    /^Full course: 9 of \d+ built, about \d+ h left/,
+  );
+});

@@ -13,7 +13,7 @@ import {
 import { courseRoot } from '../../grader/index.ts';
 import { isSameCode, removeComments } from '../../text/code-tokens.ts';
 import { createWorkspace } from '../create-workspace.ts';
-import { isUntouched, readSavedStub } from '../saved-stub.ts';
+import { countOwnLines, isUntouched, readSavedStub } from '../saved-stub.ts';
 import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';
 import { learnerFile } from '../workspace.ts';
 import { planUpdate } from './update-workspace.ts';
@@ -41,6 +41,7 @@ it('lets a workspace recognize earlier stubs that it has never seen, even after 
       write(learnerFile(workspace, exercise), `${stub}const mine = 1;\n`);
       expect(isUntouched(workspace, exercise), exercise.id).toBe(false);
       expect(isSameCode(`${readSavedStub(workspace, exercise)}`, stub), exercise.id).toBe(true);
+      expect(countOwnLines(workspace, exercise), exercise.id).toBe(1);
     }
 });
 

@@ -1,5 +1,5 @@
 import type { OutlineComponent } from '../../learner/index.ts';
-import { joinSentences, t } from '../../text/messages.ts';
+import { t } from '../../text/messages.ts';
 import type { BuiltSummary, FileStats, StatsByExercise } from './built.ts';
 import { builtWords as words } from './wording.ts';
 
@@ -24,7 +24,7 @@ export function formatBuiltMarkdown(
     `# ${t('My Kubernetes cluster')}`,
     words.written('I', passed.length, files),
     table.join('\n'),
-    joinSentences([words.cluster(built, clusterParts), words.providedByCourse]),
+    words.provided(built, clusterParts),
     t('The cluster runs on a single machine and works with the real `kubectl`:'),
     '```sh\nnpx course cluster up\nnpx course cluster shell\n```',
   ];

@@ -5,8 +5,8 @@ import { storyId } from '../../exercises/index.ts';
 import { listSimulationParts } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
+  countOwnLines,
   createFile,
-  learnerFile,
   readVerdict,
   statePath,
   unlessMissing,
@@ -60,11 +60,10 @@ function hasText(path: string, text: string): boolean {
 }
 
 function measureFile(workspace: Workspace, exercise: Exercise): FileStats {
-  const text = unlessMissing(() => readFileSync(learnerFile(workspace, exercise), 'utf8'), null);
   const tests = readVerdict(workspace, exercise)?.tests ?? [];
   const passed = tests.filter(({ status }) => status === 'passed').length;
   return {
-    lines: text === null ? null : text.split('\n').filter((line) => line.trim() !== '').length,
+    lines: countOwnLines(workspace, exercise),
     tests: tests.length > 0 ? { passed, total: tests.length } : null,
   };
 }

@@ -29,7 +29,7 @@ export interface BuiltSummary {
 
 /** The size and latest test results of a learner's file. */
 export interface FileStats {
-  /** The number of non-blank lines, or null if the file is missing. */
+  /** The number of non-blank lines that aren't the stub's, or null if the file is missing. */
   readonly lines: number | null;
   /** Null if no verdict is saved. */
   readonly tests: { readonly passed: number; readonly total: number } | null;

@@ -14,10 +14,7 @@ export const builtWords = {
     return { 'short-way': t('The end of the core path'), course: t('The end of the course') };
   },
   written: describeAuthorship,
-  cluster: describeCluster,
-  get providedByCourse() {
-    return t('The course provides the tests and the code that connects the components.');
-  },
+  provided: describeProvided,
   get nothingBuilt() {
     return t("You haven't built any of your cluster's components yet.");
   },
@@ -50,10 +47,11 @@ function describeAuthorship(who: 'I' | 'You', parts: number, files: readonly Fil
 }
 
 /**
- * Says which of the learner's files the cluster doesn't run, and how many reference solutions it
- * still uses. `parts` has the ids of the exercises that it runs. Empty if there are none of either.
+ * Says what the learner can't take credit for: files that the cluster doesn't run, the reference
+ * solutions that it still uses, and the course's own code. `parts` has the ids of the exercises that
+ * it runs.
  */
-function describeCluster({ passed, remaining }: BuiltSummary, parts: readonly string[]): string {
+function describeProvided({ passed, remaining }: BuiltSummary, parts: readonly string[]): string {
   const unused = passed.filter(({ id }) => !parts.includes(id)).map(({ file }) => file);
   const referenceCount = remaining.filter((id) => parts.includes(id)).length;
   return joinSentences([
@@ -71,6 +69,7 @@ function describeCluster({ passed, remaining }: BuiltSummary, parts: readonly st
           referenceCount,
         )
       : '',
+    t('The course provides the stubs, the tests and the code that connects the components.'),
   ]);
 }
 
@@ -85,5 +84,5 @@ function formatTotals(files: readonly FileStats[]): string {
 }
 
 function formatLineCount(count: number): string {
-  return plural('{count} line', '{count} lines', count);
+  return plural('{count} added line', '{count} added lines', count);
 }

@@ -1,6 +1,7 @@
-import { storyId } from '../../exercises/index.ts';
+import { firstOutageId, storyId } from '../../exercises/index.ts';
+import { listSimulationParts } from '../../grader/index.ts';
 import { builtWords, summarizeBuilt } from '../../presenter/index.ts';
-import { markup } from '../../text/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { installAddress, lessonAddress } from '../frame/addresses.ts';
 import { inlineCodeMarkup } from './code-markup.ts';
@@ -18,7 +19,8 @@ export function mountSummary(
   { outline, progress, workspace }: Workbench,
   signal: AbortSignal,
 ): void {
-  const { ending, passed } = summarizeBuilt(outline, progress.read());
+  const built = summarizeBuilt(outline, progress.read());
+  const { ending, passed } = built;
   if (passed.length === 0) {
     host.textContent = t('You haven’t built any of your cluster’s components yet.');
     return;
@@ -31,6 +33,8 @@ export function mountSummary(
   );
   host.innerHTML = markup`${ending && markup`<h2 class="pass">✓ ${t(endingTitles[ending])}</h2>`}
 <p>${builtWords.written('You', passed.length, Object.values(stats))}</p>
+<p class="muted">${builtWords.provided(built, listSimulationParts(storyId))}</p>
+${ending && onCallMarkup()}
 <p class="actions"><button type="button" data-action="saveSummary" data-download>${t('Download your work')}</button>
 ${ending && markup`<a class="button" href="#finale">${t('A Pod’s journey through your components')}</a>`}
 ${ending && markup`<a class="button" href="${lessonAddress('addons/cascading-failures')}">${t('Lesson: Cascading failures')}</a>`}
@@ -39,4 +43,11 @@ ${ending && markup`<a class="button" href="${lessonAddress('addons/cascading-fai
 <ul class="built">${files}</ul>`.text;
   // This runs before the click reaches the document, which starts the download.
   onAction(host, { saveSummary: () => workspace.saveBuilt() }, signal);
+}
+
+/** An outage runs real processes, so the site can only say how to get there. */
+function onCallMarkup(): Markup {
+  return markup`<section class="on-call"><h3>${t('Next, go on call')}</h3>
+<p>${t('A bookshop is down, and you have to find out why. Outages need kubectl and the installed course, on Linux, macOS or WSL.')} <a href="${installAddress}">${t('Install the course, then run:')}</a></p>
+<pre>npx course cluster goal ${firstOutageId}</pre></section>`;
 }

@@ -6,6 +6,7 @@ import {
   isGoalSetUp,
   loadRules,
   openGoalCluster,
+  requireUnix,
   setUpGoal,
 } from '../../../cluster/index.ts';
 import { t } from '../../../text/messages.ts';
@@ -39,7 +40,8 @@ export class GoalManager {
     private readonly startCluster: () => Promise<void>,
   ) {}
 
-  setUp(goal: Goal): Promise<void> {
+  async setUp(goal: Goal): Promise<void> {
+    requireUnix();
     return this.run(async () => {
       await requirePrerequisites(goal);
       if (goal.throwaway) this.hasStartedThrowaway = true;

@@ -4,6 +4,7 @@ import type { LearnerContext } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import { printColored } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
+import { describeGoalObstacle } from '../cluster/installed-programs.ts';
 import type { GoalManager } from './goal-manager.ts';
 import { courseCommand, runInTerminal } from './run-course.ts';
 
@@ -48,6 +49,7 @@ export function createGoalPort(
       if ((await runInTerminal(shell())) !== 0)
         throw new Error(t("Couldn't open the shell. Run “npx course cluster shell” to see why."));
     },
+    describeObstacle: describeGoalObstacle,
     hasPanes: Boolean(env.TMUX && env.TMUX_PANE),
     async openPane() {
       const { openTmuxPane } = await import('./tmux-pane.ts');

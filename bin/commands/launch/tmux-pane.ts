@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { t } from '../../../text/messages.ts';
-import { minTerminalSize } from '../../tui/components/layout.ts';
+import { fitsPaneBeside, newPaneRows } from '../../tui/components/layout.ts';
 import type { Size } from '../../tui/session/screen-context.ts';
 
 /** A shorter pane would show too little of kubectl's output or of a file. */
@@ -65,11 +65,11 @@ async function runTmux(args: readonly string[]): Promise<string> {
  * minimum size.
  */
 export function getSplitArguments(
-  { columns, rows }: Size,
+  size: Size,
   tooSmallMessage = t('This pane is too small to split. Press s to open a shell here.'),
 ): string[] {
-  if (columns > 2 * minTerminalSize.columns) return ['split-window', '-h'];
-  const shellRows = Math.min(rows - minTerminalSize.rows - 1, Math.floor(rows / 2));
+  if (fitsPaneBeside(size)) return ['split-window', '-h'];
+  const shellRows = newPaneRows(size);
   if (shellRows < minShellRows) throw new Error(tooSmallMessage);
   return ['split-window', '-v', '-l', String(shellRows)];
 }

@@ -14,7 +14,15 @@ import {
 } from '../../pictures/render-scene.ts';
 import { openSession } from '../../session.ts';
 import { readCurrentProgress } from '../../status.ts';
-import { getPageStyle, getTerminalInfo, printColored, printData } from '../../terminal.ts';
+import {
+  getPageStyle,
+  getTerminalInfo,
+  printColored,
+  printData,
+  printText,
+} from '../../terminal.ts';
+import { addWorkspaceFlag } from '../cluster/current-cluster.ts';
+import { suggestFirstOutage } from '../on-call.ts';
 import { playScene } from './play.ts';
 
 interface SceneOptions {
@@ -48,6 +56,8 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
     isOk = event.kind === 'end' && event.ok;
   }
   process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+  if (isOk && id === finaleId && !options.json)
+    printText(addWorkspaceFlag(`\n${suggestFirstOutage().join('\n')}\n`, options));
   return isOk ? exitCode.success : exitCode.notPassed;
 }
 

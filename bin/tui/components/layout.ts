@@ -25,3 +25,15 @@ export function isWide(size: Size): boolean {
 export function isTooSmall(size: Size): boolean {
   return size.columns < minTerminalSize.columns || size.rows < minTerminalSize.rows;
 }
+
+/** Returns whether a new tmux pane fits beside the UI. Otherwise, it goes below. */
+export function fitsPaneBeside({ columns }: Size): boolean {
+  return columns > 2 * minTerminalSize.columns;
+}
+
+/** Returns the height of a new tmux pane that leaves the UI at least its minimum size. */
+export function newPaneRows(size: Size): number {
+  const { rows } = size;
+  if (fitsPaneBeside(size)) return rows;
+  return Math.min(rows - minTerminalSize.rows - 1, Math.floor(rows / 2));
+}

@@ -34,6 +34,7 @@ export function createScreenContext(ports: Ports, settings: SessionSettings): Sc
     ...(!workspace.exists() && { earlierWork: workspace.earlierWork() }),
     cd: workspace.cd,
     goalShellCommand: () => ports.goals.shellCommand(),
+    goalObstacle: () => ports.goals.describeObstacle(),
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,
     highlight: null,

@@ -68,6 +68,8 @@ export interface ScreenContext {
   readonly cd: () => string;
   /** Returns the command that opens a goal's shell in a second terminal. */
   readonly goalShellCommand: () => string;
+  /** Says what this computer lacks for playing goals, or returns null. */
+  readonly goalObstacle: () => string | null;
   /** Whether a shell can open in a tmux pane. */
   readonly hasPanes: boolean;
   /** Returns the editor's name, or null if none was found. The lookup happens on the first call. */

@@ -81,6 +81,27 @@ describeInBrowsers((context) => {
     await visitor.waitFor('Skip nodes that');
   });
 
+  it("step 1 is on screen, and so is a scene's explanation above a failure", nightly, async () => {
+    const visitor = await context.visit('fold', 'workbench.html#etcd/watch');
+    const bottomOf = async (selector: string) =>
+      Number(
+        await visitor.tab.evaluate(
+          `document.querySelector('${selector}').getBoundingClientRect().bottom`,
+        ),
+      );
+    await visitor.waitFor("You haven't written step 1");
+    expect(await bottomOf('#brief [data-step] summary')).toBeLessThan(await bottomOf('#brief'));
+
+    await visitor.tab.evaluate("void (location.hash = 'controllers/replicaset')");
+    await visitor.waitFor('Active Pods');
+    const stub = readFileSync(join(courseRoot, 'exercises/controllers/replicaset/stub.ts'), 'utf8');
+    await visitor.paste(stub.replace(/throw new NotImplemented.*/, 'return true;'));
+    await visitor.tab.press('s', 'Control');
+    await visitor.expectText('#verdict .failure').not.toBe('');
+    await visitor.waitFor('The scene expected');
+    expect(await bottomOf('#cluster .caption')).toBeLessThanOrEqual(await bottomOf('#cluster'));
+  });
+
   it('a core path exercise passes, plays its scene, and shows its guide', nightly, async () => {
     const exercise = readCatalog(courseRoot).find(({ id }) => id === 'controllers/replicaset')!;
     const visitor = await context.visit('heart');
@@ -107,7 +128,9 @@ describeInBrowsers((context) => {
       await visitor.waitFor('One Pod just passed through eight');
       await waitForPods(visitor, 1);
       await visitor.click('#next', 'What you’ve built');
-      await visitor.waitFor(/The core path is complete.*You wrote 8 components/s);
+      await visitor.waitFor(
+        /The core path is complete.*You wrote 8 components.*cluster goal bookshop/s,
+      );
     },
   );
 

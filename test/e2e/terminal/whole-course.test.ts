@@ -42,8 +42,8 @@ describe.runIf(hasTmux())('the whole course in one session', () => {
     for (const [index, exercise] of catalog.entries()) {
       await terminal.waitFor(/my-cluster .* \d+ of \d+ (done|built)/);
       await passExercise(exercise);
-      if (index === catalog.length - 1) await terminal.waitFor('Press ] for a summary.');
-      if (terminal.screen().includes('is complete. Press ] for a summary.')) {
+      if (index === catalog.length - 1) await terminal.waitFor('Press ] to continue.');
+      if (terminal.screen().includes('is complete. Press ]')) {
         const isEnd = /(The core path|Your cluster) is complete/.test(terminal.screen());
         terminal.send(']');
         if (isEnd) {

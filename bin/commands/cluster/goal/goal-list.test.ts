@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Goal } from '../../../../cluster/index.ts';
+import { firstOutageId } from '../../../../exercises/index.ts';
 import { markGoalReached, noProgress } from '../../../../learner/progress/progress-state.ts';
 import { formatGoalList, suggestNextGoal } from './goal-list.ts';
 
@@ -83,4 +84,18 @@ it('lists outages in their own section, after all levels', () => {
   expect(formatGoalList([flood, ...goals], player, { width: 80 })).toMatch(
     /^Easy: 1 of 2.*Hard:.*\n\nOutages: 0 of 1 reached\n· flood /s,
   );
+});
+
+it('points to the first outage until it has been reached', () => {
+  const outage: Goal = {
+    ...defaults,
+    name: firstOutageId,
+    title: '',
+    level: 'hard',
+    kind: 'outage',
+  };
+  const format = (progress: typeof noProgress) =>
+    formatGoalList([...goals, outage], { progress, lacking: [] }, { width: 80 });
+  expect(format(noProgress)).toContain('on call');
+  expect(format(markGoalReached(noProgress, firstOutageId, 1))).not.toContain('on call');
 });

@@ -1,5 +1,6 @@
 import { domains, exams, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { listTopics, selectTopic } from '../../../../content/index.ts';
+import { firstOutageId } from '../../../../exercises/index.ts';
 import { isReached, type Progress } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import {
@@ -54,6 +55,7 @@ export function formatGoalList(
   const footer = [
     ...(domain === undefined ? [] : [formatDomainWeight(domain)]),
     ...(domain === undefined && topic === undefined ? describeFilters(goals) : []),
+    ...introduceOutages(goals, player),
     t('{progress}. {suggestion}', {
       progress: formatReachedCount(goals, player),
       suggestion: suggestNextGoal(goals, player),
@@ -80,6 +82,17 @@ function formatHeading(section: readonly Goal[], player: PlayerStatus): string {
   return kind === 'build'
     ? t('{level}, build tasks: {progress}', values)
     : t('{level}: {progress}', values);
+}
+
+function introduceOutages(goals: readonly Goal[], { progress }: PlayerStatus): string[] {
+  return goals
+    .filter((goal) => goal.name === firstOutageId && !isReached(goal, progress))
+    .map(({ name }) =>
+      t(
+        "In an outage, you're on call: you restore service, then prevent a repeat. Start with `npx course cluster goal {name}`.",
+        { name },
+      ),
+    );
 }
 
 function describeFilters(goals: readonly Goal[]): string[] {

@@ -1,14 +1,17 @@
 import type { Block } from '../../../../content/index.ts';
 import { parseMarkdown, typeset, withTranslationNotice } from '../../../../content/index.ts';
+import { primerId } from '../../../../exercises/index.ts';
 import { getExerciseSteps, parseRules, translateRules } from '../../../../grader/index.ts';
-import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
+import { announceMilestone, findAssignmentOf, isRead } from '../../../../learner/index.ts';
 import {
   type ExerciseText,
   findItem,
   lookUpExercise,
   memoizeLast,
+  summarizeBuilt,
 } from '../../../../presenter/index.ts';
 import { joinBlocks, type Line, plainText } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { ExerciseItem, ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page } from '../../text/page.ts';
@@ -88,7 +91,15 @@ function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
     ...([id, text, record, steps, folds, preview] as const),
     ...([size, screenReader, outline, pathOf, getWatchMode(id, context)] as const),
     announceMilestone(outline, context.progress, id),
+    offerPrimer(context),
   );
+}
+
+/** Offers the TypeScript primer, until the learner has read it or built a component without it. */
+function offerPrimer({ outline, progress }: ScreenContext): string | undefined {
+  if (isRead(progress, primerId) || summarizeBuilt(outline, progress).passed.length > 0)
+    return undefined;
+  return t('New to TypeScript? Press f and search for “TypeScript”.');
 }
 
 const getRules = memoizeLast(
@@ -113,6 +124,7 @@ const layOutVerdict = memoizeLast(
     pathOf: ScreenContext['pathOf'],
     watchMode: WatchMode,
     milestone: string | undefined,
+    primerOffer: string | undefined,
   ): FoldPage => {
     const layout = exerciseLayout({ size, screenReader });
     const exercise = lookUpExercise(outline, id);
@@ -128,6 +140,7 @@ const layOutVerdict = memoizeLast(
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,
       milestone,
+      primerOffer,
       groupsWithHints: new Set(text?.hints.map(({ group }) => group)),
       steps,
       preview,

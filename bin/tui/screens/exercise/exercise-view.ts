@@ -32,6 +32,7 @@ import {
 } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
+import { newPaneRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import { searchLine } from '../../components/search-line.ts';
@@ -126,6 +127,9 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
   return state.overlay ? [] : editInstructions(state, context);
 }
 
+/** A shorter tmux pane can't show a whole function, so `E` isn't suggested. */
+const minEditorRows = 16;
+
 /**
  * Explains how to edit the file and that saving runs the tests, using the longest wording that
  * fits.
@@ -134,8 +138,9 @@ function editInstructions({ id, record }: ExerciseState, context: ScreenContext)
   const exercise = lookUpExercise(context.outline, id);
   if (!exercise) return [];
   const editor = context.editor();
+  const offersPane = context.hasPanes && newPaneRows(context.size) >= minEditorRows;
   const texts = [
-    ...(record && editor && context.hasPanes ? [messages.howToEditInPane(editor)] : []),
+    ...(record && editor && offersPane ? [messages.howToEditInPane(editor)] : []),
     ...messages.howToEdit(exercise.file, editor),
   ];
   const fitting = texts.find((text) => widthOf(text) <= context.size.columns - 2);

@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { clearStatus } from '../../../../learner/progress/exercise-progress.ts';
+import { markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { createPassedProgress } from '../../fixture/passed-progress.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import {
@@ -79,6 +80,34 @@ it("doesn't offer a guide when the exercise has none", async () => {
   expect(await app.lastFrame()).toContain('Passed');
   expect(await app.lastFrame()).toContain('This exercise has no guide.');
   expect(await app.lastFrame()).not.toContain('Press o to see the real code');
+});
+
+it.each([
+  [80, 24, false],
+  [80, 40, true],
+  [130, 24, true],
+])('at %ix%i, suggests E only if the editor would have room', async (columns, rows, suggests) => {
+  app = renderApp({ ...inExercise, hasPanes: true }, { columns, rows });
+  saveAndGrade();
+  expect((await app.lastFrame()).includes('or E to keep the verdict')).toBe(suggests);
+});
+
+it.each([
+  ['a new learner', progress, true],
+  ['someone who has read it', markLessonRead(progress, 'course/typescript', 1), false],
+  [
+    'someone who has built a component',
+    createPassedProgress(['etcd/watch'], 'etcd/mvcc-store'),
+    false,
+  ],
+])('decides whether to offer the primer to %s', async (_, progress, isOffered) => {
+  app = renderApp({ progress }, large);
+  const trap = { line: 1, code: 'len(a)', message: 'Use a.length.' };
+  saveAndGrade({ ...brokenRecord, problem: { ...brokenRecord.problem!, trap } });
+  const frame = await app.lastFrame();
+  expect(frame).toContain('Use a.length.');
+  expect(frame.includes('New to TypeScript? Press f')).toBe(isOffered);
+  expect(frame).not.toContain('npx course read');
 });
 
 it('explains how to start before the first verdict', async () => {

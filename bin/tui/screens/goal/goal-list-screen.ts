@@ -33,6 +33,7 @@ import {
   type GoalListState,
   goalItemStatus,
 } from './goal-state.ts';
+import { onCallKey } from './on-call-key.ts';
 import { messages } from './wording.ts';
 
 const spokenStatuses = {
@@ -66,6 +67,7 @@ export const goalListScreen: Screen<
             },
           }),
         },
+        onCallKey(),
         { ...searchKey(search), footer: { rank: 2, label: msg('key::search') } },
         ...matchKeys(search),
         {

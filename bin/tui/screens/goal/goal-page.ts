@@ -49,7 +49,8 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   if (status === 'reached')
     return [...(detail ? [detail] : []), messages.explanation(goal), messages.solution(goal)];
   const task = addGoalNotice(goal, goal.task);
-  if (status !== 'playing') return [task];
+  const obstacle = status === 'absent' && context.goalObstacle();
+  if (status !== 'playing') return obstacle ? [`**${obstacle}**`, task] : [task];
   const instructions = [
     goal.throwaway ? t(messages.temporaryCluster) : '',
     goal.objects && messages.namespace(goal),

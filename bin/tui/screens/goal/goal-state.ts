@@ -1,3 +1,4 @@
+import { firstOutageId } from '../../../../exercises/index.ts';
 import { goalProgress, isReached } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
@@ -70,6 +71,17 @@ export function goalAfter({ name }: Goal, { goals, progress }: ScreenContext): G
   return [...goals.slice(index + 1), ...goals.slice(0, index)].find(
     (each) => !isReached(each, progress),
   );
+}
+
+/** Returns the outage to offer: the core path's, and once that's reached, any that isn't. */
+export function findOfferedOutage({
+  goals,
+  progress,
+}: Pick<ScreenContext, 'goals' | 'progress'>): Goal | undefined {
+  const outages = goals
+    .filter(({ kind }) => kind === 'outage')
+    .sort((a, b) => Number(b.name === firstOutageId) - Number(a.name === firstOutageId));
+  return outages.find((goal) => !isReached(goal, progress)) ?? outages[0];
 }
 
 /** Formats a summary such as `goal, easy, not reached yet`. */

@@ -4,7 +4,7 @@ import type { Goal } from '../../ports.ts';
 /** User-facing text for the goal screens. The text on the goal page is Markdown. */
 export const messages = {
   onMap: msg('Press Enter to open this goal, or r to list all goals.'),
-  about: msg('In each goal, you fix or build something with kubectl.'),
+  about: msg('Fix or build something with kubectl, or press o for an outage.'),
   statuses: {
     connecting: msg('Looking for this goal on your cluster …'),
     absent: msg(

@@ -14,7 +14,7 @@ import {
   type ItemStatus,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
+import { findOfferedOutage, firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';
 
 /** A row in the home list. `heart` is whether it's on the core path. */
@@ -40,15 +40,16 @@ export function isAllShown(
 /** The number of goals that the home screen lists. */
 const listedGoalCount = 3;
 
-/** Returns the next few goals, or all of them for a search or an assignment to filter. */
+/** Returns the next few goals and an outage, or all for a search or an assignment to filter. */
 export function listedGoals(state: HomeState, context: ScreenContext): readonly Goal[] {
   if (state.search || !isAllShown(state, context)) return context.goals;
-  return goalsFrom(context.goals, firstUnreachedIndex(context));
+  return goalsFrom(context.goals, firstUnreachedIndex(context), findOfferedOutage(context));
 }
 
-const goalsFrom = memoizeLast((goals: readonly Goal[], start: number) =>
-  goals.slice(0, start + listedGoalCount).slice(-listedGoalCount),
-);
+const goalsFrom = memoizeLast((goals: readonly Goal[], start: number, outage: Goal | undefined) => {
+  const next = goals.slice(0, start + listedGoalCount).slice(-listedGoalCount);
+  return goals.filter((goal) => goal === outage || next.includes(goal));
+});
 
 /**
  * Returns the list's sections: the assignment or the core path in its own order, or else every

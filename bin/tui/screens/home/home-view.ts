@@ -1,10 +1,10 @@
 import {
   formatEarnedPoints,
   isDone,
-  isOnCorePath,
   isReadyToHandIn,
   listMilestones,
   measurePathProgress,
+  measuresCorePath,
   minutesLeft,
   nextMilestone,
 } from '../../../../learner/index.ts';
@@ -85,7 +85,7 @@ function measureProgress(state: HomeState, context: ScreenContext) {
       minutes: assignedMinutes(context),
     };
   }
-  const isCorePath = isOnCorePath(outline, progress) || !isAllShown(state, context);
+  const isCorePath = measuresCorePath(outline, progress) || !isAllShown(state, context);
   const milestone = isCorePath && nextMilestone(outline, progress);
   if (milestone) {
     const { number, items } = milestone;

@@ -64,7 +64,7 @@ it('draws every component with a dotted border for a new learner', async () => {
   expectGolden(folder, 'new-120x40', await app.lastFrame());
 });
 
-it('estimates the time for the full course once the core path is done', async () => {
+it('estimates the time for the full course once the learner goes beyond the core path', async () => {
   const progress = itemsOf(fixtureOutline)
     .filter(({ heart }) => heart)
     .reduce(
@@ -74,8 +74,10 @@ it('estimates the time for the full course once the core path is done', async ()
           : recordGrading(before, { exercise: id, status: 'passed', points: 1, maxPoints: 1 }, 0),
       noProgress,
     );
-  app = renderApp({ progress }, small);
+  app = renderApp({ progress: markLessonRead(progress, 'etcd/leases', 1) }, small);
   expect(await app.lastFrame()).toMatch(/full course .* 5 of 24 built {2}about \d+ h left/);
+  app.unmount();
+  app = renderApp({ progress }, small);
   // Skip the last scene and the core path's final summary.
   app.press('c', 'enter', 'enter');
   expect(await app.lastFrame()).toContain('What etcd is for');

@@ -18,12 +18,16 @@ import { getAdjacentSteps, nextStepKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { isPassing, type ScreenContext } from '../../session/screen-context.ts';
+import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
 import { scenePage, sceneWidth } from './scene-page.ts';
 import { watchLive } from './watch-key.ts';
 
 interface SceneKeyContext {
+  readonly id: string;
+  /** Whether the first step has yet to appear. */
+  readonly isPreparing: boolean;
   readonly isOver: boolean;
   readonly paused: boolean;
   readonly reducedMotion: boolean;
@@ -63,9 +67,10 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
     keys: ['space'],
     description: msg('Pause or resume'),
     footer: ({ paused }) => ({ rank: 1, label: paused ? msg('scene::play') : msg('key::pause') }),
-    disabledReason: ({ isOver, reducedMotion }) =>
+    disabledReason: ({ isOver, isPreparing, reducedMotion }) =>
       (isOver && t('The scene is over. Press r to replay it.')) ||
-      (reducedMotion && t('Autoplay is off. Use the arrow keys to step through the scene.')),
+      (reducedMotion && t('Autoplay is off. Use the arrow keys to step through the scene.')) ||
+      (isPreparing && t('Preparing the scene. This takes a few seconds …')),
     press: (state) => ({
       state: { ...state, paused: !state.paused },
       effects: [{ effect: 'resume-scene' }],
@@ -86,6 +91,12 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
     footer: ({ isOver, isUnfinished }) =>
       isUnfinished ? null : { rank: 1, label: isOver ? msg('key::done') : msg('key::skip') },
     press: continueAfterScene,
+  },
+  {
+    ...onCallKey(),
+    disabledReason: ({ id, isOver, isUnfinished }) =>
+      (id !== finaleId || !isOver || isUnfinished) &&
+      t('You go on call after the last scene of the core path.'),
   },
   {
     keys: ['r'],
@@ -118,6 +129,7 @@ export const sceneScreen: Screen<SceneState, SceneKeyContext> = {
   mode: () => 'scene',
   keyContext: (state, context) => ({
     ...state,
+    isPreparing: !listStops(state).some((index) => index <= state.index),
     isOver: getEndEvent(state) !== undefined,
     hasPrevious: listStops(state).some((index) => index < state.index),
     hasNext: listStops(state).some((index) => index > state.index),
@@ -177,6 +189,8 @@ function drawHeader({ id }: SceneState, { outline }: ScreenContext): readonly [L
 function drawStatus(state: SceneState): Line {
   const end = getEndEvent(state);
   if (end?.outcome) return line(t('Save your file to replay the scene.'), 'accent');
+  if (end?.ok && state.id === finaleId)
+    return line(t('Press o to go on call, or Enter for a summary.'), 'accent');
   if (end)
     return end.ok
       ? line(t('The scene is over.'), 'muted')

@@ -171,3 +171,9 @@ it('translates the frame around a scene', async () => {
   app.press('w');
   expectGolden(import.meta.dirname, 'chinese-80x24', await frameAfter(3));
 });
+
+it("Space doesn't pause a scene that's still preparing", async () => {
+  app = renderApp(passedAt(store));
+  app.press('w', 'space');
+  expect(await frameAfter(3)).toContain('The scene is over.');
+});

@@ -8,21 +8,18 @@ import { summaryTitle } from './summary-page.ts';
 import { createSummaryState } from './summary-state.ts';
 
 /**
- * Announces that a pass just completed a component, and which key shows the summary. Returns null
- * if nothing was completed.
+ * Announces that a pass just completed a component, and which key moves on. Returns null if
+ * nothing was completed.
  */
 export function completionNotice(context: ScreenContext): Line | null {
   const { completed } = context;
-  return (
-    completed && [
-      span(
-        t('{title}. Press ] for a summary.', {
-          title: summaryTitle(completed.component, true, context),
-        }),
-        'pass',
-      ),
-    ]
-  );
+  if (!completed) return null;
+  const title = summaryTitle(completed.component, true, context);
+  const text =
+    completed.component === null
+      ? t('{title}. Press ] to continue.', { title })
+      : t('{title}. Press ] for a summary.', { title });
+  return [span(text, 'pass')];
 }
 
 /**

@@ -27,7 +27,7 @@ export function authorshipLines(
 ): Line[] {
   const { passed } = built;
   const files = passed.flatMap(({ id }) => stats[id] ?? []);
-  const others = builtWords.cluster(built, clusterParts) || builtWords.providedByCourse;
+  const others = builtWords.provided(built, clusterParts);
   const written = builtWords.written('You', passed.length, files);
   return wrapLine([span(written), span(t('sentences:: ') + others, 'muted')], width);
 }

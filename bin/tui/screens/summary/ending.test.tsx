@@ -1,5 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
-import { markLessonRead } from '../../../../learner/progress/progress-state.ts';
+import { firstOutageId } from '../../../../exercises/index.ts';
+import { markGoalReached, markLessonRead } from '../../../../learner/progress/progress-state.ts';
+import { createFixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { corePathIds, createPassedProgress } from '../../fixture/passed-progress.ts';
 import type { FixtureOptions } from '../../fixture/ports.ts';
@@ -25,7 +27,7 @@ it.each(corePathIds)(
   'with %s as the last core path exercise, ] leads to the final scene and then the summary',
   async (id) => {
     passAsLast(id);
-    expect(await app.lastFrame()).toContain('The core path is complete. Press ] for a summary.');
+    expect(await app.lastFrame()).toContain('The core path is complete. Press ] to continue.');
     app.press(']');
     await app.lastFrame();
     expect(app.ports.calls).toContain('play scene finale');
@@ -141,4 +143,39 @@ it("doesn't offer a summary that was already seen after a restart", async () => 
   app = renderApp({ progress });
   expect(await app.lastFrame()).not.toContain('The end of the core path');
   expect(app.session.current().context.completed).toBeNull();
+});
+
+const content = createFixtureContent(fixtureOutline);
+const outages = ['flood', firstOutageId].map(
+  (name) =>
+    ({ ...content.goals()[0]!, name, title: `The ${name} is down`, kind: 'outage' }) as const,
+);
+const withOutages = { real: { content: { ...content, goals: () => outages } } };
+
+it.each([
+  ['final scene', ['G']],
+  ['summary', ['enter']],
+])('o leads from the %s to the first outage', async (_, keys) => {
+  passAsLast(last, small, withOutages);
+  app.press(']');
+  await app.lastFrame();
+  app.press(...keys);
+  expect(await app.lastFrame()).toContain('Press o to go on call');
+  app.press('o');
+  expect(await app.lastFrame()).toContain(`Goals › The ${firstOutageId} is down`);
+});
+
+it('o leads to another outage once the first is reached, and says what the computer lacks', async () => {
+  const progress = markGoalReached(createPassedProgress(corePathIds, last), firstOutageId, 1);
+  app = renderApp({ progress, ...withOutages });
+  app.ports.goals.describeObstacle = () => "kubectl isn't installed.";
+  app.press('o');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toMatch(/The flood is down.*kubectl isn't installed/s);
+});
+
+it('the map shows no time left right after the finish', async () => {
+  passAsLast(last);
+  app.press(']', 'enter', 'esc');
+  expect((await app.lastFrame()).split('\n')[0]).toMatch(/core path .* 5 of 5 built *$/);
 });

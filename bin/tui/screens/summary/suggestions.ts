@@ -18,6 +18,10 @@ export interface Suggestion {
  */
 export const suggestions: readonly Suggestion[] = [
   {
+    title: msg('Go on call.'),
+    text: () => t('Press o to find out why a service is down, and fix it.'),
+  },
+  {
     title: msg('Continue the course.'),
     text: ({ outline, progress }) => {
       const next = nextItem(outline, progress);
@@ -28,11 +32,6 @@ export const suggestions: readonly Suggestion[] = [
     title: msg('Fix a broken cluster.'),
     text: () => t('Each goal is a small puzzle to solve with kubectl.'),
     command: 'npx course cluster goal',
-  },
-  {
-    title: msg('Live through an outage.'),
-    text: () => t('See how one failure leads to the next.'),
-    command: 'npx course read addons/cascading-failures',
   },
   {
     title: msg('Use your own cluster.'),

@@ -16,6 +16,7 @@ import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
+import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';
 import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './summary-page.ts';
 import type { SummaryState } from './summary-state.ts';
@@ -47,6 +48,14 @@ export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
             const item = nextItem(outline, progress)!;
             return { state, navigation: { to: 'item', item, closes: 'front' }, ...markSeen(state) };
           },
+        },
+        {
+          ...onCallKey(),
+          footer: ({ isFinal }) => (isFinal ? { rank: 1, label: msg('key::on call') } : null),
+          press: (state, context, key) => ({
+            ...onCallKey<SummaryState>().press(state, context, key),
+            ...markSeen(state),
+          }),
         },
         {
           keys: ['s'],
@@ -117,7 +126,7 @@ function drawStatus(state: SummaryState, context: ScreenContext): Line {
     span(
       atEnd
         ? t('Press s to save this page as Markdown for a README.')
-        : t('Press Space for next steps, or s to save this page.'),
+        : t('Press o to go on call, or Space for other next steps.'),
       'accent',
     ),
   ];

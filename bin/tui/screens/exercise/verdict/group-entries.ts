@@ -105,7 +105,7 @@ function failureEntries(
   const name = wrapLine([span(sections.name)], options.width - 6);
   const head = indentLines(name, [span('  '), foldMarker(isExpanded), marker]);
   if (!isExpanded) return [{ id: test.id, lines: head }];
-  head.push(...indentLines(trapLines(test.trap, options.width - 4), '    '));
+  head.push(...indentLines(trapLines(test.trap, options.width - 4, options.primerOffer), '    '));
   const lines = [...head, ...failureLines(test, sections, options, visibleRows - head.length)];
   const values = fullValueLines(test, options);
   if (values.length === 0) return [{ id: test.id, lines: [...lines, []] }];

@@ -179,7 +179,7 @@ function problemEntries({ problem }: ResultRecord, options: VerdictOptions): Fol
     : [];
   const lines = [
     ...wrapLine([span(problemAdvice(problem.kind), 'strong')], options.width - 2),
-    ...trapLines(problem.trap, options.width - 2),
+    ...trapLines(problem.trap, options.width - 2, options.primerOffer),
     ...wrapLine([span(problem.message)], options.width - 2),
     ...at,
     ...quoted.flatMap((row) => wrapRecordText(row, options.width - 2)),

@@ -19,6 +19,8 @@ export interface VerdictOptions {
   readonly rules: readonly Rule[];
   readonly hasLesson: boolean;
   readonly hasGuide?: boolean;
+  /** Follows a note about a language mistake. */
+  readonly primerOffer?: string | undefined;
   /** Announces the milestone that this exercise completes. */
   readonly milestone?: string | undefined;
   /** The groups that have hints. */

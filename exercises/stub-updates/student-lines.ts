@@ -1,4 +1,7 @@
 import { diffArrays } from 'diff';
+import { isSameCode } from '../../text/index.ts';
+import { alignLines } from './align-lines.ts';
+import { splitLines } from './line-changes.ts';
 
 /**
  * Diffing is quadratic in the number of edits. A file with more edits than this has almost nothing
@@ -16,6 +19,19 @@ export function findStudentLines(stub: readonly string[], code: readonly string[
   });
   if (!parts) return code.map(() => true);
   return parts.flatMap(({ added, removed, value }) => (removed ? [] : value.map(() => added)));
+}
+
+/** Counts the non-blank lines that a student wrote or changed. Reformatted lines are the stub's. */
+export function countStudentLines(stub: string, code: string): number {
+  const [before, after] = [splitLines(stub), splitLines(code)];
+  const isOwn = findStudentLines(before, after);
+  const cuts = alignLines(before, after);
+  for (const [index, [stubEnd, end]] of cuts.slice(1).entries()) {
+    const [stubStart, start] = cuts[index]!;
+    if (isSameCode(before.slice(stubStart, stubEnd).join('\n'), after.slice(start, end).join('\n')))
+      isOwn.fill(false, start, end);
+  }
+  return after.filter((line, index) => isOwn[index] && line.trim() !== '').length;
 }
 
 /**
