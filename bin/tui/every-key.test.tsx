@@ -158,6 +158,10 @@ const scenarios: readonly (readonly [FixtureOptions, ...Input[]])[] = [
 
 async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], size: typeof small) {
   app = renderApp(fixture, size);
+  // The sample course has no outage for `o` to open.
+  const goals = app.ports.content.goals();
+  const outage = { ...goals[0]!, name: 'flood', title: 'The flood', kind: 'outage' } as const;
+  app.session.dispatch({ type: 'goals-read', goals: [...goals, outage] });
   const states = [app.session.current()];
   for (const input of inputs) {
     if (typeof input === 'string') app.press(input);

@@ -102,7 +102,7 @@ it.each([
   ],
 ])('decides whether to offer the primer to %s', async (_, progress, isOffered) => {
   app = renderApp({ progress }, large);
-  const trap = { line: 1, code: 'len(a)', message: 'Use a.length.' };
+  const trap = { line: 1, code: 'len(a)', message: 'Use a.length.', values: {} };
   saveAndGrade({ ...brokenRecord, problem: { ...brokenRecord.problem!, trap } });
   const frame = await app.lastFrame();
   expect(frame).toContain('Use a.length.');
