@@ -34,7 +34,7 @@ import {
 import { t } from '../../text/messages.ts';
 import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { formatShellBlock } from './cluster/goal/wording.ts';
-import { findGoalObstacle } from './cluster/installed-programs.ts';
+import { describeGoalObstacle } from './cluster/installed-programs.ts';
 
 /** Questions to ask, and where their answers go. */
 export interface Quiz<Asked extends Question = Question> {
@@ -120,7 +120,7 @@ function formatGoalOffer(outline: Outline, milestone: Milestone, language: strin
   return [
     `## ${checkpointWords.goalHeading()}`,
     checkpointWords.goal(title, lookUpExercise(outline, milestone.id)!.file),
-    findGoalObstacle() ?? [],
+    describeGoalObstacle() ?? [],
     formatShellBlock(`npx course cluster up\nnpx course cluster goal ${milestone.goal}`),
     checkpointWords.firstCommand(milestone.command),
   ]

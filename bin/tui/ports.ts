@@ -125,8 +125,6 @@ export interface GoalPort {
   open(goal: Goal): Promise<GoalChecker | undefined>;
   /** Deletes everything that the goal created. */
   leave(goal: Goal): Promise<void>;
-  /** Says what this computer lacks to play goals and how to get it, or returns null. */
-  findObstacle(): string | null;
   /** Returns the command that opens a shell for the active goal in a second terminal. */
   shellCommand(): string;
   /**
@@ -134,6 +132,8 @@ export interface GoalPort {
    * shell exits.
    */
   runShell(goal: Goal): Promise<void>;
+  /** Says what this computer lacks for playing goals, such as kubectl, or returns null. */
+  describeObstacle(): string | null;
   /** Whether the course is running inside tmux. */
   readonly hasPanes: boolean;
   /** Opens the goal's shell in a new tmux pane. */

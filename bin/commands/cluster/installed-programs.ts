@@ -26,10 +26,10 @@ export function getKubectlInstallHint(): string | null {
   return installHints[process.platform] ?? 'https://kubernetes.io/docs/tasks/tools/';
 }
 
-/** Says what this computer lacks to play goals and how to get it, or returns null. */
-export function findGoalObstacle(): string | null {
+/** Says what this computer needs before any goal can be played, or returns null if it's ready. */
+export function describeGoalObstacle(): string | null {
   if (isWindows)
-    return t('On Windows, this goal needs WSL: run `wsl --install`, and install the course there.');
-  const hint = getKubectlInstallHint();
-  return hint && t('To play this goal, install kubectl first: {hint}', { hint });
+    return t('On Windows, goals need WSL. To install it, run `wsl --install` in PowerShell.');
+  const kubectlHint = getKubectlInstallHint();
+  return kubectlHint && t("kubectl isn't installed. To install it: {kubectlHint}", { kubectlHint });
 }

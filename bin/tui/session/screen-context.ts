@@ -68,7 +68,7 @@ export interface ScreenContext {
   readonly cd: () => string;
   /** Returns the command that opens a goal's shell in a second terminal. */
   readonly goalShellCommand: () => string;
-  /** Says what this computer lacks to play goals, or returns null. */
+  /** Says what this computer lacks for playing goals, or returns null. */
   readonly goalObstacle: () => string | null;
   /** Whether a shell can open in a tmux pane. */
   readonly hasPanes: boolean;

@@ -89,7 +89,7 @@ it('is where the next launch resumes', async () => {
 
 it('says how to get kubectl instead of opening the goal, and continues', async () => {
   await passUpTo(fit);
-  app.ports.goals.findObstacle = () => 'Install kubectl first.';
+  app.ports.goals.describeObstacle = () => 'Install kubectl first.';
   app.press(']');
   answerAll();
   expect(await app.lastFrame()).toContain('Install kubectl first.');

@@ -1,3 +1,4 @@
+import { firstOutageId } from '../../../../exercises/index.ts';
 import { goalProgress, isReached, listNextGoals } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
@@ -69,6 +70,17 @@ export function revealedHints({ goal, hints }: GoalState, progress: Progress): r
 /** Returns the unreached goal to suggest after this one. */
 export function goalAfter(goal: Goal, { goals, progress }: ScreenContext): Goal | undefined {
   return listNextGoals(goals, progress, goal)[0];
+}
+
+/** Returns the outage to offer: the core path's, and once that's reached, any that isn't. */
+export function findOfferedOutage({
+  goals,
+  progress,
+}: Pick<ScreenContext, 'goals' | 'progress'>): Goal | undefined {
+  const outages = goals
+    .filter(({ kind }) => kind === 'outage')
+    .sort((a, b) => Number(b.name === firstOutageId) - Number(a.name === firstOutageId));
+  return outages.find((goal) => !isReached(goal, progress)) ?? outages[0];
 }
 
 /** Formats a summary such as `goal, easy, not reached yet`. */
