@@ -98,6 +98,8 @@ describeInBrowsers((context) => {
     await visitor.paste(stub.replace(/throw new NotImplemented.*/, 'return true;'));
     await visitor.tab.press('s', 'Control');
     await visitor.expectText('#verdict .failure').not.toBe('');
+    await visitor.waitFor('Your file runs on a simulated cluster');
+    await visitor.skipScene();
     await visitor.waitFor('The scene expected');
     expect(await bottomOf('#cluster .caption')).toBeLessThanOrEqual(await bottomOf('#cluster'));
   });
