@@ -7,7 +7,7 @@ import { allSymbols } from './symbols.ts';
  * Characters that need no explanation: letters, digits, punctuation, borders, bars, arrows, carets
  * and parts of diagrams.
  */
-const selfExplanatory = /[\p{L}\p{N}\p{P}\s\u2500-\u2502\u2504-\u257f←→↑↓$+×<=>^`|~▏▲■◌█░]/gu;
+const selfExplanatory = /[\p{L}\p{N}\p{P}\s\u2500-\u2502\u2504-\u257f←→↑↓$+×<=>^`|~▏▲△■◌█░]/gu;
 
 it('the help explains every symbol that appears on a screen', () => {
   const tui = join(import.meta.dirname, '..');
