@@ -15,6 +15,7 @@ import {
   labelProse,
   labelWidth,
   truncate,
+  truncateBlocks,
   wrapProse,
   wrapValue,
 } from './rows.ts';
@@ -258,10 +259,13 @@ function valueLines(label: string, value: string, tone: Tone, style: Style): str
 function callRows(test: TestResult, maxRows: number): string[] {
   const width = columns - 4;
   const did = test.did.map((call) => elideRepeatedError(call, test.message));
-  const rows = chooseCalls({ ...test, did }, { maxRows, width }).flatMap((call) =>
+  // Each argument is a block, so that a long one doesn't push the next off the screen.
+  const blocks = chooseCalls({ ...test, did }, { maxRows, width }).flatMap((call) =>
     typeof call === 'number'
-      ? wording.moreCalls(call)
-      : wrapValue(translateRepeatedError(call), width),
+      ? [[wording.moreCalls(call)]]
+      : translateRepeatedError(call)
+          .split(/\n(?= {2}\w+: )/)
+          .map((part) => wrapValue(part, width)),
   );
-  return truncate(rows, maxRows);
+  return truncateBlocks(blocks, maxRows);
 }

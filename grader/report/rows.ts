@@ -1,3 +1,4 @@
+import { sum } from '../../platform/index.ts';
 import {
   line,
   padToWidth,
@@ -23,6 +24,17 @@ export function truncate(rows: readonly string[], maxRows: number): string[] {
   if (rows.length <= maxRows) return [...rows];
   const last = truncateAtWord(line(`${rows[maxRows - 1]} …`), columns - 4);
   return [...rows.slice(0, maxRows - 1), plainText(last)];
+}
+
+/** Keeps at most `maxRows` rows, and takes them from the longest blocks first. */
+export function truncateBlocks(blocks: readonly (readonly string[])[], maxRows: number): string[] {
+  const counts = blocks.map(({ length }) => Math.min(length, maxRows));
+  for (let excess = sum(counts) - maxRows; excess > 0 && Math.max(...counts) > 1; excess--)
+    counts[counts.lastIndexOf(Math.max(...counts))]!--;
+  return truncate(
+    blocks.flatMap((rows, i) => truncate(rows, counts[i]!)),
+    maxRows,
+  );
 }
 
 /** Wraps text at spaces, and indents it. */

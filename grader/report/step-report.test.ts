@@ -67,6 +67,13 @@ describe('formatStepReport', () => {
     expect(screen).toMatch(/✗ Replay: a.*expected 0.*received 0.*drain\(\) 0.*course trace/s);
   });
 
+  it('shortens a long argument rather than drop the ones after it', () => {
+    const images = Array.from({ length: 30 }, (_, i) => `    image ${i},`);
+    const did = [['collect(images, disk)', '  images: [', ...images, '  disk: 100'].join('\n')];
+    const text = report([createFakeTest('Replay', 'a', { ...failing, did })]);
+    expect(text).toMatch(/image 0,.* …\n +disk: 100/s);
+  });
+
   it('explains what prevented the tests from running', () => {
     const problem = { kind: 'timed-out', message: 'an endless loop', at: null } as const;
     const tests = [createFakeTest('Replay', 'a', { status: 'not-run' })];
