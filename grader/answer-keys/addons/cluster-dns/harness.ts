@@ -1,4 +1,4 @@
-import { type Assertion, expect } from 'vitest';
+import { expect } from 'vitest';
 import { ClusterDns } from '#exercise/addons/cluster-dns';
 import { attachCalls, shown } from '#suite';
 import { describeQuery } from './describe-query.ts';
@@ -28,7 +28,22 @@ export function createDnsServer(cluster: ClusterState): DnsHarness {
   return { listers, query };
 }
 
-/** Starts an assertion about a result of `query`. */
-export function expectAnswer(answer: string, note: string): Assertion {
-  return expect(answer, `${note}. Compared: the answer's status, then its records (sorted)`);
+/**
+ * Starts an assertion about a result of `query`. If the status is right, a failure lists the
+ * records, which may be too long to show as one string.
+ */
+export function expectAnswer(answer: string, note: string): { toBe(expected: string): void } {
+  return {
+    toBe(expected) {
+      const [status, ...records] = answer.split(', ');
+      const [expectedStatus, ...expectedRecords] = expected.split(', ');
+      if (status === expectedStatus)
+        expect(records, `${note}. Compared: the records of the ${status} answer, sorted`).toEqual(
+          expectedRecords,
+        );
+      expect(answer, `${note}. Compared: the answer's status, then its records (sorted)`).toBe(
+        expected,
+      );
+    },
+  };
 }

@@ -6,7 +6,8 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { type Assertion, expect } from 'vitest';
-import type { ObjectRequest } from '#exercise/apiserver/admission';
+import { changeObject, type ObjectRequest } from '#exercise/apiserver/admission';
+import { shown } from '#suite';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -47,12 +48,25 @@ export function expectSuccess<T>(call: () => T, note: string): T {
     if (!(cause instanceof ApiError || cause instanceof NoAnswerError)) throw cause;
     const message = `${note}. The call must succeed, but it threw ${cause.name}.`;
     // A NoAnswerError's stack points at the call to the plugin, which isn't the mistake.
-    const options = cause instanceof ApiError ? { cause } : {};
+    // Likewise, a refused dry run may be thrown by a correct helper that was called too early.
+    const options = cause instanceof ApiError && !/dry run/.test(cause.message) ? { cause } : {};
     throw Object.assign(new Error(message, options), { name: 'AssertionError' });
   }
 }
 
 type PluginOverrides = Partial<AdmissionPlugin>;
+
+/**
+ * Makes a failure name the plugin in each call to it: `team.change(...)`. A label replaces the
+ * plugin's fields in the output, so a plugin with settings such as `failurePolicy` gets none.
+ */
+function labeled(plugin: AdmissionPlugin): AdmissionPlugin {
+  const hasSettings = Object.entries(plugin).some(
+    ([key, value]) => key !== 'name' && typeof value !== 'function',
+  );
+  if (!hasSettings) shown(plugin, plugin.name, changeObject);
+  return plugin;
+}
 
 /** Creates fake admission plugins and records every call to them. */
 export class FakePlugins {
@@ -66,7 +80,7 @@ export class FakePlugins {
     overrides: PluginOverrides = {},
   ): AdmissionPlugin {
     const { calls } = this;
-    return {
+    return labeled({
       name,
       handles: () => true,
       change({ object = {} }) {
@@ -75,7 +89,7 @@ export class FakePlugins {
         return { ...object, metadata: { ...object.metadata, labels } };
       },
       ...overrides,
-    };
+    });
   }
 
   /** Creates a mutating plugin that adds a label. */
@@ -86,7 +100,7 @@ export class FakePlugins {
   /** Creates a validating plugin that rejects objects with this label. */
   rejecting(label: string, overrides: PluginOverrides = {}): AdmissionPlugin {
     const { calls } = this;
-    return {
+    return labeled({
       name: `no-${label}`,
       handles: () => true,
       check({ object = {} }) {
@@ -94,7 +108,7 @@ export class FakePlugins {
         if (label in labelsOf(object)) throw new ApiError({ code: 403, message: `no ${label}` });
       },
       ...overrides,
-    };
+    });
   }
 
   /** Creates a plugin whose webhook is down, so every call throws NoAnswerError. */
@@ -104,7 +118,7 @@ export class FakePlugins {
       calls.push(`\`${name}\` is called`);
       throw new NoAnswerError('connection refused');
     };
-    return { name, handles: () => true, change: fail, check: fail, ...overrides };
+    return labeled({ name, handles: () => true, change: fail, check: fail, ...overrides });
   }
 }
 

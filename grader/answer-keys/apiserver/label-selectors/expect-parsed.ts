@@ -1,6 +1,7 @@
+import { SelectorSyntaxError } from 'course/kit';
 import { type Assertion, expect } from 'vitest';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
-import { batch } from '#suite';
+import { attachCalls, batch } from '#suite';
 
 const outcomeCaption = 'Compared: what parseSelector returns or throws';
 
@@ -9,7 +10,8 @@ export function expectParsed(rule: string, text: string): Assertion<unknown> {
   try {
     return expect<unknown>(parseSelector(text), rule);
   } catch (error) {
-    return expect(describeOutcome({ error: error as Error }), `${rule}. ${outcomeCaption}`);
+    const outcome = `throws a SelectorSyntaxError for '${getRejectedText(error)}'`;
+    return expect<unknown>(outcome, `${rule}. ${outcomeCaption}`);
   }
 }
 
@@ -19,23 +21,22 @@ export function expectSyntaxErrors(rule: string, ...texts: string[]): void {
     parseSelector,
     texts.map((text) => [text]),
   );
-  for (const [i, text] of texts.entries())
-    expect(describeOutcome(outcomes[i]!), `${rule}. ${outcomeCaption}`).toEqual(
-      describeSyntaxError(text),
-    );
+  for (const [i, text] of texts.entries()) {
+    const outcome = outcomes[i]!;
+    if ('error' in outcome && getRejectedText(outcome.error) === text) continue;
+    attachCalls(() => [`parseSelector(${JSON.stringify(text)})`]);
+    if ('error' in outcome)
+      expect(
+        getRejectedText(outcome.error),
+        `${rule}. Compared: the text of the SelectorSyntaxError`,
+      ).toBe(text);
+    else expect(() => outcome.value, `${rule}. ${outcomeCaption}`).toThrow(SelectorSyntaxError);
+  }
 }
 
-/**
- * Describes the SelectorSyntaxError that a call threw, or returns the call's result. Other errors
- * are rethrown.
- */
-function describeOutcome(outcome: ReturnType<typeof batch>[number]): unknown {
-  if (!('error' in outcome)) return outcome.value;
-  const { name, text } = outcome.error as Error & { text?: string };
-  if (name !== 'SelectorSyntaxError') throw outcome.error;
-  return describeSyntaxError(text);
-}
-
-function describeSyntaxError(text: string | undefined): string {
-  return `throws a SelectorSyntaxError for '${text}'`;
+/** Returns the string that a SelectorSyntaxError quotes. Other errors are rethrown. */
+function getRejectedText(error: unknown): string {
+  const { name, text } = error as Error & { text?: string };
+  if (name !== 'SelectorSyntaxError') throw error;
+  return String(text);
 }

@@ -37,6 +37,8 @@ export class TestEtcd extends EtcdServer {
   cancelled = 0;
   /** Whether the most recent watch requested prevKv. */
   givesPrevKv = false;
+  /** The arguments of the most recent watch. */
+  lastWatch: readonly [key: string, options: WatchOptions | undefined] | undefined;
   #requests = 0;
   /** The conditions of the last transaction, if it failed. */
   #failedConditions: TxnRequest['compare'] | undefined;
@@ -69,12 +71,13 @@ export class TestEtcd extends EtcdServer {
     this.#log?.push(
       `your code called store.range(...) -> ${kv ? `version ${kv.modRevision}` : 'no key'}`,
     );
-    this.#afterResponse.shift()?.();
+    this.#runOtherClient(this.#afterResponse.shift());
     return response;
   }
 
   override watch(key: string, options?: WatchOptions): number {
     this.givesPrevKv = options?.prevKv === true;
+    this.lastWatch = [key, options];
     return super.watch(key, options);
   }
 
@@ -88,9 +91,12 @@ export class TestEtcd extends EtcdServer {
     this.#onRequest();
     this.#runOtherClient(this.#beforeTxn.shift());
     const response = super.txn(request);
-    this.#log?.push(`your code called store.txn(...) -> succeeded: ${response.succeeded}`);
+    const conditions = request.compare?.map((each) => `${each.target} ${each.result} ${each.than}`);
+    this.#log?.push(
+      `your code called store.txn(${conditions?.length ? `if ${conditions.join(' and ')}` : '...'}) -> succeeded: ${response.succeeded}`,
+    );
     this.#failedConditions = response.succeeded ? undefined : request.compare;
-    this.#afterResponse.shift()?.();
+    this.#runOtherClient(this.#afterResponse.shift());
     return response;
   }
 
@@ -105,7 +111,7 @@ export class TestEtcd extends EtcdServer {
     this.#log = undefined;
     callback();
     this.#log = log;
-    log?.push('meanwhile another client writes');
+    log?.push(`meanwhile another client writes, at revision ${super.range('x').revision}`);
   }
 
   /** Makes the next range or transaction throw this error. */

@@ -28,10 +28,12 @@ export class HighRevisionEtcd extends TestEtcd {
 
   override watch(key: string, options: WatchOptions = {}): number {
     const { startRevision = 0 } = options;
-    return super.watch(key, {
+    const watchId = super.watch(key, {
       ...options,
       startRevision: startRevision && startRevision - revisionOffset,
     });
+    this.lastWatch = [key, options];
+    return watchId;
   }
 
   override drain(watchId: number): readonly WatchResponse[] {

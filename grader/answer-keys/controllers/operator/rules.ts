@@ -331,18 +331,22 @@ function* findLostUserKeys(world: World): Violations {
 function* checkTransitionTime(world: World, old: Site, site: Site): Violations {
   const [before, ready] = [getReadyCondition(old), getReadyCondition(site)];
   if (!ready) return;
-  const subject = `The Ready condition of ${formatObject(site)}`;
   const isNew = before?.status !== ready.status;
   const isNow = Math.abs(Date.parse(ready.lastTransitionTime) - world.clock.now()) < 1000;
+  const problem = `The lastTransitionTime of ${formatObject(site)} is wrong.`;
+  const origin =
+    before && before.lastTransitionTime === ready.lastTransitionTime
+      ? `still ${ready.lastTransitionTime}, from when Ready became ${before.status}`
+      : ready.lastTransitionTime;
   if (isNew && !isNow)
     yield {
       rule: 4,
-      text: `${subject} became ${ready.status}, but lastTransitionTime is ${ready.lastTransitionTime}, and the clock says ${formatTime(world.clock.now())}.`,
+      text: `${problem} Ready became ${ready.status} at ${formatTime(world.clock.now())}, but lastTransitionTime is ${origin}.`,
     };
   if (!isNew && before.lastTransitionTime !== ready.lastTransitionTime)
     yield {
       rule: 4,
-      text: `${subject} is still ${ready.status}, but it has a new lastTransitionTime.`,
+      text: `${problem} It changed, although Ready is still ${ready.status}.`,
     };
 }
 
@@ -357,7 +361,12 @@ function* checkPrematureReady(world: World, site: Site): Violations {
     );
   if (problems.includes(undefined)) return;
   const reason = problems[0] ?? 'It has no Deployment.';
-  yield { rule: 5, text: `${formatObject(site)} reports Ready as True too early. ${reason}` };
+  const lead =
+    site.spec.replicas === 0 ? 'Even with zero replicas, Ready must wait for the rollout. ' : '';
+  yield {
+    rule: 5,
+    text: `${lead}${formatObject(site)} reports Ready as True too early. ${reason}`,
+  };
 }
 
 /**

@@ -106,7 +106,7 @@ function describeExternalWrite(
   const verbPhrase = writeVerbs[verb];
   if (!verbPhrase) return undefined;
   const name = typeof args[0] === 'string' ? args[1] : keyOf(args[0] as KubernetesObject);
-  return `Someone ${verbPhrase} ${resource === 'pods' ? 'Pod' : 'ReplicaSet'} ${name}`;
+  return `Someone ${verbPhrase} ${resource === 'pods' ? 'Pod' : 'ReplicaSet'} \`${name}\``;
 }
 
 /** Describes one of the controller's writes to a Pod. */

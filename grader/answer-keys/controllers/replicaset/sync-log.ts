@@ -23,6 +23,15 @@ export class SyncLog {
     return earlier > 0 ? [`... ${earlier} earlier calls ...`, ...last] : last;
   }
 
+  /** Like `entries`, for event deliveries. Points out those that made no call. */
+  deliveries(): string[] {
+    return this.calls.flatMap(([title = '', ...lines]) => {
+      if (title.startsWith('expectations.')) return [title];
+      const calls = lines.map((line) => `  your code called ${line.trim()}`);
+      return [title, ...(calls.length > 0 ? calls : ['  your code made no call to expectations'])];
+    });
+  }
+
   /** Like `entries`, but with only the matching calls, and the syncs that made them. */
   entriesMatching(pattern: RegExp): string[] {
     const entries = this.calls.flatMap(([title = '', ...lines]) => {
@@ -66,6 +75,11 @@ export class SyncLog {
     } finally {
       this.isInGroup = false;
     }
+  }
+
+  /** Drops the calls so far, and starts again with one that the test made. */
+  restart(call: string): void {
+    this.calls.splice(0, this.calls.length, [call]);
   }
 
   /** Logs something that happens during the current call, on a line below that call. */

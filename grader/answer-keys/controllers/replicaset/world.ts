@@ -51,6 +51,7 @@ export class World {
   readonly log = new SyncLog();
   private readonly podKeys: PodKeyRecorder;
   private readonly initialDescription: string;
+  private readonly hasHandlers: boolean;
 
   /** Stores the objects, fills the informer caches, and then starts the controller. */
   constructor(
@@ -61,6 +62,7 @@ export class World {
     const { replicaSets, pods, burstReplicas = 500, withHandlers } = initialState;
     const { cluster, queue, expectations } = this;
     this.initialDescription = describeInitialState(initialState);
+    this.hasHandlers = withHandlers === true;
     this.podKeys = new PodKeyRecorder(pods ?? []);
     const { clock, events } = cluster;
     for (const each of replicaSets ?? []) cluster.server.place('replicasets', each);
@@ -206,7 +208,7 @@ export class World {
     const compared = `expectations.satisfied("${key}") afterward`;
     // Requests only matter if the test observes Pods while they're in flight.
     const shown = this.afterWrite ? /\.expect|Observed|client\./ : expectationChanges;
-    attachCalls(() => this.log.entriesMatching(shown));
+    attachCalls(() => (this.hasHandlers ? this.log.deliveries() : this.log.entriesMatching(shown)));
     const rule = /^Rules? [^:]+: /.exec(note)?.[0] ?? '';
     this.expectEqual(satisfied, expected, compared, wrongKey ? `${rule}${wrongKey}` : note);
   }
@@ -254,8 +256,8 @@ export class World {
   }
 
   /** Delivers pending watch events, then empties the queue and returns its keys, sorted. */
-  takeKeys(): string[] {
-    this.log.group('the cache catches up, and calls your handlers', () => this.cluster.deliver());
+  takeKeys(event = 'the cache catches up'): string[] {
+    this.log.group(`${event}, and calls your handlers`, () => this.cluster.deliver());
     const taken: string[] = [];
     while (this.queue.length() > 0) {
       const key = this.queue.get()!;

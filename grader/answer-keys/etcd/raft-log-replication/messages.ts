@@ -99,6 +99,16 @@ export function expectMessages(actual: Message[], expected: Message[], note: str
 export function expectAccepted(actual: Message[], index: number, note: string): void {
   const [response] = Array.isArray(actual) ? actual : [];
   const rule = response?.type === 'MsgAppResp' && response.reject ? 2 : 4;
+  if (response?.type === 'MsgAppResp' && actual.length === 1) {
+    expect(
+      response.reject,
+      `Rule ${rule}: The response must accept the MsgApp. ${note} Compared: the reject field of the MsgAppResp`,
+    ).toBe(false);
+    expect(
+      response.index,
+      `Rule 4: The response accepts the wrong index. ${note} Compared: the index of the MsgAppResp`,
+    ).toBe(index);
+  }
   expect(actual, `Rule ${rule}: ${note}`).toMatchObject([
     { type: 'MsgAppResp', from: 2, to: 1, term: 5, index, reject: false },
   ]);

@@ -58,11 +58,34 @@ export function expectActions(cases: readonly Case[]): void {
         normalizeActions(expected, actions),
       );
     } catch (failure) {
-      if (hasProbes(scene)) computePodActions(...buildArguments(scene));
-      else attachCalls(() => [`${call} -> ${formatResult(outcome.value)}`]);
+      const lookups = hasProbes(scene) ? describeLookups(scene) : [];
+      const result = lookups.length > 0 ? '' : ` -> ${formatResult(outcome.value)}`;
+      attachCalls(() => [[`${call}${result}`, ...describeRunIds(scene), ...lookups].join('\n  ')]);
       throw failure;
     }
   }
+}
+
+function describeRunIds(scene: Scene): string[] {
+  const [, { containers }] = buildArguments(scene);
+  const ids = containers.map(({ id, name }) => `"${id}" (${name})`);
+  return ids.length > 0 ? [`run ids in status.containers: ${ids.join(', ')}`] : [];
+}
+
+/** Repeats the call, and describes each probe result that the learner's code looks up. */
+function describeLookups(scene: Scene): string[] {
+  const [pod, status, results] = buildArguments(scene);
+  const lookups = new Set<string>();
+  const loggedResults: typeof results = (type, id) => {
+    const result = results(type, id);
+    const isRun = status.containers.some((run) => run.id === id);
+    lookups.add(
+      `your code called results(${formatResult(type)}, ${formatResult(id)}) -> ${formatResult(result)}${isRun ? '' : ' (not a run id)'}`,
+    );
+    return result;
+  };
+  batch(computePodActions, [[pod, status, quiet(loggedResults)]]);
+  return lookups.size > 0 ? [...lookups] : ['your code never called results'];
 }
 
 function formatResult(result: unknown): string {

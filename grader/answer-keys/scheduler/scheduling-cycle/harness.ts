@@ -104,6 +104,11 @@ export class SchedulerHarness {
     this.#calls.splice(logIndex + 1);
   }
 
+  /** Drops the calls so far from the log, to leave room for the ones that matter. */
+  clearLog(): void {
+    this.#calls.length = 0;
+  }
+
   /** Returns the Pods on each node, as the scheduler sees them. */
   podsByNode(): Record<string, string[]> {
     const infos = this.#scheduler.nodeInfos();

@@ -9,6 +9,11 @@ export function taint(text: string): Taint {
   return { key, effect, ...(value !== undefined && { value }) };
 }
 
+/** Formats a taint the way that `taint` parses it. */
+export function formatTaint({ key, value, effect }: Taint): string {
+  return `${key}${value === undefined ? '' : `=${value}`}:${effect}`;
+}
+
 /** Creates a node with these taints, in the format that `taint` parses. */
 export function node(...taints: string[]): Node {
   return { spec: { taints: taints.map(taint) } };

@@ -1,8 +1,8 @@
 import type { LoadTarget, PodLoad } from 'course/kit';
 import { type Assertion, expect, it } from 'vitest';
 import { replicasForMetric } from '#exercise/addons/horizontal-pod-autoscaler';
-import { copyBack } from '#suite';
-import { describeRatios } from '../describe-ratios.ts';
+import { attachCalls, copyBack } from '#suite';
+import { describeRatios, formatMetricCall } from '../describe-ratios.ts';
 import { podUsing, startingPod, unmeasuredPod, utilization } from '../objects.ts';
 
 /**
@@ -223,7 +223,11 @@ function expectMetric(
   pods: readonly PodLoad[],
   target: LoadTarget,
 ): Assertion {
+  attachCalls(() => [formatMetricCall(current, pods, target)]);
   const result = replicasForMetric(current, pods, target);
   const cited = typeof rules === 'string' ? rules : rules(result);
-  return expect(result, `${cited}: ${describeRatios(pods, target)}`);
+  return expect(
+    result,
+    `${cited}: ${describeRatios(pods, target)} Compared: the result of replicasForMetric`,
+  );
 }

@@ -66,11 +66,11 @@ export function testRatio(): void {
   it('never removes Pods under high load, or adds Pods under low load', () => {
     expect(
       replicasForRatio(5, 3, 1.2),
-      'Rule 3: 3 * 1.2 is 3.6, but 4 would be below current',
+      'Rule 3: The ratio is above 1. count (3) * 1.2 is 3.6, which rounds up to 4, but current is 5',
     ).toBe(5);
     expect(
       replicasForRatio(2, 3, 0.8),
-      'Rule 3: 3 * 0.8 is 2.4, but 3 would be above current',
+      'Rule 3: The ratio is below 1. count (3) * 0.8 is 2.4, which rounds up to 3, but current is 2',
     ).toBe(2);
   });
 }

@@ -209,20 +209,21 @@ export function testFailurePolicy(): void {
     expect(
       expectSuccess(
         () => changeObject([plugins.rejecting('a', { sideEffects: 'Some' })], dry),
-        'The plugin has no change method',
+        'The plugin has no change method, so changeObject must skip it before looking at its sideEffects',
       ),
     ).toEqual(dry.object);
     expect(
       expectSuccess(
         () => checkObject([plugins.adding('a', { sideEffects: 'Some' })], dry),
-        'The plugin has no check method',
+        'The plugin has no check method, so checkObject must skip it before looking at its sideEffects',
       ),
     ).toBeUndefined();
   });
 
   it("allows a dry run if the plugin with side effects doesn't handle the request (rule 8)", () => {
     const plugins = new FakePlugins();
-    const note = "The plugin's handles returns false, so you wouldn't call it anyway";
+    const note =
+      "The plugin's handles returns false, so your code must skip it before looking at its sideEffects";
     const other = { handles: () => false, sideEffects: 'Some' } as const;
     const dry = createRequest({ a: 'x' }, { dryRun: true });
     expect(expectSuccess(() => changeObject([plugins.adding('b', other)], dry), note)).toEqual(

@@ -1,4 +1,4 @@
-import type { FieldError, LabelSelector } from 'course/kit';
+import { type FieldError, InvalidSelectorError, type LabelSelector } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
@@ -206,16 +206,20 @@ export function testSelectorObjects(): void {
 
 /** Expects a call to throw an InvalidSelectorError about this field alone. */
 function expectInvalid(call: () => unknown, field: string, why: string): void {
-  let outcome = 'returns without an error';
+  const note = `Rule 16: checkLabelSelector rejects this selector, because ${why}`;
+  let result: unknown;
   try {
-    call();
+    result = call();
   } catch (error) {
     const { name, errors } = error as Error & { errors?: FieldError[] };
     if (name !== 'InvalidSelectorError' || !Array.isArray(errors)) throw error;
-    outcome = `throws an InvalidSelectorError for ${errors.map((each) => each.field).join(', ')}`;
+    expect(
+      errors.map((each) => each.field).join(', '),
+      `${note}. Compared: the fields in the InvalidSelectorError's errors`,
+    ).toBe(field);
+    return;
   }
-  const note = `Rule 16: checkLabelSelector rejects this selector, because ${why}`;
-  expect(outcome, `${note}. Compared: what the call returns or throws`).toBe(
-    `throws an InvalidSelectorError for ${field}`,
+  expect(() => result, `${note}. Compared: what the call returns or throws`).toThrow(
+    InvalidSelectorError,
   );
 }

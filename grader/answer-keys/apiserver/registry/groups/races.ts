@@ -1,5 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
+import type { Registry } from '#exercise/apiserver/registry';
 import { catchApiError, expectApiError, expectSuccess, named, web, webKey } from '../fixtures.ts';
 import {
   concurrentWrite,
@@ -52,13 +53,16 @@ export function testRaces(): void {
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 2 } })),
     );
-    const updated = expectSuccess(() => registry.update(web(2)), note);
-    expect(updated, note).toMatchObject({
+    const updated = expectSuccess(showUpdate(registry), note);
+    expect(updated, `${note}. Compared: the result of registry.update`).toMatchObject({
       spec: { replicas: 2 },
       status: { ready: 2 },
       metadata: { generation: 2, resourceVersion: '5' },
     });
-    expect(registry.get('default', 'web'), 'get must return what update returned').toEqual(updated);
+    expect(
+      registry.get('default', 'web'),
+      'get must return what update returned. Compared: the result of registry.get afterward',
+    ).toEqual(updated);
   });
 
   it('retries an update as many times as it loses a race (rule 6)', () => {
@@ -79,13 +83,14 @@ export function testRaces(): void {
 
   it("doesn't lose a change made right after the read (rule 6)", () => {
     const { registry } = createRegistryWithWeb();
-    const note = 'Another client writes the status right after etcd responds to your first request';
+    const note =
+      'Another client sets the status to { ready: 1 } right after your first read, so a write based on that read must fail and be retried';
     rawEtcd.afterNextResponse(
       concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
     );
     expect(
-      expectSuccess(() => registry.update(web(2)), note),
-      note,
+      expectSuccess(showUpdate(registry), note),
+      `${note}. Compared: the result of registry.update`,
     ).toMatchObject({ spec: { replicas: 2 }, status: { ready: 1 } });
   });
 
@@ -111,8 +116,8 @@ export function testRaces(): void {
       seed(web());
     });
     expect(
-      expectSuccess(() => registry.update(web(2)), note),
-      note,
+      expectSuccess(showUpdate(registry), note),
+      `${note}. Compared: the result of registry.update`,
     ).toMatchObject({
       metadata: { uid: 'u2' },
       spec: { replicas: 2 },
@@ -226,4 +231,11 @@ export function testRaces(): void {
       'Rule 4: Three updates had a stale resourceVersion. Compared: the number of Conflict errors',
     ).toBe(3);
   });
+}
+
+/** Returns a call that updates `web` unconditionally. A failure lists its requests to etcd. */
+function showUpdate(registry: Registry): () => Stored<Unstructured> {
+  return showRace('registry.update(web, with 2 replicas and no preconditions)', () =>
+    registry.update(web(2)),
+  );
 }

@@ -1,7 +1,7 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
-import { callAll, copyBack } from '#suite';
+import { attachCalls, callAll, copyBack } from '#suite';
 import { catchApiError, deployments, expectApiError, named, web, webKey } from '../fixtures.ts';
 import {
   concurrentWrite,
@@ -85,18 +85,26 @@ export function testStatus(): void {
 
   it('replaces the old status completely (rule 7)', () => {
     registry.updateStatus({ ...web(), status: { ready: 1, message: 'starting' } });
+    attachCalls(() => [
+      'registry.updateStatus(web, with status { ready: 1, message: "starting" })',
+      'registry.updateStatus(web, with status { ready: 2 })',
+    ]);
     const updated = registry.updateStatus({ ...web(), status: { ready: 2 } });
     expect(
       updated.status,
-      "The old status had a message, but the sent one doesn't. Compared: the status that updateStatus returned",
+      "The stored status has a message, but the sent one, { ready: 2 }, doesn't. Compared: the status that updateStatus returned",
     ).toEqual({ ready: 2 });
   });
 
   it('clears the status if the sent object has none (rule 7)', () => {
     registry.updateStatus({ ...web(), status: { ready: 1 } });
+    attachCalls(() => [
+      'registry.updateStatus(web, with status { ready: 1 })',
+      'registry.updateStatus(web, with no status)',
+    ]);
     expect(
       registry.updateStatus(web()).status,
-      'The sent object has no status. Compared: the status that updateStatus returned',
+      'The stored object has the status { ready: 1 }, and the sent object has none. Compared: the status that updateStatus returned',
     ).toBeUndefined();
   });
 

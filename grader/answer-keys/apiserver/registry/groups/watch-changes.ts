@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { attachCalls } from '#suite';
 import { named, web, webKey } from '../fixtures.ts';
 import { expectEvents, formatEvents } from './expect-events.ts';
 import { createRegistry, etcd, seed } from './harness.ts';
+import { openWatch } from './open-watch.ts';
 
 /**
  * Tests which event a watch delivers for each change (rules 11 and 12 in the exercise's brief.md).
@@ -12,7 +12,7 @@ import { createRegistry, etcd, seed } from './harness.ts';
 export function testWatchEvents(): void {
   it('reports an update as ADDED or DELETED if it changes whether the selector matches (rule 11)', () => {
     const registry = createRegistry();
-    const watch = registry.watch('', { resourceVersion: '1', labelSelector: 'app=x' });
+    const watch = openWatch(registry, '', { resourceVersion: '1', labelSelector: 'app=x' });
     const withApp = (app: string, more?: string) => ({ ...named('a', { app }), data: { more } });
     seed(withApp('y'));
     for (const object of [
@@ -39,7 +39,7 @@ export function testWatchEvents(): void {
   it('sends the last matching object with DELETED (rule 12)', () => {
     const registry = createRegistry();
     seed({ ...named('a', { app: 'x' }), data: { was: 'here' } });
-    const watch = registry.watch('', { resourceVersion: '2', fieldSelector: 'data.was=here' });
+    const watch = openWatch(registry, '', { resourceVersion: '2', fieldSelector: 'data.was=here' });
     registry.update({ ...named('a'), data: { was: 'there' } });
     expect(
       watch.drain(),
@@ -58,34 +58,23 @@ export function testWatchEvents(): void {
   it('never reports an object that never matched (rules 10 and 11)', () => {
     const registry = createRegistry();
     seed(named('a', { app: 'x' }), named('b', { app: 'y' }));
-    const watch = registry.watch('', { labelSelector: 'app=x' });
+    const watch = openWatch(registry, '', { labelSelector: 'app=x' });
     registry.delete('default', 'b');
-    const calls = [
-      'watch = registry.watch("", { labelSelector: "app=x" })',
-      'registry.delete("default", "b")',
-      'watch.drain()',
-    ];
-    attachCalls(() => calls);
     const events = watch.drain();
     const cause = events.some(({ type }) => type !== 'ADDED')
       ? 'Rule 11: `b` never matches, even when it is deleted'
       : 'Rule 10: The watch has no resourceVersion, so these ADDED events are the initial ones';
     expectEvents(
       events,
-      `${cause}. When the watch starts, \`a\` has app=x and \`b\` has app=y`,
+      `${cause}. When the watch starts, \`a\` has app=x and \`b\` has app=y. Then \`b\` is deleted`,
     ).toEqual(['ADDED a, resourceVersion 2']);
-    calls.push('registry.delete("default", "a")', 'watch.drain()');
     registry.delete('default', 'a');
     expectEvents(
       watch.drain(),
       'Rules 11 and 12: This is the ordinary case: `a`, which matches the selector, is deleted at version 5',
     ).toEqual(['DELETED a, resourceVersion 5']);
     seed(named('c'), named('d'));
-    attachCalls(() => [
-      'watch = registry.watch("", { fieldSelector: "metadata.name=d" })',
-      'watch.drain()',
-    ]);
-    const byName = registry.watch('', { fieldSelector: 'metadata.name=d' });
+    const byName = openWatch(registry, '', { fieldSelector: 'metadata.name=d' });
     expectEvents(
       byName.drain(),
       'Rule 10: `c` and `d` exist, and the watch selects metadata.name=d',
@@ -95,7 +84,7 @@ export function testWatchEvents(): void {
   it('reports an update that removes the object once, as DELETED (rule 11)', () => {
     const registry = createRegistry();
     seed({ metadata: { name: 'a', finalizers: ['x/y'] } });
-    const watch = registry.watch('', { resourceVersion: '2' });
+    const watch = openWatch(registry, '', { resourceVersion: '2' });
     registry.delete('default', 'a');
     registry.update(named('a'));
     expectEvents(
@@ -110,7 +99,7 @@ export function testWatchEvents(): void {
     etcd.deleteRange(webKey);
     seed(web());
     expectEvents(
-      registry.watch('', { resourceVersion: '2' }).drain(),
+      openWatch(registry, '', { resourceVersion: '2' }).drain(),
       'The watch starts from version 2. web is deleted at 3 and created again at 4',
     ).toEqual(['DELETED web, resourceVersion 3', 'ADDED web, resourceVersion 4']);
   });
@@ -118,7 +107,7 @@ export function testWatchEvents(): void {
   it('reports same-named objects in two namespaces separately (rule 11)', () => {
     const registry = createRegistry();
     seed(named('web', {}, 'dev'));
-    const watch = registry.watch();
+    const watch = openWatch(registry);
     seed(named('web', {}, 'prod'));
     expectEvents(
       watch.drain(),
@@ -135,7 +124,7 @@ export function testWatchEvents(): void {
         named(`${name}2`, { app: 'y' }, 'dev'),
       );
     seedThree('a');
-    const watch = registry.watch('dev', { labelSelector: 'app=x' });
+    const watch = openWatch(registry, 'dev', { labelSelector: 'app=x' });
     seedThree('b');
     const events = watch.drain();
     const initial = formatEvents(events).filter((event) => event.startsWith('ADDED a'));
@@ -148,8 +137,11 @@ export function testWatchEvents(): void {
 
   it('reports every name, from the first key to the last (rule 8)', () => {
     const registry = createRegistry();
-    const all = registry.watch('', { resourceVersion: '1' });
-    const byName = registry.watch('', { resourceVersion: '1', fieldSelector: 'metadata.name=zoo' });
+    const all = openWatch(registry, '', { resourceVersion: '1' });
+    const byName = openWatch(registry, '', {
+      resourceVersion: '1',
+      fieldSelector: 'metadata.name=zoo',
+    });
     seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
     expectEvents(
       all.drain(),
@@ -170,7 +162,7 @@ export function testWatchEvents(): void {
       { ownerReferences: [owner] },
     ];
     for (const metadata of [{}, ...parts]) etcd.put(webKey, JSON.stringify(web(1, metadata)));
-    const events = registry.watch('', { resourceVersion: '1' }).drain();
+    const events = openWatch(registry, '', { resourceVersion: '1' }).drain();
     expectEvents(
       events,
       'Rules 9 and 11: The watch starts from version 1. web is created at 2, and only its metadata changes at 3, 4 and 5',
@@ -186,7 +178,10 @@ export function testWatchEvents(): void {
     const registry = createRegistry();
     const terminating = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
     seed(web(1, terminating));
-    const [all, byLabel] = [registry.watch(), registry.watch('', { labelSelector: 'app=x' })];
+    const [all, byLabel] = [
+      openWatch(registry),
+      openWatch(registry, '', { labelSelector: 'app=x' }),
+    ];
     registry.update(web(1, { ...terminating, labels: { app: 'x' } }));
     expectEvents(
       all.drain(),
@@ -200,7 +195,10 @@ export function testWatchEvents(): void {
 
   it('applies a fieldSelector to the object before the change too (rule 11)', () => {
     const registry = createRegistry();
-    const watch = registry.watch('', { resourceVersion: '1', fieldSelector: 'spec.replicas=2' });
+    const watch = openWatch(registry, '', {
+      resourceVersion: '1',
+      fieldSelector: 'spec.replicas=2',
+    });
     for (const replicas of [0, 1, 2]) etcd.put(webKey, JSON.stringify(web(replicas)));
     expectEvents(
       watch.drain(),

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { attachCalls } from '#suite';
 import { expectApiError, named, pods } from '../fixtures.ts';
 import { expectEvents } from './expect-events.ts';
 import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from './harness.ts';
+import { openWatch } from './open-watch.ts';
 
 /**
  * Tests bookmarks (events that carry only a resourceVersion), how a watch ends, and two end-to-end
@@ -13,11 +15,11 @@ export function testWatchLifecycle(): void {
     const registry = createRegistry();
     seed(named('a'), named('b'), named('c'));
     etcd.compact(4);
-    const watch = registry.watch('', { resourceVersion: '2' });
+    const watch = openWatch(registry, '', { resourceVersion: '2' });
     const [event, ...more] = watch.drain();
     expect(
       event,
-      'The watch needs revision 3, which etcd has compacted. Compared: the first event that drain returned',
+      'The watch needs revision 3, but etcd has compacted everything before 4. Compared: the first event that drain returned',
     ).toMatchObject({
       type: 'ERROR',
       object: { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired' },
@@ -30,7 +32,7 @@ export function testWatchLifecycle(): void {
   it('cancels the etcd watcher on stop (rule 8)', () => {
     const registry = createRegistry();
     seed(named('a'));
-    const watch = registry.watch();
+    const watch = openWatch(registry);
     seed(named('b'));
     for (const note of ['The watch was stopped', 'The watch was stopped twice']) {
       watch.stop();
@@ -43,7 +45,7 @@ export function testWatchLifecycle(): void {
   it("sends bookmarks that show a quiet watch's progress (rule 8)", () => {
     const registry = createRegistry();
     const watchOptions = { resourceVersion: '1', allowWatchBookmarks: true };
-    const watch = registry.watch('', watchOptions);
+    const watch = openWatch(registry, '', watchOptions);
     expect(
       watch.drain(),
       'Rules 9 and 8: This is the ordinary case, with no progress to report. The watch starts from version 1 (`since`), and nothing has been written after that',
@@ -77,7 +79,7 @@ export function testWatchLifecycle(): void {
 
   it('sends bookmarks on a watch that started with a list (rules 8 and 10)', () => {
     const registry = createRegistry();
-    const watch = registry.watch('', { allowWatchBookmarks: true });
+    const watch = openWatch(registry, '', { allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
     expectEvents(
       watch.drain(),
@@ -88,7 +90,7 @@ export function testWatchLifecycle(): void {
   it("sends no bookmarks unless they're requested (rule 8)", () => {
     const registry = createRegistry();
     const watches = [{}, { allowWatchBookmarks: false }].map((options) =>
-      registry.watch('', { resourceVersion: '1', ...options }),
+      openWatch(registry, '', { resourceVersion: '1', ...options }),
     );
     etcd.put('/registry/pods/default/p', '{}');
     for (const watch of watches)
@@ -103,7 +105,7 @@ export function testWatchLifecycle(): void {
     createAll(registry, named('a'), named('b'));
     const { metadata } = registry.list();
     registry.create(named('c'));
-    const watch = registry.watch('', { resourceVersion: metadata.resourceVersion });
+    const watch = openWatch(registry, '', { resourceVersion: metadata.resourceVersion });
     expect(
       watch.drain(),
       'Rule 9: The watch starts from version 3, and `c` was created at 4',
@@ -115,12 +117,13 @@ export function testWatchLifecycle(): void {
       watch.drain(),
       "Rule 9: etcd has compacted changes that the watch hadn't read yet",
     ).toMatchObject([{ type: 'ERROR', object: { code: 410 } }]);
+    attachCalls(() => ['registry.list()']);
     const relisted = registry.list();
     expect(
       itemNames(relisted),
       'Rule 2: The test created `a` to `e`, and deleted `a`. Compared: the names that list returned',
     ).toEqual(['b', 'c', 'd', 'e']);
-    const next = registry.watch('', { resourceVersion: relisted.metadata.resourceVersion });
+    const next = openWatch(registry, '', { resourceVersion: relisted.metadata.resourceVersion });
     registry.delete('default', 'b');
     expect(
       next.drain(),
@@ -131,7 +134,7 @@ export function testWatchLifecycle(): void {
   it("frees a deleted Pod's name once its kubelet and a controller are done with it", () => {
     const registry = createRegistry(pods);
     registry.create({ metadata: { name: 'p', finalizers: ['batch/count'] } });
-    const watch = registry.watch();
+    const watch = openWatch(registry);
     registry.delete('default', 'p');
     registry.updateStatus({ ...named('p'), status: { phase: 'Succeeded' } });
     expect(

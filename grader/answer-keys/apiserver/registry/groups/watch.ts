@@ -11,6 +11,7 @@ import {
   rawEtcd,
   seed,
 } from './harness.ts';
+import { openWatch, openWatchOn } from './open-watch.ts';
 
 /**
  * Tests where a watch starts (rules 8 to 10 in the exercise's brief.md). `seed` stores objects
@@ -20,19 +21,12 @@ import {
 export function testWatchStart(): void {
   it('reports a create, an update and a delete (rules 9, 11 and 12)', () => {
     const registry = createRegistry();
-    const watch = registry.watch('', { resourceVersion: '1' });
+    const watch = openWatch(registry, '', { resourceVersion: '1' });
     const created = registry.create(web());
     const updated = registry.update(web(2));
     registry.delete('default', 'web');
     const last = { ...updated, metadata: { ...updated.metadata, resourceVersion: '4' } };
     const events = watch.drain();
-    attachCalls(() => [
-      'watch = registry.watch("", { resourceVersion: "1" })',
-      'registry.create(web, with 1 replica)',
-      'registry.update(web, with 2 replicas)',
-      'registry.delete("default", "web")',
-      'watch.drain()',
-    ]);
     const note =
       'The watch starts from version 1. `web` is created at 2, updated at 3 and deleted at 4';
     const rules = events.length === 3 ? 'Rule 11' : 'Rules 11, 9 and 8';
@@ -58,7 +52,7 @@ export function testWatchStart(): void {
     const registry = createRegistry();
     seed(named('a'), named('b'));
     registry.delete('default', 'a');
-    const watch = registry.watch('', { resourceVersion: '2' });
+    const watch = openWatch(registry, '', { resourceVersion: '2' });
     expectEvents(
       watch.drain(),
       'The watch starts from resourceVersion 2, at which `a` was created. `b` was created at 3, and `a` was deleted at 4',
@@ -74,7 +68,7 @@ export function testWatchStart(): void {
     seed(named('a'), named('b'));
     registry.update({ ...named('a'), data: { key: 'value' } });
     for (const options of [{}, { resourceVersion: '' }, { resourceVersion: '0' }]) {
-      const watch = registry.watch('default', options);
+      const watch = openWatch(registry, 'default', options);
       registry.updateStatus({ ...named('b'), status: { options } });
       const events = watch.drain();
       const now = registry.get('default', 'b').metadata.resourceVersion;
@@ -94,7 +88,7 @@ export function testWatchStart(): void {
     const registry = createRegistry();
     seed(named('a'));
     rawEtcd.afterNextResponse(() => seed(named('b')));
-    const watch = registry.watch();
+    const watch = openWatch(registry);
     expectEvents(
       watch.drain(),
       'Another client creates `b`, at revision 3, right after etcd responds to your first request',
@@ -104,7 +98,7 @@ export function testWatchStart(): void {
   it('neither misses nor repeats events for a client that reads late (rule 9)', () => {
     const registry = createRegistry();
     const { metadata } = registry.list();
-    const [one, two] = [1, 2].map(() => registry.watch('', { ...metadata }));
+    const [one, two] = [1, 2].map(() => openWatch(registry, '', { ...metadata }));
     seed(named('a'));
     expectEvents(
       one?.drain() ?? [],
@@ -127,7 +121,7 @@ export function testWatchStart(): void {
     const registry = createRegistry();
     const optionSets = [{}, { resourceVersion: '1' }, { fieldSelector: 'metadata.name!=d' }];
     const watches = optionSets.map((options) =>
-      ['x', ''].map((each) => registry.watch(each, options)),
+      ['x', ''].map((each) => openWatch(registry, each, options)),
     );
     seed(named('a', {}, 'x'), named('b', {}, 'x-y'), named('c', {}, 'x2'));
     for (const other of ['pods', 'deploymentconfigs', 'deploymentsets', 'my-deployments'])
@@ -152,7 +146,7 @@ export function testWatchStart(): void {
     const many = Array.from({ length: 12 }, (_, i) => named(`web-${i}`));
     seed(...many, named('old'));
     etcd.deleteRange('/registry/deployments/default/old');
-    const events = registry.watch().drain();
+    const events = openWatch(registry).drain();
     expect(
       events.map(({ type }) => type),
       '12 objects exist when the watch starts. A 13th was created after them, and is already deleted. Compared: the types of the events that drain returned',
@@ -162,7 +156,10 @@ export function testWatchStart(): void {
   it('starts with all existing objects, even if they fill more than one page (rule 10)', () => {
     const store = new TestEtcd();
     for (let i = 0; i < 501; i++) store.put(`/registry/deployments/default/${i}`, '{}');
-    attachCalls(() => ['registry.watch().drain(), while etcd has 501 Deployments']);
+    attachCalls(() => [
+      'watch = registry.watch(), while etcd has 501 Deployments',
+      'watch.drain()',
+    ]);
     const watch = createFastRegistry(store).watch();
     expect(
       runBeside(watch, (open) => open.drain().length, watch),
@@ -171,7 +168,8 @@ export function testWatchStart(): void {
   });
 
   it("handles revisions that don't fit in 32 bits (rules 2 to 4 and 9)", () => {
-    const registry = createRegistryOn(new HighRevisionEtcd(), deployments);
+    const store = new HighRevisionEtcd();
+    const registry = createRegistryOn(store, deployments);
     const created = registry.create(web());
     registry.update({ ...created, spec: { replicas: 2 } });
     expectApiError(
@@ -179,7 +177,9 @@ export function testWatchStart(): void {
       'Conflict',
       'Rule 4: The update is for resourceVersion 4294967298, but web is at 4294967299',
     );
-    const watch = registry.watch('', { resourceVersion: created.metadata.resourceVersion });
+    const watch = openWatchOn(store, registry, '', {
+      resourceVersion: created.metadata.resourceVersion,
+    });
     expectEvents(
       watch.drain(),
       'Rule 9: The watch starts from version 4294967298, and web is updated once after that',

@@ -95,11 +95,13 @@ export function testWantedPods(): void {
 
 function explainWanted(
   { completions, parallelism, suspend }: JobSettings,
-  { succeeded }: JobProgress,
+  { active, succeeded }: JobProgress,
 ): string {
   if (suspend) return 'Rule 3: The Job is suspended';
   if (completions === undefined)
-    return `Rule 2: The Job doesn't set completions, and ${succeeded > 0 ? 'a' : 'no'} Pod has succeeded`;
+    return succeeded > 0
+      ? `Rule 2: The result must keep exactly the active Pods (${active}), since a lower number deletes some, and a higher one starts more. The Job doesn't set completions, and a Pod has succeeded`
+      : "Rule 2: The Job doesn't set completions, and no Pod has succeeded";
   if (completions === 0)
     return 'Rule 1: A completions of 0 counts as set, so the Job needs no successes';
   return `Rule 1: Here, completions - succeeded is ${completions} - ${succeeded} = ${completions - succeeded}, and parallelism is ${parallelism}`;

@@ -112,7 +112,7 @@ export function testEvictionTaints(): void {
     expectTainted(
       world,
       ['n3'],
-      `Rule 14: At 5 s, n1 and n2 failed, and ${waitingNode} had to wait for the turn that starts at 15 s. At the next pass, at 20 s, it was ready and had to leave the queue, so that turn is still free when n3 fails at 21 s`,
+      `Rule 14: The recovered node ${waitingNode} probably stayed in the queue and used up the turn at 20 s. It had been waiting since 5 s, but was ready at 20 s, so that turn must still be free when n3 fails at 21 s`,
     ).toEqual(['n3']);
   });
 
@@ -219,7 +219,7 @@ export function testEvictionTaints(): void {
     expectTainted(
       world,
       ['n1', 'n2', 'm'],
-      "Rules 14 and 7: Only m is ready, and readyByZone skips it, so you're cut off",
+      "Rules 14 and 7: Only `m` is ready, and readyByZone skips it, so you're cut off",
     ).toEqual([]);
   });
 
@@ -233,7 +233,7 @@ export function testEvictionTaints(): void {
     expectTainted(
       world,
       ['n1', 'm'],
-      "Rule 13: The node m isn't ready. Its label only affects the rates",
+      "Rule 13: The node `m` isn't ready. Its label only affects the rates",
     ).toEqual(['m']);
   });
 
@@ -247,7 +247,7 @@ export function testEvictionTaints(): void {
     expectTainted(
       world,
       ['a1', 'b1'],
-      "Rule 16: Zone b isn't in evictionRates, but it has a queue, in which b1 waits",
+      "Rule 16: Zone `b` isn't in evictionRates, but it has a queue, in which b1 waits",
     ).toEqual(['b1']);
   });
 }

@@ -55,7 +55,7 @@ export function testZones(): void {
   });
 
   it('allows one node every 10 seconds in a normal zone', () => {
-    expectRates(zone('a', 3, 2), 'Rules 6 and 7: The zone is Normal, and has ready nodes').toEqual({
+    expectRates(zone('a', 3, 2), 'Rule 6: The zone is Normal, and has ready nodes').toEqual({
       '/a': 0.1,
     });
     expectRates([], 'Rule 6: There are no nodes, so there are no zones').toEqual({});
@@ -78,7 +78,7 @@ export function testZones(): void {
     const nodes = [...zone('a', 1, 3), ...zone('b', 47, 0)];
     expectRates(
       nodes,
-      'Rule 6: Zone a is in PartialDisruption and has 4 nodes. Zone b is Normal',
+      'Rule 6: Zone `a` is in PartialDisruption and has 4 nodes. Zone `b` is Normal',
     ).toEqual({
       '/a': 0,
       '/b': 0.1,
@@ -89,12 +89,12 @@ export function testZones(): void {
     const nodes = [...zone('a', 0, 3), ...zone('b', 1, 0)];
     expectRates(
       nodes,
-      'Rules 6 and 7: Zone a is in FullDisruption, but zone b has a ready node',
+      'Rule 6: Zone `a` is in FullDisruption, but zone `b` has a ready node',
     ).toEqual({ '/a': 0.1, '/b': 0.1 });
     const partly = [...zone('a', 0, 3), ...zone('b', 1, 3)];
     expectRates(
       partly,
-      'Rules 6 and 7: Zone a is in FullDisruption. Zone b is in PartialDisruption, but has a ready node',
+      'Rule 6: Zone `a` is in FullDisruption. Zone `b` is in PartialDisruption, but has a ready node',
     ).toEqual({ '/a': 0.1, '/b': 0 });
   });
 
@@ -134,7 +134,7 @@ export function testZones(): void {
     const alone = node('m', { zone: 'c', ready: 'True', excluded: true });
     expectRates(
       [...zone('a', 0, 2), alone],
-      'Rule 7: The only ready node is excluded, so readyByZone has no zone c',
+      'Rule 7: The only ready node is excluded, so readyByZone has no zone `c`',
     ).toEqual({ '/a': 0 });
   });
 
@@ -171,5 +171,14 @@ function expectStates(
 /** Starts an assertion about `evictionRates`, whose failure counts the nodes in each state. */
 function expectRates(nodes: readonly Node[], note: string): Assertion {
   attachCalls(() => [['evictionRates(nodes)', ...countNodes(nodes)].join('\n  ')]);
-  return expect(evictionRates(nodes), `${note}. Compared: the result of evictionRates`);
+  const rates = evictionRates(nodes);
+  const values = Object.values(rates ?? {});
+  // Rule 7 can only be the cause if every rate is 0.
+  const isCutOff = values.length > 0 && values.every((rate) => rate === 0);
+  const cited = isCutOff ? note.replace(/^Rule 6:/, 'Rules 6 and 7:') : note;
+  const keys =
+    nodes.length > 0
+      ? ' Keys are region/zone, and these nodes have no region, so zone `a` is "/a".'
+      : '';
+  return expect(rates, `${cited}.${keys} Compared: the result of evictionRates`);
 }

@@ -38,44 +38,34 @@ export function testDeletionOrder(): void {
       expectFirst(pod('no-node', { phase: 'Running', ready: hoursAgo(9) }), running('placed'));
       expectFirst(
         pod('empty-node', { phase: 'Running', node: '' }),
-        running('pending', { phase: 'Pending' }),
+        running('placed', { phase: 'Pending' }),
       );
     });
 
     it('deletes Pending (or no phase) first, then Unknown, then Running (rule 11)', () => {
-      const [pending, unknown] = ['Pending', 'Unknown'].map((phase) =>
-        pod(phase, { phase, node: 'n1' }),
-      );
-      expectFirst(pending!, unknown!);
-      expectFirst(unknown!, running('Running'));
-      expectFirst(pending!, running('Running'));
-      expectFirst(pod('no-phase', { node: 'n1' }), unknown!);
+      const pending = running('a', { phase: 'Pending' });
+      const unknown = running('c', { phase: 'Unknown' });
+      expectFirst(pending, unknown);
+      expectFirst(unknown, running('b'));
+      expectFirst(pending, running('b'));
+      expectFirst(pod('d', { node: 'n1' }), unknown);
     });
 
     it("doesn't rank Pods by which node they're on (rule 11)", () => {
-      expectFirst(running('pending', { phase: 'Pending', node: 'n9' }), running('placed'));
-      expectFirst(running('pending', { phase: 'Pending' }), running('placed', { node: 'n9' }));
+      expectFirst(running('a', { phase: 'Pending', node: 'n9' }), running('b'));
+      expectFirst(running('a', { phase: 'Pending' }), running('b', { node: 'n9' }));
     });
 
     it('compares the phase before readiness (rule 11)', () => {
-      expectFirst(
-        pod('Unknown', { phase: 'Unknown', node: 'n1', ready: hoursAgo(1) }),
-        running('Running'),
-      );
+      expectFirst(pod('b', { phase: 'Unknown', node: 'n1', ready: hoursAgo(1) }), running('a'));
     });
 
     it("deletes a Pod that isn't ready before one that is (rule 11)", () => {
-      expectFirst(
-        running('unready', { created: hoursAgo(9) }),
-        ready('ready', { created: hoursAgo(1) }),
-      );
+      expectFirst(running('b', { created: hoursAgo(9) }), ready('a', { created: hoursAgo(1) }));
     });
 
     it('compares readiness before calling comparePodWorth (rule 11)', () => {
-      expectFirst(
-        running('unready', { cost: '100', ready: false }),
-        ready('ready', { cost: '-100' }),
-      );
+      expectFirst(running('b', { cost: '100', ready: false }), ready('a', { cost: '-100' }));
     });
 
     it('breaks ties with comparePodWorth: deletion cost, node crowding and age (rule 11)', () => {
@@ -92,18 +82,15 @@ export function testDeletionOrder(): void {
     it('moves on to the next criterion on a tie, whatever the tied value (rule 11)', () => {
       const [cheap, expensive] = [{ cost: '-1' }, { cost: '1' }];
       expectFirst(
-        pod('Pending', { phase: 'Pending', ...expensive }),
-        pod('Running', { phase: 'Running', ...cheap }),
+        pod('a', { phase: 'Pending', ...expensive }),
+        pod('b', { phase: 'Running', ...cheap }),
       );
       expectFirst(
         pod('cheap', { phase: 'Pending', ...cheap }),
         pod('dear', { phase: 'Pending', ...expensive }),
       );
       for (const phase of ['Pending', 'Unknown', 'Running']) {
-        expectFirst(
-          running('unready', { phase, ...expensive }),
-          ready('ready', { phase, ...cheap }),
-        );
+        expectFirst(running('b', { phase, ...expensive }), ready('a', { phase, ...cheap }));
         expectFirst(
           running('cheap', { phase, ...cheap }),
           running('dear', { phase, ...expensive }),

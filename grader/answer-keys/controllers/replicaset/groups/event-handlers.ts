@@ -18,13 +18,17 @@ export function testEventHandlers(): void {
       const world = createWorld({ replicaSets: [createReplicaSet(1)], withHandlers: true });
       world.takeKeys();
       world.expectations.expectCreations('default/web', 2);
+      world.log.restart('expectations.expectCreations("default/web", 2)');
       for (const [name, isLast] of [
         ['a', false],
         ['b', true],
       ] as const) {
         world.server.place('pods', ownedPod(name));
         world
-          .expect(world.takeKeys(), 'Compared: the keys that were added to the queue')
+          .expect(
+            world.takeKeys(`the cache sees the new Pod default/${name}`),
+            'Compared: the keys that were added to the queue',
+          )
           .toEqual(['default/web']);
         world.expectSatisfied(
           isLast,
@@ -41,9 +45,13 @@ export function testEventHandlers(): void {
       });
       world.takeKeys();
       world.expectations.expectDeletions('default/web', ['default/a', 'default/b']);
+      world.log.restart('expectations.expectDeletions("default/web", ["default/a", "default/b"])');
       world.server.delete('pods', 'default', 'a');
       world
-        .expect(world.takeKeys(), 'Compared: the keys that were added to the queue')
+        .expect(
+          world.takeKeys('the cache sees the deletion of default/a'),
+          'Compared: the keys that were added to the queue',
+        )
         .toEqual(['default/web']);
       world.expectSatisfied(
         false,
@@ -51,9 +59,15 @@ export function testEventHandlers(): void {
       );
       world.server.delete('pods', 'default', 'b', { gracePeriodSeconds: 0 });
       world
-        .expect(world.takeKeys(), 'Compared: the keys that were added to the queue for Pod b')
+        .expect(
+          world.takeKeys('the cache sees the deletion of default/b'),
+          'Compared: the keys that were added to the queue for Pod `b`',
+        )
         .toEqual(['default/web']);
-      world.expectSatisfied(true, 'Both deletions were expected, and have reached the cache');
+      world.expectSatisfied(
+        true,
+        'Both deletions were expected and have reached the cache, so #podDeleted must have called deletionObserved for each',
+      );
     });
 
     it('scenario: a ReplicaSet is created, scales up, loses a Pod and scales down, however stale the cache', () => {

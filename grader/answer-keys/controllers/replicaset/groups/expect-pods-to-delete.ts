@@ -67,7 +67,7 @@ function formatPod(pod: Pod): string {
   const cost = pod.metadata?.annotations?.['controller.kubernetes.io/pod-deletion-cost'];
   const attributes = [
     nodeName ? `on ${nodeName}` : `nodeName ${nodeName === '' ? 'empty' : 'missing'}`,
-    pod.status?.phase ?? 'no phase',
+    pod.status?.phase ? `phase ${pod.status.phase}` : 'no phase',
     isPodReady(pod) ? 'ready' : 'not ready',
     ...(pod.metadata?.deletionTimestamp ? ['being deleted'] : []),
     ...(cost ? [`deletion cost ${cost}`] : []),

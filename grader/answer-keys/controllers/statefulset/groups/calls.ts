@@ -1,6 +1,7 @@
-import type { Pod, StatefulSet, Stored } from 'course/kit';
+import { deepEqual, type Pod, type StatefulSet, type Stored } from 'course/kit';
 import { expect } from 'vitest';
 import { needOf, type Plan, planPods, revisionFor } from '#exercise/controllers/statefulset';
+import * as reference from '#reference/controllers/statefulset';
 import { attachCalls, batch } from '#suite';
 import { explainPlan } from '../explain-plan.ts';
 import { formatPlanCall, formatPod, formatSpec } from '../format-calls.ts';
@@ -33,7 +34,34 @@ export function expectPlan(
   const actual = anyOrder ? sortPlan(plan) : plan;
 
   const compared = `Compared: the result of planPods${anyOrder ? ', with its ordinals sorted' : ''}`;
-  expect(actual, `${explainPlan(set, list, plan)} ${note} ${compared}`).toEqual(expected);
+  const explanation = explainWaiting(set, pods, plan, expected) ?? explainPlan(set, list, plan);
+  expect(actual, `${explanation} ${note} ${compared}`).toEqual(expected);
+}
+
+/**
+ * Detects a Parallel plan that deletes no surplus Pods only because a wanted Pod isn't available,
+ * by repeating the call with those Pods ready.
+ */
+function explainWaiting(
+  set: Stored<StatefulSet>,
+  pods: PodStates,
+  plan: Plan,
+  expected: Plan,
+): string | undefined {
+  const wanted = reference.wantedOrdinals(set);
+  const mustScaleDown = expected.delete.some((each) => !wanted.includes(each));
+  if (set.spec?.podManagementPolicy !== 'Parallel' || !mustScaleDown || !deepEqual(plan, wait))
+    return undefined;
+  const waiting = buildPods(pods)
+    .filter((pod) => reference.needOf(set, pod, now) === 'wait')
+    .map(reference.ordinalOf)
+    .filter((each) => wanted.includes(each));
+  if (waiting.length === 0) return undefined;
+  const ready: PodStates = { ...pods, ...Object.fromEntries(waiting.map((i) => [i, 'ready'])) };
+  const [retry] = batch(planPods, [[set, buildPods(ready), revisions.new, now]]);
+  if (!retry || 'error' in retry || deepEqual(retry.value, wait)) return undefined;
+  const names = waiting.map((each) => `web-${each}`).join(' and ');
+  return `Rule 8: Your plan waits for ${names}, but with Parallel, it must not wait for any Pod. Here, fillOrdinals has nothing to create or delete, so it must return undefined, or removeSurplus never runs.`;
 }
 
 interface Case {
@@ -91,11 +119,17 @@ export function expectRevisions(
     `web.spec: ${formatSpec(set.spec)}`,
     `web.status.currentRevision: "${revisions.old}"`,
   ];
+  const wanted = reference.wantedOrdinals(set);
+  const partition = set.spec?.updateStrategy?.rollingUpdate?.partition;
+  const message = partition
+    ? `The ordinals start at ${wanted[0]}, so a partition of ${partition} covers [${wanted.slice(0, partition).join(', ')}].`
+    : 'The set has no partition.';
   expectResults(
     revisionFor,
     Object.entries(byOrdinal).map(([ordinal, expected]) => ({
       args: [set, Number(ordinal), revisions.new],
       expected,
+      message,
       lines: [`revisionFor(web, ${ordinal}, "${revisions.new}")`, ...details],
     })),
   );

@@ -1,6 +1,6 @@
 import { fromKey, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
-import { callAll } from '#suite';
+import { attachCalls, callAll } from '#suite';
 import { expectEtcdError, expectKeys, expectKvs, expectNoEtcdError } from '../expectations.ts';
 import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 
@@ -160,9 +160,24 @@ export function testRevisions(): void {
     applyCalls(txn, put('b', 'x'));
     expect(store.revision, "The write hasn't ended yet").toBe(2);
     expect(txn.end(), 'All the puts in this write share revision 3').toBe(3);
+    attachCalls(() => [
+      'store.put("a", "x") -> { revision: 2 }',
+      'txn = store.write()',
+      'txn.put("a", "y")',
+      'txn.put("a", "z", { prevKv: true })',
+      'txn.put("b", "x")',
+      'txn.end() -> 3',
+      'store.range("a", { rangeEnd: fromKey })',
+    ]);
+    const response = store.range('a', { rangeEnd: fromKey });
+    if (response.kvs?.[0]?.key === 'a')
+      expect(
+        response.kvs[0].createRevision,
+        'Rule 2: The createRevision of "a" is wrong after its third put. It must stay at the revision of the first put, however many follow. Compared: the createRevision of "a" that range returned',
+      ).toBe(2);
     expectKvs(
-      store.range('a', { rangeEnd: fromKey }),
-      'Rule 2: The write has the right revision, 3, but a key-value is wrong. "a" was created at 2, and the write put "a" twice more and "b" once.',
+      response,
+      'Rule 2: A key-value is wrong after the write. "a" was created at revision 2, and the write put "a" twice more and "b" once, all at revision 3.',
     ).toMatchObject([
       { key: 'a', value: 'z', createRevision: 2, modRevision: 3, version: 3 },
       { key: 'b', createRevision: 3, modRevision: 3, version: 1 },

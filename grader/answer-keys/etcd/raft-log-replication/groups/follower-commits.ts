@@ -128,7 +128,7 @@ export function testFollowerCommits(): void {
     const response = node.step(
       msgApp({ index: 2, logTerm: 4, entries: entriesFrom(3, 5), commit: 3 }),
     );
-    expectAccepted(response, 3, 'The saved log has the terms 4, 4, and the MsgApp adds entry 3');
+    expectAccepted(response, 3, 'The saved log has the terms 4, 4, and the MsgApp adds entry 3.');
     expect(
       node.takeCommitted(),
       'Rule 5: Entry 1 was applied before the restart, and the MsgApp has commit 3',

@@ -99,6 +99,12 @@ export function testFollowing(): void {
     );
   });
 
+  it("responds with the message's last index, not the log's (rule 4)", () => {
+    const node = startFollower(logOf(1, 2, 3, 3));
+    const response = node.step(msgApp({ index: 1, logTerm: 1, entries: entriesFrom(2, 2) }));
+    expectAccepted(response, 2, 'The log has 4 entries, but the MsgApp has index 1 and one entry.');
+  });
+
   it("doesn't truncate on a stale append whose entries it already has (rule 3)", () => {
     const node = startFollower();
     node.step(msgApp({ index: 0, logTerm: 0, entries: logOf(5, 5, 5) }));
@@ -137,12 +143,6 @@ export function testFollowing(): void {
     const note = 'The log has the terms 1, 5, 5. Entries 2 to 4 arrive, all of term 5.';
     expectAccepted(response, 4, note);
     expectLog(node.entries, logOf(1, 5, 5, 5), note);
-  });
-
-  it("responds with the message's last index, not the log's (rule 4)", () => {
-    const node = startFollower(logOf(1, 2, 3, 3));
-    const response = node.step(msgApp({ index: 1, logTerm: 1, entries: entriesFrom(2, 2) }));
-    expectAccepted(response, 2, 'The log has 4 entries, but the MsgApp has index 1 and one entry');
   });
 
   it('treats all logs as matching before the first entry (rule 2)', () => {

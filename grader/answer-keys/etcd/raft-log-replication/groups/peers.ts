@@ -79,11 +79,15 @@ export function testPeerProgress(): void {
     node.propose('x');
     node.step(appendAccepted(2));
     node.propose('y');
-    expectMessages(node.step(appendAccepted(2)), [], 'Node 2 accepts index 2 a second time.');
+    expectMessages(
+      node.step(appendAccepted(2)),
+      [],
+      "A repeated acceptance is stale too. Node 2 has already accepted index 2, so its match is 2. Now it accepts index 2 again, which isn't above its match.",
+    );
     expectMessages(
       node.step(appendAccepted(1)),
       [],
-      'Node 2 has already accepted index 2 when its acceptance of index 1 arrives.',
+      'Node 2 has already accepted index 2, so its match is 2 when its acceptance of index 1 arrives.',
     );
     const entry = { index: 4, term: 5, data: 'z' };
     expect(

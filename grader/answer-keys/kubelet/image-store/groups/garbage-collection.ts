@@ -47,7 +47,7 @@ function expectRemovals(
   const usageAfter = (count: number) =>
     otherBytes +
     referenceUsage(images.filter(({ digest }) => !expected.slice(0, count).includes(digest)));
-  const steps = expected.map((digest, i) => `${digest} leaves ${usageAfter(i + 1)}`);
+  const steps = expected.map((digest, i) => `${digest} leaves ${usageAfter(i + 1)} bytes`);
   const isWrongImage = received.some(
     (digest, i) =>
       inUse.includes(digest as string) || (i < expected.length && digest !== expected[i]),
@@ -57,10 +57,15 @@ function expectRemovals(
   const byAge = images
     .toSorted((a, b) => a.lastUsed - b.lastUsed)
     .map(({ digest }) => (inUse.includes(digest) ? `${digest} (in use)` : digest));
-  const usage = `The disk holds ${usageAfter(0)} bytes, including ${otherBytes} otherBytes${inUse.length > 0 ? ' and the images in use' : ''}. The high threshold is ${(capacity * highPercent) / 100}, and the low one is ${(capacity * lowPercent) / 100}.`;
+  const threshold = (percent: number) => `${(capacity * percent) / 100} bytes (${percent}%)`;
+  const usage = `The disk holds ${usageAfter(0)} of ${capacity} bytes, including ${otherBytes} otherBytes${inUse.length > 0 ? ' and the images in use' : ''}. The high threshold is ${threshold(highPercent)}, and the low one is ${threshold(lowPercent)}.`;
+  const removesNothing =
+    received === actual && received.length === 0
+      ? 'Your code removes nothing, so it either never starts or stops right away. '
+      : '';
   const note = isWrongImage
     ? `Rule 16: From the oldest lastUsed to the newest, the images are ${byAge.join(', ')}. ${usage}`
-    : `${countRules}: ${usage}`;
+    : `${countRules}: ${removesNothing}${usage}`;
   const removals = steps.length > 0 && !isWrongImage ? ` Removing ${steps.join(', then ')}.` : '';
   const stop =
     !isWrongImage && received.length > 0 && expected.length > 0

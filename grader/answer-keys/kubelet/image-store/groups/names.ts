@@ -12,10 +12,6 @@ const cases: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'localhost:5000': 'docker.io/library/localhost:5000',
     localhost: 'docker.io/library/localhost:latest',
   },
-  "doesn't mistake a port for a tag (rules 1 and 3)": {
-    'hub:5000/shop': 'hub:5000/shop:latest',
-    'localhost:5000/team/shop': 'localhost:5000/team/shop:latest',
-  },
   'treats a first part with a dot or port, or localhost, as the registry (rule 1)': {
     'quay.io/team/shop:2': 'quay.io/team/shop:2',
     'hub:5000/team/shop:2': 'hub:5000/team/shop:2',
@@ -37,6 +33,10 @@ const cases: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'docker.io.example/shop:2': 'docker.io.example/shop:2',
     'my-docker.io/shop:2': 'my-docker.io/shop:2',
     'localhost/shop:2': 'localhost/shop:2',
+  },
+  "doesn't mistake a port for a tag (rules 1 and 3)": {
+    'hub:5000/shop': 'hub:5000/shop:latest',
+    'localhost:5000/team/shop': 'localhost:5000/team/shop:latest',
   },
   'drops the tag from a name with a digest (rule 3)': {
     'nginx@sha256:a1': 'docker.io/library/nginx@sha256:a1',
@@ -62,7 +62,8 @@ export function testNames(): void {
 /** Names the rule if only one part of the name is wrong. Otherwise, the test's rules apply. */
 function citeRule(actual: string, expected: string): string | undefined {
   const differsOnlyIn = (part: RegExp) => actual.replace(part, '') === expected.replace(part, '');
-  if (differsOnlyIn(/library\//g)) return 'Rule 2';
-  if (differsOnlyIn(/[:@][^/]*$/)) return 'Rule 3';
+  if (differsOnlyIn(/library\//g))
+    return `Rule 2: Only the \`library/\` prefix is wrong. The registry here is \`${expected.split('/')[0]}\``;
+  if (differsOnlyIn(/[:@][^/]*$/)) return 'Rule 3: Only the tag or digest at the end is wrong';
   return undefined;
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { scoreNodeAffinity } from '#exercise/scheduler/node-affinity';
-import { batch, copyBack } from '#suite';
+import { attachCalls, batch, copyBack } from '#suite';
 import { expectedScores } from '../model.ts';
 import {
   allOf,
@@ -198,12 +198,22 @@ export function testScore(): void {
       '[2].matchExpressions[2].values',
       '[3].matchFields[0].values',
     ];
-    for (const nodes of [[eu1, us1], []])
+    for (const nodes of [[eu1, us1], []]) {
+      attachCalls(() => [
+        [
+          `scoreNodeAffinity(pod, nodes), with ${nodes.length} nodes and these preferences:`,
+          '[0] weight 10: zone In [eu-1]',
+          '[1] weight 0: zone Equals [eu-1]',
+          '[2] weight 5: zone Exists, cores Gt [many], cores Lt [8, 9]',
+          '[3] weight 5: the field metadata.name In [a, b]',
+        ].join('\n  '),
+      ]);
       expectInvalidSelector(
         () => scoreNodeAffinity(pod, nodes),
         expected,
-        `Rule 15: The preference at index 2 has two errors, and the one at 3 has one. The one at 1 is malformed too, but has weight 0. There are ${nodes.length} nodes`,
+        'Rule 15: Preference [2] has two errors, and [3] has one. [1] is ignored because its weight is 0, but the others keep their indexes',
       );
+    }
   });
 
   it("doesn't modify the Pod or the nodes", () => {

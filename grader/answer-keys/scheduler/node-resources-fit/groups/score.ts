@@ -52,7 +52,7 @@ export function testScore(): void {
     ];
     expect(
       scoreLeastAllocated(threeCpuPod, nodes),
-      'Each node already has a Pod. With that and the new Pod, the first has 40% of its CPU and 75% of its memory left, and the second 40% and 80%',
+      'Each node already has a Pod. With that and the new Pod, the first has 40% of its CPU and 75% of its memory left, and the second 40% and 80%. They score ⌊(40 + 75) / 2⌋ = 57 and (40 + 80) / 2 = 60',
     ).toEqual([57, 60]);
   });
 
@@ -64,7 +64,7 @@ export function testScore(): void {
     const info = nodeInfo({ cpu: '10', memory: '20000' }, terminating);
     expect(
       scoreLeastAllocated(threeCpuPod, [info]),
-      'The terminating Pod and the new Pod leave 40% of the CPU and 75% of the memory',
+      'The terminating Pod and the new Pod leave 40% of the CPU and 75% of the memory: ⌊(40 + 75) / 2⌋ = 57',
     ).toEqual([57]);
   });
 
@@ -72,7 +72,7 @@ export function testScore(): void {
     const calls = podVariants(pod({ cpu: '3', memory: '0' })).map(([description, testPod]) => {
       const nodes = [nodeInfo({ cpu: '10', memory: '20000' }, testPod)];
       return [
-        `The node has a Pod ${description}. With that and the new Pod, 40% of the CPU and 75% of the memory are left`,
+        `The node has a Pod ${description}. With that and the new Pod, 40% of the CPU and 75% of the memory are left: ⌊(40 + 75) / 2⌋ = 57`,
         threeCpuPod,
         nodes,
       ] as const;
@@ -85,7 +85,7 @@ export function testScore(): void {
     const status = { allocatable, capacity: { cpu: '6', memory: '20000' } };
     expect(
       scoreLeastAllocated(threeCpuPod, [{ node: { status }, pods: [] }]),
-      'The new Pod leaves 25% of the allocatable CPU and 50% of the allocatable memory',
+      'The new Pod leaves 25% of the allocatable CPU and 50% of the allocatable memory: ⌊(25 + 50) / 2⌋ = 37',
     ).toEqual([37]);
   });
 
@@ -106,9 +106,14 @@ export function testScore(): void {
       nodeInfo({ cpu: '4', memory: '10000' }, pod({ cpu: '3', memory: '0' })),
       nodeInfo({ cpu: '4', memory: '10000' }, pod({ cpu: '3', memory: '5000' })),
     ];
+    const scores = scoreLeastAllocated(pod({ cpu: '3', memory: '0' }), nodes);
+    const cause =
+      String(scores) === '100,50'
+        ? 'Rules 13 and 12: Your scores leave CPU out of the average, but a score of 0 still counts.'
+        : 'Rule 12:';
     expect(
-      scoreLeastAllocated(pod({ cpu: '3', memory: '0' }), nodes),
-      'On both nodes, the Pods would request 6 of 4 CPUs, so CPU scores 0. Memory scores 100 on the first node and 50 on the second',
+      scores,
+      `${cause} On both nodes, the Pods would request 6 of 4 CPUs, so CPU scores 0. Memory scores 100 and 50, so the nodes score (0 + 100) / 2 = 50 and (0 + 50) / 2 = 25`,
     ).toEqual([50, 25]);
   });
 
@@ -125,7 +130,7 @@ export function testScore(): void {
     ).toEqual([60]);
     expect(
       scoreLeastAllocated(pod({ cpu: '500m' }), [nodeWith()]),
-      'The new Pod requests 500m of 1000m, so CPU scores 50. Its missing memory request counts as 200Mi of 2000Mi, which scores 90',
+      'The new Pod requests 500m of 1000m, so CPU scores 50. Its missing memory request counts as 200Mi of 2000Mi, which scores 90. The node scores (50 + 90) / 2 = 70',
     ).toEqual([70]);
     expect(
       scoreLeastAllocated(pod({ cpu: '0', memory: '0' }), [nodeWith()]),
@@ -151,7 +156,7 @@ export function testScore(): void {
     const twoGpuPod = pod({ cpu: '3', memory: '5000', 'example.com/gpu': '2' });
     expect(
       scoreLeastAllocated(twoGpuPod, [info], weights),
-      'This is the ordinary case, where every resource counts. The Pod requests 2 of 10 GPUs, so GPUs score 80. CPU and memory both score 50',
+      'This is the ordinary case, where every resource counts. The Pod requests 2 of 10 GPUs, so GPUs score 80. CPU and memory both score 50, so the node scores (50 + 50 + 80) / 3 = 60',
     ).toEqual([60]);
   });
 
@@ -193,7 +198,7 @@ export function testScore(): void {
     const info = nodeInfo({ cpu: '6', 'ephemeral-storage': '1Gi' });
     expect(
       scoreLeastAllocated(threeCpuPod, [info], { cpu: 1, 'ephemeral-storage': 1 }),
-      'Rule 12: CPU scores 50. No Pod requests ephemeral-storage, so it scores 100',
+      'Rule 12: CPU scores 50. No Pod requests ephemeral-storage, so it scores 100. The node scores (50 + 100) / 2 = 75',
     ).toEqual([75]);
   });
 

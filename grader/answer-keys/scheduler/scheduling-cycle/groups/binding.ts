@@ -8,20 +8,27 @@ export function testBinding(): void {
     const harness = new SchedulerHarness([]);
     harness.addNodes('n1');
     harness.addPods(0, 'b', 'a', 'dev/b');
+    harness.clearLog();
     harness.schedule(3);
     harness.schedule(3);
     harness.schedule(3);
     harness
       .expectBind(
         4,
-        'The Pod b was the first to be assumed. #nextToBind finds it as long as scheduleOne has neither requeued it nor deleted it from the queue',
+        'The Pod default/b was the first to be assumed. #nextToBind finds it as long as scheduleOne has neither requeued it nor deleted it from the queue',
       )
       .toEqual(placed('b', 'n1'));
     harness
-      .expectBind(4, 'Rules 12 and 11: The Pod b is bound, so a is next')
+      .expectBind(
+        4,
+        'Rules 12 and 11: The previous call already bound default/b, so it must be out of the queue. The next Pod to be assumed was default/a',
+      )
       .toEqual(placed('a', 'n1'));
     harness
-      .expectBind(4, 'Rules 12 and 11: Only dev/b is left to bind')
+      .expectBind(
+        4,
+        'Rules 12 and 11: The previous calls bound default/b and default/a, so only dev/b is left',
+      )
       .toEqual(placed('dev/b', 'n1'));
     harness.expectBind(4, 'Rules 11 and 12: All three Pods are bound').toBeUndefined();
     harness.expectBindings(
@@ -46,8 +53,8 @@ export function testBinding(): void {
     const harness = new SchedulerHarness([]);
     harness.addNodes('n1');
     harness.addPods(0, 'a');
-    harness.expectBind(0, "The Pod a is queued, but hasn't been scheduled").toBeUndefined();
-    harness.expectBindings([], "The Pod a is queued, but hasn't been scheduled");
+    harness.expectBind(0, "The Pod `a` is queued, but hasn't been scheduled").toBeUndefined();
+    harness.expectBindings([], "The Pod `a` is queued, but hasn't been scheduled");
   });
 
   it('binds a Pod even if its node is gone, and lets the apiserver decide (rule 11)', () => {
@@ -72,7 +79,7 @@ export function testBinding(): void {
       {
         n1: ['a'],
       },
-      'After its binding, the Pod a must stay on n1, even if a stale update shows it without a node',
+      'After its binding, the Pod `a` must stay on n1, even if a stale update shows it without a node',
     );
     expect(
       harness.schedule(600_000),
@@ -80,7 +87,7 @@ export function testBinding(): void {
     ).toBeUndefined();
     harness.changePod(pod('a', { nodeName: 'n1' }), 600_001);
     harness.expectBind(600_002, 'The only Pod is already bound').toBeUndefined();
-    harness.expectBindings(['a to n1'], 'Rule 11: The Pod a must be bound exactly once');
+    harness.expectBindings(['a to n1'], 'Rule 11: The Pod `a` must be bound exactly once');
   });
 
   it('binds a Pod recreated with the same name to its new node (rule 11)', () => {
@@ -108,13 +115,13 @@ export function testBinding(): void {
     harness.changePod(pod('taken', { nodeName: 'n2' }), 6);
     harness.deletePod('gone');
     harness.changePod({ ...pod('ended'), status: { phase: 'Succeeded' } }, 6);
-    const note = 'Of the four Pods, only a still needs a binding';
+    const note = 'Of the four Pods, only `a` still needs a binding';
     harness.expectBind(7, note).toEqual(placed('a', 'n1'));
     harness.expectBind(7, 'No Pod is left to bind').toBeUndefined();
     harness.expectBindings(['a to n1'], note);
     harness.expectPodsByNode(
       { n1: ['a'], n2: ['taken'] },
-      'Rule 12: The Pod a was bound to n1, and someone else placed the Pod taken on n2',
+      'Rule 12: The Pod `a` was bound to n1, and someone else placed the Pod `taken` on n2',
     );
   });
 }

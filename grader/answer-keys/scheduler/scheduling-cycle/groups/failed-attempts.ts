@@ -186,7 +186,7 @@ export function testFailedAttempts(): void {
       expectRetryAfterBackoff(
         harness,
         failed('dev/web', message),
-        `The plugin ${plugin.name} fails with a PluginError`,
+        `The plugin ${plugin.name} fails with a PluginError on every attempt`,
       );
       harness.expectPodsByNode(
         { n1: [], n2: [] },
@@ -269,7 +269,7 @@ export function testFailedAttempts(): void {
     harness
       .expectSchedule(
         2000,
-        'Rule 8: The Pod b has been waiting since time 1, and a only since its failed attempt at time 5',
+        'Rule 8: The Pod `b` has been waiting since time 1, and `a` only since its failed attempt at time 5',
       )
       .toEqual(placed('b', 'n1'));
   });
@@ -294,5 +294,10 @@ function expectRetryAfterBackoff(harness: SchedulerHarness, outcome: object, cau
   harness.expectSchedule(50, cause).toEqual(outcome);
   const note = `${cause}, so the Pod must be requeued with [] at time 50 and wait only for its back-off, which ends at 1050`;
   harness.expectSchedule(1049, note).toBeUndefined();
-  harness.expectSchedule(1050, note).toEqual(outcome);
+  harness
+    .expectSchedule(
+      1050,
+      `${note}. That retry fails in the same way. A Pod that isn't requeued is never retried`,
+    )
+    .toEqual(outcome);
 }

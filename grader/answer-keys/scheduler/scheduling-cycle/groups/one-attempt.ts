@@ -116,13 +116,13 @@ export function testOneAttempt(): void {
       harness
         .expectSchedule(
           3 + i,
-          'The queue holds urgent (priority 9), usual (0) and later (-1), and each attempt takes one',
+          'The queue holds `urgent` (priority 9), `usual` (0) and `later` (-1), and each attempt takes one',
         )
         .toEqual(placed(name, 'n1'));
   });
 
   it('passes the other nodes to score plugins too (rule 6)', () => {
-    const seen: unknown[] = [];
+    const seen: { feasible: number; nodeInfos: number }[] = [];
     const counts: SchedulerPlugin = {
       name: 'Counts',
       score: (_pod, feasible, nodeInfos) => {
@@ -136,9 +136,13 @@ export function testOneAttempt(): void {
     harness.addPods(0, 'web');
     harness.schedule(0);
     expect(
-      seen,
-      "Two of the three nodes are feasible, and they must be scored once. Compared: how many nodes each call to the plugin's score received",
-    ).toEqual([{ feasible: 2, nodeInfos: 3 }]);
+      seen.length,
+      "Two of the three nodes are feasible, and they must be scored once. Compared: the number of calls to the plugin's score",
+    ).toBe(1);
+    const note =
+      "Room rejects n1, so the plugin's score(pod, feasible, nodeInfos) must get n2 and n3 as `feasible`, and all 3 nodes as `nodeInfos`";
+    expect(seen[0]?.feasible, `${note}. Compared: the number of nodes in \`feasible\``).toBe(2);
+    expect(seen[0]?.nodeInfos, `${note}. Compared: the number of nodes in \`nodeInfos\``).toBe(3);
   });
 
   it('rescores for each Pod, taking assumed Pods into account (rules 6 and 7)', () => {

@@ -108,14 +108,14 @@ export function testRejectedBindings(): void {
     harness
       .expectSchedule(
         2,
-        'Rules 7 and 8: The only node has room for one Pod, and a is assumed on it',
+        'Rules 7 and 8: The only node has room for one Pod, and `a` is assumed on it',
       )
       .toMatchObject({ reason: 'Unschedulable' });
     harness.bind(3);
     harness
       .expectSchedule(
         1002,
-        'The binding of a was rejected, which frees n1 for b. The back-off of b ends at 1002',
+        'The binding of `a` was rejected, which frees n1 for `b`. The back-off of `b` ends at 1002',
       )
       .toEqual(placed('b', 'n1'));
   });
@@ -182,7 +182,7 @@ export function testRejectedBindings(): void {
     for (const now of [1004, 1004, 1004]) harness.bind(now);
     harness.expectBindings(
       ['a to n1', 'b to n1', 'c to n1', 'a to n1'],
-      'The first binding of a is rejected. By the time its back-off ends, b and c are ahead of it',
+      'The first binding of `a` is rejected. By the time its back-off ends, `b` and `c` are ahead of it',
     );
   });
 
@@ -216,14 +216,14 @@ export function testRejectedBindings(): void {
     harness
       .expectSchedule(1, 'Rule 7: The only node has room for one Pod')
       .toEqual(placed('a', 'n1'));
-    harness.expectBind(2, 'Rule 13: The apiserver rejects the binding of a').toMatchObject({
+    harness.expectBind(2, 'Rule 13: The apiserver rejects the binding of `a`').toMatchObject({
       reason: 'SchedulerError',
     });
     harness.addNodes('n9');
     harness.changePod(pod('a', { nodeName: 'n9' }), 3);
     harness.addPods(4, 'b');
     harness
-      .expectSchedule(5000, 'Rule 13: Another scheduler placed a on n9, so n1 is free for b')
+      .expectSchedule(5000, 'Rule 13: Another scheduler placed `a` on n9, so n1 is free for `b`')
       .toEqual(placed('b', 'n1'));
     harness.bind(5000);
     harness
@@ -231,7 +231,7 @@ export function testRejectedBindings(): void {
       .toBeUndefined();
     harness.expectPodsByNode(
       { n1: ['b'], n9: ['a'] },
-      'Rules 12 and 13: The Pod b was bound to n1, and another scheduler placed a on n9',
+      'Rules 12 and 13: The Pod `b` was bound to n1, and another scheduler placed `a` on n9',
     );
   });
 }

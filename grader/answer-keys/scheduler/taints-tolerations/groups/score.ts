@@ -1,7 +1,8 @@
+import type { Node, Pod } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scoreTaints } from '#exercise/scheduler/taints-tolerations';
-import { batch, copyBack } from '#suite';
+import { attachCalls, batch, copyBack } from '#suite';
 import {
   anyCases,
   describeCase,
@@ -9,7 +10,7 @@ import {
   nodeWith,
   untoleratedTaints,
 } from '../any-taints.ts';
-import { node, pod } from '../objects.ts';
+import { formatTaint, node, pod } from '../objects.ts';
 
 /**
  * Tests how untolerated PreferNoSchedule taints lower a node's score, from 100 for none to 0 for
@@ -22,9 +23,9 @@ export function testScore(): void {
   const far = 'far:PreferNoSchedule';
 
   it('gives a lower score to a node with more taints (rules 10 and 11)', () => {
-    const rising = scoreTaints(pod(), [node(), node(old), node(old, slow)]);
+    const rising = score(pod(), [node(), node(old), node(old, slow)]);
     expect(rising, explainRisingCounts(rising)).toEqual([100, 50, 0]);
-    const falling = scoreTaints(pod(), [node(old, slow), node(old), node()]);
+    const falling = score(pod(), [node(old, slow), node(old), node()]);
     expect(
       falling,
       `Rule ${String(falling) === '100,50,0' ? 12 : 11}: The nodes have 2, 1 and 0 untolerated PreferNoSchedule taints, so the first has the highest count`,
@@ -33,32 +34,30 @@ export function testScore(): void {
 
   it('scores every node 100 if none has a PreferNoSchedule taint (rule 11)', () => {
     expect(
-      scoreTaints(pod(), [node(), {}, { spec: {} }]),
+      score(pod(), [node(), {}, { spec: {} }]),
       'None of the three nodes has a taint, so the highest count is 0',
     ).toEqual([100, 100, 100]);
-    expect(scoreTaints({}, [node()]), 'The Pod has no spec, and the node has no taints').toEqual([
-      100,
-    ]);
+    expect(score({}, [node()]), 'The Pod has no spec, and the node has no taints').toEqual([100]);
   });
 
   it('scores the node with the most taints 0, even if it has only one (rule 11)', () => {
     expect(
-      scoreTaints(pod(), [node(), node(old)]),
+      score(pod(), [node(), node(old)]),
       'The counts are 0 and 1, so the highest count is 1',
     ).toEqual([100, 0]);
     expect(
-      scoreTaints(pod(), [node(old)]),
+      score(pod(), [node(old)]),
       'The only node has a count of 1, which is also the highest',
     ).toEqual([0]);
   });
 
   it('rounds the fraction down before subtracting it from 100 (rule 11)', () => {
     expect(
-      scoreTaints(pod(), [node(old), node(old, slow, far)]),
+      score(pod(), [node(old), node(old, slow, far)]),
       'The nodes have 1 and 3 untolerated PreferNoSchedule taints, so the first node scores 100 − ⌊33.3⌋ = 67',
     ).toEqual([67, 0]);
     expect(
-      scoreTaints(pod(), [node(old, slow), node(old, slow, far)]),
+      score(pod(), [node(old, slow), node(old, slow, far)]),
       'The nodes have 2 and 3 untolerated PreferNoSchedule taints, so the first node scores 100 − ⌊66.7⌋ = 34',
     ).toEqual([34, 0]);
   });
@@ -80,7 +79,7 @@ export function testScore(): void {
       { key: 'slow' },
     );
     expect(
-      scoreTaints(testPod, [node(), node(old, slow), node(old, slow, far)]),
+      score(testPod, [node(), node(old, slow), node(old, slow, far)]),
       'The Pod tolerates the taints `old` and `slow`, but not `far`, so the counts are 0, 0 and 1',
     ).toEqual([100, 100, 0]);
   });
@@ -88,12 +87,12 @@ export function testScore(): void {
   it('applies a toleration with no effect, but not one with a different effect (rule 10)', () => {
     const strict = pod({ key: 'old', operator: 'Exists', effect: 'NoSchedule' });
     expect(
-      scoreTaints(strict, [node(), node(old)]),
+      score(strict, [node(), node(old)]),
       'The Pod tolerates old:NoSchedule, but not old:PreferNoSchedule, so the counts are 0 and 1',
     ).toEqual([100, 0]);
     const general = pod({ key: 'old', operator: 'Exists' });
     expect(
-      scoreTaints(general, [node(), node(old)]),
+      score(general, [node(), node(old)]),
       'The Pod tolerates the taint `old` with any effect, so both counts are 0',
     ).toEqual([100, 100]);
   });
@@ -101,7 +100,7 @@ export function testScore(): void {
   it('skips a taint only once when two tolerations match it (rule 10)', () => {
     const testPod = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
     expect(
-      scoreTaints(testPod, [node(old, slow), node(far, slow), node()]),
+      score(testPod, [node(old, slow), node(far, slow), node()]),
       "Both tolerations match the first node's taint `old`. The counts are 1, 2 and 0",
     ).toEqual([50, 0, 100]);
   });
@@ -109,7 +108,7 @@ export function testScore(): void {
   it('leaves tolerated taints out of the highest count, and scores equal counts the same (rule 11)', () => {
     const testPod = pod({ key: 'old' }, { key: 'slow' });
     expect(
-      scoreTaints(testPod, [node(old, slow, far), node(far)]),
+      score(testPod, [node(old, slow, far), node(far)]),
       "The Pod tolerates two of the first node's three taints, so the counts are 1 and 1",
     ).toEqual([0, 0]);
   });
@@ -117,7 +116,7 @@ export function testScore(): void {
   it('applies a toleration with no key, but not one with a different value (rule 10)', () => {
     const nodes = [node('old=1:PreferNoSchedule'), node('old=2:PreferNoSchedule')];
     expect(
-      scoreTaints(pod({ value: '1' }), nodes),
+      score(pod({ value: '1' }), nodes),
       'The toleration matches old=1, but not old=2, so the counts are 0 and 1',
     ).toEqual([100, 0]);
   });
@@ -125,7 +124,7 @@ export function testScore(): void {
   it("doesn't count taints with any other effect (rule 10)", () => {
     const hard = node('a:NoSchedule', 'b:NoExecute', 'c:NoSchedule');
     expect(
-      scoreTaints(pod(), [hard, node(old), node()]),
+      score(pod(), [hard, node(old), node()]),
       'The first node has only NoSchedule and NoExecute taints, so the counts are 0, 1 and 0',
     ).toEqual([100, 0, 100]);
   });
@@ -134,7 +133,7 @@ export function testScore(): void {
     const cordoned = { spec: { ...node(old, slow).spec, unschedulable: true } };
     const nodes = [node(), node(old, 'a:NoSchedule'), cordoned];
     expect(
-      scoreTaints(pod(), nodes),
+      score(pod(), nodes),
       'The counts are 0, 1 and 2. The second node also has a NoSchedule taint, and the third is cordoned',
     ).toEqual([100, 50, 0]);
   });
@@ -143,17 +142,17 @@ export function testScore(): void {
     const metadata = { name: 'web-0' };
     const nodes = [node(old), node()];
     expect(
-      scoreTaints({ ...pod({ operator: 'Exists' }), metadata }, nodes),
+      score({ ...pod({ operator: 'Exists' }), metadata }, nodes),
       'Rules 10 and 1: This is the ordinary case, before the Pod is recreated. Its toleration has no key, so it matches every taint, and both counts are 0',
     ).toEqual([100, 100]);
     expect(
-      scoreTaints({ ...pod(), metadata }, nodes),
+      score({ ...pod(), metadata }, nodes),
       'The new web-0 has no tolerations, so the counts are 1 and 0',
     ).toEqual([0, 100]);
   });
 
   it('returns no scores if there are no nodes (rule 12)', () => {
-    expect(scoreTaints(pod(), [])).toEqual([]);
+    expect(score(pod(), [])).toEqual([]);
   });
 
   it("doesn't modify the Pod or the nodes", () => {
@@ -186,6 +185,24 @@ export function testScore(): void {
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** Calls `scoreTaints`. A failure shows each node's taints on one line. */
+function score(testPod: Pod, nodes: readonly Node[]): ReturnType<typeof scoreTaints> {
+  const tolerations = JSON.stringify(testPod.spec?.tolerations, null, 1)
+    ?.replace(/"(\w+)":/g, '$1:')
+    .replace(/(?<=\[)\s+|\s+(?=\])/g, '')
+    .replace(/\s+/g, ' ');
+  attachCalls(() => [
+    [
+      'scoreTaints(pod, nodes)',
+      `pod: ${tolerations ? `tolerations ${tolerations}` : 'no spec'}`,
+      ...nodes.map(
+        ({ spec }, i) => `nodes[${i}]: ${spec?.taints?.map(formatTaint).join(', ') || 'no taints'}`,
+      ),
+    ].join('\n  '),
+  ]);
+  return scoreTaints(testPod, nodes);
 }
 
 /** Tells a wrong count from a wrong formula, for nodes with the counts 0, 1 and 2. */
