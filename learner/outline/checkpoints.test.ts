@@ -49,7 +49,14 @@ describe('the questions', () => {
 
   it('start with missed ones, then skipped ones from other lessons', () => {
     const progress = answerQuestion(answerQuestion(noProgress, 'a', '1', right), 'b', '2', wrong);
-    expect(pick(progress)).toEqual(['b2', 'a2', 'c1']);
+    expect(pick(progress)).toEqual(['b2', 'a2', 'd1']);
+  });
+
+  it('leave the last place to the latest lesson, unless it already has one', () => {
+    const miss = (...ids: string[]): Progress =>
+      ids.reduce((progress, id) => answerQuestion(progress, id[0]!, id[1]!, wrong), noProgress);
+    expect(pick(miss('a1', 'b1', 'c1'))).toEqual(['a1', 'b1', 'd1']);
+    expect(pick(miss('a1', 'a2', 'd2'))).toEqual(['a1', 'd2', 'a2']);
   });
 
   it('include a missed one until a checkpoint gets the right answer', () => {

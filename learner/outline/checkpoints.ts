@@ -63,16 +63,20 @@ export function listCheckpointLessons(
 
 /**
  * Picks a checkpoint's questions: missed ones first, then skipped ones. Among equals, it prefers
- * different lessons, and then whatever has gone longest without a review.
+ * different lessons, and then whatever has gone longest without a review. `questions` are in course
+ * order, so they end with the lesson just finished. It gets the last place if it has none yet.
  */
 export function pickQuestions<Question extends CheckpointQuestion>(
   questions: readonly Question[],
   progress: Progress,
 ): Question[] {
   const picked: Question[] = [];
+  const isFromLatest = ({ lesson }: Question): boolean => lesson === questions.at(-1)!.lesson;
   const sortKey = (question: Question): number[] => {
     const { answers } = lessonProgress(progress, question.lesson);
+    const isReserved = picked.length === questionCount - 1 && !picked.some(isFromLatest);
     return [
+      isReserved && !isFromLatest(question) ? 1 : 0,
       rankByNeed(question, progress),
       picked.filter(({ lesson }) => lesson === question.lesson).length,
       getOwn(answers, question.id)?.reviewedAt ?? 0,
