@@ -1,4 +1,5 @@
 import { apiResources, type Pod, type PodSpec, type Stored } from 'course/kit';
+import { getUnschedulableMessage } from '#kubernetes-logic';
 import { t } from '../../../../text/messages.ts';
 import { resourceUrl } from '../../../kubernetes/objects/resource-url.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
@@ -59,7 +60,8 @@ export class TriggerJob {
 }
 
 /** Returns the scheduler's message if it found no node for a Pod, even by preempting others. */
-export function describeUnschedulable({ status }: Pod): string | undefined {
-  if (status?.nominatedNodeName) return undefined;
-  return status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
+export function describeUnschedulable(pod: Pod): string | undefined {
+  const { nominatedNodeName, conditions = [] } = pod.status ?? {};
+  const isStuck = !nominatedNodeName && conditions.some(({ reason }) => reason === 'Unschedulable');
+  return isStuck ? getUnschedulableMessage(pod) : undefined;
 }

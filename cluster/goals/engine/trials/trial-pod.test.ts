@@ -33,7 +33,7 @@ it("deletes an interrupted trial's Pod once its deadline has passed", async () =
 it('reports why the Pod is unschedulable', async () => {
   const containers = [{ ...container, resources: { requests: { memory: '64Gi' } } }];
   await expect(withTrialPod(cluster, { containers }, async () => {})).rejects.toThrow(
-    /no node will run it: .*Insufficient memory/,
+    /no node will run it: [^.]*Insufficient memory\.$/,
   );
   expect(await cluster.list('pods')).toEqual([]);
 });

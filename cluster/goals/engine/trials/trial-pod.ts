@@ -9,6 +9,7 @@ import {
   type Probe,
   type Stored,
 } from 'course/kit';
+import { getUnschedulableMessage } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
@@ -76,12 +77,10 @@ async function waitForStart(cluster: GoalCluster, name: string): Promise<Stored<
   const hasStarted = async () => {
     pod = await cluster.get('pods', name);
     const { phase, message, conditions = [], containerStatuses = [] } = pod?.status ?? {};
-    const rejection =
-      phase === 'Failed' ? { message } : conditions.find((each) => each.reason === 'Unschedulable');
-    if (rejection)
+    if (phase === 'Failed' || conditions.some(({ reason }) => reason === 'Unschedulable'))
       throw new CannotTestError(
         t("The check can't run a test Pod, because no node will run it: {reason}", {
-          reason: rejection.message ?? phase!,
+          reason: message ?? getUnschedulableMessage(pod!) ?? phase!,
         }),
       );
     if (!pod)
