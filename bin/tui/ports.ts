@@ -113,6 +113,8 @@ export interface GoalChecker {
    * false if service has to be restored first.
    */
   runTrial(): Promise<boolean>;
+  /** Returns whether the last `check` found a trial in progress. */
+  isTrialRunning(): boolean;
   /** Resolves to Markdown for a reached goal: an outage's causes, or what the learner's code did. */
   getDebrief(): Promise<string | undefined>;
 }

@@ -33,7 +33,6 @@ export class GoalManager {
    * that goal, in case the setup fails.
    */
   private activeGoal: string | undefined;
-  private hasStartedOwn = false;
   private hasStartedThrowaway = false;
   private hasOpenedThrowaway = false;
 
@@ -91,13 +90,14 @@ export class GoalManager {
         this.pendingTrials = Promise.all([this.pendingTrials, trial]);
         return trial;
       },
+      isTrialRunning: () => judge.isTrialRunning,
       getDebrief: async () => judge.debrief ?? creditLearner(name, this.workspace),
     };
   }
 
   /**
-   * Aborts any setup or trial in progress and removes the throwaway cluster. Returns lines that describe
-   * what's still running.
+   * Aborts any setup or trial in progress and removes the throwaway cluster. Returns lines about
+   * the goal that's still set up, if there is one.
    */
   async close(): Promise<string[]> {
     this.closing.abort();
@@ -107,14 +107,9 @@ export class GoalManager {
       if (this.hasStartedThrowaway || throwaway.isOver) await throwaway.remove();
     }
     await this.pendingTrials;
-    return [
-      ...(this.activeGoal
-        ? [t('The goal "{name}" is still set up.', { name: this.activeGoal }), t(removeAdvice)]
-        : []),
-      ...(this.hasStartedOwn
-        ? [t('Your cluster is still running. To stop it: npx course cluster down')]
-        : []),
-    ];
+    return this.activeGoal
+      ? [t('The goal "{name}" is still set up.', { name: this.activeGoal }), t(removeAdvice)]
+      : [];
   }
 
   private run(operation: () => Promise<void>): Promise<void> {
@@ -124,9 +119,7 @@ export class GoalManager {
   }
 
   private async startOwnCluster(): Promise<void> {
-    if (await findCluster(this.workspace)) return;
-    await this.startCluster();
-    this.hasStartedOwn = true;
+    if (!(await findCluster(this.workspace))) await this.startCluster();
   }
 
   private connect() {

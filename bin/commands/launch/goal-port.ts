@@ -11,7 +11,7 @@ import { courseCommand, runInTerminal } from './run-course.ts';
 /** A goal port that cleans up when the UI exits. */
 export interface ClosableGoalPort extends GoalPort {
   /**
-   * Aborts any setup in progress. Returns lines that describe what's still running and how to
+   * Aborts any setup in progress. Returns lines that say which goal is still set up and how to
    * remove it.
    */
   close(): Promise<string[]>;

@@ -60,8 +60,7 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
   const summary = await exited;
   await grader.close();
   for (const line of await goals.close()) printText(`${line}\n`);
-  if (summary.reason === 'quit' && context.session)
-    printText(await getClusterReminder(context.path));
+  if (context.session) printText(await getClusterReminder(context.path));
   return printExitSummary(summary, context);
 }
 

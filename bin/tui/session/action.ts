@@ -75,6 +75,7 @@ export type Action =
       readonly goal: string;
       readonly status: GoalStatus;
       readonly detail: string | null;
+      readonly isTrialRunning?: boolean;
     }
   | { readonly type: 'notices-received'; readonly notices: readonly string[] }
   /** The workspace couldn't be created. */

@@ -120,6 +120,7 @@ export class GoalRunner {
   }
 
   private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {
-    this.dispatch({ type: 'goal-updated', goal: name, status, detail });
+    const isTrialRunning = this.checker?.isTrialRunning();
+    this.dispatch({ type: 'goal-updated', goal: name, status, detail, isTrialRunning });
   }
 }

@@ -38,14 +38,10 @@ it('finds no goal without a cluster, and reports a failure to start one', async 
   expect(await game.close()).toEqual([]);
 });
 
-it('starts the cluster to set up a goal, and reports on quit that both are still there', async () => {
+it('starts the cluster to set up a goal, and reports on quit that the goal is still there', async () => {
   const game = createGame();
   await game.setUp(harbor);
-  expect(await game.close()).toEqual([
-    'The goal "harbor" is still set up.',
-    removeAdvice,
-    expect.stringContaining('Your cluster is still running'),
-  ]);
+  expect(await game.close()).toEqual(['The goal "harbor" is still set up.', removeAdvice]);
 });
 
 it("a throwaway cluster hides the goal in the learner's cluster, and is removed on quit", async () => {

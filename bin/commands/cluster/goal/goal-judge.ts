@@ -32,6 +32,11 @@ export class GoalJudge {
     return this.#status?.stage === 'over' ? formatCauses(this.#status.causes) : undefined;
   }
 
+  /** Whether the last check found an outage's trial in progress. */
+  get isTrialRunning(): boolean {
+    return this.#status?.stage === 'trial';
+  }
+
   /** Returns what's still missing, or undefined if the goal is reached. Never starts a trial. */
   readonly check = async (): Promise<string | undefined> =>
     this.#outage ? this.#describe(await this.#outage.getStatus()) : this.#checkRules();

@@ -29,7 +29,7 @@ export function formatCauses(causes: readonly ObservedCause[]): string {
   const links = causes.flatMap(({ summary, exercise, evidence }, index) => [
     `**${index + 1}.** ${summary}`,
     evidence && `> \`${escapeControlChars(evidence.replace(/\s+/g, ' ')).replaceAll('`', "'")}\``,
-    exercise && t('Build this part: `npx course brief {exercise}`', { exercise }),
+    exercise && t('The exercise for this part: `npx course brief {exercise}`', { exercise }),
   ]);
   return [`## ${t('The chain of causes in your cluster')}`, ...links].filter(Boolean).join('\n\n');
 }

@@ -59,6 +59,22 @@ it('leads from a pass through the questions and the goal to the next lesson', as
   expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/replicasets' });
 });
 
+it.each(['No Pod is ready.', undefined])(
+  '] continues from the goal (missing: %s)',
+  async (missing) => {
+    await passUpTo(fit);
+    app.press(']');
+    answerAll();
+    app.press('enter');
+    await app.lastFrame();
+    app.ports.goals.missing = missing;
+    app.press('enter');
+    expect(await app.lastFrame()).toMatch(/Goals ›.*\] next/s);
+    app.press(']');
+    expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/replicasets' });
+  },
+);
+
 it('saves only the first try at a question, and keeps the answer in view', async () => {
   await passUpTo(fit, noProgress, narrow);
   app.press(']');

@@ -29,6 +29,7 @@ import { messages } from './wording.ts';
 export interface GoalKeyContext extends MoveKeyContext {
   readonly status: GoalStatus;
   readonly hasTrial: boolean;
+  readonly isTrialRunning: boolean;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly hasPanes: boolean;
@@ -48,8 +49,8 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
       if (hasTrial) return { rank: 1, label: msg('key::start test') };
       return { rank: 1, label: status === 'reached' ? msg('key::next goal') : msg('key::set up') };
     },
-    disabledReason: ({ status, hasNext, hasTrial }) => {
-      if (hasTrial) return false;
+    disabledReason: ({ status, hasNext, hasTrial, isTrialRunning }) => {
+      if (hasTrial) return isTrialRunning && messages.trialRunning;
       if (status === 'reached') return !hasNext && messages.noNext;
       return status === 'playing' ? messages.alreadySetUp : status !== 'absent' && messages.busy;
     },
@@ -116,6 +117,13 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     footer: { rank: 3, label: msg('key::remove') },
     disabledReason: ifNotSetUp,
     press: (state) => ({ state: { ...state, confirming: 'leave' } }),
+  },
+  {
+    keys: [']'],
+    description: msg("Continue the course from a checkpoint's goal"),
+    footer: { rank: 1, label: msg('key::next') },
+    disabledReason: ({ isCheckpoint }) => !isCheckpoint && messages.notCheckpoint,
+    press: continueAfterCheckpoint,
   },
   ...pagerKeys((state: GoalState, context, to) => {
     const page = goalPage(state, context);

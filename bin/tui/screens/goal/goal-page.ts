@@ -12,6 +12,7 @@ import {
   indentLines,
   type Line,
   markCode,
+  plainText,
   span,
   withStyle,
   wrapLine,
@@ -32,8 +33,9 @@ import { messages } from './wording.ts';
  */
 export function goalPage(state: GoalState, context: ScreenContext): Page {
   const width = Math.min(context.size.columns - 4, 88);
-  const texts = markdownBlocks(state, context);
-  const blocks = texts.map((text) => typesetAll(parseMarkdown(text), { ...context, width }));
+  const blocks = markdownBlocks(state, context).map((block) =>
+    [block].flat().flatMap((text) => typesetAll(parseMarkdown(text), { ...context, width })),
+  );
   return createPage(
     blocks,
     Math.max(1, bodyRows(context.size) - pinnedLines(state, context).length),
@@ -44,12 +46,16 @@ export function goalPage(state: GoalState, context: ScreenContext): Page {
 export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const page = goalPage(state, context);
-  const text = indentLines(visibleLines(page, clampTop(state.top, page)), '  ');
+  const visible = visibleLines(page, clampTop(state.top, page));
+  // The sentence that introduces the shell command only appears together with it.
+  const endsBeforeCommand = plainText(visible.at(-1) ?? []) === t(messages.secondTerminal);
+  const text = indentLines(endsBeforeCommand ? visible.slice(0, -1) : visible, '  ');
   const lines = [...fitBlock(text, columns, page.height), ...pinnedLines(state, context)];
   return fitBlock(lines, columns, bodyRows(context.size));
 }
 
-function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
+/** Returns the page's blocks. The parts of a nested array have no blank lines between them. */
+function markdownBlocks(state: GoalState, context: ScreenContext): (string | string[])[] {
   const { goal, status, detail } = state;
   if (status === 'reached')
     return [...(detail ? [detail] : []), messages.explanation(goal), messages.solution(goal)];
@@ -61,9 +67,14 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
     goal.objects && messages.namespace(goal),
     messages.shell(context.hasPanes),
   ];
+  const shell = [
+    joinSentences(instructions),
+    t(messages.secondTerminal),
+    `\`\`\`sh\n${context.goalShellCommand()}\n\`\`\``,
+  ];
   return [
-    task,
-    `${joinSentences(instructions)}\n\n\`\`\`sh\n${context.goalShellCommand()}\n\`\`\``,
+    // Nothing works without a new shell, and the task has been on screen throughout the setup.
+    ...(goal.throwaway ? [shell, task] : [task, shell]),
     ...revealedHints(state, context.progress).map(
       (hint, index) => `${messages.hint(index + 1, goal)} ${hint}`,
     ),

@@ -26,6 +26,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     ...scrollEdges(goalPage(state, context), state.top),
     status: state.status,
     hasTrial: hasTrial(state),
+    isTrialRunning: state.isTrialRunning === true,
     hasHint: revealedHints(state, context.progress).length < state.goal.hints.length,
     isCheckpoint: state.isCheckpoint === true,
     hasNext: state.isCheckpoint || goalAfter(state.goal, context) !== undefined,
@@ -33,10 +34,11 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-updated' || action.goal === goal.name,
   reducers: {
-    'goal-updated': (state, { status, detail }) => ({
+    'goal-updated': (state, { status, detail, isTrialRunning }) => ({
       ...state,
       status,
       detail,
+      isTrialRunning,
       confirming: isSetUp({ status }) ? state.confirming : null,
       top: status === state.status ? state.top : 0,
     }),

@@ -21,6 +21,7 @@ export interface GoalState {
    * outage's debrief once it's reached.
    */
   readonly detail: string | null;
+  readonly isTrialRunning?: boolean;
   /** The number of revealed hints, or null to use the number in the saved progress. */
   readonly hints: number | null;
   readonly view: ClusterView | null;

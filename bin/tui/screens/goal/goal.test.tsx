@@ -57,10 +57,33 @@ it("Enter starts an outage's test once service is restored, and the debrief foll
   expect(app.ports.calls).not.toContain('run trial');
   await press('enter');
   expect(app.ports.calls).toContain('run trial');
+  app.ports.goals.isTrialRunning = true;
+  expect(await runCheck('The test is running.')).not.toContain('start test');
+  expect(await press('enter')).toContain('already running');
+  app.ports.goals.isTrialRunning = false;
+  expect(await runCheck('The last test failed.')).toContain('Enter start test');
   app.ports.goals.debrief = 'The fuse blew.';
   expect(await runCheck(undefined)).toMatch(/The fuse blew.*What happened.*look around/s);
   await press('s');
   expect(app.ports.calls).toContain('shell for mill');
+});
+
+const withLongTask = (paragraphs: number, throwaway: boolean) =>
+  withGoals([{ ...content.goals()[0]!, throwaway, task: 'Fix it.\n\n'.repeat(paragraphs) }]);
+
+it('shows how to reach a temporary cluster on the first screen, however long the task', async () => {
+  await openGoal(withLongTask(20, true));
+  expect(await press('enter')).toMatch(/your own cluster.*npx course cluster shell.*Fix it/s);
+});
+
+it('never ends a page between the shell command and the sentence before it', async () => {
+  await openGoal(withLongTask(11, false));
+  let frame = await press('enter');
+  for (let line = 0; line < 10; line++) {
+    expect(frame.includes('second terminal:')).toBe(frame.includes('cluster shell'));
+    frame = await press('down');
+  }
+  expect(frame).toContain('cluster shell');
 });
 
 it('reveals hints one at a time and scrolls to them', async () => {

@@ -17,19 +17,19 @@ export const messages = {
   },
   settingUpOutage: msg('Setting up the outage. This can take a minute …'),
   restoreFirst: msg('Restore service first. Then you can start the test.'),
+  trialRunning: msg('The test is already running.'),
   lookAround: msg(
     'Press `s` to look around the cluster, or `x` to delete it. It also goes away when you quit, or after an hour.',
   ),
   namespace: ({ name }: Goal) => t('Add `-n {name}` to your commands.', { name }),
   temporaryCluster: msg(
-    'This goal uses a temporary cluster that is deleted when you quit. Open a new shell to reach it.',
+    'This goal uses a temporary cluster that is deleted when you quit. Older shells still point at your own cluster.',
   ),
   shell: (hasPanes: boolean) =>
     hasPanes
-      ? t(
-          'Press `s` for a shell in this terminal, or `t` for a shell in a new tmux pane. Or run this in a second terminal:',
-        )
-      : t('Press `s` for a shell in this terminal. Or run this in a second terminal:'),
+      ? t('Press `s` for a new shell here, or `t` for one in a tmux pane.')
+      : t('Press `s` for a new shell here.'),
+  secondTerminal: msg('Or run this in a second terminal:'),
   hint: (number: number, { hints }: Goal) =>
     `**${t('Hint {number} of {total}.', { number, total: hints.length })}**`,
   explanation: ({ explanation, source }: Goal) =>
@@ -58,6 +58,7 @@ export const messages = {
   notSetUp: msg("The goal isn't set up yet. Press Enter to set it up."),
   alreadySetUp: msg('The goal is already set up. Press R to restart it.'),
   noNext: msg("You've reached all the other goals."),
+  notCheckpoint: msg("This goal wasn't opened from a checkpoint. Press Esc to go back."),
   noMoreHints: msg("You've seen all the hints."),
   alreadyReached: msg("You've already reached this goal."),
   noTmux: msg("The course isn't running inside tmux. Press s to open a shell here."),
