@@ -112,7 +112,13 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
       !isOver && t("The scene is still playing. Press K when it's over."),
     press: watchLive,
   },
-  backKey,
+  {
+    ...backKey,
+    press: (state, context) =>
+      state.showsCommands
+        ? { state: { ...state, showsCommands: false } }
+        : backKey.press(state, context),
+  },
   ...appKeys,
 ];
 

@@ -76,6 +76,17 @@ it('supports pausing, stepping back and forth, and showing the commands', async 
   expect(await app.lastFrame()).toContain('$ etcdctl put');
 });
 
+it('Esc returns from the commands to the diagram', async () => {
+  app = renderApp(passedAt(store));
+  app.press('w');
+  await frameAfter(0);
+  app.press('c');
+  expect(await app.lastFrame()).toContain('c diagram');
+  app.press('esc');
+  expect(await app.lastFrame()).toContain('c commands');
+  expect(app.ports.calls).not.toContain(`stop scene ${store}`);
+});
+
 it.each(['esc', 'enter'])('%s stops a playing scene', async (key) => {
   app = renderApp(passedAt(store));
   app.press('w');
