@@ -8,6 +8,8 @@ import type { ScreenContext } from '../session/screen-context.ts';
 export interface FooterHint {
   readonly rank: number;
   readonly label: string;
+  /** Shown instead of the binding's first key, as in `1-3`. A range can't be clicked. */
+  readonly range?: string;
 }
 
 /** A sentence that tells the learner why a key is disabled, or false if it's enabled. */

@@ -93,11 +93,16 @@ function footerKeys({ pairedWith, keys }: AnyBinding): string[] {
 }
 
 function renderFooter(entries: readonly FooterEntry[]): Line {
-  return entries.flatMap(({ binding, footer }, index) => [
-    span(index > 0 ? '  ' : ''),
+  return entries.flatMap((entry, index) => [span(index > 0 ? '  ' : ''), ...renderEntry(entry)]);
+}
+
+function renderEntry({ binding, footer }: FooterEntry): Line {
+  const label = span(` ${footer.label}`, 'muted');
+  if (footer.range) return [span(footer.range, 'key'), label];
+  return [
     ...footerKeys(binding).flatMap((key) => clickable([span(keyLabel(key), 'key')], { key })),
-    ...clickable([span(` ${footer.label}`, 'muted')], { key: binding.keys[0] }),
-  ]);
+    ...clickable([label], { key: binding.keys[0] }),
+  ];
 }
 
 /** Formats all keymaps as Markdown, for the docs. */

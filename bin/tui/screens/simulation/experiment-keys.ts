@@ -19,6 +19,11 @@ export const experimentKeys: readonly SimulationKey[] = [
   {
     keys: ['1', '2', '3'],
     description: msg('Make a prediction'),
+    footer: ({ optionCount }) => ({
+      rank: 1,
+      label: msg('key::predict'),
+      range: `1-${optionCount}`,
+    }),
     disabledReason: (keyContext) =>
       ifNotReady(keyContext) ||
       (keyContext.phase !== 'predict' && t("There's no question right now.")),

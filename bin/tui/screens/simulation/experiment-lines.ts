@@ -37,7 +37,7 @@ export function experimentLines(
   if (screenReader) return [...spokenLines(state, columns), ...task, ...prompt];
 
   const { phase } = getStop(state)!;
-  // The footer also says how to go on from a result, and a question's options are numbered.
+  // The footer also says how to answer a question, and how to go on from a result.
   const required = phase === 'move' ? [...task, ...prompt] : task;
   const room = bodyRows(size) - required.length;
   const dense = picture.filter((row) => plainText(row).trim() !== '');

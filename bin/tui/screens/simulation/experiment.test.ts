@@ -23,6 +23,7 @@ import {
   simulationReducers,
 } from '../../../../presenter/index.ts';
 import { plainText } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { activateLanguage } from '../../../choose-language.ts';
 import { drawFrame } from '../../app-frame.ts';
 import {
@@ -128,7 +129,10 @@ function listRequiredText(state: SimulationState): string[] {
   const cluster = markedCluster(moment, []);
   const picture = cluster ? drawCluster(cluster, { columns: 76, rows: 15 }) : moment.picture;
   const texts = {
-    predict: () => [task.instruction, task.prediction!.question, ...task.prediction!.options],
+    predict: () => {
+      const { question, options } = task.prediction!;
+      return [task.instruction, question, ...options, `1-${options.length} ${t('key::predict')}`];
+    },
     move: () => [task.instruction, describeNextMove(state), ...moment.sentences],
     result: () => [task.result, judgePrediction(state)?.text ?? '', ...moment.sentences],
   };
@@ -156,6 +160,7 @@ describe.each(experiments)('$lesson in $language', ({ lesson, language, id, expe
       const { state, screen } = player;
       for (const text of listRequiredText(state))
         expect(squeeze(screen), screen).toContain(squeeze(text));
+      expect(screen, 'a row is cut off').not.toMatch(/… *$/m);
       expect(squeeze(screen).includes(squeeze(stop.task.result))).toBe(stop.phase === 'result');
       if (stop.phase === 'result') transcript.push(screen.replace(/\s*\n/g, '\n'));
       await player.follow();

@@ -19,6 +19,8 @@ export interface SimulationKeyContext {
   readonly hasExperiment: boolean;
   /** What the experiment is waiting for, or undefined in free play. */
   readonly phase: 'predict' | 'move' | 'result' | undefined;
+  /** The number of answers to the task's question. */
+  readonly optionCount: number;
   readonly screenReader: boolean;
   readonly reducedMotion: boolean;
 }
@@ -38,6 +40,7 @@ export function getSimulationKeyContext(
     hasLearnerParts: listLearnerPartSets(state).length > 1,
     hasExperiment: state.experiment !== undefined,
     phase: getStop(state)?.phase,
+    optionCount: getStop(state)?.task.prediction?.options.length ?? 0,
     screenReader: context.screenReader,
     reducedMotion: context.reducedMotion,
   };

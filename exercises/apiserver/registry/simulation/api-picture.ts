@@ -39,7 +39,7 @@ export function drawApi(view: ApiView): Line[] {
   putTruncated(canvas, noteColumn, 1, content);
   for (const [i, stage] of stages.entries())
     drawStep(canvas, 2 + i, toStep(stage, view.stageResults));
-  drawRow(canvas, 9, t('api::answer'), response ?? '', 'strong');
+  drawRow(canvas, 9, t('api::answer'), shortenResponse(response ?? ''), 'strong');
   for (const [i, { number, selector, received }] of view.watchers.entries())
     drawRow(
       canvas,
@@ -92,13 +92,18 @@ export function buildApiPanels(view: ApiView): Panel[] {
   ];
 }
 
+/** Leaves out an error's message if it doesn't fit. The narration has it in full. */
+function shortenResponse(response: string): string {
+  return textWidth(response) <= columns - noteColumn ? response : response.replace(/: .*/, '');
+}
+
 function summarizeRequest({ request }: ApiView): [subject: string, content: string] {
   return [
     t('{action}, with {token}', {
       action: formatSubject(request),
       token: t(tokenLabels[request.token]),
     }),
-    [formatContent(request), request.rival && t('another client writes first')]
+    [formatContent(request), request.rival && t('someone writes first')]
       .filter(Boolean)
       .join(t('clauses::; ')),
   ];
@@ -138,7 +143,7 @@ function describeStored({ cache }: ApiView, name: string): string {
       generation: String(generation),
     }),
     formatSpec(object),
-    object.status !== undefined && t('with a status'),
+    object.status !== undefined && '+status',
   ]);
 }
 

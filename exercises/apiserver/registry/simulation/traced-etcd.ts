@@ -128,7 +128,7 @@ function describeWrite(
   rivalNarration: string,
 ): StageResult {
   const { revision, succeeded } = response;
-  const condition = describeCondition(request);
+  const [condition, failure] = describeCondition(request);
   const operation = request.success.some(({ op }) => op === 'put')
     ? t('operation::put')
     : t('operation::deletion');
@@ -146,7 +146,7 @@ function describeWrite(
         t('It succeeds at revision {revision}.', { revision }),
       ]),
     );
-  const note = t('no {operation}: only {condition}', { operation, condition });
+  const note = t('{operation} failed: {failure}', { operation, failure });
   const sentence = joinSentences([
     rivalNarration,
     intro,
@@ -156,15 +156,19 @@ function describeWrite(
 }
 
 /**
- * Describes a transaction's condition. A registry uses only one: that the key hasn't been written
- * since it was read.
+ * Describes a transaction's condition, and what it means if it fails. A registry uses only one: that
+ * the key hasn't been written since it was read.
  */
-function describeCondition({ compare: [first] }: TxnRequest): string {
-  if (first?.target !== 'mod') return t('with a custom condition');
+function describeCondition({ compare: [first] }: TxnRequest): [condition: string, failure: string] {
+  if (first?.target !== 'mod') return [t('with a custom condition'), t("its condition wasn't met")];
   const { key, than } = first;
+  const values = { name: nameFromKey(key), version: than };
   return than === 0
-    ? t("if {name} doesn't exist", { name: nameFromKey(key) })
-    : t('if {name} is still at version {version}', { name: nameFromKey(key), version: than });
+    ? [t("if {name} doesn't exist", values), t('{name} exists by now', values)]
+    : [
+        t('if {name} is still at version {version}', values),
+        t('{name} is no longer at version {version}', values),
+      ];
 }
 
 function nameFromKey(key: string): string {

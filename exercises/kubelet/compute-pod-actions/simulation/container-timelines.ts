@@ -24,6 +24,8 @@ export const markLegend = msg(
 export class ContainerTimelines {
   #seconds: Readonly<Record<string, Mark>>[] = [];
   #previous: readonly ContainerStatus[] = [];
+  /** The container's name for each run, by ID. */
+  readonly #runs = new Map<string, string>();
 
   /** The number of seconds recorded so far. */
   get length(): number {
@@ -48,6 +50,16 @@ export class ContainerTimelines {
       ),
     );
     this.#previous = statuses;
+    for (const { containerID, name } of statuses)
+      if (containerID) this.#runs.set(containerID, name);
+  }
+
+  /**
+   * Counts a container's runs. Its `restartCount` can't tell, because a kubelet removes the init
+   * containers along with their sandbox, and then may count from 0 again.
+   */
+  countStarts(name: string): number {
+    return [...this.#runs.values()].filter((each) => each === name).length;
   }
 
   /** Returns a container's history since a given second: a bar per state and an event per exit. */

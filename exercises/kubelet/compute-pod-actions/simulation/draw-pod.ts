@@ -4,7 +4,7 @@ import { markLegend } from './container-timelines.ts';
 import { noPodMessage, type PodView, summarizeContainer, summarizePod } from './pod-summary.ts';
 import { containerNames } from './web-pod.ts';
 
-const columns = { state: 11, restarts: 37, probes: 47, line: 11 } as const;
+const columns = { state: 11, starts: 37, probes: 47, line: 11 } as const;
 const timelineWidth = 60;
 
 /**
@@ -26,7 +26,7 @@ export function drawPod(view: PodView): Line[] {
   }
   const headers = {
     state: t('header::state'),
-    restarts: t('header::restarts'),
+    starts: t('header::starts'),
     probes: t('recent probes'),
   };
   for (const [name, text] of Object.entries(headers))
@@ -39,18 +39,18 @@ function drawHeading(canvas: Canvas, pod: Stored<Pod>, view: PodView): void {
   const { title, phase, ready, policy, address, age } = summarizePod(pod, view);
   const put = (x: number, y: number, { text, tone }: Span) => canvas.put(x, y, text, tone);
   put(1, 0, title);
-  put(columns.restarts, 0, policy);
+  put(columns.starts, 0, policy);
   canvas.put(70, 0, age.text.padStart(5));
   put(1, 1, phase);
   put(columns.state, 1, ready);
-  put(columns.restarts, 1, address);
+  put(columns.starts, 1, address);
 }
 
 function drawContainerRow(canvas: Canvas, y: number, name: string, view: PodView): void {
-  const { state, restarts, probes } = summarizeContainer(name, view);
+  const { state, starts, probes } = summarizeContainer(name, view);
   canvas.put(1, y, name, 'strong');
   canvas.put(columns.state, y, state.text, state.tone);
-  canvas.put(columns.restarts, y, String(restarts));
+  canvas.put(columns.starts, y, String(starts));
   let column: number = columns.probes;
   for (const { type, results } of probes) {
     canvas.put(column, y, type, 'dim');

@@ -35,6 +35,7 @@ export class NodeWorld implements SimulationRun {
   private idleSteps = 0;
   /** Set once the user makes a choice, which turns off random faults. */
   private isManual = false;
+  private hasFailedAtRandom = false;
   private narration: string[];
 
   constructor(parts: KubeletParts, seed: number) {
@@ -68,7 +69,8 @@ export class NodeWorld implements SimulationRun {
 
   choose(id: string): void {
     this.narration = [this.faults.choose(id)];
-    if (!this.isManual) this.narration.push(t('From now on, there are no random failures.'));
+    if (!this.isManual && this.hasFailedAtRandom)
+      this.narration.push(t('From now on, there are no random failures.'));
     this.isManual = true;
   }
 
@@ -123,6 +125,7 @@ export class NodeWorld implements SimulationRun {
 
   private injectRandomFault(): string[] {
     if (this.isManual || this.idleSteps < idleStepsBeforeFault) return [];
+    this.hasFailedAtRandom = true;
     if (this.processes.isMisconfigured) return [this.faults.choose('repair')];
     return [this.faults.choose(this.random.intn(2) === 0 ? 'hang' : 'break')];
   }

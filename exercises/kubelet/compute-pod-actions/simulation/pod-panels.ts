@@ -30,17 +30,13 @@ export function buildPodPanels(view: PodView): Panel[] {
 }
 
 function buildContainerCard(name: string, view: PodView): Card {
-  const { state, restarts, probes } = summarizeContainer(name, view);
+  const { state, starts, probes } = summarizeContainer(name, view);
   const probeFacts = probes.map(({ type, results }) =>
     span(`${type} ${results.map(({ text }) => text).join('')}`, results.at(-1)!.tone),
   );
   return {
     name,
-    facts: [
-      state,
-      span(plural('{count} restart', '{count} restarts', restarts), 'dim'),
-      ...probeFacts,
-    ],
+    facts: [state, span(plural('{count} start', '{count} starts', starts), 'dim'), ...probeFacts],
     tone: state.tone,
   };
 }

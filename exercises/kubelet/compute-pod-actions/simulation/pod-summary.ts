@@ -24,7 +24,7 @@ type PodSummary = Readonly<
 
 interface ContainerSummary {
   readonly state: Span;
-  readonly restarts: number;
+  readonly starts: number;
   /** The probes that have run, each with a symbol per recent result. */
   readonly probes: readonly { readonly type: string; readonly results: readonly Span[] }[];
 }
@@ -64,7 +64,7 @@ export function summarizeContainer(name: string, view: PodView): ContainerSummar
   }));
   return {
     state: span(...describeState(status, view.startsAt.get(name), view.now)),
-    restarts: status?.restartCount ?? 0,
+    starts: view.timelines.countStarts(name),
     probes: status?.state?.running ? probes.filter(({ results }) => results.length > 0) : [],
   };
 }
