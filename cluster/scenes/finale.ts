@@ -7,6 +7,7 @@ import {
   createService,
   createServiceCommand,
   createWebCommand,
+  joinSentences,
   msg,
   podsWritten,
   type Scene,
@@ -23,53 +24,56 @@ import {
 import type { PodPicture } from '#simulation';
 
 const onAdd = 'SharedInformer.addEventHandler.onAdd';
+const [controller, store] = [msg('scene::controller'), msg('etcd store')];
 
 /**
  * The components in the order that the Pod passes through them, with labels for what each one
- * receives and does.
+ * receives and does. A message comes from the apiserver, unless `from` names another sender.
  */
 const components = [
   {
-    name: msg('scene::controller'),
+    name: controller,
     call: 'ReplicaSetController.sync',
-    gets: msg('1 Pod wanted'),
+    gets: msg('watch: 1 Pod wanted'),
     did: msg('requested it'),
   },
   {
-    name: msg('scene::registry'),
+    name: 'apiserver',
+    from: controller,
     call: 'Registry.create',
     gets: msg('scene::create a Pod'),
     did: msg('named it'),
   },
-  { name: msg('scene::store'), call: 'MvccStore.write.put', gets: 'put', did: msg('saved it') },
+  { name: store, call: 'MvccStore.write.put', gets: 'put', did: msg('saved it') },
   {
-    name: msg('scene::watch hub'),
+    name: msg('etcd watch hub'),
+    from: store,
     call: 'WatchHub.drain',
     gets: msg('a new revision'),
-    did: msg('notified watchers'),
+    did: msg('notified the apiserver'),
   },
   {
     name: msg('scene::informer'),
     call: onAdd,
-    gets: msg('scene::an event'),
+    gets: msg('watch: a new Pod'),
     did: msg('cached it'),
   },
   {
     name: msg('scene::scheduler'),
     call: 'filterResources',
-    gets: msg('a pending Pod'),
+    gets: msg('watch: a pending Pod'),
     did: msg('found room'),
   },
   {
     name: 'kubelet',
     call: 'computePodActions',
-    gets: msg('a Pod for you'),
+    gets: msg('watch: a Pod for your node'),
     did: msg('started it'),
   },
   {
     name: msg('scene::proxy'),
     call: 'iptablesRules',
-    gets: msg('a ready Pod'),
+    gets: msg('watch: a new endpoint'),
     did: msg('routes traffic to it'),
   },
 ] as const;
@@ -99,21 +103,35 @@ export const scene: Scene = {
     );
     const address = await createService(stage);
     await stage.cluster.create('deployments', webDeployment(1));
-    const created = summarizeSync(t('Your controller sees that a Pod is missing.'));
+    const created = summarizeSync(
+      t('Your controller watches the apiserver, and sees that a Pod is missing.'),
+    );
     const [name] = podsWritten(await journey.next(created), 'create');
     await showStoring(journey, `/registry/pods/${stage.namespace}/${name}`);
     const pods = await awaitReady(stage, 1);
-    await journey.next((call: Call<[Pod, NodeInfo], Status>) =>
-      call.args[1].node.metadata?.name === pods[0]!.spec?.nodeName
-        ? summarizeFilter(call)
-        : undefined,
+    const node = pods[0]!.spec!.nodeName!;
+    const meaning = t(
+      'The scheduler watches the apiserver for pending Pods. This one fits on {node}, and the scheduler records that choice in the apiserver.',
+      { node },
     );
+    await journey.next((call: Call<[Pod, NodeInfo], Status>) =>
+      call.args[1].node.metadata?.name === node ? { ...summarizeFilter(call), meaning } : undefined,
+    );
+    const noticed = t("The kubelet watches the apiserver, and sees the scheduler's choice there.");
     const started = stage.isSimulated
       ? t('Your function tells the kubelet to start the container.')
       : t('Your function tells the kubelet to start a real process.');
-    await journey.next((call: ActionsCall) => summarizeActions(call, started));
+    await journey.next((call: ActionsCall) =>
+      summarizeActions(call, joinSentences([noticed, started])),
+    );
     await journey.next(
-      summarizeRules(address, pods, t("Your rules route the Service's traffic to the Pod.")),
+      summarizeRules(
+        address,
+        pods,
+        t(
+          "The proxy watches the apiserver, and sees the ready Pod as a new endpoint. Your rules route the Service's traffic to it.",
+        ),
+      ),
     );
     await stage.step(
       t('The scene sends a request to the Service.'),
@@ -163,16 +181,16 @@ class Journey {
           note: hasReached(name) ? t(did) : '',
         })),
         nodes: node && hasReached('scene::scheduler') ? [{ ...node, pods }] : [],
-        waiting: hasReached('scene::registry') && !hasReached('scene::scheduler') ? pods : [],
+        waiting: hasReached('apiserver') && !hasReached('scene::scheduler') ? pods : [],
       };
     });
   }
 
-  /** Shows the next component's call, with an arrow from the previous one. */
+  /** Shows the next component's call, with an arrow for the message that led to it. */
   next<Args, Result>(summarize: CallSummarizer<Args, Result>): Promise<Call<Args, Result>> {
-    const previous = components[this.#index];
-    const from = previous ? t(previous.name) : 'you';
-    const { name, call, gets } = components[++this.#index]!;
+    const component = components[++this.#index]!;
+    const { name, call, gets } = component;
+    const from = 'from' in component ? t(component.from) : 'apiserver';
     return this.#stage.show<Args, Result>(call, (observed) => {
       const summary = summarize(observed);
       return summary && { ...summary, arrow: { from, to: t(name), label: t(gets), mine: false } };
@@ -181,26 +199,33 @@ class Journey {
 }
 
 async function showStoring(journey: Journey, key: string): Promise<void> {
-  await journey.next(({ result }: Call<unknown, Pod>) => {
+  const created = await journey.next(({ result }: Call<unknown, Pod>) => {
     if (result.kind !== 'Pod') return undefined;
     return {
       asked: t('create(a new Pod)'),
       answered: `Pod ${result.metadata?.name}, resourceVersion ${result.metadata?.resourceVersion}`,
-      meaning: t('Your registry names the Pod and writes it to etcd.'),
+      meaning: t('Your registry in the apiserver names the Pod and writes it to etcd.'),
     };
   });
+  const version = String(created.result.metadata?.resourceVersion);
   await journey.next(({ args, result }: Call<[string], PutResponse>) => {
     if (args[0] !== key) return undefined;
     return {
       asked: `put("${key}", …)`,
       answered: `revision ${result.revision}`,
-      meaning: t('Your store saves the Pod. Its revision counts only changes to its own keys.'),
+      meaning:
+        String(result.revision) === version
+          ? t('Your store saves the Pod. The revision becomes its resourceVersion.')
+          : t(
+              "Your store saves the Pod. To stay fast, this cluster splits etcd's keys among several copies of your store. This revision is one copy's count, and the resourceVersion, {version}, counts the writes to all of them.",
+              { version },
+            ),
     };
   });
   await journey.next(({ args: [id], result }: Call<[number], WatchResponse[]>) => {
     const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
     if (!event) return undefined;
-    const meaning = t('Your hub notifies everyone who is watching Pods.');
+    const meaning = t('Your hub notifies the apiserver, which is watching etcd.');
     return { asked: `drain(${id})`, answered: `${event.type} ${key}`, meaning };
   });
   await journey.next(({ args: [added] }: Call<[Pod]>) => {
@@ -208,7 +233,9 @@ async function showStoring(journey: Journey, key: string): Promise<void> {
     return {
       asked: 'poll()',
       answered: t('calls onAdd(Pod {name})', { name: String(added.metadata?.name) }),
-      meaning: t('Your informer adds the Pod to its cache and calls its handlers.'),
+      meaning: t(
+        'Your informer watches the apiserver. It adds the Pod to its cache and calls its handlers.',
+      ),
     };
   });
 }

@@ -41,7 +41,7 @@ function playScene(...name: string[]) {
     .split('\n')
     .map((line): SceneEvent => JSON.parse(line));
   const called = events.flatMap((event) => (event.kind === 'call' ? [event.exercise] : []));
-  return { code, called, end: events.at(-1) };
+  return { code, events, called, end: events.at(-1) };
 }
 
 /** Lists the namespaces and nodes that scenes created and that aren't being deleted. */
@@ -100,7 +100,7 @@ it('plays the scene of the most recently passed exercise by default', () => {
 });
 
 it('the finale follows one Pod through all eight parts', () => {
-  const { called, end } = playScene('finale');
+  const { events, called, end } = playScene('finale');
   expect(end).toMatchObject({ ok: true });
   expect(called).toEqual([
     'controllers/replicaset',
@@ -112,6 +112,14 @@ it('the finale follows one Pod through all eight parts', () => {
     'kubelet/compute-pod-actions',
     'proxy/service-proxy',
   ]);
+  const calls = events.filter((event) => event.kind === 'call');
+  // Only etcd's own parts talk to each other without the apiserver.
+  const arrows = calls.map(({ picture }) => `${picture!.call!.from} → ${picture!.call!.to}`);
+  expect(arrows.filter((arrow) => !arrow.includes('apiserver'))).toEqual([
+    'etcd store → etcd watch hub',
+  ]);
+  const version = calls[1]!.answered.split(' ').at(-1);
+  expect(calls[2]!.meaning).toContain(`the resourceVersion, ${version}, counts the writes`);
 });
 
 it('the cluster log records calls to each of those parts', async () => {
