@@ -118,8 +118,13 @@ it('the finale follows one Pod through all eight parts', () => {
   expect(arrows.filter((arrow) => !arrow.includes('apiserver'))).toEqual([
     'etcd store → etcd watch hub',
   ]);
-  const version = calls[1]!.answered.split(' ').at(-1);
-  expect(calls[2]!.meaning).toContain(`the resourceVersion, ${version}, counts the writes`);
+  // The two numbers only differ once etcd has split its keys.
+  const [version, revision] = calls.slice(1, 3).map(({ answered }) => answered.split(' ').at(-1));
+  expect(calls[2]!.meaning).toContain(
+    version === revision
+      ? 'becomes its resourceVersion'
+      : `the resourceVersion, ${version}, counts`,
+  );
 });
 
 it('the cluster log records calls to each of those parts', async () => {
