@@ -222,20 +222,20 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
   ]),
   ...files('etcd/mvcc-store', [
     ['the stub', unfinishedEnding('step 1'), stub()],
-    ['step 1', /step 2.*"2: green" instead of "2: blue"/, stub(...storeStep1)],
+    ['step 1', /"2: green" instead of "2: blue".*step 2/, stub(...storeStep1)],
     ['steps 1 and 2', unfinishedEnding('step 3'), stub(...storeStep1, ...storeStep2)],
-    ['removes-a-key-from-the-past-too', /step 3.*"2: no key" instead of "2: blue"/],
-    ['forgets-keys-that-have-not-changed-since', /step 4.*"4: no key" instead of "4: green"/],
+    ['removes-a-key-from-the-past-too', /"2: no key" instead of "2: blue".*step 3/],
+    ['forgets-keys-that-have-not-changed-since', /"4: no key" instead of "4: green".*step 4/],
   ]),
   ...files('etcd/watch', [
-    ['step 1', /step 2.*"3: a=w" is missing/, stub(...hubStep1)],
-    ['tells-the-last-revision-twice', /step 1.*"5: a=x" appeared twice/],
-    ['looks-for-the-previous-value-in-the-present', /step 3.*instead of "8: del a, was z"/],
+    ['step 1', /"3: a=w" is missing.*step 2/, stub(...hubStep1)],
+    ['tells-the-last-revision-twice', /"5: a=x" appeared twice.*step 1/],
+    ['looks-for-the-previous-value-in-the-present', /instead of "8: del a, was z".*step 3/],
   ]),
   ...files('apiserver/registry', [
     ['step 1', unfinishedEnding('step 2'), stub(...registryStep1)],
     ['last-write-wins', /no update is lost.*"replicas 1" instead of "replicas 3"/],
-    ['writes-its-old-decision-again', /step 2.*"ready 1" is missing/],
+    ['writes-its-old-decision-again', /"ready 1" is missing.*step 2/],
   ]),
   ...['etcd/mvcc-store', 'etcd/watch', 'apiserver/registry'].flatMap(accepted),
   ...files('kubelet/compute-pod-actions', [
