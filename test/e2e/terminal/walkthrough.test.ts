@@ -64,7 +64,9 @@ describe.runIf(hasTmux()).each([
     screen.close();
 
     screen = open();
-    // The exercise has passed, so the next item opens.
+    // The exercise has passed, so its checkpoint opens, and then the next item.
+    await screen.waitFor('Checkpoint 6');
+    screen.send(']');
     await screen.waitFor('Watch: every change, exactly once');
     screen.send('Escape');
     await screen.waitFor(/● exercise +The MVCC store .*100 of 100/);
