@@ -22,7 +22,7 @@ import {
   type SimulationFrame,
   type SimulationInput,
 } from '../../../grader/index.ts';
-import { sanitizeSceneEvent } from '../../../presenter/scene/sanitize-scene-event.ts';
+import { findFailingStep, findFirstFailing, sanitizeSceneEvent } from '../../../presenter/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
@@ -125,8 +125,18 @@ for (const [kind, options, ids] of [
 
     async function watchSceneInBoth(id: string, files: Files): Promise<SceneEvent[]> {
       const events = (await call('watch', id, files)) as SceneEvent[];
-      const play = /^Your code runs/.test(Object(events[0]).text) ? playPassed : playUnfinished;
-      const installed = await play(await loadScene(id), writeWorkspace(files));
+      const [scene, root] = [await loadScene(id), writeWorkspace(files)];
+      const { signal } = new AbortController();
+      const exercises = Object.keys(scene.listens).map(findExercise);
+      const failing = await findFirstFailing(root, exercises, signal);
+      const step = failing && findFailingStep(failing.exercise, failing.record);
+      const installed = await (failing ? playUnfinished : playPassed)(
+        scene,
+        root,
+        signal,
+        undefined,
+        step,
+      );
       expect(events).toEqual(installed.map(sanitizeSceneEvent));
       return events;
     }
