@@ -127,6 +127,8 @@ describeInBrowsers((context) => {
     await visitor.click('.next-step button');
     await visitor.expectText('.cm-activeLine').toContain('TODO step 2');
     await visitor.expectText('.failure[open]').toBe('');
+    // The step is a task until the learner starts on it.
+    await visitor.typeBeforeReturn('nodes = nodes.slice();');
     await visitor.click('#run');
     await visitor.expectText('.failure[open]').toContain('Rule 2');
     await visitor.expectText('#headline .fail').toContain('Not passing yet');
