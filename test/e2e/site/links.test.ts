@@ -19,7 +19,10 @@ function isValidLink(address: URL): boolean {
   const anchor = decodeURIComponent(address.hash.slice(1));
   if (!path.startsWith(site) || !existsSync(path)) return false;
   if (!anchor || readFileSync(path, 'utf8').includes(` id="${anchor}"`)) return true;
-  return path.endsWith('workbench.html') && ids.includes(anchor.replace(/^(simulation|checkpoint)\//, ''));
+  return (
+    path.endsWith('workbench.html') &&
+    ids.includes(anchor.replace(/^(simulation|checkpoint)\//, ''))
+  );
 }
 
 it('every internal link points to an existing file and anchor', () => {
