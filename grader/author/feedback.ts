@@ -13,6 +13,8 @@ import { listFailures } from '../verdict/rules/test-state.ts';
  */
 export type Feedback = ReadonlyMap<string, string>;
 
+type Section = readonly [name: string, failure: string];
+
 /**
  * Formats the first screen of the leading failure, or returns null if no test failed. It leaves out
  * blank lines and the rules' text, so that rewording a brief rarely changes the recording. The
@@ -41,7 +43,9 @@ export function checkFeedback({ id, answerKey }: Exercise, feedback: Feedback): 
   if (!existsSync(path)) return [createFinding('', 'is missing')];
   const recorded = readFileSync(path, 'utf8');
   if (recorded === formatFeedbackFile(feedback)) return [];
-  const changed = [...feedback].filter((section) => !recorded.includes(formatSection(section)));
+  const changed = omitRepeatedCalls(feedback).filter(
+    (section) => !recorded.includes(formatSection(section)),
+  );
   return changed.length > 0
     ? changed.map(([name]) => createFinding(`"${name}"`, 'is out of date'))
     : [createFinding('', 'has extra entries, or lists the mutants in a different order')];
@@ -49,13 +53,27 @@ export function checkFeedback({ id, answerKey }: Exercise, feedback: Feedback): 
 
 function formatFeedbackFile(feedback: Feedback): string {
   const header = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
-  return [header, ...[...feedback].map(formatSection)].join('\n');
+  return [header, ...omitRepeatedCalls(feedback).map(formatSection)].join('\n');
+}
+
+/**
+ * Mutants that fail the same test make nearly the same calls, so only the first of them keeps its
+ * call log. A failure starts with the test's title and ends with that log.
+ */
+function omitRepeatedCalls(feedback: Feedback): Section[] {
+  const sections = [...feedback];
+  const titles = sections.map(([, failure]) => failure.split('\n')[0]!);
+  return sections.map(([name, failure], index) =>
+    titles.indexOf(titles[index]!) === index
+      ? [name, failure]
+      : [name, failure.split('\n  What the test did\n')[0]!],
+  );
 }
 
 /**
  * Formats one mutant's section. Only its first line can start with `#`, since a failure starts with
  * a status symbol and indents its other lines.
  */
-function formatSection([name, failure]: readonly [name: string, failure: string]): string {
+function formatSection([name, failure]: Section): string {
   return `# ${name}\n${failure}\n`;
 }
