@@ -22,9 +22,8 @@ if (!(shard >= 1 && shard <= shards)) {
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'course-test-'));
-// The first tier shows a step's output only if it fails. The others take too long to stay silent.
-const isQuiet = values.tier === 'quick';
-const reporters = [`--reporter=${isQuiet ? 'dot' : 'default'}`, '--reporter=json'];
+const isFirstTier = values.tier === 'quick';
+const reporters = [`--reporter=${isFirstTier ? 'dot' : 'default'}`, '--reporter=json'];
 const vitest = (...args) => ['vitest', 'run', ...args, ...reporters];
 const authorCheck = (...args) => ['node', 'dist/course.js', 'author', 'check', ...args];
 const notNightly = '--tags-filter=!nightly';
@@ -32,6 +31,8 @@ const notNightly = '--tags-filter=!nightly';
 const inShard = `--shard=${values.shard}`;
 // Steps that can't be divided run in the first shard, or in the last one to even out the work.
 const [isFirstShard, isLastShard] = [shard === 1, shard === shards];
+// Below the third tier, only these two exercises are checked with their mutants.
+const [smallExercise, largeExercise] = ['start/warm-up', 'etcd/mvcc-store'];
 
 const build = { build: ['node', 'scripts/build-when-old.mjs'] };
 const staticChecks = {
@@ -47,23 +48,24 @@ const checks = {
 const tiers = {
   quick: {
     ...build,
-    ...(isFirstShard && { ...checks, 'author check': authorCheck('lessons', 'start/warm-up') }),
+    ...(isFirstShard && { ...checks, 'author check': authorCheck('lessons', smallExercise) }),
     'unit tests': vitest('--project=unit*', notNightly, inShard),
   },
   e2e: {
     ...build,
     'integration tests': vitest('--project=integration*', notNightly, inShard),
     'end-to-end tests': vitest('--project=e2e*', notNightly, inShard),
-    ...(isLastShard && {
-      'author check': authorCheck('--no-mutants'),
-      'mutants of one exercise': authorCheck('etcd/mvcc-store'),
-    }),
+    'author check': authorCheck(
+      '--no-mutants',
+      ...listExercisesOfShard().filter((id) => id !== smallExercise && id !== largeExercise),
+    ),
+    ...(isLastShard && { 'mutants of one exercise': authorCheck(largeExercise) }),
   },
   all: {
     ...build,
     ...(isFirstShard && checks),
     'all tests': vitest(inShard),
-    'author check': authorCheck('lessons', ...listExercisesOfShard()),
+    'author check': authorCheck(...(isFirstShard ? ['lessons'] : []), ...listExercisesOfShard()),
   },
 };
 
@@ -74,13 +76,15 @@ const results = [];
 const hasFailed = () => results.some(({ failures }) => failures.length > 0);
 const isTest = (name) => !(name in build || name in staticChecks);
 await runSteps((name) => name in build);
+// Spares each test file from hashing the sources again. See test/support/fresh-build.ts.
+if (results.length > 0) process.env.COURSE_BUILD_IS_FRESH = '1';
 if (!hasFailed())
   await Promise.all(Object.keys(staticChecks).map((check) => runSteps((name) => name === check)));
-// The suites and the author check mostly use one core, so the unit tests run beside them.
+// The suites and the author check run beside the tests, and use the cores while those wait.
 if (!hasFailed())
   await Promise.all([
-    runSteps((name) => name === 'unit tests'),
-    runSteps((name) => name !== 'unit tests' && isTest(name)),
+    runSteps((name) => name.endsWith(' tests')),
+    runSteps((name) => !name.endsWith(' tests') && isTest(name)),
   ]);
 rmSync(folder, { recursive: true, force: true });
 const passed = results.reduce((sum, each) => sum + each.passed, 0);
@@ -113,6 +117,8 @@ async function runSteps(isSelected) {
  * report counts as one test.
  */
 async function runStep(name, [program, ...args]) {
+  // A step shows its output only if it fails, unless it takes too long to stay silent.
+  const isQuiet = isFirstTier || !name.endsWith(' tests');
   if (!isQuiet) console.log(`\n== ${name}`);
   const report = join(folder, `${name}.json`);
   if (program === 'vitest') args.push(`--outputFile.json=${report}`);

@@ -49,17 +49,16 @@ interface AuthorCheckOptions {
 }
 
 /**
- * A pseudo exercise id that selects the lesson checks. Only explicitly named exercises are then
- * checked.
+ * A pseudo exercise id that selects what belongs to no exercise: the lessons, the translations and
+ * the finale (the course's closing animation).
  */
 const lessonsArgument = 'lessons';
 
 /**
  * Runs `course author check`, with which course authors validate lessons and exercises. Without
- * ids, it checks everything, including the finale (the course's closing animation). Exercises are
- * checked in parallel but reported in order, each as a status line followed by its findings and
- * their fixes. An argument may also be a translated file. A stamp vouches for a translation's
- * meaning, so `record` only stamps the files that are named.
+ * ids, it checks everything. Exercises are checked in parallel but reported in order, each as a
+ * status line followed by its findings and their fixes. An argument may also be a translated file.
+ * A stamp vouches for a translation's meaning, so `record` only stamps the files that are named.
  */
 export async function authorCheck(
   ids: readonly string[],
@@ -88,6 +87,7 @@ export async function authorCheck(
       ...(await findOrphanedAnswerKeys(courseRoot, catalog)),
     ]);
     report('translations', [...checkTranslations(courseRoot), ...checkMessages(courseRoot)]);
+    report('finale', await checkFinale(catalog));
   }
   const idleGraders: Grader[] = [];
   const checks = mapConcurrently(selected, availableParallelism(), async (exercise) => {
@@ -98,7 +98,6 @@ export async function authorCheck(
     return [...translationFindings, ...findings, ...(await checkExerciseScene(exercise))];
   });
   for (const [index, findings] of checks.entries()) report(selected[index]!.id, await findings);
-  if (ids.length === 0) report('finale', await checkFinale(catalog));
   await Promise.all(idleGraders.map((grader) => grader.close()));
   return errorCount === 0 ? exitCode.success : exitCode.notPassed;
 }

@@ -3,7 +3,8 @@
 import { execFileSync } from 'node:child_process';
 import { courseRoot } from '../../grader/course-root.ts';
 
-execFileSync(process.execPath, ['scripts/build-when-old.mjs'], { cwd: courseRoot });
+if (!process.env.COURSE_BUILD_IS_FRESH)
+  execFileSync(process.execPath, ['scripts/build-when-old.mjs'], { cwd: courseRoot });
 
 // Omitting `.ts` keeps the alias from matching again.
 export * from '../../grader/bundle/built-file';
