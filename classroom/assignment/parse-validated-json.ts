@@ -173,7 +173,7 @@ function describeSchema(node: SchemaNode | undefined): string {
   if (node?.item) return `a list in [ ] where each entry is ${describeSchema(node.item)}`;
   if (node?.entries)
     return `an object in { } with these fields: ${Object.keys(node.entries).join(', ')}`;
-  return 'a value as described in docs/teaching.md';
+  return 'a value as described in docs/plan.md';
 }
 
 function describeRange(min: unknown, max: unknown): string {

@@ -8,10 +8,7 @@ export interface WeekRules {
   readonly timeZone: string;
   /** The penalty per late day. Defaults to none. */
   readonly percentPerDay?: number;
-  /**
-   * Defaults to `tests`, because with `steps` one mistake often costs several steps. See
-   * docs/term.md for the figures.
-   */
+  /** Defaults to `tests`, because with `steps` one mistake often costs several steps. */
   readonly count?: ScoringMode | undefined;
 }
 

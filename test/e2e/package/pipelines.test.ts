@@ -117,8 +117,8 @@ describe.skipIf(process.platform !== 'linux')('the Gradescope recipe', () => {
   });
 
   it('uses custom suites', () => {
-    const teaching = readFileSync(join(courseRoot, 'docs/teaching.md'), 'utf8');
-    const [, path, suite] = /```ts\n\/\/ (keys\S+)(.*?)```/s.exec(teaching)!;
+    const plan = readFileSync(join(courseRoot, 'docs/plan.md'), 'utf8');
+    const [, path, suite] = /```ts\n\/\/ (keys\S+)(.*?)```/s.exec(plan)!;
     writeFiles(root, { [path!]: suite! });
     build({ ...week, answerKeys: 'keys' }, 'cp -r keys autograder/');
     expect(submit(20).score).toBe(6);
