@@ -7,8 +7,11 @@ import { afterAll, expect, it } from 'vitest';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
+import { reportSkipped } from '../../support/report-skipped.ts';
 
 const hasBubblewrap = (await getSandboxReport()).strength === 'bubblewrap';
+if (!hasBubblewrap) reportSkipped("the teacher's guide, because it needs a bubblewrap sandbox");
+
 const guide = readFileSync(join(courseRoot, 'docs/teaching.md'), 'utf8');
 const dir = mkdtempSync(join(tmpdir(), 'teaching-'));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
