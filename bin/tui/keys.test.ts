@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lineWidth, plainText } from '../../text/line.ts';
-import type { Keymap } from './input/key-binding.ts';
-import { footerLine, getDisabledReason, keysAsMarkdown } from './input/key-help.ts';
+import type { KeyBinding, Keymap } from './input/key-binding.ts';
+import { footerLine, getDisabledReason, keysLabel } from './input/key-help.ts';
 import { keymaps } from './keys.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { screens } from './screens.ts';
@@ -73,9 +73,42 @@ it('every reason for a disabled key is a full sentence', () => {
   for (const reason of reasons) if (reason) expect(reason).toMatch(/^[A-Z].*\.$/);
 });
 
+/** A key that does the same thing on this many screens is listed once, as a shared key. */
+const minScreensToShare = 4;
+
+/** A screen with fewer keys of its own, such as a dialog, explains itself and isn't listed. */
+const minKeysToList = 5;
+
+const manualIntro = `# Keys
+
+This page is for [learners](learning.md) who want to look up a key. On any screen, \`?\` shows the keys that work there. The page is generated from the keymaps by \`bin/tui/keys.test.ts\`.
+`;
+
+function formatManual(): string {
+  const allRows = [...keymaps.values()].flatMap(({ keys }) => keys.map(formatRow));
+  const countScreens = (row: string) => allRows.filter((other) => other === row).length;
+  const sharedRows = [...new Set(allRows)]
+    .filter((row) => countScreens(row) >= minScreensToShare)
+    .sort((a, b) => countScreens(b) - countScreens(a));
+  const screenSections = [...keymaps.values()].flatMap(({ title, keys }) => {
+    const ownRows = keys.map(formatRow).filter((row) => !sharedRows.includes(row));
+    return ownRows.length >= minKeysToList ? [formatSection(title, ownRows)] : [];
+  });
+  return [manualIntro, formatSection('On many screens', sharedRows), ...screenSections].join('\n');
+}
+
+function formatSection(title: string, rows: readonly string[]): string {
+  return [`## ${title}`, '', '| Key | Action |', '|---|---|', ...rows, ''].join('\n');
+}
+
+function formatRow(binding: KeyBinding<ScreenState, object>): string {
+  const labels = keysLabel(binding).replace(/\S+/g, '`$&`');
+  return `| ${labels} | ${binding.description} |`;
+}
+
 it('docs/keys.md matches the keymaps (RECORD=1 regenerates it)', () => {
   const path = join(import.meta.dirname, '../../docs/keys.md');
-  const docs = `# Keys\n\nIn the terminal UI, \`?\` shows the keys of the screen. This page is generated from \`bin/tui/keys.ts\`.\n\n${keysAsMarkdown()}`;
-  if (process.env.RECORD === '1') writeFileSync(path, docs);
-  expect(docs).toBe(readFileSync(path, 'utf8'));
+  const manual = formatManual();
+  if (process.env.RECORD === '1') writeFileSync(path, manual);
+  expect(manual).toBe(readFileSync(path, 'utf8'));
 });

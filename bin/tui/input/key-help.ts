@@ -2,11 +2,10 @@ import { clickable, type Line, lineWidth, span } from '../../../text/index.ts';
 import { t } from '../../../text/messages.ts';
 import { keymaps } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
-import type { FooterHint, KeyBinding, Keymap } from './key-binding.ts';
+import type { FooterHint, KeyBinding } from './key-binding.ts';
 import type { Mode } from './key-context.ts';
 
 type AnyBinding = KeyBinding<ScreenState, object>;
-type AnyKeymap = Keymap<ScreenState, object>;
 
 const displayNames: Readonly<Record<string, string>> = {
   up: '↑',
@@ -32,12 +31,8 @@ export function keyLabel(key: string): string {
 
 /** Formats all keys of a binding. Digits are shown as a range. */
 export function keysLabel({ keys }: AnyBinding): string {
-  return formatKeys(keys).join(' ');
-}
-
-function formatKeys(keys: readonly string[]): string[] {
-  if (keys.every((key) => /\d/.test(key))) return [`${keys[0]}-${keys.at(-1)}`];
-  return keys.map(keyLabel);
+  if (keys.every((key) => /\d/.test(key))) return `${keys[0]}-${keys.at(-1)}`;
+  return keys.map(keyLabel).join(' ');
 }
 
 /** Returns the reason why a binding is disabled, or null if it's enabled. */
@@ -103,17 +98,4 @@ function renderEntry({ binding, footer }: FooterEntry): Line {
     ...footerKeys(binding).flatMap((key) => clickable([span(keyLabel(key), 'key')], { key })),
     ...clickable([label], { key: binding.keys[0] }),
   ];
-}
-
-/** Formats all keymaps as Markdown, for the docs. */
-export function keysAsMarkdown(): string {
-  return [...keymaps.values()].map(keymapAsMarkdown).join('\n');
-}
-
-function keymapAsMarkdown({ title, keys }: AnyKeymap): string {
-  const rows = keys.map((key) => {
-    const labels = formatKeys(key.keys).map((label) => `\`${label}\``);
-    return `| ${labels.join(' ')} | ${t(key.description)} |`;
-  });
-  return [`## ${t(title)}`, '', '| Key | Action |', '|---|---|', ...rows, ''].join('\n');
 }
