@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lineWidth, plainText } from '../../text/line.ts';
+import { t } from '../../text/messages.ts';
 import type { KeyBinding, Keymap } from './input/key-binding.ts';
 import { footerLine, getDisabledReason, keysLabel } from './input/key-help.ts';
 import { keymaps } from './keys.ts';
@@ -92,7 +93,7 @@ function formatManual(): string {
     .sort((a, b) => countScreens(b) - countScreens(a));
   const screenSections = [...keymaps.values()].flatMap(({ title, keys }) => {
     const ownRows = keys.map(formatRow).filter((row) => !sharedRows.includes(row));
-    return ownRows.length >= minKeysToList ? [formatSection(title, ownRows)] : [];
+    return ownRows.length >= minKeysToList ? [formatSection(t(title), ownRows)] : [];
   });
   return [manualIntro, formatSection('On many screens', sharedRows), ...screenSections].join('\n');
 }
@@ -103,7 +104,7 @@ function formatSection(title: string, rows: readonly string[]): string {
 
 function formatRow(binding: KeyBinding<ScreenState, object>): string {
   const labels = keysLabel(binding).replace(/\S+/g, '`$&`');
-  return `| ${labels} | ${binding.description} |`;
+  return `| ${labels} | ${t(binding.description)} |`;
 }
 
 it('docs/keys.md matches the keymaps (RECORD=1 regenerates it)', () => {
