@@ -77,12 +77,12 @@ it('every reason for a disabled key is a full sentence', () => {
 /** A key that does the same thing on this many screens is listed once, as a shared key. */
 const minScreensToShare = 4;
 
-/** A screen with fewer keys of its own, such as a dialog, explains itself and isn't listed. */
-const minKeysToList = 5;
+/** A screen with fewer keys of its own, such as a dialog, is left to its footer and `?`. */
+const minKeysToList = 8;
 
 const manualIntro = `# Keys
 
-This page is for [learners](learning.md) who want to look up a key. On any screen, \`?\` shows the keys that work there. The page is generated from the keymaps by \`bin/tui/keys.test.ts\`.
+This page is for [learners](learning.md) who want to look up a key on one of the main screens. In the course itself, \`?\` shows all keys for the current screen. The page is generated from the keymaps by \`bin/tui/keys.test.ts\`.
 `;
 
 function formatManual(): string {
