@@ -1,6 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { unlessMissing } from './disk/disk-errors.ts';
+import { readIfExists } from './disk/try-read.ts';
 import { launcherFile } from './launcher-script.ts';
 import {
   defaultWorkspace,
@@ -29,6 +29,6 @@ export function findWorkspaceDir(from: string): string | undefined {
 /** Recognizes a workspace by its launcher, or an older one by the description in package.json. */
 export function hasWorkspaceFiles(dir: string): boolean {
   if (existsSync(join(dir, launcherFile))) return true;
-  const text = unlessMissing(() => readFileSync(join(dir, 'package.json'), 'utf8'), '');
+  const text = readIfExists(join(dir, 'package.json')) ?? '';
   return text.includes(JSON.stringify(packageDescription));
 }

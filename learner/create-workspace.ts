@@ -9,6 +9,7 @@ import { withDiskErrors } from './disk/disk-errors.ts';
 import { withLock } from './disk/lock.ts';
 import { chownRecursive, ensureOwnedDir, getOwnerForNewFile } from './disk/owner.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';
+import { readIfExists } from './disk/try-read.ts';
 import { listTrackedFiles } from './git.ts';
 import { kitFile } from './launcher-script.ts';
 import { linkLocalPackage } from './link-local-package.ts';
@@ -22,7 +23,6 @@ import {
   markInstalled,
   selectPermanent,
 } from './new-files.ts';
-import { readIfExists } from './saved-stub.ts';
 import {
   type KitSource,
   listOutdatedScaffoldFiles,

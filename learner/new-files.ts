@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createFile } from './disk/create-file.ts';
+import { readIfExists } from './disk/try-read.ts';
 import { listDeletedFiles, listTrackedFiles } from './git.ts';
-import { readCurrentStub, readIfExists } from './saved-stub.ts';
+import { readCurrentStub } from './saved-stub.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from './workspace.ts';
 import { workspaceFiles } from './workspace-files.ts';
 

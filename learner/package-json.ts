@@ -8,8 +8,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { readIfExists } from './disk/try-read.ts';
 import { kitFile, launcherFile, localPackageDir } from './launcher-script.ts';
-import { readIfExists } from './saved-stub.ts';
 
 const dependenciesSchema = v.optional(v.record(v.string(), v.string()));
 const manifestSchema = v.looseObject({

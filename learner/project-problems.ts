@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readIfExists } from './disk/try-read.ts';
 import { kitFile, launcherFile } from './launcher-script.ts';
 import {
   dependsOnLocalPackage,
@@ -8,7 +9,6 @@ import {
   type Manifest,
   readManifest,
 } from './package-json.ts';
-import { readIfExists } from './saved-stub.ts';
 
 /** Something that keeps Node or vitest from running a workspace's files as the grader does. */
 export interface ProjectProblem {

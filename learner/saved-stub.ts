@@ -1,7 +1,7 @@
 // Git, `undo` and the learner can put any version of a file in the workspace, so the stub that it
 // came from is derived from its content. The copy in `.course/stubs/` is only the first candidate.
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../exercises/index.ts';
 import {
@@ -16,8 +16,8 @@ import {
 } from '../exercises/stub-updates/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
-import { unlessMissing } from './disk/disk-errors.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';
+import { readIfExists } from './disk/try-read.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from './workspace.ts';
 
 interface ExerciseFile {
@@ -132,8 +132,4 @@ export function conflictPath(workspace: Workspace, exercise: ExerciseFile, origi
 
 export function readCurrentStub({ dir }: ExerciseFile): string | null {
   return dir === undefined ? null : readIfExists(join(dir, publicFiles.stub));
-}
-
-export function readIfExists(path: string): string | null {
-  return unlessMissing(() => readFileSync(path, 'utf8'), null);
 }

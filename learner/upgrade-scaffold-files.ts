@@ -3,11 +3,11 @@ import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isNewerVersion } from '../platform/index.ts';
 import { replaceFile, replaceManagedFile } from './disk/replace-file.ts';
+import { readIfExists } from './disk/try-read.ts';
 import { isTrackedAsNonExecutable } from './launcher-mode.ts';
 import { kitFile, launcherFile, launcherFiles } from './launcher-script.ts';
 import { findNewFiles, installFile } from './new-files.ts';
 import { upgradePackageJson, upgradePackageLock } from './package-json.ts';
-import { readIfExists } from './saved-stub.ts';
 import type { Workspace } from './workspace.ts';
 import { filesAddedLater, workspaceFiles } from './workspace-files.ts';
 

@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { isNewerVersion, UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
-import { unlessMissing } from './disk/disk-errors.ts';
+import { readIfExists, tryParseJson } from './disk/try-read.ts';
 
 const InfoSchema = v.looseObject({
   /** Accepts any version. A newer format implies a newer course, which `checkVersion` rejects. */
@@ -26,10 +25,7 @@ export function serializeWorkspaceInfo(info: {
 
 /** Reads a workspace.json. Returns null if it's missing or invalid. */
 export function readWorkspaceInfo(path: string): WorkspaceInfo | null {
-  const text = unlessMissing(() => readFileSync(path, 'utf8'), null);
-  if (text === null) return null;
-  const result = v.safeParse(v.pipe(v.string(), v.parseJson(), InfoSchema), text);
-  return result.success ? result.output : null;
+  return tryParseJson(InfoSchema, readIfExists(path));
 }
 
 /**

@@ -4,8 +4,8 @@ import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { getUserDirectory } from '../platform/index.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';
+import { readIfExists } from './disk/try-read.ts';
 import { repairNpxCache } from './npx-cache.ts';
-import { readIfExists } from './saved-stub.ts';
 
 /** Returns whether the record in `stateDir` is up to date and runs `program`. */
 export function isProgramRecorded(stateDir: string, program: string): boolean {

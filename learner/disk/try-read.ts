@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { unlessMissing } from './disk-errors.ts';
 
 /** Lists the paths in a directory, or none if it can't be read. */
 export function tryList(dir: string): string[] {
@@ -9,6 +10,11 @@ export function tryList(dir: string): string[] {
   } catch {
     return [];
   }
+}
+
+/** Reads a text file. Returns null if it doesn't exist, and throws for any other problem. */
+export function readIfExists(path: string): string | null {
+  return unlessMissing(() => readFileSync(path, 'utf8'), null);
 }
 
 /** Reads a text file. Returns null if it can't be read. */

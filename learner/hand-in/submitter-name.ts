@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { maxSignatureLength } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
-import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
+import { withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
+import { readIfExists } from '../disk/try-read.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
@@ -18,7 +18,7 @@ export async function resolveSubmitterName(
   flag: string | undefined,
 ): Promise<string> {
   const path = statePath(dir, 'hand-in-from.txt');
-  const savedName = unlessMissing(() => readFileSync(path, 'utf8'), undefined);
+  const savedName = readIfExists(path);
   const name = flag ?? savedName ?? (await promptForName());
   if (name === undefined) return '';
   const from = name.replace(/[\s\p{Cc}]+/gu, ' ').trim();

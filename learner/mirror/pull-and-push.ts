@@ -1,10 +1,10 @@
 // How a workspace's `.course/` and a mirror exchange state. Either may be the older one, so neither
 // ever replaces the other: versions merge as a union, and progress as it does between two computers.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
-import { unlessMissing } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
+import { readIfExists } from '../disk/try-read.ts';
 import { mergeProgress } from '../progress/merge-progress.ts';
 import { parseProgress, serializeProgress } from '../progress/progress-format.ts';
 import { hasNews } from '../progress/shared-progress.ts';
@@ -52,7 +52,7 @@ function copyObjects(from: string, to: string, { logs, verify }: MergeOptions): 
 /** Leaves a damaged progress file alone, because reading it repairs it and tells the learner. */
 function pullProgress(mirror: string, state: string): boolean {
   const [from, to] = [join(mirror, progressFile), join(state, progressFile)];
-  const [theirText, ourText] = [readText(from), readText(to)];
+  const [theirText, ourText] = [readIfExists(from), readIfExists(to)];
   if (theirText === null || theirText === ourText) return false;
   const theirs = parseProgress(theirText, from);
   if ('broken' in theirs) return false;
@@ -74,11 +74,7 @@ function copyText(
   to: string,
   isValid: (text: string) => boolean = () => true,
 ): void {
-  const text = readText(join(from, name));
-  if (text === null || text === readText(join(to, name)) || !isValid(text)) return;
+  const text = readIfExists(join(from, name));
+  if (text === null || text === readIfExists(join(to, name)) || !isValid(text)) return;
   writeFileAtomic.sync(join(to, name), text, { fsync: false });
-}
-
-function readText(path: string): string | null {
-  return unlessMissing(() => readFileSync(path, 'utf8'), null);
 }

@@ -1,9 +1,10 @@
-import { copyFileSync, readFileSync, renameSync } from 'node:fs';
+import { copyFileSync, renameSync } from 'node:fs';
 import { t } from '../../text/messages.ts';
 import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
 import { withStateLock } from '../disk/state-lock.ts';
+import { readIfExists } from '../disk/try-read.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import { dateChoices } from './merge-progress.ts';
@@ -134,7 +135,7 @@ function restoreFromBackup({ path, backup }: ProgressPaths, notify: Notify): Pro
 }
 
 function readState(path: string): Progress | { readonly broken: string } | 'missing' {
-  const text = unlessMissing(() => readFileSync(path, 'utf8'), null);
+  const text = readIfExists(path);
   return text === null ? 'missing' : parseProgress(text, path);
 }
 

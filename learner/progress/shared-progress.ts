@@ -6,10 +6,11 @@
 // file per computer would block `pull --rebase`, `checkout` and `stash pop` whenever it changed.
 // Files that git doesn't track yet are replaced by a single one, so a commit adds at most one.
 import { randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createFile } from '../disk/create-file.ts';
 import { unlessMissing } from '../disk/disk-errors.ts';
+import { readIfExists } from '../disk/try-read.ts';
 import { listTrackedFiles } from '../git.ts';
 import { statePath } from '../workspace.ts';
 import { findNews, mergeProgress } from './merge-progress.ts';
@@ -71,9 +72,6 @@ export function listSharedFiles(dir: string): string[] {
 /** Returns null for a damaged file, which is left alone. A computer that knows more shares it again. */
 function readSharedFile(folder: string, name: string): SharedFile | null {
   const path = join(folder, name);
-  const progress = parseProgress(
-    unlessMissing(() => readFileSync(path, 'utf8'), ''),
-    path,
-  );
+  const progress = parseProgress(readIfExists(path) ?? '', path);
   return 'broken' in progress ? null : { name, progress };
 }

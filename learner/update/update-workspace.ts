@@ -7,14 +7,9 @@ import {
   withWorkspaceLock,
 } from '../create-workspace.ts';
 import { createFile } from '../disk/create-file.ts';
+import { readIfExists } from '../disk/try-read.ts';
 import { findNewFiles } from '../new-files.ts';
-import {
-  conflictPath,
-  listKnownStubs,
-  readCurrentStub,
-  readIfExists,
-  saveCurrentStubs,
-} from '../saved-stub.ts';
+import { conflictPath, listKnownStubs, readCurrentStub, saveCurrentStubs } from '../saved-stub.ts';
 import { replaceFiles } from '../versions/replace-files.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
 import { chooseUpdateStep, type UpdateStep } from './update-plan.ts';

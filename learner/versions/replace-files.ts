@@ -54,9 +54,10 @@ export function replaceFiles(workspace: Workspace, replacement: Replacement): Re
   const { exercise, reason, reverts = [] } = replacement;
   const journal = openJournal(workspace.dir);
   return withStateLock(workspace.dir, () => {
-    const after = selectChanges(workspace, replacement.files);
+    const current = readLearnerFiles(workspace, [...replacement.files.keys()]);
+    const after = omitUnchanged(replacement.files, current);
     if (after.size === 0) return [];
-    const before = readLearnerFiles(workspace, [...after.keys()]);
+    const before = new Map([...current].filter(([file]) => after.has(file)));
     const record = (): void => {
       const entry = {
         exercise: exercise.id,
@@ -84,7 +85,10 @@ export function replaceFiles(workspace: Workspace, replacement: Replacement): Re
 
 /** Returns those of `files` that differ from the workspace's. */
 export function selectChanges(workspace: Workspace, files: Sources): Sources {
-  const current = readLearnerFiles(workspace, [...files.keys()]);
+  return omitUnchanged(files, readLearnerFiles(workspace, [...files.keys()]));
+}
+
+function omitUnchanged(files: Sources, current: Sources): Sources {
   return new Map([...files].filter(([file, content]) => !current.get(file)?.equals(content)));
 }
 
