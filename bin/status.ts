@@ -1,5 +1,5 @@
 import type { Exercise } from '../exercises/index.ts';
-import { type Grader, openGrader } from '../grader/index.ts';
+import type { Grader } from '../grader/index.ts';
 import {
   currentExercise,
   exerciseProgress,
@@ -11,6 +11,7 @@ import {
   noProgress,
   openProgress,
   type Progress,
+  type RegradeListener,
   readVerdict,
   refreshStatus,
   type StatusScope,
@@ -20,6 +21,7 @@ import { UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
 import { describeSystemError } from './describe-system-error.ts';
 import { clearLine, isScreenReader, printText } from './terminal.ts';
+import { withLazyGrader } from './with-grader.ts';
 
 /** Where a line can't be erased, it's only worth printing for this many files or more. */
 const manyFiles = 5;
@@ -31,25 +33,22 @@ const manyFiles = 5;
 export async function readCurrentProgress(scope: StatusScope, grader?: Grader): Promise<Progress> {
   const { stderr, env } = process;
   const canErase = stderr.isTTY && env.TERM !== 'dumb' && !isScreenReader(env);
-  let opened: Grader | undefined;
   let isLineShown = false;
-  const getGrader = async (): Promise<Grader> => {
-    opened ??= grader ?? (await openGrader());
-    return opened;
+  const showProgress: RegradeListener = (message, total) => {
+    if (isLineShown) stderr.write(clearLine);
+    if (canErase) printText(message, stderr);
+    else if (total >= manyFiles) printText(`${message}\n`, stderr);
+    isLineShown = canErase;
   };
   try {
-    await refreshStatus(scope, getGrader, (message, total) => {
-      if (isLineShown) stderr.write(clearLine);
-      if (canErase) printText(message, stderr);
-      else if (total >= manyFiles) printText(`${message}\n`, stderr);
-      isLineShown = canErase;
-    });
+    await withLazyGrader((getGrader) =>
+      refreshStatus(scope, async () => grader ?? getGrader(), showProgress),
+    );
   } catch (error) {
     // A broken installation shouldn't hide the rest of the progress. It's reported below.
     if (error instanceof UsageError || !describeSystemError(error)) throw error;
   } finally {
     if (isLineShown) stderr.write(clearLine);
-    if (!grader) await opened?.close();
   }
   const progress = scope.progress.read();
   const ungraded = scope.catalog.find(({ id }) => isGraderFailure(exerciseProgress(progress, id)));

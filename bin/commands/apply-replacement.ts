@@ -1,5 +1,4 @@
 // How the commands that bring work back ask about it. `findRisks` decides when they do.
-import { type Grader, openGrader } from '../../grader/index.ts';
 import {
   findRisks,
   type LearnerSession,
@@ -9,6 +8,7 @@ import {
   replaceFiles,
 } from '../../learner/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
+import { withLazyGrader } from '../with-grader.ts';
 import { askIfAttended } from './confirm.ts';
 
 type Scope = Pick<LearnerSession, 'workspace' | 'catalog'>;
@@ -58,16 +58,7 @@ export async function listRisks(
   { workspace, catalog }: Scope,
   replacement: Replacement,
 ): Promise<Risk[]> {
-  let grader: Grader | undefined;
-  const getGrader = async (): Promise<Grader> => {
-    grader ??= await openGrader();
-    return grader;
-  };
-  try {
-    return await findRisks({ workspace, catalog, getGrader }, replacement);
-  } finally {
-    await grader?.close();
-  }
+  return withLazyGrader((getGrader) => findRisks({ workspace, catalog, getGrader }, replacement));
 }
 
 /** Says which files were restored or skipped, and why. `retry` is the command that skips none. */

@@ -4,7 +4,6 @@ import {
   type DebugPort,
   debugTest,
   openDebugPort,
-  openGrader,
   type ResultRecord,
   type TestResult,
 } from '../../grader/index.ts';
@@ -16,6 +15,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
 import { printColored, printText } from '../terminal.ts';
+import { withGrader } from '../with-grader.ts';
 import { formatTestDebugInstructions, rethrowPortError } from './debugger-messages.ts';
 import { formatRecord } from './format-record.ts';
 import { gradeExercise } from './grade-exercise.ts';
@@ -43,7 +43,9 @@ export async function debug(id: string | undefined, options: DebugOptions): Prom
     rethrowPortError(options.port),
   );
   try {
-    const record = await grade(session, exercise, options.seed);
+    const record = await withGrader((grader) =>
+      gradeExercise(grader, session, exercise, { seed: options.seed, trigger: 'request' }),
+    );
     const test = pickTest(record, options.test);
     if (test) await rerunWithDebugger({ session, exercise, record, test, debugPort });
     printReport(record, exercise, session);
@@ -52,17 +54,6 @@ export async function debug(id: string | undefined, options: DebugOptions): Prom
   } finally {
     debugPort.close();
   }
-}
-
-async function grade(
-  session: LearnerSession,
-  exercise: Exercise,
-  seed: number | undefined,
-): Promise<ResultRecord> {
-  const grader = await openGrader();
-  return gradeExercise(grader, session, exercise, { seed, trigger: 'request' }).finally(() =>
-    grader.close(),
-  );
 }
 
 function pickTest(record: ResultRecord, query: string | undefined): TestResult | undefined {

@@ -5,7 +5,6 @@ import {
   courseVersion,
   findCompiler,
   getSandboxReport,
-  openGrader,
   type ResultRecord,
 } from '../../grader/index.ts';
 import {
@@ -30,6 +29,7 @@ import { describeSystemError } from '../describe-system-error.ts';
 import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { isBuildStale } from '../refresh-build.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
+import { withGrader } from '../with-grader.ts';
 import { getKubectlInstallHint } from './cluster/installed-programs.ts';
 import { getInstallCommand } from './cluster/lesson-tools.ts';
 import { checkNftables, checkPods, checkRunningCluster, checkServices } from './doctor-cluster.ts';
@@ -145,13 +145,8 @@ async function checkGrading(): Promise<DoctorFinding> {
 
 async function gradeSampleExercise(): Promise<ResultRecord> {
   const exercise = readCatalog(courseRoot).toSorted((a, b) => a.minutes - b.minutes)[0]!;
-  const grader = await openGrader();
-  try {
-    const root = exercise.answerKey;
-    return await grader.grade({ exercise, root, file: secretFiles.reference });
-  } finally {
-    await grader.close();
-  }
+  const root = exercise.answerKey;
+  return withGrader((grader) => grader.grade({ exercise, root, file: secretFiles.reference }));
 }
 
 function checkEditor(): DoctorFinding {

@@ -16,7 +16,6 @@ import {
   courseRoot,
   courseVersion,
   hashSolution,
-  openGrader,
   openSourceTree,
   type ResultRecord,
   readSources,
@@ -38,6 +37,7 @@ import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
+import { withGrader } from '../with-grader.ts';
 import { gradeExercise } from './grade-exercise.ts';
 
 interface HandInOptions {
@@ -183,14 +183,11 @@ async function gradeAll(
   session: LearnerSession,
   exercises: readonly Exercise[],
 ): Promise<ReadonlyMap<string, ResultRecord>> {
-  const grader = await openGrader();
   const records = new Map<string, ResultRecord>();
-  try {
+  await withGrader(async (grader) => {
     for (const exercise of exercises)
       records.set(exercise.id, await gradeExercise(grader, session, exercise));
-  } finally {
-    await grader.close();
-  }
+  });
   return records;
 }
 

@@ -1,4 +1,4 @@
-import { formatTextReport, openGrader, type ResultRecord } from '../../grader/index.ts';
+import { formatTextReport, type ResultRecord } from '../../grader/index.ts';
 import { type Trace, traceTest } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
@@ -14,6 +14,7 @@ import {
   printText,
   shouldUseColor,
 } from '../terminal.ts';
+import { withGrader } from '../with-grader.ts';
 
 interface TraceOptions {
   readonly test?: string;
@@ -31,23 +32,19 @@ export async function trace(id: string, options: TraceOptions): Promise<ExitCode
   const { workspace, catalog } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id, workspace);
   const { test, seed } = options;
-  const grader = await openGrader();
-  try {
-    const outcome = await traceTest(grader, {
+  const outcome = await withGrader((grader) =>
+    traceTest(grader, {
       exercise,
       root: workspace.dir,
       ...(test !== undefined && { test }),
       ...(seed !== undefined && { seed }),
-    });
-    if ('steps' in outcome) {
-      if (options.json) printData(formatTraceJson(outcome));
-      else printColored(formatTraceText(outcome));
-      return exitCode.notPassed;
-    }
+    }),
+  );
+  if (!('steps' in outcome))
     return explainNoTrace(outcome, options, formatTextReport(outcome, exercise));
-  } finally {
-    await grader.close();
-  }
+  if (options.json) printData(formatTraceJson(outcome));
+  else printColored(formatTraceText(outcome));
+  return exitCode.notPassed;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot, openGrader, type ResultRecord } from '../../../grader/index.ts';
+import { courseRoot, type ResultRecord } from '../../../grader/index.ts';
+import { withGrader } from '../../with-grader.ts';
 
 /**
  * Regrades the learner's files for these exercises and returns the records of those that fail. Each
@@ -10,15 +11,12 @@ export async function findFailingExercises(
   ids: readonly string[],
 ): Promise<ResultRecord[]> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
-  const grader = await openGrader();
   const failed: ResultRecord[] = [];
-  try {
+  await withGrader(async (grader) => {
     for (const exercise of exercises) {
       const record = await grader.grade({ exercise, root, owner: root });
       if (record.status === 'failed' || record.status === 'timed-out') failed.push(record);
     }
-    return failed;
-  } finally {
-    await grader.close();
-  }
+  });
+  return failed;
 }
