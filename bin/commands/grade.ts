@@ -46,7 +46,12 @@ export async function grade(ids: readonly string[], flags: GradeCommandOptions):
     if (options.watch && options.reporter === 'lines')
       return await watchWithLinesReporter(grader, session, exercises);
     if (options.watch) return await gradeOnSave(grader, session, exercises[0]!, options);
-    return getExitCode(await gradeEach(grader, session, exercises, options));
+    const verdicts = gradeEach(grader, session, exercises, options);
+    return getExitCode(
+      options.reporter === 'text'
+        ? await printVerdicts(verdicts, grader, session, options)
+        : await printAsReport(verdicts, session, options),
+    );
   } finally {
     await grader.close();
   }
@@ -98,45 +103,85 @@ function listAssignedIds({ outline, catalog, workspace }: LearnerSession): strin
   return exercises.map(({ id }) => id);
 }
 
-async function gradeEach(
+interface Graded {
+  readonly exercise: Exercise;
+  readonly record: ResultRecord;
+}
+
+interface Verdict extends Graded {
+  /** It runs during the grading, and may finish later. */
+  readonly typeCheck: ReturnType<ReturnType<typeof startTypeCheck>>;
+  readonly isLast: boolean;
+}
+
+/** Yields each verdict as soon as it's known. */
+async function* gradeEach(
   grader: Grader,
   session: LearnerSession,
   exercises: readonly Exercise[],
   options: GradeCommandOptions,
-): Promise<ResultRecord[]> {
-  const graded: { exercise: Exercise; record: ResultRecord }[] = [];
-  const asText = options.reporter === 'text';
+): AsyncGenerator<Verdict> {
   const getTypeCheck = startTypeCheck(session, exercises);
-  const gradeOptions = {
-    seed: options.seed,
-    processor: exercises.length > 1 ? getCurrentProcessor() : undefined,
-    trigger: exercises.length > 1 ? 'refresh' : 'request',
-  } as const;
-  for (const exercise of exercises) {
-    const onEarly = (early: ResultRecord) => {
-      if (asText) printText(`${formatEarlyFailure(early, exercise, options)}\n`, process.stderr);
-    };
-    const record = await gradeExercise(grader, session, exercise, { ...gradeOptions, onEarly });
+  const processor = exercises.length > 1 ? getCurrentProcessor() : undefined;
+  for (const [index, exercise] of exercises.entries()) {
+    const record = await gradeExercise(grader, session, exercise, {
+      seed: options.seed,
+      processor,
+      trigger: exercises.length > 1 ? 'refresh' : 'request',
+      onEarly: (early) => printEarlyFailure(early, exercise, options),
+    });
+    const isLast = index === exercises.length - 1;
+    yield { exercise, record, typeCheck: getTypeCheck(exercise), isLast };
+  }
+}
+
+/** Prints the verdicts as text, as they arrive. The last one comes with a summary. */
+async function printVerdicts(
+  verdicts: AsyncIterable<Verdict>,
+  grader: Grader,
+  session: LearnerSession,
+  options: GradeCommandOptions,
+): Promise<Graded[]> {
+  const graded: Graded[] = [];
+  for await (const { exercise, record, typeCheck, isLast } of verdicts) {
+    graded.push({ exercise, record });
+    const summarize = async () => (isLast ? formatSummary(grader, session, graded, options) : '');
     const print = (result: ResultRecord, summary = '') =>
       printColored(formatRecord(result, exercise, options, session.progress.read(), summary));
-    // Printed text can't be amended, so a failure waits for the check that ran during grading.
-    const fails = record.problem !== null || record.tests.some(isFailure);
-    if (asText && !fails) print(record);
-    const recordWithTypes = await withTypeErrors(record, getTypeCheck(exercise));
-    graded.push({ exercise, record: applyView(recordWithTypes, exercise, options) });
-    if (!asText) continue;
-    const summarize = async () =>
-      graded.length === exercises.length ? formatSummary(grader, session, graded, options) : '';
-    if (fails) {
-      const explained = await withDiagnostics(record, session, exercise, getTypeCheck(exercise));
-      print(explained, await summarize());
+    // Printed text can't be amended, so a failure waits for the type check.
+    if (record.problem !== null || record.tests.some(isFailure)) {
+      print(await withDiagnostics(record, session, exercise, typeCheck), await summarize());
     } else {
-      printTypeErrors(recordWithTypes, options);
+      print(record);
+      printTypeErrors(await withTypeErrors(record, typeCheck), options);
       printText(await summarize());
     }
   }
-  if (!asText) await printReport(options.reporter, graded, session.workspace);
-  return graded.map(({ record }) => record);
+  return graded;
+}
+
+/** Waits for all verdicts, and prints them in a format for programs. */
+async function printAsReport(
+  verdicts: AsyncIterable<Verdict>,
+  { workspace }: LearnerSession,
+  options: GradeCommandOptions,
+): Promise<Graded[]> {
+  const graded: Graded[] = [];
+  for await (const { exercise, record, typeCheck } of verdicts) {
+    const recordWithTypes = await withTypeErrors(record, typeCheck);
+    graded.push({ exercise, record: applyView(recordWithTypes, exercise, options) });
+  }
+  await printReport(options.reporter, graded, workspace);
+  return graded;
+}
+
+function printEarlyFailure(
+  early: ResultRecord,
+  exercise: Exercise,
+  options: GradeCommandOptions,
+): void {
+  if (options.reporter === 'text')
+    printText(`${formatEarlyFailure(early, exercise, options)}\n`, process.stderr);
 }
 
 /** Prints the type errors, which arrive after the verdict has already been printed. */
@@ -145,8 +190,9 @@ function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions):
   if (text) printColored(`\n${text}\n`);
 }
 
-function getExitCode(records: readonly ResultRecord[]): ExitCode {
-  if (records.some(({ status }) => status === 'error')) return exitCode.internalError;
-  if (records.some(({ status }) => status === 'not-gradable')) return exitCode.usage;
-  return records.every(({ status }) => status === 'passed') ? exitCode.success : exitCode.notPassed;
+function getExitCode(graded: readonly Graded[]): ExitCode {
+  const statuses = graded.map(({ record }) => record.status);
+  if (statuses.includes('error')) return exitCode.internalError;
+  if (statuses.includes('not-gradable')) return exitCode.usage;
+  return statuses.every((status) => status === 'passed') ? exitCode.success : exitCode.notPassed;
 }
