@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { readCatalog } from '../../exercises/index.ts';
+import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import { courseRoot, courseVersion } from '../../grader/index.ts';
 import {
   completeClone,
@@ -50,11 +50,12 @@ export async function initRestore(
     name === undefined
       ? (findWorkspaceDir(from) ?? findEarlierWork(from).lost?.dir ?? resolve(defaultWorkspace))
       : resolve(name);
+  const catalog = readCatalog(courseRoot);
   const search = { from, flag: dir, courseVersion };
-  const wasCloned = completeClone(search, () => readCatalog(courseRoot)) !== null;
+  const wasCloned = completeClone(search, () => catalog) !== null;
   const existing = isWorkspace(dir) ? findWorkspace(search) : null;
   const { mirror = '', hasNewWork } = existing ? syncMirror(dir) : { hasNewWork: false };
-  const files = existing ? await restoreLostFiles(existing, options) : null;
+  const files = existing ? await restoreLostFiles(existing, catalog, options) : null;
   const lines = [
     ...(hasNewWork ? [t('Restored your progress from the copy in {path}.', { path: mirror })] : []),
     ...(files?.lines ?? []),
@@ -65,10 +66,10 @@ export async function initRestore(
     const needsAsking = !wasCloned && !options.yes && countExercises(statePath(dir)) > 0;
     if (needsAsking && !(await confirmMerge(lost)))
       return printText(`${t('Nothing was changed.')}\n`);
-    return restoreLostWorkspace(lost, options);
+    return restoreLostWorkspace(lost, catalog, options);
   }
   if (!existing) throw nothingToRestoreError(dir);
-  const advice = await describeOtherWork(existing);
+  const advice = await describeOtherWork(existing, catalog);
   if (lines.length > 0) return printWithNextStep(dir, [...lines, ...advice]);
   throw new UsageError(
     t('No files are missing from {dir}.', { dir }),
@@ -80,24 +81,25 @@ export async function initRestore(
 /** Restores a deleted workspace, or adds its work to the one that has taken its place. */
 export async function restoreLostWorkspace(
   lost: LostWorkspace,
+  catalog: readonly Exercise[],
   options: RestoreOptions,
 ): Promise<void> {
-  const { workspace, files } = restoreWorkspace(lost, courseContents(readCatalog(courseRoot)));
+  const { workspace, files } = restoreWorkspace(lost, courseContents(catalog));
   printWithNextStep(lost.dir, [
     describeLostWorkspace(lost),
     t('Restored it to {dir}.', { dir: lost.dir }),
     ...files.map((file) => `  ${file}`),
-    ...(await restoreLostFiles(workspace, options)).lines,
-    ...(await describeOtherWork(workspace)),
+    ...(await restoreLostFiles(workspace, catalog, options)).lines,
+    ...(await describeOtherWork(workspace, catalog)),
   ]);
 }
 
 /** Returns lines that say what was restored or skipped, or none if nothing is lost. */
 async function restoreLostFiles(
   workspace: Workspace,
+  catalog: readonly Exercise[],
   options: RestoreOptions,
 ): Promise<{ lines: string[]; hasRestored: boolean }> {
-  const catalog = readCatalog(courseRoot);
   const retry = `npx course init ${quotePath(workspace.dir, process.cwd())} --restore --yes`;
   const results: AppliedReplacement[] = [];
   for (const replacement of planRestore(workspace, catalog))
@@ -113,8 +115,11 @@ async function restoreLostFiles(
 }
 
 /** Points to what restoring leaves to the learner: better versions, and other earlier workspaces. */
-async function describeOtherWork(workspace: Workspace): Promise<string[]> {
-  const catalog = readCatalog(courseRoot).filter((each) => findBetterVersion(workspace, each));
+async function describeOtherWork(
+  workspace: Workspace,
+  exercises: readonly Exercise[],
+): Promise<string[]> {
+  const catalog = exercises.filter((each) => findBetterVersion(workspace, each));
   // A file whose score isn't known yet may turn out to be just as good.
   await readCurrentProgress({ workspace, catalog, progress: openProgress(workspace) });
   const better = catalog.flatMap((exercise) => {

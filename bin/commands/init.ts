@@ -41,7 +41,8 @@ export async function init(name?: string, options: InitOptions = {}): Promise<vo
   // A git clone has its files, and gets its state back without being asked.
   const isNew = !isWorkspace(dir) && !existsSync(resolve(dir, 'package.json'));
   const lost = isNew ? findLostWorkspace(dir) : null;
-  if (lost && (await confirmRestore(lost))) return restoreLostWorkspace(lost, options);
+  if (lost && (await confirmRestore(lost)))
+    return restoreLostWorkspace(lost, readCatalog(courseRoot), options);
   const earlier =
     isNew && name === undefined ? findEarlierWork(process.cwd()) : { lost, nearby: [] };
   create(dir, isNew ? describeEarlierWork(earlier, process.cwd()) : null);
