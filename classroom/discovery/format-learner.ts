@@ -1,3 +1,4 @@
+import { formatLearnerName } from '../people/learner-name.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Formats an attempt's location in the submissions directory. */
@@ -6,10 +7,8 @@ export function formatAttempt({ name, upload }: LoadedAttempt): string {
 }
 
 /** Formats a student as `Name (id)`, or just the id if there's no name. */
-export function formatLearner({
-  person: { id, name },
-}: Pick<LearnerSubmissions, 'person'>): string {
-  return name === id ? id : `${name} (${id})`;
+export function formatLearner({ person }: Pick<LearnerSubmissions, 'person'>): string {
+  return formatLearnerName(person);
 }
 
 /** Returns a key that identifies an attempt within the class, regardless of order. */

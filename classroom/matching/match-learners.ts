@@ -2,6 +2,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getOwnerId, getOwnerKey, type Owner } from '../intake/downloads/label.ts';
 import type { Submission } from '../intake/submission.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
 import { listClaimsWithFormer } from './former-claims.ts';
@@ -152,7 +153,7 @@ function describeAmbiguity(
   const [entry] = submission.names;
   const similar = match?.isCertain ? [] : findSimilarNames(owner, missing);
   const learners = [...new Set([...(match?.learners ?? []), ...similar])];
-  const labels = learners.map(({ name, id }) => (name === id ? id : `${name} (${id})`));
+  const labels = learners.map(formatLearnerName);
   if (!match)
     return {
       learners,

@@ -1,10 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-
-/** Formats a student as `name (id)`, or just the id if there's no name. */
-export function formatRowName({ learner: { id, name } }: Pick<GradebookRow, 'learner'>): string {
-  return name === id ? id : `${name} (${id})`;
-}
+import { formatLearnerName } from '../people/learner-name.ts';
 
 /** Renders a student's name as a link to their feedback. */
 export function renderLearnerLink(
@@ -12,7 +8,6 @@ export function renderLearnerLink(
   links: ReadonlyMap<string, string>,
 ): Markup {
   const link = links.get(row.learner.id);
-  return link === undefined
-    ? markup`${formatRowName(row)}`
-    : markup`<a href="${link}">${formatRowName(row)}</a>`;
+  const name = formatLearnerName(row.learner);
+  return link === undefined ? markup`${name}` : markup`<a href="${link}">${name}</a>`;
 }

@@ -1,6 +1,7 @@
 import { takesPenalty } from '../gradebook/cell.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { UncertainTimes } from '../gradebook/time-doubts.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { formatTimeCommand } from '../times/wording.ts';
 import { formatNameList } from './format-name-list.ts';
 
@@ -26,9 +27,7 @@ export function describeUncertainGrades({ rows, unsureTimes }: Gradebook): strin
     const ids = new Set(unsureTimes?.[doubt]);
     const affected = graded.filter(({ learner }) => ids.has(learner.id));
     if (affected.length === 0) return [];
-    const names = affected.map(({ learner: { id, name } }) =>
-      name === id ? id : `${name} (${id})`,
-    );
+    const names = affected.map(({ learner }) => formatLearnerName(learner));
     const fix =
       doubt === 'zoneless'
         ? 'Set "timeZone" in the assignment, and grade again'

@@ -1,4 +1,9 @@
-import { type CourseClass, formatDateTime, type GradeChange } from '../../../classroom/index.ts';
+import {
+  type CourseClass,
+  formatDateTime,
+  formatLearnerName,
+  type GradeChange,
+} from '../../../classroom/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
 import { printWrapped } from './print-wrapped.ts';
@@ -33,6 +38,6 @@ function formatChanges(changes: readonly GradeChange[]): string {
 }
 
 function formatChange({ learner, name, before, after, reasons }: GradeChange): string {
-  const label = name === learner ? learner : `${name} (${learner})`;
+  const label = formatLearnerName({ id: learner, name });
   return `  ${label}: ${before} -> ${after}\n${reasons.map((line) => `    ${line}\n`).join('')}`;
 }

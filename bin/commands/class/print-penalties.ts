@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import type { Penalties, Penalty } from '../../../classroom/index.ts';
+import { formatLearnerName, type Penalties, type Penalty } from '../../../classroom/index.ts';
 import { groupBy } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
@@ -61,20 +61,17 @@ function formatList(title: string, penalties: readonly Penalty[]): string[] {
       const rest = group.filter((penalty) => !explained.includes(penalty));
       const names = rest
         .slice(0, isShort ? undefined : maxNames)
-        .map(formatName)
+        .map(({ learner }) => formatLearnerName(learner))
         .join(', ');
       const more = !isShort && rest.length > maxNames ? ` and ${rest.length - maxNames} more` : '';
       return [
         `  ${reason}${isShort ? '' : ` (${group.length})`}:`,
         ...explained.map(
-          (penalty) => `    ${formatName(penalty)}: ${penalty.detail.replaceAll('\n', '\n      ')}`,
+          (penalty) =>
+            `    ${formatLearnerName(penalty.learner)}: ${penalty.detail.replaceAll('\n', '\n      ')}`,
         ),
         ...(names === '' ? [] : [`    ${names}${more}`]),
       ];
     }),
   ];
-}
-
-function formatName({ learner: { id, name } }: Penalty): string {
-  return name === id ? id : `${name} (${id})`;
 }

@@ -1,4 +1,4 @@
-import type { CourseClass, Gradebook } from '../../../classroom/index.ts';
+import { type CourseClass, formatLearnerName, type Gradebook } from '../../../classroom/index.ts';
 import { printSection } from './print-findings.ts';
 
 const maxLines = 8;
@@ -18,10 +18,7 @@ export async function printUnrunnableSubmissions(
       ({ isResolved, learner }) =>
         !isResolved && !zeros.some((row) => row.learner.id === learner.id),
     )
-    .map(
-      ({ learner: { id, name }, exercise, cause }) =>
-        `${name === id ? id : `${name} (${id})`}, ${exercise}: ${cause}`,
-    );
+    .map(({ learner, exercise, cause }) => `${formatLearnerName(learner)}, ${exercise}: ${cause}`);
   printSection(
     "No points because the tests couldn't run",
     lines.length > maxLines

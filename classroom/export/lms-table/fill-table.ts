@@ -4,6 +4,7 @@ import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
 import { formatNameList } from '../../pages/format-name-list.ts';
+import { formatLearnerName } from '../../people/learner-name.ts';
 import { isCanvasGradebook } from '../../tables/canvas-gradebook.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
@@ -21,7 +22,7 @@ import {
   listScales,
   type Scale,
 } from './grade-column.ts';
-import { formatLearner, formatSection, type GradeProblem, withProblems } from './grade-problems.ts';
+import { formatSection, type GradeProblem, withProblems } from './grade-problems.ts';
 import { fillMoodle } from './moodle.ts';
 import { createWorksheetCheck } from './moodle-rules.ts';
 import { type EditableTable, openTable } from './open-table.ts';
@@ -133,13 +134,14 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
       continue;
     }
     const obstacle = checkWorksheet(cell.rowIndex, grade);
-    if (!obstacle && grade > outOf) aboveMax.push(`${formatLearner(row)} gets ${grade}`);
+    if (!obstacle && grade > outOf)
+      aboveMax.push(`${formatLearnerName(row.learner)} gets ${grade}`);
     if (obstacle) problems.push({ row, grade, obstacle });
     else if (cell.before === grade) unchangedCount += 1;
     else {
       written.set(cell.rowIndex, grade);
       if (!Number.isNaN(cell.before))
-        replaced.push(`${formatLearner(row)}: ${cell.before} is now ${grade}`);
+        replaced.push(`${formatLearnerName(row.learner)}: ${cell.before} is now ${grade}`);
     }
   }
   const rowsWithOutcome = (outcome: string) =>
@@ -153,7 +155,7 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
     ...formatSection('Above the maximum, so check that your gradebook accepts them', aboveMax),
     ...formatSection(
       'Excused, so their cells are unchanged',
-      rowsWithOutcome('excused').map(formatLearner),
+      rowsWithOutcome('excused').map(({ learner }) => formatLearnerName(learner)),
     ),
     ...(unknownRows.length > 0
       ? [

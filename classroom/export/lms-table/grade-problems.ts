@@ -1,6 +1,7 @@
 import { groupBy } from '../../../platform/index.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
+import { formatLearnerName } from '../../people/learner-name.ts';
 import type { ExportResult } from '../export-result.ts';
 import type { Outcome } from '../outcome.ts';
 
@@ -44,11 +45,7 @@ export function scaleOutcome(outcome: Outcome, from: number, to: number): Outcom
 
 function formatProblem({ row, grade, detail }: GradeProblem): string {
   const verb = typeof grade === 'number' ? 'gets' : 'is';
-  return `${formatLearner(row)} ${verb} ${grade}${detail ? ` (${detail})` : ''}`;
-}
-
-export function formatLearner({ learner: { id, name } }: GradebookRow): string {
-  return name === id ? id : `${name} (${id})`;
+  return `${formatLearnerName(row.learner)} ${verb} ${grade}${detail ? ` (${detail})` : ''}`;
 }
 
 /** Formats a list without truncating it, because the teacher has to follow up on every item. */

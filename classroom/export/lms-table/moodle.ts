@@ -4,6 +4,7 @@ import { createWorksheetParser } from '../../assignment/moodle-worksheet.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { formatNameList } from '../../pages/format-name-list.ts';
 import { words } from '../../pages/wording.ts';
+import { formatLearnerName } from '../../people/learner-name.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';
 import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
@@ -12,13 +13,7 @@ import { createExportResult, type ExportResult } from '../export-result.ts';
 import { formatCsv } from '../format-csv.ts';
 import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
-import {
-  formatLearner,
-  formatSection,
-  type GradeProblem,
-  scaleOutcome,
-  withProblems,
-} from './grade-problems.ts';
+import { formatSection, type GradeProblem, scaleOutcome, withProblems } from './grade-problems.ts';
 import { matchLearners } from './match-learners.ts';
 import { createWorksheetCheck, moodleObstacles, uploadOrderAdvice } from './moodle-rules.ts';
 import type { TableFile } from './table-file.ts';
@@ -131,7 +126,9 @@ export function exportMoodleCsv(
       ? [{ row, grade, obstacle: moodleObstacles.tooHigh, detail: `of ${gradebook.of}` }]
       : [];
   });
-  const excused = gradebook.rows.filter((row) => row.excused).map(formatLearner);
+  const excused = gradebook.rows
+    .filter((row) => row.excused)
+    .map(({ learner }) => formatLearnerName(learner));
   const remarks = formatSection(
     'Excused and left out, so delete any grade that they have in Moodle',
     excused,
