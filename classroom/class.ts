@@ -48,6 +48,7 @@ import { pollProgress } from './grading/poll-progress.ts';
 import { packTree } from './intake/pack-tree.ts';
 import { OpenedClass } from './opened-class.ts';
 import type { ClassSetup } from './setup/class-setup.ts';
+import { readGroupMeaning } from './setup/graded-inputs.ts';
 import type { CompareFiles } from './similarity/comparison.ts';
 import { describeCopies, findCopies, updateFingerprints } from './similarity/copies.ts';
 import type { Similarities } from './similarity/find-similarities.ts';
@@ -122,8 +123,7 @@ export class CourseClass extends OpenedClass {
     store: ClassStore,
     catalog: readonly Exercise[],
   ): Promise<CourseClass> {
-    const rules = await store.data.getMetadata('rules');
-    return new CourseClass(out, store, catalog, rules ? JSON.parse(rules) : null);
+    return new CourseClass(out, store, catalog, await store.data.getJson<GradingRules>('rules'));
   }
 
   /**
@@ -147,15 +147,15 @@ export class CourseClass extends OpenedClass {
       const excused = listExcused(assignment, input.learners, roster);
       await this.saveBaselineGrades();
       this.cachedRules = toGradingRules({ ...assignment, excused });
-      await data.setMetadata('rules', JSON.stringify(this.cachedRules));
+      await data.setJson('rules', this.cachedRules);
       await data.setMetadata('names', serializeKnownNames(roster ?? []));
       if (groups) await data.setMetadata('groups', groups);
-      if (setup) await data.setMetadata('set-up', JSON.stringify(setup));
+      if (setup) await data.setJson('set-up', setup);
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {
       ...{ dir, excludedPaths, roster, answers, assignment, catalog, trees, accept },
-      groups: groups ?? (await this.groupMeaning()),
+      groups: groups ?? (await readGroupMeaning(data)),
       timeZone: assignment.clockZone,
       relation,
     });
@@ -223,9 +223,7 @@ export class CourseClass extends OpenedClass {
    */
   async takeChanges(): Promise<GradeChange[] | null> {
     const { data } = this.store;
-    const before: Gradebook | null = JSON.parse(
-      (await data.getMetadata('grades before')) || 'null',
-    );
+    const before = await data.getJson<Gradebook>('grades before');
     const changes = before && (await this.compareWith(before));
     await data.setMetadata('grades before', '');
     return changes;
@@ -357,10 +355,6 @@ export class CourseClass extends OpenedClass {
     return { ...similarities, page };
   }
 
-  private async groupMeaning(): Promise<GroupMeaning | undefined> {
-    return ((await this.store.data.getMetadata('groups')) as GroupMeaning | null) ?? undefined;
-  }
-
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {
     const now = await this.gradebook();
     const jobs = new Map<string, GradedJob>();
@@ -377,7 +371,7 @@ export class CourseClass extends OpenedClass {
     const { data } = this.store;
     if (await data.getMetadata('grades before')) return;
     const before = grades ?? (this.cachedRules && (await this.gradebook()));
-    await data.setMetadata('grades before', JSON.stringify(before));
+    await data.setJson('grades before', before);
   }
 
   /**
@@ -386,7 +380,7 @@ export class CourseClass extends OpenedClass {
    */
   private async publishRequirements(sandbox: SandboxPolicy): Promise<void> {
     const requirements: ClassRequirements = { course: graderVersion, sandbox };
-    await this.store.data.setMetadata('demand', JSON.stringify(requirements));
+    await this.store.data.setJson('demand', requirements);
   }
 
   /** Uploads the submissions to the store, where workers on other hosts fetch them. */

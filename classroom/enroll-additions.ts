@@ -6,7 +6,7 @@ import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/r
 import { rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
-import { collectEvidence, parseEvidence } from './gradebook/evidence.ts';
+import { collectEvidence, readEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
 import { olderClassError } from './setup/saved-inputs.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -49,11 +49,11 @@ export async function enrollAdditions(
     learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
     [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
   );
-  const evidence = new Map(parseEvidence(await data.getMetadata('evidence')));
+  const evidence = await readEvidence(data);
   for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
-  await data.setMetadata('evidence', JSON.stringify([...evidence]));
+  await data.setJson('evidence', [...evidence]);
   await saveUploadHistory(data, changed, stored.uploads);
-  const asked = JSON.parse((await data.getMetadata('questions')) ?? '[]');
+  const asked = (await data.getJson<Question[]>('questions')) ?? [];
   await saveQuestions(data, replaceQuestions(asked, findings.questions, changed));
   const notes = [
     ...changed.flatMap(describeOlderAddition),

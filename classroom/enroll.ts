@@ -16,8 +16,9 @@ import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/r
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
-import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
-import { type Question, toStoredQuestions } from './gradebook/questions.ts';
+import { collectEvidence, findSubmissionTime, readEvidence } from './gradebook/evidence.ts';
+import type { GradingRules } from './gradebook/grading-rules.ts';
+import { type Question, type StoredQuestion, toStoredQuestions } from './gradebook/questions.ts';
 import { graderVersion } from './grading/grader-version.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { ClassData } from './store/class-data.ts';
@@ -72,14 +73,14 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     learner.person.id,
     collectEvidence(learner, assignment),
   ]);
-  await store.data.setMetadata('evidence', JSON.stringify(evidence));
-  await store.data.setMetadata('entries', JSON.stringify(submitted.learners.map(listEntries)));
+  await store.data.setJson('evidence', evidence);
+  await store.data.setJson('entries', submitted.learners.map(listEntries));
   await saveUploadHistory(store.data, submitted.learners, history);
   await saveQuestions(store.data, findings.questions);
-  await store.data.setMetadata('not matched', JSON.stringify(findings.notMatched));
+  await store.data.setJson('not matched', findings.notMatched);
   const overrides = await store.data.adjustments.overrides();
   const notes = [...findings.notes, ...describeOutdatedOverrides(overrides, previousWorks, works)];
-  await store.data.setMetadata('notes', JSON.stringify(notes));
+  await store.data.setJson('notes', notes);
   return { learners: learners.length, ...findings, notes };
 }
 
@@ -125,12 +126,9 @@ export async function saveQuestions(
   data: ClassData,
   questions: readonly Question[],
 ): Promise<void> {
-  const before = JSON.parse((await data.getMetadata('questions')) ?? 'null');
+  const before = await data.getJson<StoredQuestion[]>('questions');
   const decisions = (await data.adjustments.decisions()).length;
-  await data.setMetadata(
-    'questions',
-    JSON.stringify(toStoredQuestions(questions, before, decisions)),
-  );
+  await data.setJson('questions', toStoredQuestions(questions, before, decisions));
 }
 
 /**
@@ -141,13 +139,13 @@ export async function readStoredTimes(
   data: ClassData,
   assignment: Assignment,
 ): Promise<StoredTimeLookup> {
-  const { clockZone } = JSON.parse((await data.getMetadata('rules')) ?? '{}');
-  const hasNewZone = !isSameZone(clockZone, assignment.clockZone, assignment.dueMs ?? 0);
+  const rules = await data.getJson<GradingRules>('rules');
+  const hasNewZone = !isSameZone(rules?.clockZone, assignment.clockZone, assignment.dueMs ?? 0);
   const learners = new Map((await data.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
     (await data.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
   );
-  const evidence = parseEvidence(await data.getMetadata('evidence'));
+  const evidence = await readEvidence(data);
   return ({ history }, attempt) => {
     const id = history?.owner?.id ?? '';
     // Uploads that are kept or added change the other attempts' numbers.

@@ -15,12 +15,14 @@ import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { getShareByTests } from './gradebook/cell.ts';
 import type { GradedJob } from './gradebook/describe-job-change.ts';
-import { parseEvidence } from './gradebook/evidence.ts';
+import { readEvidence } from './gradebook/evidence.ts';
 import { getActiveExtensions } from './gradebook/extensions.ts';
 import { computeGradebook, type Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
+import type { StoredQuestion } from './gradebook/questions.ts';
 import { listRunFailures, type RunFailure } from './gradebook/run-failures.ts';
+import type { UncertainTimes } from './gradebook/time-doubts.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import { describeUncertainGrades } from './pages/uncertain-times.ts';
 import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
@@ -52,19 +54,19 @@ export class OpenedClass {
     const { data } = this.store;
     // Reload the rules, since `class grade` may change them while the class is open, for example
     // during marking.
-    this.cachedRules = JSON.parse((await data.getMetadata('rules')) ?? 'null') ?? this.cachedRules;
+    this.cachedRules = (await data.getJson<GradingRules>('rules')) ?? this.cachedRules;
     const works = await data.works();
     const overrides = await data.adjustments.overrides();
     const records = await this.loadRecordsForScoring(works, overrides);
     const { count = 'tests' } = this.rules();
-    const unsureTimes = await data.getMetadata('unsure times');
+    const unsureTimes = await data.getJson<UncertainTimes>('unsure times');
     const grades = computeGradebook(this.rules(), {
       works,
       overrides,
       uploads: await readCorrectedUploads(data),
-      ...(unsureTimes && { unsureTimes: JSON.parse(unsureTimes) }),
-      questions: JSON.parse((await data.getMetadata('questions')) ?? '[]'),
-      evidence: parseEvidence(await data.getMetadata('evidence')),
+      ...(unsureTimes && { unsureTimes }),
+      questions: (await data.getJson<StoredQuestion[]>('questions')) ?? [],
+      evidence: await readEvidence(data),
       learners: await data.learners(),
       jobs: await data.jobs(),
       decisions: await data.adjustments.decisions(),

@@ -35,8 +35,8 @@ export async function buildClassPage(
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
     goals: await readReportedGoals(course.store.data, grades),
-    notMatched: JSON.parse((await course.store.data.getMetadata('not matched')) ?? '[]'),
-    notes: JSON.parse((await course.store.data.getMetadata('notes')) ?? '[]'),
+    notMatched: (await course.store.data.getJson<string[]>('not matched')) ?? [],
+    notes: (await course.store.data.getJson<string[]>('notes')) ?? [],
     stopped: await course.listRunFailures(grades),
     shortfalls: await listShortfalls(course, grades),
     links: new Map(

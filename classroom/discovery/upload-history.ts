@@ -5,7 +5,7 @@ import { openSourceTree } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { parseEvidence } from '../gradebook/evidence.ts';
+import { readEvidence } from '../gradebook/evidence.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes, hashTree } from '../intake/hash-tree.ts';
@@ -89,7 +89,7 @@ export function listActiveAdditions(log: readonly Addition[]): Addition[] {
 }
 
 async function listLegacyClaims(data: ClassData): Promise<LearnerHistory[]> {
-  const evidence = parseEvidence(await data.getMetadata('evidence'));
+  const evidence = await readEvidence(data);
   return (await data.learners()).map(({ id, tree, submittedMs: ms }) => {
     const source = evidence.get(id)?.attempts.at(-1)?.time.source ?? 'teacher';
     const claim = tree && ms !== null && source === 'teacher' ? { ms, upload: tree } : undefined;

@@ -1,6 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { listUploadTimes } from '../discovery/class-submissions.ts';
+import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { describeTime, type SubmissionTime } from '../times/wording.ts';
 import { getAttemptNumber } from './attempts.ts';
@@ -37,9 +38,9 @@ export function collectEvidence(
   };
 }
 
-/** Parses a class's stored evidence into a map by student id. Older versions didn't store any. */
-export function parseEvidence(stored: string | null): ReadonlyMap<string, Evidence> {
-  return new Map(JSON.parse(stored ?? '[]'));
+/** Reads a class's stored evidence, by student id. Older versions didn't store any. */
+export async function readEvidence(data: ClassData): Promise<Map<string, Evidence>> {
+  return new Map(await data.getJson<[string, Evidence][]>('evidence'));
 }
 
 /** Returns an attempt's stored submission time, with its source if that was recorded. */

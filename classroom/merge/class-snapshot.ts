@@ -1,12 +1,11 @@
 import { join } from 'node:path';
-import { Answers } from '../assignment/answers.ts';
 import { loadUploadHistory, type UploadHistory } from '../discovery/upload-history.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity, type Owner } from '../people/identity.ts';
 import { readStoredPeople } from '../people/roster-change.ts';
-import { RosterHistory } from '../people/roster-history.ts';
+import { type RosterHistory, readRosterHistory } from '../people/roster-history.ts';
 
 /** The students and their work on one side of a merge. The maps are keyed by student id. */
 export interface ClassSnapshot {
@@ -19,15 +18,14 @@ export interface ClassSnapshot {
 
 export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> {
   const { store, out } = course;
-  const { rosters, previous } = await readStoredPeople(store.data);
-  const { answers } = JSON.parse((await store.data.getMetadata('set-up')) ?? '{}');
+  const { previous } = await readStoredPeople(store.data);
   const { learners } = await loadUploadHistory(store, join(out, 'submissions'));
   return {
     course,
     rows: new Map((await course.gradebook()).rows.map((row) => [row.learner.id, row])),
     uploads: new Map(learners.map(({ id, uploads }) => [id, uploads])),
     owners: previous,
-    history: new RosterHistory(rosters, rosters.at(-1)!, new Answers(answers)),
+    history: await readRosterHistory(store.data),
   };
 }
 

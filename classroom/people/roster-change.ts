@@ -32,13 +32,11 @@ export interface StoredPeople {
 
 export async function readStoredPeople(data: ClassData): Promise<StoredPeople> {
   const rosters = await readRosters(data);
-  const entries = new Map<string, string[]>(
-    JSON.parse((await data.getMetadata('entries')) ?? '[]'),
-  );
+  const entries = new Map(await data.getJson<[string, string[]][]>('entries'));
   const previous = new Map<string, Owner>();
   for (const { id, name } of await data.learners())
     previous.set(id, { id, name, roster: rosters.length - 1, entries: entries.get(id) ?? [] });
-  const owners = JSON.parse((await data.getMetadata('owners')) ?? '{}');
+  const owners = (await data.getJson<Owners>('owners')) ?? {};
   return { rosters, previous, owners, adjustedIds: await data.adjustments.listLearners() };
 }
 
@@ -145,7 +143,7 @@ export class RosterChange {
           owners[table].map((owner) => this.#getId(owner)),
         );
       }
-      await data.setMetadata('owners', JSON.stringify(owners));
+      await data.setJson('owners', owners);
       await saveRosters(data, this.history.rosters);
       await this.#updateBaseline(data);
       await this.#updateQuestions(data);
@@ -199,9 +197,7 @@ export class RosterChange {
   /** Makes the list of changed grades compare each person with themselves. */
   async #updateBaseline(data: ClassData): Promise<void> {
     if ([...this.#stored.previous.keys()].every((id) => this.getCurrentId(id) === id)) return;
-    const before: Gradebook | null = JSON.parse(
-      (await data.getMetadata('grades before')) || 'null',
-    );
+    const before = await data.getJson<Gradebook>('grades before');
     if (!before) return;
     const rows = before.rows.map((row) => {
       const id = this.getCurrentId(row.learner.id);
@@ -209,12 +205,12 @@ export class RosterChange {
       const isAbsorbed = !row.learner.inRoster && this.#stored.previous.has(id);
       return isAbsorbed ? row : { ...row, learner: { ...row.learner, id } };
     });
-    await data.setMetadata('grades before', JSON.stringify({ ...before, rows }));
+    await data.setJson('grades before', { ...before, rows });
   }
 
   /** Questions are recognized by their text, so a new name would reopen an answered one. */
   async #updateQuestions(data: ClassData): Promise<void> {
-    const before: Question[] | null = JSON.parse((await data.getMetadata('questions')) ?? 'null');
+    const before = await data.getJson<Question[]>('questions');
     const questions = before?.map((question) => {
       const owner = this.#getPrevious(question.learners[0] ?? '');
       const now = this.#learners.find(({ person }) => person.id === this.#find(owner));
@@ -222,7 +218,7 @@ export class RosterChange {
       const label = formatLearner({ ...now, person: { ...now.person, ...owner } });
       return { ...question, text: question.text.replace(label, () => formatLearner(now)) };
     });
-    if (questions) await data.setMetadata('questions', JSON.stringify(questions));
+    if (questions) await data.setJson('questions', questions);
   }
 
   /** Adjustments without a recorded owner were made since the last run. */

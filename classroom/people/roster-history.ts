@@ -1,4 +1,4 @@
-import { Answers, isSameSubject } from '../assignment/answers.ts';
+import { Answers, isSameSubject, type StoredAnswers } from '../assignment/answers.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { ClassData } from '../store/class-data.ts';
@@ -12,18 +12,22 @@ export type Rosters = readonly (readonly Identity[])[];
 
 /** Reads a class's rosters. Older versions only kept the last one. */
 export async function readRosters(data: ClassData): Promise<Rosters> {
-  const stored = await data.getMetadata('rosters');
-  if (stored)
-    return (await data.getMetadata('rosters version'))
-      ? JSON.parse(stored)
-      : keepRowLinks(JSON.parse(stored));
+  const stored = await data.getJson<Rosters>('rosters');
+  if (stored) return (await data.getMetadata('rosters version')) ? stored : keepRowLinks(stored);
   const getNames = parseKnownNames(await data.getMetadata('names'));
   const enrolled = (await data.learners()).filter(({ inRoster }) => inRoster);
   return [enrolled.map((learner) => toIdentity({ ...learner, ...getNames(learner) }))];
 }
 
+/** Links a class's rosters as its last run did. */
+export async function readRosterHistory(data: ClassData): Promise<RosterHistory> {
+  const rosters = await readRosters(data);
+  const setup = await data.getJson<{ answers: StoredAnswers }>('set-up');
+  return new RosterHistory(rosters, rosters.at(-1)!, new Answers(setup?.answers));
+}
+
 export async function saveRosters(data: ClassData, rosters: Rosters): Promise<void> {
-  await data.setMetadata('rosters', JSON.stringify(rosters));
+  await data.setJson('rosters', rosters);
   await data.setMetadata('rosters version', '2');
 }
 

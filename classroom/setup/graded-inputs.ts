@@ -1,3 +1,4 @@
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
@@ -49,11 +50,11 @@ export interface GradeUse {
 
 /** Returns null if the class has no saved setup. `out` defaults to where it was graded. */
 export async function readWeekInputs(data: ClassData, out?: string): Promise<WeekInputs | null> {
-  const setup: ClassSetup | null = JSON.parse((await data.getMetadata('set-up')) ?? 'null');
+  const setup = await data.getJson<ClassSetup>('set-up');
   if (!setup) return null;
   return {
     setup: relocateSetup(setup, out ?? setup.out),
-    rules: JSON.parse((await data.getMetadata('rules'))!),
+    rules: (await data.getJson<GradingRules>('rules'))!,
     createdMs: await data.raw.getCreatedMs(),
   };
 }
@@ -72,4 +73,9 @@ export async function readGradedInputs(
     works: await data.works(),
     suites: await data.listSuites(),
   };
+}
+
+/** Returns the class's `--groups` option, if the teacher has ever passed it. */
+export async function readGroupMeaning(data: ClassData): Promise<GroupMeaning | undefined> {
+  return ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined;
 }

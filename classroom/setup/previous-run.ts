@@ -4,7 +4,7 @@ import { loadStoredClass, type StoredClass } from '../discovery/read-class.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
 import type { ClassSetup } from './class-setup.ts';
-import { type GradedInputs, readGradedInputs } from './graded-inputs.ts';
+import { type GradedInputs, readGradedInputs, readGroupMeaning } from './graded-inputs.ts';
 
 /** The state that a graded class carries over to its next run. */
 export interface PreviousRun extends StoredClass {
@@ -27,15 +27,15 @@ export async function loadPreviousRun(
   const store = await openStoreInPlace(out, options);
   try {
     const { data } = store;
-    const rules = await data.getMetadata('rules');
+    const rules = await data.getJson<GradingRules>('rules');
     if (rules === null) return null;
     const inputs = await readGradedInputs(data, out);
     return {
       setup: inputs?.setup ?? null,
       inputs,
-      rules: JSON.parse(rules),
+      rules,
       hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
-      groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
+      groups: await readGroupMeaning(data),
       ...(await loadStoredClass(store, resolve(out, 'submissions'))),
     };
   } finally {

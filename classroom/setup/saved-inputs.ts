@@ -4,11 +4,10 @@ import { Answers } from '../assignment/answers.ts';
 import { checkSuites } from '../assignment/check-suites.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { readRoster } from '../assignment/read-roster.ts';
-import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
-import { readWeekInputs } from './graded-inputs.ts';
+import { readGroupMeaning, readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy, shortenPath } from './input-files.ts';
 import { findGradedFolder } from './submissions.ts';
 
@@ -37,7 +36,7 @@ export async function readSavedInputs(
     dir: findGradedFolder(setup),
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
     roster: roster && (await readRoster(roster, assignment, answers)),
-    groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
+    groups: await readGroupMeaning(data),
     timeZone: assignment.clockZone,
     trees: join(out, 'submissions'),
     assignment,

@@ -77,6 +77,11 @@ export class ClassData {
     return (row?.value as string | undefined) ?? null;
   }
 
+  /** Returns a class-wide value that's stored as JSON, or null if it's missing or empty. */
+  async getJson<T>(name: string): Promise<T | null> {
+    return JSON.parse((await this.getMetadata(name)) || 'null');
+  }
+
   /** Returns all metadata except the given key, ordered by name. */
   listMetadataExcept(name: string): Promise<readonly unknown[]> {
     return this.#database.all('select name, value from facts where name <> ? order by name', name);
@@ -86,6 +91,10 @@ export class ClassData {
     const sql =
       'insert into facts values (?, ?) on conflict (name) do update set value = excluded.value';
     await this.#database.run(sql, name, value);
+  }
+
+  setJson(name: string, value: unknown): Promise<void> {
+    return this.setMetadata(name, JSON.stringify(value));
   }
 
   /**

@@ -1,14 +1,13 @@
 import { realpathSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { Answers } from '../assignment/answers.ts';
 import { defaultTitle } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import { type KnownNames, parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { Identity } from '../people/identity.ts';
-import { RosterHistory, readRosters } from '../people/roster-history.ts';
+import { readRosterHistory } from '../people/roster-history.ts';
 import { type GradedInputs, isCopy, readGradedInputs } from '../setup/graded-inputs.ts';
 import type { ClassData } from '../store/class-data.ts';
 import { hasClass, type StoreOptions } from '../store/open-store.ts';
@@ -117,10 +116,8 @@ async function readWeek(
 }
 
 async function readLinks(data: ClassData): Promise<Pick<Week, 'formerOf' | 'links'>> {
-  const rosters = await readRosters(data);
-  const { answers } = JSON.parse((await data.getMetadata('set-up')) ?? '{}');
-  const history = new RosterHistory(rosters, rosters.at(-1)!, new Answers(answers));
-  const links = new Map<string, string>(JSON.parse((await data.getMetadata('links')) ?? '[]'));
+  const history = await readRosterHistory(data);
+  const links = new Map(await data.getJson<[string, string][]>('links'));
   return { formerOf: ({ id }) => history.listFormer(id), links };
 }
 
@@ -131,9 +128,7 @@ export async function saveLinks(
   options?: StoreOptions,
 ): Promise<void> {
   const course = await CourseClass.open(resolve(folder), catalog, options);
-  await course.store.data
-    .setMetadata('links', JSON.stringify([...links]))
-    .finally(() => course.close());
+  await course.store.data.setJson('links', [...links]).finally(() => course.close());
 }
 
 /** Checks the folders and tables that make up a term. Throws ClassInputError. */

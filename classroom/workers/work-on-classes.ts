@@ -132,9 +132,7 @@ class Worker {
     isOnlyClass: boolean,
   ): Promise<void> {
     const { concurrency, sandbox, signal, log, onProgress } = this.#options;
-    const requirements = JSON.parse(
-      (await data.getMetadata('demand')) ?? 'null',
-    ) as ClassRequirements | null;
+    const requirements = await data.getJson<ClassRequirements>('demand');
     // The class is still being set up, so its requirements (stored as `demand`) are missing.
     if (!requirements) return;
     checkRequirements(requirements, getSandboxReport().strength);
