@@ -25,11 +25,12 @@ export function chooseAssignment(
   previous: PreviousRun | null,
   catalog: readonly Exercise[],
 ): AssignmentFile | undefined {
-  const saved = previous?.setup?.assignment;
+  const setup = previous?.inputs?.setup;
+  const saved = setup?.assignment;
   if (path) return { ...readInputFile(path, 'assignment', saved), isNamed: true };
   const adjacent = findAssignmentFile([submissions.dir, submissions.path], saved);
   const isNewWeek = (): boolean =>
-    previous!.setup!.submissions !== submissions.path &&
+    setup!.submissions !== submissions.path &&
     isDifferentAssignment(
       previous!.rules,
       omitNewerExercises(parseAssignmentFile(adjacent, catalog), adjacent, previous),

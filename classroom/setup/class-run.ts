@@ -76,10 +76,10 @@ export class ClassRun {
     readRoster: ReadRoster,
   ): Promise<ClassRun> {
     const previous = await loadPreviousRun(request.out, request);
-    const setup = previous?.inputs
+    const inputs = previous?.inputs
       ? await resolveReusedFiles(previous.inputs, request, catalog)
       : null;
-    const run = new ClassRun(request, catalog, previous && { ...previous, setup });
+    const run = new ClassRun(request, catalog, previous && { ...previous, inputs });
     try {
       await run.#read(readRoster);
       return run;
@@ -94,7 +94,7 @@ export class ClassRun {
     private readonly catalog: readonly Exercise[],
     private readonly previous: PreviousRun | null,
   ) {
-    this.#savedSetup = previous?.setup ?? undefined;
+    this.#savedSetup = previous?.inputs?.setup;
     this.#rosterFile = chooseRoster(request, this.#savedSetup);
     this.#answers = new Answers(this.#savedSetup?.answers).withChanges(
       omitFileAnswers(request),
@@ -274,11 +274,7 @@ export class ClassRun {
     if (this.#relation === 'another')
       await assertNoLostWork(previous!, this.#submissions.dir, found);
     if (this.#relation === 'same' && previous?.inputs)
-      await assertNotRefilled(
-        { ...previous.inputs, setup: this.#savedSetup! },
-        request,
-        found.learners,
-      );
+      await assertNotRefilled(previous.inputs, request, found.learners);
   }
 
   get #relation(): DownloadRelation {

@@ -9,10 +9,11 @@ import { downloadFolder } from './submissions.ts';
 
 /** Throws ClassInputError if the submissions in `dir` lack work that the previous run had. */
 export async function assertNoLostWork(
-  { setup, uploads }: PreviousRun,
+  { inputs, uploads }: PreviousRun,
   dir: string,
   { previousWorks, works }: EnrollmentData,
 ): Promise<void> {
+  const setup = inputs?.setup;
   const folder = setup?.download
     ? downloadFolder(setup.out, setup.download.hash)
     : setup?.submissions;

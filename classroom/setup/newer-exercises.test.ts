@@ -42,7 +42,7 @@ function createLegacyRun(ids: readonly string[]): PreviousRun {
     ...wholeCourse,
     exercises: ids.map((id) => ({ id, title: id, points: 100 })),
   };
-  return { setup: null, hasRoster: false, rules } as PreviousRun;
+  return { inputs: null, hasRoster: false, rules } as PreviousRun;
 }
 
 const regrade = (run: PreviousRun) =>

@@ -3,7 +3,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { decodeFile } from '../tables/encoding.ts';
-import type { InputFile } from './input-files.ts';
+import { type InputFile, readSavedCopy } from './input-files.ts';
 import type { PreviousRun } from './previous-run.ts';
 
 /** Hashes of the sorted exercise ids of each release that saved no setup. The list never grows. */
@@ -36,13 +36,11 @@ export function omitNewerExercises(
   return isDifferentAssignment(previous.rules, kept) ? assignment : kept;
 }
 
-function wasWholeCourse({ setup, rules }: PreviousRun): boolean {
+function wasWholeCourse({ inputs, rules }: PreviousRun): boolean {
   // Older versions didn't save the assignment file.
-  if (!setup) return coversEarlyRelease(rules);
-  const saved = setup.assignment;
-  return (
-    !saved || !listsExercises({ path: saved.path, bytes: Buffer.from(saved.base64, 'base64') })
-  );
+  if (!inputs) return coversEarlyRelease(rules);
+  const saved = inputs.setup.assignment;
+  return !saved || !listsExercises(readSavedCopy(saved));
 }
 
 /** The file must be a valid assignment. */

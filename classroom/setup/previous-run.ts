@@ -3,13 +3,11 @@ import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import { loadStoredClass, type StoredClass } from '../discovery/read-class.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
-import type { ClassSetup } from './class-setup.ts';
 import { type GradedInputs, readGradedInputs, readGroupMeaning } from './graded-inputs.ts';
 
 /** The state that a graded class carries over to its next run. */
 export interface PreviousRun extends StoredClass {
   /** Null for classes graded by older versions. */
-  readonly setup: ClassSetup | null;
   readonly inputs: GradedInputs | null;
   readonly rules: GradingRules;
   readonly hasRoster: boolean;
@@ -29,10 +27,8 @@ export async function loadPreviousRun(
     const { data } = store;
     const rules = await data.getJson<GradingRules>('rules');
     if (rules === null) return null;
-    const inputs = await readGradedInputs(data, out);
     return {
-      setup: inputs?.setup ?? null,
-      inputs,
+      inputs: await readGradedInputs(data, out),
       rules,
       hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
       groups: await readGroupMeaning(data),

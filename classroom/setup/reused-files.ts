@@ -31,24 +31,23 @@ const choices = {
 const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
 
 /**
- * Returns the setup to grade with. If a file now seems to describe another week, it throws a
+ * Returns the inputs to grade with. If a file now seems to describe another week, it throws a
  * ClassInputError that asks the teacher, unless the request has the answer.
  */
 export async function resolveReusedFiles(
   graded: GradedInputs,
   request: RunRequest,
   catalog: readonly Exercise[],
-): Promise<ClassSetup> {
-  const setup = await applyAnswers(graded.setup, request);
-  if (request.preview || request.dryRun) return setup;
-  const inputs = { ...graded, setup };
+): Promise<GradedInputs> {
+  const inputs = { ...graded, setup: await applyAnswers(graded.setup, request) };
+  if (request.preview || request.dryRun) return inputs;
   // `class grade` asks about that first, and offers `assignment=saved` too.
-  if (wouldReplaceAssignment(inputs, request, catalog)) return setup;
+  if (wouldReplaceAssignment(inputs, request, catalog)) return inputs;
   const questions = [
     formatQuestion('roster', await describeReusedRoster(inputs, request)),
     formatQuestion('download', await describeReusedDownload(inputs, request)),
   ].flat();
-  if (questions.length === 0) return setup;
+  if (questions.length === 0) return inputs;
   throw new ClassInputError(
     questions.join('\n'),
     'No grades were changed. Run the command again with your answer.',
