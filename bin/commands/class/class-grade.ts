@@ -9,13 +9,13 @@ import {
   type RunRequest,
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { confirmReplace } from './confirm-replace.ts';
-import { type GradingOptions, gradeSubmissions } from './grade-submissions.ts';
+import { type GradingOptions, gradeSubmissions, hasUngraded } from './grade-submissions.ts';
 import { logStatus } from './log-status.ts';
 import { printDryRun } from './print-dry-run.ts';
 import { printFindings, printSection } from './print-findings.ts';
@@ -25,7 +25,7 @@ import { printUnknownGoals } from './print-unknown-goals.ts';
 import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
 import { printWrapped } from './print-wrapped.ts';
 import { requireDirectoryPath } from './require-directory-path.ts';
-import { requireSandbox } from './require-sandbox.ts';
+import { requireGrader } from './require-grader.ts';
 
 const maxCopies = 10;
 const maxShortfalls = 20;
@@ -54,9 +54,7 @@ export async function classGrade(
     printText(`${escapeControlChars(run.describe())}\n`);
     await printUnknownGoals(run.assignment.goals ?? []);
     if (options.dryRun) return printDryRun(await run.preview());
-    // Check these up front, or every learner's grading would fail for the same reason.
-    await verifyCompiler();
-    await requireSandbox(options.sandbox);
+    await requireGrader(options.sandbox);
     const course = await (options.preview ? previewClass : openOrCreateClass)(out, catalog, {
       database: options.database,
       title: run.assignment.title,
@@ -127,11 +125,6 @@ function printCopies(copies: readonly string[]): void {
 function listSettled({ rows }: Gradebook): ReadonlySet<string> {
   const settled = rows.filter(({ undecided }) => undecided === 0);
   return new Set(settled.map(({ learner }) => learner.id));
-}
-
-/** Returns whether any submitted work still has no grade. Manually set points count as a grade. */
-function hasUngraded({ rows }: Gradebook): boolean {
-  return rows.some(({ undecided }) => undecided > 0);
 }
 
 /**

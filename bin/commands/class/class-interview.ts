@@ -1,14 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { ClassInputError, openInterviews } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { findCourseStub } from '../../../learner/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
 import { printWrapped } from './print-wrapped.ts';
-import { requireSandbox } from './require-sandbox.ts';
+import { requireGrader } from './require-grader.ts';
 import { listenForStop } from './stop-signal.ts';
 
 /** The options of `course class interview`. */
@@ -35,8 +35,7 @@ export async function classInterview(
   return withClass(out, async (course) => {
     const interviews = await openInterviews(course, readCatalog(courseRoot), seed);
     const rows = sample ? interviews.sample(sample) : [await interviews.find(student!)];
-    await verifyCompiler();
-    await requireSandbox(sandbox);
+    await requireGrader(sandbox);
     printText(
       `To get the same ${sample ? 'students and ' : ''}questions again, use --seed ${seed}.\n`,
     );

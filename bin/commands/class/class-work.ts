@@ -1,13 +1,13 @@
 import { availableParallelism } from 'node:os';
 import { readAssignment, readAssignmentFile, workOnClasses } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { logStatus } from './log-status.ts';
 import { createProgressReporter } from './progress-reporter.ts';
-import { requireSandbox } from './require-sandbox.ts';
+import { requireGrader } from './require-grader.ts';
 import { listenForStop } from './stop-signal.ts';
 
 /** The options of `course class work`. */
@@ -23,8 +23,7 @@ export interface ClassWorkOptions {
  * any time.
  */
 export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
-  await verifyCompiler();
-  await requireSandbox(options.sandbox);
+  await requireGrader(options.sandbox);
   const stop = listenForStop();
   const progress = createProgressReporter();
   const { graded, rejected, isDone } = await workOnClasses({

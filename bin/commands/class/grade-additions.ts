@@ -1,13 +1,12 @@
 import type { CourseClass } from '../../../classroom/index.ts';
-import { verifyCompiler } from '../../../grader/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { type GradingOptions, gradeSubmissions } from './grade-submissions.ts';
+import { type GradingOptions, gradeSubmissions, hasUngraded } from './grade-submissions.ts';
 import { printQuestions, printSection } from './print-findings.ts';
 import { printGradeChanges } from './print-grade-changes.ts';
 import { printPenalties } from './print-penalties.ts';
 import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
-import { requireSandbox } from './require-sandbox.ts';
+import { requireGrader } from './require-grader.ts';
 
 /**
  * Calls `add` once it's clear that grading is possible, then grades the work that it added, and
@@ -18,8 +17,7 @@ export async function gradeAdditions(
   options: GradingOptions,
   add: () => Promise<void>,
 ): Promise<ExitCode> {
-  await verifyCompiler();
-  await requireSandbox(options.sandbox);
+  await requireGrader(options.sandbox);
   const { assignment, ids, notes } = await course.enrollAdditions(add);
   if (!(await gradeSubmissions(course, assignment, options))) return exitCode.notPassed;
   await printGradeChanges(course, false);
@@ -37,8 +35,7 @@ export async function gradeAdditions(
     ...course.listTimeWarnings(own),
   ]);
   printQuestions(own.questions);
-  if (all.questions.length === 0 && !all.rows.some(({ undecided }) => undecided > 0))
-    return exitCode.success;
+  if (all.questions.length === 0 && !hasUngraded(all)) return exitCode.success;
   printText("\nSome of this week's grades still need your attention. See the class report.\n");
   return exitCode.notPassed;
 }

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import type { Assignment, CourseClass } from '../../../classroom/index.ts';
+import type { Assignment, CourseClass, Gradebook } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { createProgressReporter } from './progress-reporter.ts';
 import { listenForStop } from './stop-signal.ts';
@@ -30,6 +30,11 @@ export async function gradeSubmissions(
   if (done === all) return true;
   printText('Stopped. To continue, run the same command again.\n');
   return false;
+}
+
+/** Returns whether any submitted work still has no grade. Manually set points count as a grade. */
+export function hasUngraded({ rows }: Gradebook): boolean {
+  return rows.some(({ undecided }) => undecided > 0);
 }
 
 /**

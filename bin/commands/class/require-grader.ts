@@ -1,11 +1,12 @@
 import { ClassInputError } from '../../../classroom/index.ts';
-import { getSandboxReport } from '../../../grader/index.ts';
+import { getSandboxReport, verifyCompiler } from '../../../grader/index.ts';
 
 /**
- * Throws ClassInputError if bubblewrap isn't available, unless the teacher accepted weaker
- * isolation with `--sandbox auto`.
+ * Checks up front what would make every grading fail. Throws ClassInputError if bubblewrap isn't
+ * available, unless the teacher accepted weaker isolation with `--sandbox auto`.
  */
-export async function requireSandbox(sandbox: 'required' | 'auto'): Promise<void> {
+export async function requireGrader(sandbox: 'required' | 'auto'): Promise<void> {
+  await verifyCompiler();
   const { strength, meaning, advice } = await getSandboxReport();
   if (sandbox === 'auto' || strength === 'bubblewrap') return;
   throw new ClassInputError(
