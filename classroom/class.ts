@@ -23,7 +23,7 @@ import { type SetPointsOptions, setPoints } from './adjustments/set-points.ts';
 import type { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { checkSuites } from './assignment/check-suites.ts';
-import { ClassInputError } from './assignment/class-input-error.ts';
+import { NoClassError } from './assignment/class-input-error.ts';
 import { isDifferentAssignment } from './assignment/is-different-assignment.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { ClassPages } from './class-pages.ts';
@@ -100,22 +100,22 @@ export class CourseClass extends OpenedClass {
     catalog: readonly Exercise[],
     options?: StoreOptions,
   ): Promise<CourseClass> {
-    requireClass(out);
+    if (!hasClass(out)) throw new NoClassError(out);
     return CourseClass.read(out, await openStoreCopy(out, options), catalog);
   }
 
-  /** Opens a previously graded class. Throws ClassInputError if there is none. */
+  /** Opens a previously graded class. Throws NoClassError if there is none. */
   static async open(
     out: string,
     catalog: readonly Exercise[],
     options?: StoreOptions,
   ): Promise<CourseClass> {
-    requireClass(out);
+    if (!hasClass(out)) throw new NoClassError(out);
     const course = await CourseClass.openOrCreate(out, catalog, options);
     if (course.cachedRules) return course;
     // The store exists, but its first run was rejected.
     await course.close();
-    throw noClassError(out);
+    throw new NoClassError(out);
   }
 
   private static async read(
@@ -398,17 +398,6 @@ export class CourseClass extends OpenedClass {
       if (name.startsWith('.new-'))
         rmSync(join(this.trees, name), { recursive: true, force: true });
   }
-}
-
-function requireClass(out: string): void {
-  if (!hasClass(out)) throw noClassError(out);
-}
-
-function noClassError(out: string): ClassInputError {
-  return new ClassInputError(
-    `${out} doesn't contain a graded class yet.`,
-    `Grade one first: npx course class grade DIR --out ${out}`,
-  );
 }
 
 function toGradingRules({ exercises, ...rules }: Assignment): GradingRules {

@@ -3,7 +3,7 @@
 export type { EarlyRequest } from './adjustments/early-requests.ts';
 export type { Assignment } from './assignment/assignment.ts';
 export { readAssignmentFile } from './assignment/assignment-file.ts';
-export { ClassInputError } from './assignment/class-input-error.ts';
+export { ClassInputError, NoClassError } from './assignment/class-input-error.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
 export type { CourseClass } from './class.ts';
 export type { Findings } from './discovery/findings.ts';

@@ -43,15 +43,12 @@ export const openOrCreateClass = lazy(
   async () => (await import('./class.ts')).CourseClass.openOrCreate,
 );
 
-/** Checks whether an output directory has a graded class. */
-export const isGraded = lazy(async () => (await import('./store/open-store.ts')).isGraded);
-
 /** Saves an extension or an excuse for a week that isn't graded yet. Throws ClassInputError. */
 export const saveEarlyRequest = lazy(
   async () => (await import('./adjustments/early-requests.ts')).saveEarlyRequest,
 );
 
-/** Opens a previously graded class. Throws ClassInputError if there is none. */
+/** Opens a previously graded class. Throws NoClassError if there is none. */
 export const openClass = lazy(async () => (await import('./class.ts')).CourseClass.open);
 
 /**

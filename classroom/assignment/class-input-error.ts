@@ -11,3 +11,13 @@ export class ClassInputError extends Error {
     super(message);
   }
 }
+
+/** Thrown when a command needs a graded class, and the folder `out` has none. */
+export class NoClassError extends ClassInputError {
+  constructor(out: string) {
+    super(
+      `${out} doesn't contain a graded class yet.`,
+      `Grade one first: npx course class grade DIR --out ${out}`,
+    );
+  }
+}

@@ -53,13 +53,6 @@ export function hasClass(out: string): boolean {
   return existsSync(getClassDbPath(out)) || existsSync(getLocationPath(out));
 }
 
-/** Checks whether a folder's class has been graded. A rejected first run leaves an empty store. */
-export async function isGraded(out: string, options: StoreOptions = {}): Promise<boolean> {
-  if (!hasClass(out)) return false;
-  const store = await openStore(out, options);
-  return (await store.data.getMetadata('rules').finally(() => store.close())) !== null;
-}
-
 /**
  * Opens or creates a class's store, as a file in the output folder or in PostgreSQL. If a database
  * is given for a class in a file, the class is moved there.

@@ -1,7 +1,6 @@
-import { printText } from '../../terminal.ts';
-import { changeClass, describeTotal } from './change-class.ts';
+import { describeTotal } from './change-class.ts';
+import { changeOrSave } from './change-or-save.ts';
 import { describeLearner } from './describe-learner.ts';
-import { saveIfUngraded } from './save-if-ungraded.ts';
 
 /** The options of `course class excuse`. */
 export interface ClassExcuseOptions {
@@ -15,14 +14,11 @@ export async function classExcuse(
   learner: string,
   { out, reason, undo = false }: ClassExcuseOptions,
 ): Promise<void> {
-  if (await saveIfUngraded(out, { learner, extension: null, reason, undo })) return;
-  const { name, total } = await changeClass(out, async (course) => {
+  await changeOrSave(out, { learner, extension: null, reason, undo }, async (course) => {
     const id = await course.excuse({ learner, excused: !undo, reason });
-    return { name: await describeLearner(course, id), total: await describeTotal(course, id) };
+    const name = await describeLearner(course, id);
+    return undo
+      ? `${name} is not excused and has ${await describeTotal(course, id)}.\n`
+      : `${name} is excused and won't get a grade. To reverse this, add --undo.\n`;
   });
-  printText(
-    undo
-      ? `${name} is not excused and has ${total}.\n`
-      : `${name} is excused and won't get a grade. To reverse this, add --undo.\n`,
-  );
 }

@@ -1,8 +1,7 @@
 import { formatLearnerName } from '../../../classroom/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
-import { printText } from '../../terminal.ts';
-import { changeClass, describeTotal } from './change-class.ts';
-import { saveIfUngraded } from './save-if-ungraded.ts';
+import { describeTotal } from './change-class.ts';
+import { changeOrSave } from './change-or-save.ts';
 
 /** The options of `course class extend`. */
 export interface ClassExtendOptions {
@@ -16,16 +15,15 @@ export async function classExtend(
   time: string,
   { out, reason }: ClassExtendOptions,
 ): Promise<void> {
-  if (await saveIfUngraded(out, { learner, extension: time, reason, undo: time === 'none' }))
-    return;
-  const lines = await changeClass(out, async (course) => {
-    const text = time === 'none' ? null : time;
+  const undo = time === 'none';
+  await changeOrSave(out, { learner, extension: time, reason, undo }, async (course) => {
+    const text = undo ? null : time;
     const { id, deadline } = await course.extend({ learner, text, reason });
     const { rows } = await course.gradebook();
     const { learner: student, percentOff, cells } = rows.find((row) => row.learner.id === id)!;
     const team = rows.filter((row) => student.group !== '' && row.learner.group === student.group);
     const teammates = team.map((row) => row.learner.id).filter((other) => other !== id);
-    return [
+    const lines = [
       `Deadline for ${formatLearnerName(student)}: ${deadline ?? 'none'}.`,
       percentOff > 0 && `The work was submitted after that, so the late penalty is ${percentOff}%.`,
       `${student.name} has ${await describeTotal(course, id)}.`,
@@ -33,6 +31,6 @@ export async function classExtend(
         `If this resolves the open question, run: npx course class grade --out ${quoteShellArg(out)}`,
       teammates.length > 0 && `The rest of the team isn't affected: ${teammates.join(', ')}.`,
     ];
+    return `${lines.filter(Boolean).join('\n')}\n`;
   });
-  printText(`${lines.filter(Boolean).join('\n')}\n`);
 }
