@@ -22,6 +22,12 @@ export function isDifferentAssignment(
   return exercisesDiffer || deadlineDiffers || haveDifferentNumbers(previous.title, current.title);
 }
 
+/** Returns whether two graded classes have the same assignment, apart from corrections. */
+export function isSameAssignment(a: GradingRules, b: GradingRules): boolean {
+  const exercises = b.exercises.map(({ id }) => ({ exercise: { id } }));
+  return !isDifferentAssignment(a, { ...b, exercises });
+}
+
 function haveDifferentNumbers(...titles: readonly string[]): boolean {
   const [first, second] = titles.map((title) => title.match(/\d+/g)?.map(Number).join());
   return first !== undefined && second !== undefined && first !== second;

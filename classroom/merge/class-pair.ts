@@ -1,5 +1,5 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Row } from '../store/database.ts';
 import {
@@ -21,8 +21,7 @@ export interface ClassPair {
 /** Throws ClassInputError unless both folders go back to the same run of `class grade`. */
 export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promise<ClassPair> {
   const rules = copy.rules();
-  const exercises = rules.exercises.map(({ id }) => ({ exercise: { id } }));
-  if (isDifferentAssignment(course.rules(), { ...rules, exercises }))
+  if (!isSameAssignment(course.rules(), rules))
     throw new ClassInputError(
       `The copy holds "${rules.title}", but ${course.out} holds another assignment, "${course.rules().title}". Nothing was merged.`,
       "Pass the same week's folder as --out. If you replaced this week's assignment, grade the copy with the new one too.",

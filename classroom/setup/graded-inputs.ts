@@ -1,3 +1,4 @@
+import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { Decision } from '../store/adjustments.ts';
@@ -16,9 +17,7 @@ export interface WeekInputs {
 /** Returns whether two folders hold the same week, such as the teacher's and an assistant's. */
 export function isCopy(a: WeekInputs, b: WeekInputs): boolean {
   // A copy can also be the start of another week, with `--replace`.
-  const getKey = ({ createdMs, rules }: WeekInputs): string =>
-    `${createdMs} ${rules.title} ${rules.exercises[0]?.id}`;
-  return getKey(a) === getKey(b);
+  return a.createdMs === b.createdMs && isSameAssignment(a.rules, b.rules);
 }
 
 /** Adds what's needed to tell whether a change to those inputs matters. */

@@ -6,6 +6,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -87,12 +88,17 @@ it('knows how to merge every table of adjustments', () => {
   expect(Object.keys(adjustmentKinds).sort()).toEqual([...adjustmentTables].sort());
 });
 
-it("doesn't let a term count both a week and its copy", async () => {
-  expect(await run('term', 'term', 'teacher', 'kim')).toMatchObject({
-    code: 2,
-    err: expect.stringContaining('copies of the same week'),
-  });
-});
+it.each(['Week 1', 'Week 1: warm-up'])(
+  "doesn't let a term count both a week and its copy, titled %s",
+  async (title) => {
+    writeFileSync(join(folder, 'week.json'), assignment(10, title));
+    await run('kim', 'grade');
+    expect(await run('term', 'term', 'teacher', 'kim')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('copies of the same week'),
+    });
+  },
+);
 
 it('merges the right week from a zip of several', async () => {
   await setPoints('kim', '1001', '7');
