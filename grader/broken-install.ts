@@ -6,14 +6,17 @@ import { findPnpFile } from './require-package.ts';
 
 /** Creates the error for a dependency that is missing or was installed for another platform. */
 export function brokenInstallError(problem: string): MachineFault {
-  return new MachineFault(problem, `Reinstall the course's packages:  ${getReinstallCommand()}`);
+  return new MachineFault(
+    problem,
+    `Reinstall the course's packages:  ${getReinstallCommand(courseRoot)}`,
+  );
 }
 
 /**
  * Returns the command that reinstalls the dependencies of a clone, a project-local install or a
  * global install.
  */
-export function getReinstallCommand(root = courseRoot): string {
+function getReinstallCommand(root: string): string {
   const pnpFile = findPnpFile(root);
   if (pnpFile) return `cd '${dirname(pnpFile)}' && yarn install`;
   const end = root.lastIndexOf(`${sep}node_modules${sep}`);

@@ -17,6 +17,7 @@ export { classifyVerdict, type VerdictKind } from './exercise/classify-verdict.t
 export {
   createTypeCheck,
   startTypeCheck,
+  type TypeCheck,
   withDiagnostics,
   withTypeErrors,
 } from './exercise/diagnostics.ts';

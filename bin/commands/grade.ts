@@ -12,6 +12,7 @@ import { UsageError } from '../../platform/index.ts';
 import {
   findExercise,
   startTypeCheck,
+  type TypeCheck,
   withDiagnostics,
   withTypeErrors,
 } from '../../presenter/index.ts';
@@ -110,7 +111,7 @@ interface Graded {
 
 interface Verdict extends Graded {
   /** It runs during the grading, and may finish later. */
-  readonly typeCheck: ReturnType<ReturnType<typeof startTypeCheck>>;
+  readonly typeCheck: TypeCheck;
   readonly isLast: boolean;
 }
 

@@ -257,26 +257,20 @@ function toContents(files: FileCollector): Omit<AttemptContents, 'time' | 'probl
 
 /** Returns everything that the collector knows apart from the file contents. */
 function getMetadata(files: FileCollector) {
-  const {
-    skippedFiles,
-    remarks,
-    ungradable,
-    notes,
-    sideFiles,
-    branchFiles,
-    archivePrefix,
-    signatures,
-  } = files;
-  const names = {
-    skippedFiles,
-    remarks,
-    ungradable,
-    notes,
-    sideFiles,
-    branchFiles,
-    archivePrefix,
-    signatures,
+  return {
+    skippedFiles: files.skippedFiles,
+    remarks: files.remarks,
+    ungradable: files.ungradable,
+    notes: files.notes,
+    sideFiles: files.sideFiles,
+    branchFiles: files.branchFiles,
+    archivePrefix: files.archivePrefix,
+    signatures: files.signatures,
+    times: files.times,
+    commits: files.commits,
+    handIns: files.handIns,
+    goalReports: files.goalReports,
+    scoresByFolder: files.scoresByFolder,
+    imported: files.imported,
   };
-  const { times, commits, handIns, goalReports, scoresByFolder, imported } = files;
-  return { ...names, times, commits, handIns, goalReports, scoresByFolder, imported };
 }

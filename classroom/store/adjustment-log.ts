@@ -115,7 +115,7 @@ export class AdjustmentLog {
 
   /** Repeats a choice under the attempt's new number. It keeps its author and time. */
   async renumber({ atMs, ...choice }: Decision, value: number): Promise<void> {
-    await this.#write('decisions', { ...choice, value, at_ms: atMs }, undefined);
+    await this.#write('decisions', { ...choice, value, at_ms: atMs });
   }
 
   /** Returns every decision ever made, oldest first. */
@@ -145,7 +145,7 @@ export class AdjustmentLog {
   }
 
   async add({ learner, work, reason }: Omit<Addition, keyof Attribution>): Promise<void> {
-    await this.#write('additions', { learner, upload: JSON.stringify(work), reason }, undefined);
+    await this.#write('additions', { learner, upload: JSON.stringify(work), reason });
   }
 
   /** Returns every addition ever made, oldest first. */
@@ -161,7 +161,7 @@ export class AdjustmentLog {
   async correctTime(input: Omit<TimeCorrection, keyof Attribution>): Promise<void> {
     const { learner, upload, submittedMs, reason } = input;
     const row = { learner, upload: JSON.stringify(upload), submitted_ms: submittedMs, reason };
-    await this.#write('time_corrections', row, undefined);
+    await this.#write('time_corrections', row);
   }
 
   /** Returns every correction ever made, oldest first. */
@@ -216,7 +216,7 @@ export class AdjustmentLog {
     return rows.map((row) => ({ ...row, marked: Boolean(row.marked) }) as MarkedState);
   }
 
-  #write(table: string, columns: Row, since: number | undefined): Promise<unknown> {
+  #write(table: string, columns: Row, since?: number): Promise<unknown> {
     const row = { at_ms: this.now(), author: this.getAuthor(), ...columns };
     const values = Object.values(row);
     const sql = `insert into ${table} (${Object.keys(row).join(', ')}) values (${values.map(() => '?').join(', ')})`;

@@ -83,17 +83,10 @@ async function readWeek(
   catalog: readonly Exercise[],
   options: StoreOptions,
 ): Promise<Week> {
-  const ungradedWeek = {
-    folder,
-    title: folder,
-    weight: 1,
-    grades: null,
-    namesOf: parseKnownNames(null),
-  };
-  if (!hasClass(folder)) return ungradedWeek;
+  if (!hasClass(folder))
+    return { folder, title: folder, weight: 1, grades: null, namesOf: parseKnownNames(null) };
   const course = await CourseClass.open(resolve(folder), catalog, options);
   try {
-    if (!course.rules()) return ungradedWeek;
     await (await course.snapshotPages()).catchUp(options?.log);
     const grades = await course.gradebook();
     const { title, weight = 1 } = grades.rules;

@@ -1,8 +1,9 @@
 import { escapeControlChars } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
+import { isGraderFailure } from '../verdict/result.ts';
 import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
+import type { GradedExercise } from './graded-exercise.ts';
 import { wording } from './wording.ts';
 
 /** Exercism's limits, in characters. */

@@ -17,14 +17,6 @@ export interface GradedExercise {
 }
 
 /**
- * Returns true if the grader or the machine failed, so the record says nothing about the learner's
- * work.
- */
-export function isGraderFailure({ status }: ResultRecord): boolean {
-  return status === 'error' || status === 'not-gradable';
-}
-
-/**
  * Returns true if everything implemented so far is correct, but some steps aren't implemented yet.
  */
 export function isInProgress({ status, tests }: ResultRecord): boolean {

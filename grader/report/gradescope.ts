@@ -1,7 +1,8 @@
 import { escapeControlChars } from '../../text/index.ts';
+import { isGraderFailure } from '../verdict/result.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, getGroupRows, isGraderFailure } from './graded-exercise.ts';
+import { type GradedExercise, getGroupRows } from './graded-exercise.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
 import { wording } from './wording.ts';
 

@@ -18,8 +18,8 @@ export function getNodeFlags(heapMb = defaultHeapMb): string[] {
  * Returns the megabytes that V8 reserves for each thread's machine code, on versions where the
  * kernel counts them as data. A program can't store values there.
  */
-export function getCodeRangeMb(version = process.versions.node): number {
-  const [major] = parseVersion(version);
+export function getCodeRangeMb(): number {
+  const [major] = parseVersion(process.versions.node);
   if (major <= 22) return 0;
   return process.arch === 'x64' ? 512 : 256;
 }

@@ -79,10 +79,7 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
   );
   const status = getStatus(tests, run.problem);
   const at = submission.locate(run.problem?.stack ?? null);
-  const groups = computeGroupPoints(
-    info.exercise.points,
-    isGraderFailureStatus(status) ? [] : tests,
-  );
+  const groups = computeGroupPoints(info.exercise.points, isGraderFailure({ status }) ? [] : tests);
   const record = {
     ...base,
     status,
@@ -231,7 +228,10 @@ function getStatus(
   return !problem && tests.every(({ status }) => status === 'passed') ? 'passed' : 'failed';
 }
 
-/** Returns true for a status that says nothing about the learner's work. */
-function isGraderFailureStatus(status: ResultRecord['status']): boolean {
+/**
+ * Returns true if the grader or the machine failed, so the record says nothing about the learner's
+ * work.
+ */
+export function isGraderFailure({ status }: Pick<ResultRecord, 'status'>): boolean {
   return status === 'error' || status === 'not-gradable';
 }
