@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import type { StoredWork } from '../store/parse-rows.ts';
+import { createFakeJob, createFakeLearner } from '../testing/fake-rows.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
@@ -13,31 +14,9 @@ const rules: GradingRules = {
   late: { percentPerDay: 50, graceMinutes: 0, atMostPercent: 100 },
   feedback: 'class',
 };
-const ada: StoredLearner = {
-  id: 'ada',
-  name: 'Ada',
-  email: '',
-  group: '',
-  extension: null,
-  entry: '/in/ada',
-  kind: 'zip',
-  tree: 't',
-  submittedMs: 2000,
-  problem: null,
-  remarks: [],
-  inRoster: true,
-};
+const ada = createFakeLearner('ada', { submittedMs: 2000 });
 /** Creates a job whose id is its points. */
-const job = (points: number): JobSummary => ({
-  id: `${points}`,
-  exercise: '',
-  done: true,
-  status: 'failed',
-  points,
-  maxPoints: 10,
-  durationMs: 1,
-  aside: null,
-});
+const job = (points: number) => createFakeJob(`${points}`, { points, maxPoints: 10 });
 const work = (exercise: string, attempt: number, points: number | null): StoredWork => ({
   learner: 'ada',
   exercise,

@@ -1,45 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { JobSummary, StoredLearner } from '../store/parse-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
+import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { listGradeChanges } from './changes.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
-import type { GradingRules } from './grading-rules.ts';
+import type { GradingRules } from './grading-fakeRules.ts';
 
-const rules: GradingRules = {
-  title: 'Week 1',
-  exercises: [{ id: 'etcd/watch', title: 'Watch', points: 10 }],
-  dueMs: null,
-  late: null,
-  feedback: 'class',
-};
-const ada: StoredLearner = {
-  id: 'ada',
-  name: 'Ada',
-  email: '',
-  group: '',
-  extension: null,
-  entry: '/in/ada',
-  kind: 'zip',
-  tree: 't',
-  submittedMs: 0,
-  problem: null,
-  remarks: [],
-  inRoster: true,
-};
-const job = (id: string, points: number): JobSummary => ({
-  id,
-  exercise: 'etcd/watch',
-  done: true,
-  status: 'failed',
-  points,
-  maxPoints: 10,
-  durationMs: 1,
-  aside: null,
-});
+const ada = createFakeLearner('ada', { name: 'Ada' });
+const job = (id: string, points: number) => createFakeJob(id, { points, maxPoints: 10 });
 const work = (id: string) => ({ learner: 'ada', exercise: 'etcd/watch', job: id, missing: null });
 const createInput = (id: string, points: number): GradebookInput => {
   return { learners: [ada], works: [work(id)], jobs: [job(id, points)], overrides: [] };
 };
-const before = computeGradebook(rules, createInput('a', 6));
+const before = computeGradebook(fakeRules, createInput('a', 6));
 const jobs = {
   a: { submission: 's1', suite: 't1', version: '1' },
   b: { submission: 's2', suite: 't1', version: '1' },
@@ -48,7 +20,7 @@ const jobs = {
 const diffGrades = (after: GradebookInput, change: Partial<GradingRules> = {}) =>
   listGradeChanges(
     before,
-    computeGradebook({ ...rules, ...change }, after),
+    computeGradebook({ ...fakeRules, ...change }, after),
     (id) => jobs[id as 'a'],
   );
 
@@ -71,7 +43,7 @@ it.each([
   [
     'a changed rule',
     createInput('a', 6),
-    { exercises: [{ ...rules.exercises[0]!, points: 20 }] },
+    { exercises: [{ ...fakeRules.exercises[0]!, points: 20 }] },
     /worth 20/,
   ],
   [
@@ -134,8 +106,8 @@ describe('a changed late penalty', () => {
     ['the late policy changed', {}, { late: null }],
   ])('reports that %s', (cause, changed, rule) => {
     const [change] = listGradeChanges(
-      computeGradebook({ ...rules, ...due }, late),
-      computeGradebook({ ...rules, ...due, ...rule }, { ...late, ...changed }),
+      computeGradebook({ ...fakeRules, ...due }, late),
+      computeGradebook({ ...fakeRules, ...due, ...rule }, { ...late, ...changed }),
       () => jobs.a,
     );
     expect(change!.reasons).toEqual([

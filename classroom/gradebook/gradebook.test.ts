@@ -1,40 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { JobSummary, StoredLearner } from '../store/parse-rows.ts';
+import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { getScoreHistogram } from './class-summary.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
 const rules: GradingRules = {
-  title: 'Week 1',
-  exercises: [{ id: 'etcd/watch', title: 'Watch', points: 10 }],
+  ...fakeRules,
   dueMs: 1_000_000,
   late: { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100 },
-  feedback: 'class',
 };
-const ada: StoredLearner = {
-  id: 'ada',
-  name: 'Ada',
-  email: '',
-  group: '',
-  extension: null,
-  entry: '/in/ada',
-  kind: 'zip',
-  tree: 't',
-  submittedMs: 0,
-  problem: null,
-  remarks: [],
-  inRoster: true,
-};
-const graded: JobSummary = {
-  id: 'a',
-  exercise: 'etcd/watch',
-  done: true,
-  status: 'failed',
-  points: 60,
-  maxPoints: 100,
-  durationMs: 1,
-  aside: null,
-};
+const ada = createFakeLearner('ada', { name: 'Ada' });
+const graded = createFakeJob('a');
 const createInput = (change: Partial<GradebookInput> = {}): GradebookInput => ({
   learners: [ada],
   works: [{ learner: 'ada', exercise: 'etcd/watch', job: 'a', missing: null }],

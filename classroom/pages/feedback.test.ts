@@ -7,6 +7,7 @@ import { summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
 import { computeGradebook, type GradebookInput } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import { createFakeJob, createFakeLearner } from '../testing/fake-rows.ts';
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
 import { renderFeedbackPage } from './feedback-page.ts';
@@ -18,21 +19,8 @@ const rules: GradingRules = {
   feedback: 'class',
   late: { percentPerDay: 60, graceMinutes: 0, atMostPercent: 100 },
 };
-const learner = (id: string, overrides: Partial<StoredLearner> = {}): StoredLearner => ({
-  id,
-  name: id,
-  email: '',
-  group: '',
-  extension: null,
-  entry: `/in/${id}`,
-  kind: 'zip',
-  tree: 't',
-  submittedMs: 2000,
-  problem: null,
-  remarks: [],
-  inRoster: true,
-  ...overrides,
-});
+const learner = (id: string, overrides: Partial<StoredLearner> = {}) =>
+  createFakeLearner(id, { submittedMs: 2000, ...overrides });
 const input: GradebookInput = {
   learners: [
     learner('ada'),
@@ -44,9 +32,7 @@ const input: GradebookInput = {
     { learner: 'cleo', exercise: exercise.id, job: null, missing: 'not-gradable' },
     { learner: 'eve', exercise: exercise.id, job: 'a', missing: null },
   ],
-  jobs: [
-    { id: 'a', exercise: exercise.id, done: true, status: 'failed', points: 50, maxPoints: 100 },
-  ].map((job) => ({ ...job, status: 'failed' as const, durationMs: 1, aside: null })),
+  jobs: [createFakeJob('a', { exercise: exercise.id, points: 50 })],
   overrides: [],
 };
 const grades = computeGradebook(rules, input);

@@ -4,9 +4,9 @@ import {
   createFakeRecord,
   fakeExercise as exercise,
 } from '../../grader/verdict/testing/fake-record.ts';
-import { summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
+import { type ExerciseSummary, summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
 import { computeGradebook } from '../gradebook/gradebook.ts';
-import type { StoredLearner } from '../store/parse-rows.ts';
+import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
 import { renderFeedbackPage } from './feedback-page.ts';
@@ -18,36 +18,25 @@ const records: Readonly<Record<string, ResultRecord>> = {
   ada: createFakeRecord({ tests: [good!, { ...bad!, status: 'passed' }, waiting] }),
   bob: createFakeRecord({ tests: [good!, bad!, waiting] }),
 };
+const ids = Object.keys(records);
 const grades = computeGradebook(
+  { ...fakeRules, exercises: [{ id: exercise.id, title: exercise.title, points: 10 }] },
   {
-    title: 'Week 1',
-    exercises: [{ id: exercise.id, title: exercise.title, points: 10 }],
-    dueMs: null,
-    late: null,
-    feedback: 'class',
-  },
-  {
-    learners: Object.keys(records).map((id): StoredLearner => {
-      const entry = { entry: `/in/${id}`, kind: 'zip' as const, tree: 't', submittedMs: 0 };
-      const defaults = { email: '', group: '', extension: null, problem: null, remarks: [] };
-      return { id, name: id, ...entry, ...defaults, inRoster: true };
-    }),
-    works: Object.keys(records).map((id) => {
-      return { learner: id, exercise: exercise.id, job: id, missing: null };
-    }),
-    jobs: Object.keys(records).map((id) => ({
-      id,
-      exercise: exercise.id,
-      done: true,
-      status: 'failed' as const,
-      aside: null,
-      points: 60,
-      maxPoints: 100,
-      durationMs: 1,
-    })),
+    learners: ids.map((id) => createFakeLearner(id)),
+    works: ids.map((id) => ({ learner: id, exercise: exercise.id, job: id, missing: null })),
+    jobs: ids.map((id) => createFakeJob(id, { exercise: exercise.id })),
     overrides: [],
   },
 );
+const renderSummary = (summary: ExerciseSummary) =>
+  renderClassPage({
+    gradebook: grades,
+    exercises: [summary],
+    slowest: [],
+    links: new Map(),
+    generatedAtMs: 0,
+    inProgressJobs: new Set(['ada']),
+  });
 
 const feedback = (id: string) => {
   const row = grades.rows.find(({ learner }) => learner.id === id)!;
@@ -80,14 +69,7 @@ it('the class page counts unimplemented and failed tests separately, per test an
     { group: 'B', name: 'two', wrong: 1, timedOut: 0, unwritten: 0 },
     { group: 'B', name: 'three', wrong: 0, timedOut: 0, unwritten: 2 },
   ]);
-  const html = renderClassPage({
-    gradebook: grades,
-    exercises: [summary],
-    slowest: [],
-    links: new Map(),
-    generatedAtMs: 0,
-    inProgressJobs: new Set(['ada']),
-  });
+  const html = renderSummary(summary);
   expect(html).toContain('Not implemented</button>');
   expect(html.match(/aria-label="in progress">○</g)).toHaveLength(1);
   expect(html.match(/aria-label="not passed">✗</g)).toHaveLength(1);
@@ -97,13 +79,6 @@ it("a test that no one failed isn't listed as the most often failed", () => {
   const tally = new TestTally();
   tally.add(records.ada!, 1);
   const summary = summarizeExercise(grades, grades.rules.exercises[0]!, [1], tally);
-  const html = renderClassPage({
-    gradebook: grades,
-    exercises: [summary],
-    slowest: [],
-    links: new Map(),
-    generatedAtMs: 0,
-    inProgressJobs: new Set(['ada']),
-  });
+  const html = renderSummary(summary);
   expect(html).toContain('<td class="text">–</td></tr>');
 });

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';
+import { createFakeLearner } from '../../testing/fake-rows.ts';
 import type { ClassStore } from '../class-store.ts';
 import type { JobQueue, NewJob, TryResult } from '../job-queue.ts';
 import type { StoredLearner, StoredWork } from '../parse-rows.ts';
@@ -31,20 +32,7 @@ const work = (learner: string, id: string | null): StoredWork => {
     missing: id === null ? 'not-submitted' : null,
   };
 };
-const learner = (id: string): StoredLearner => ({
-  id,
-  name: id,
-  email: '',
-  group: '',
-  extension: null,
-  entry: `/in/${id}`,
-  kind: 'folder',
-  tree: 't',
-  submittedMs: 1,
-  problem: null,
-  remarks: [],
-  inRoster: true,
-});
+const learner = (id: string) => createFakeLearner(id, { kind: 'folder', submittedMs: 1 });
 
 /**
  * Defines the contract tests that every `ClassStore` implementation must pass. A job grades one

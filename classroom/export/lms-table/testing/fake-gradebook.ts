@@ -1,6 +1,7 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
 import { computeGradebook, type Gradebook } from '../../../gradebook/gradebook.ts';
 import type { JobSummary, StoredLearner } from '../../../store/parse-rows.ts';
+import { createFakeJob, createFakeLearner, fakeRules } from '../../../testing/fake-rows.ts';
 import { parseKnownNames, serializeKnownNames } from '../known-names.ts';
 import type { TableFile } from '../table-file.ts';
 
@@ -14,14 +15,7 @@ export interface FakeLearner extends Partial<RosterLearner> {
 
 /** Creates a gradebook for the assignment "Week 1", which has one exercise worth 10 points. */
 export function createFakeGradebook(learners: readonly FakeLearner[]): Gradebook {
-  const rules = {
-    title: 'Week 1',
-    exercises: [{ id: 'etcd/watch', title: 'Watch', points: 10 }],
-    dueMs: null,
-    late: null,
-    feedback: 'class' as const,
-  };
-  const grades = computeGradebook(rules, {
+  const grades = computeGradebook(fakeRules, {
     learners: learners.map(toStoredLearner),
     works: learners.map(({ id }) => {
       return { learner: id, exercise: 'etcd/watch', job: id, missing: null };
@@ -47,32 +41,10 @@ export function createFakeTableFile(
 }
 
 function toStoredLearner({ id, name, excused }: FakeLearner): StoredLearner {
-  return {
-    id,
-    name: name ?? id,
-    email: '',
-    group: '',
-    extension: null,
-    entry: `/in/${id}`,
-    kind: 'zip',
-    tree: 't',
-    submittedMs: 0,
-    problem: null,
-    remarks: [],
-    inRoster: true,
-    ...(excused && { excused }),
-  };
+  return createFakeLearner(id, { name: name ?? id, ...(excused && { excused }) });
 }
 
 function toJobSummary({ id, percent }: FakeLearner): JobSummary {
-  return {
-    id,
-    exercise: 'etcd/watch',
-    done: true,
-    points: percent ?? 0,
-    maxPoints: 100,
-    status: percent === null ? 'error' : percent === 100 ? 'passed' : 'failed',
-    durationMs: 1,
-    aside: null,
-  };
+  const status = percent === null ? 'error' : percent === 100 ? 'passed' : 'failed';
+  return createFakeJob(id, { points: percent ?? 0, status });
 }
