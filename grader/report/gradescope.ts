@@ -1,6 +1,5 @@
 import { escapeControlChars } from '../../text/index.ts';
-import { isGraderFailure } from '../verdict/result.ts';
-import { isFailure } from '../verdict/rules/test-state.ts';
+import { isFailure, isGraderFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, getGroupRows } from './graded-exercise.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';

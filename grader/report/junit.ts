@@ -1,7 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { isGraderFailure } from '../verdict/result.ts';
-import { getAwaitedStep } from '../verdict/rules/test-state.ts';
+import { getAwaitedStep, isGraderFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import type { GradedExercise } from './graded-exercise.ts';
 import { wording } from './wording.ts';

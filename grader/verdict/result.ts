@@ -7,6 +7,7 @@ import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
 import { computeGroupPoints } from './rules/group-points.ts';
+import { isGraderFailure } from './rules/test-state.ts';
 import { withSuggestedFix } from './suggest-fix.ts';
 
 /** The inputs of a grading that go into its record, whatever the outcome. */
@@ -226,12 +227,4 @@ function getStatus(
   if (problem?.kind === 'timed-out' || tests.some(({ status }) => status === 'timed-out'))
     return 'timed-out';
   return !problem && tests.every(({ status }) => status === 'passed') ? 'passed' : 'failed';
-}
-
-/**
- * Returns true if the grader or the machine failed, so the record says nothing about the learner's
- * work.
- */
-export function isGraderFailure({ status }: Pick<ResultRecord, 'status'>): boolean {
-  return status === 'error' || status === 'not-gradable';
 }

@@ -1,3 +1,5 @@
+import type { ResultRecord } from '../record.ts';
+
 /** The fields needed to classify a test: its status, its calls and the received value. */
 export interface TestOutcome {
   readonly status: 'passed' | 'failed' | 'timed-out' | 'not-run';
@@ -68,4 +70,12 @@ function parseStepNumber(step: string): number {
 
 function parseStepName(step: string): string {
   return step.replace(/^[^:]*: /, '');
+}
+
+/**
+ * Returns true if the grader or the machine failed, so the record says nothing about the learner's
+ * work.
+ */
+export function isGraderFailure({ status }: Pick<ResultRecord, 'status'>): boolean {
+  return status === 'error' || status === 'not-gradable';
 }
