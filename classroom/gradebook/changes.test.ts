@@ -3,7 +3,7 @@ import type { StoredLearner } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { listGradeChanges } from './changes.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
-import type { GradingRules } from './grading-fakeRules.ts';
+import type { GradingRules } from './grading-rules.ts';
 
 const ada = createFakeLearner('ada', { name: 'Ada' });
 const job = (id: string, points: number) => createFakeJob(id, { points, maxPoints: 10 });

@@ -93,6 +93,7 @@ it.each(['Week 1', 'Week 1: warm-up'])(
   async (title) => {
     writeFileSync(join(folder, 'week.json'), assignment(10, title));
     await run('kim', 'grade');
+    expect(read('kim/index.html')).toContain(title);
     expect(await run('term', 'term', 'teacher', 'kim')).toMatchObject({
       code: 2,
       err: expect.stringContaining('copies of the same week'),
