@@ -1,3 +1,5 @@
+import { isSameAssignment } from '../assignment/is-different-assignment.ts';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
@@ -15,9 +17,7 @@ export interface WeekInputs {
 /** Returns whether two folders hold the same week, such as the teacher's and an assistant's. */
 export function isCopy(a: WeekInputs, b: WeekInputs): boolean {
   // A copy can also be the start of another week, with `--replace`.
-  const getKey = ({ createdMs, rules }: WeekInputs): string =>
-    `${createdMs} ${rules.title} ${rules.exercises[0]?.id}`;
-  return getKey(a) === getKey(b);
+  return a.createdMs === b.createdMs && isSameAssignment(a.rules, b.rules);
 }
 
 /** Adds what's needed to tell whether a change to those inputs matters. */
@@ -49,11 +49,11 @@ export interface GradeUse {
 
 /** Returns null if the class has no saved setup. `out` defaults to where it was graded. */
 export async function readWeekInputs(data: ClassData, out?: string): Promise<WeekInputs | null> {
-  const setup: ClassSetup | null = JSON.parse((await data.getMetadata('set-up')) ?? 'null');
+  const setup = await data.getJson<ClassSetup>('set-up');
   if (!setup) return null;
   return {
     setup: relocateSetup(setup, out ?? setup.out),
-    rules: JSON.parse((await data.getMetadata('rules'))!),
+    rules: (await data.getJson<GradingRules>('rules'))!,
     createdMs: await data.raw.getCreatedMs(),
   };
 }
@@ -72,4 +72,9 @@ export async function readGradedInputs(
     works: await data.works(),
     suites: await data.listSuites(),
   };
+}
+
+/** Returns the class's `--groups` option, if the teacher has ever passed it. */
+export async function readGroupMeaning(data: ClassData): Promise<GroupMeaning | undefined> {
+  return ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined;
 }

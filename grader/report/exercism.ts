@@ -1,8 +1,8 @@
 import { escapeControlChars } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
-import { getAwaitedStep } from '../verdict/rules/test-state.ts';
+import { getAwaitedStep, isGraderFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
+import type { GradedExercise } from './graded-exercise.ts';
 import { wording } from './wording.ts';
 
 /** Exercism's limits, in characters. */

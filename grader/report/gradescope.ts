@@ -1,7 +1,7 @@
 import { escapeControlChars } from '../../text/index.ts';
-import { isFailure } from '../verdict/rules/test-state.ts';
+import { isFailure, isGraderFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, getGroupRows, isGraderFailure } from './graded-exercise.ts';
+import { type GradedExercise, getGroupRows } from './graded-exercise.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
 import { wording } from './wording.ts';
 

@@ -7,6 +7,7 @@ import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
 import { computeGroupPoints } from './rules/group-points.ts';
+import { isGraderFailure } from './rules/test-state.ts';
 import { withSuggestedFix } from './suggest-fix.ts';
 
 /** The inputs of a grading that go into its record, whatever the outcome. */
@@ -79,10 +80,7 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
   );
   const status = getStatus(tests, run.problem);
   const at = submission.locate(run.problem?.stack ?? null);
-  const groups = computeGroupPoints(
-    info.exercise.points,
-    isGraderFailureStatus(status) ? [] : tests,
-  );
+  const groups = computeGroupPoints(info.exercise.points, isGraderFailure({ status }) ? [] : tests);
   const record = {
     ...base,
     status,
@@ -229,9 +227,4 @@ function getStatus(
   if (problem?.kind === 'timed-out' || tests.some(({ status }) => status === 'timed-out'))
     return 'timed-out';
   return !problem && tests.every(({ status }) => status === 'passed') ? 'passed' : 'failed';
-}
-
-/** Returns true for a status that says nothing about the learner's work. */
-function isGraderFailureStatus(status: ResultRecord['status']): boolean {
-  return status === 'error' || status === 'not-gradable';
 }
