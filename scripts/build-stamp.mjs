@@ -15,12 +15,10 @@ const ignoredPattern = /\.test\.tsx?$|\/testing$|^cluster\/kubernetes\/found$|^g
 export function computeStamp() {
   const commit = readCommit('.');
   const hash = createHash('sha256');
-  // Every layer below the front ends has an index.ts. Lessons are read at run time.
-  const sourceDirs = [
-    'bin',
-    'scripts',
-    ...readdirSync('.').filter((dir) => existsSync(`${dir}/index.ts`)),
-  ];
+  // Every other layer that's built has an index.ts. Lessons are read at run time.
+  const sourceDirs = readdirSync('.').filter(
+    (dir) => ['bin', 'libraries', 'scripts'].includes(dir) || existsSync(`${dir}/index.ts`),
+  );
   for (const path of [...rootFiles.filter(existsSync), ...sourceDirs.flatMap(listSources)].sort())
     hash.update(`\0${path}\0`).update(readFileSync(path));
   return { id: hash.digest('hex'), commit };

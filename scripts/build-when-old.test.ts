@@ -120,4 +120,7 @@ it('builds once for concurrent callers, and again after a source file changes', 
   touch('new-layer/index.ts');
   await runScript();
   expect(countBuilds()).toBe(3);
+  touch('libraries/nftables/apply.ts');
+  await runScript();
+  expect(countBuilds()).toBe(4);
 });

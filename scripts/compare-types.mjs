@@ -27,7 +27,7 @@ process.exitCode = differences.length > 0 ? 1 : 0;
 
 async function loadTypes() {
   const { outputFiles } = await build({
-    entryPoints: ['exercises/apimachinery/schema/type-table.ts'],
+    entryPoints: ['libraries/apimachinery/schema/type-table.ts'],
     bundle: true,
     write: false,
     format: 'esm',

@@ -17,9 +17,9 @@ describe('import rules', () => {
     expect(findImportViolations(root)).toEqual([]);
   });
 
-  it('cover exactly the front ends and the top-level directories with an index.ts', () => {
+  it('cover exactly the front ends, the libraries and the top-level directories with an index.ts', () => {
     const found = readdirSync(root).filter((dir) => existsSync(join(root, dir, 'index.ts')));
-    expect(new Set(layerNames)).toEqual(new Set([...found, 'bin', 'web']));
+    expect(new Set(layerNames)).toEqual(new Set([...found, 'bin', 'libraries', 'web']));
   });
 
   it.each([
@@ -69,9 +69,9 @@ describe('import rules', () => {
       'a layer uses another only through its entry points',
     ],
     [
-      'exercises/small-cluster/x.ts',
-      "import { x } from '../catalog.ts';",
-      'the small cluster imports only the kit, apimachinery, the Kubernetes logic, exercise and scene types, text/messages.ts and its own files',
+      'libraries/small-cluster/x.ts',
+      "import { x } from '../../exercises/index.ts';",
+      'a library imports only the kit, exercise types and what is listed for it',
     ],
     [
       'bin/commands/x.ts',
@@ -136,13 +136,13 @@ describe('import rules', () => {
     ],
     [
       'cluster/daemon/x.ts',
-      "import '../../exercises/small-cluster/fake-runtime.ts';",
-      'a layer uses another only through its entry points',
+      "import '../../libraries/small-cluster/fake-runtime.ts';",
+      'a library is imported only by its # specifier',
     ],
     [
-      'exercises/small-cluster/x.ts',
+      'libraries/small-cluster/x.ts',
       "import '../apimachinery/schema/schema.ts';",
-      'apimachinery is imported only as #apimachinery, and imports only the kit and exercise types',
+      'a library is imported only by its # specifier',
     ],
     [
       'cluster/runtime/x.ts',
@@ -151,18 +151,18 @@ describe('import rules', () => {
     ],
     [
       'cluster/daemon/x.ts',
-      "import '../../exercises/small-cluster/index.ts';",
-      'the live cluster does not import the small cluster, which is a test double',
+      "import '../../libraries/small-cluster/index.ts';",
+      'a library is imported only by its # specifier',
     ],
     [
-      'exercises/kubernetes-logic/x.ts',
+      'libraries/kubernetes-logic/x.ts',
       "import '#small-cluster';",
-      'the Kubernetes logic is imported only as #kubernetes-logic, and imports only the kit, apimachinery, exercise types and text/messages.ts',
+      'a library imports only the kit, exercise types and what is listed for it',
     ],
     [
-      'exercises/small-cluster/x.ts',
+      'libraries/small-cluster/x.ts',
       "import '../kubernetes-logic/index.ts';",
-      'the Kubernetes logic is imported only as #kubernetes-logic, and imports only the kit, apimachinery, exercise types and text/messages.ts',
+      'a library is imported only by its # specifier',
     ],
     [
       'cluster/servers/http/x.ts',

@@ -22,6 +22,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   platform: [],
   text: ['platform'],
   exercises: ['text', 'platform'],
+  // The other layers import a library by its specifier, so none of them lists this one.
+  libraries: ['exercises', 'text'],
   grader: ['exercises', 'text', 'platform'],
   classroom: ['grader', 'exercises', 'text', 'platform'],
   cluster: ['grader', 'exercises', 'text', 'platform'],
@@ -46,6 +48,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
 const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'cluster/browser.ts': ['web'],
   'cluster/daemon/main.ts': ['bin'],
+  // The nftables model parses addresses as the kit does, with functions that learners don't get.
+  'exercises/kit/iptables/network.ts': ['libraries'],
   'grader/browser.ts': ['web'],
   'grader/hosting.ts': ['classroom', 'cluster'],
   // These are imported by bundles that can't resolve Node's modules, which the layer's index
@@ -56,11 +60,26 @@ const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'text/words.ts': Object.keys(layers),
 };
 
-/** Code that can't import this list, such as the build, recognizes a layer by its `index.ts`. */
+/** What each directory of libraries/ may import besides its own files, the kit and exercise types. */
+const libraries: Readonly<Record<string, readonly string[]>> = {
+  apimachinery: [],
+  'kubernetes-logic': ['#apimachinery', 'text/messages.ts'],
+  'small-cluster': ['#apimachinery', '#kubernetes-logic', '#scene', 'text/messages.ts'],
+  nftables: ['exercises/kit/iptables/network.ts'],
+};
+
+/**
+ * Code that can't import this list, such as the build, recognizes a layer by its `index.ts`, and
+ * names the three that have none.
+ */
 export const layerNames: readonly string[] = Object.keys(layers);
 
 function layerOf(path: string): string {
   return path.split('/')[0]!;
+}
+
+function libraryOf(path: string): string | undefined {
+  return /^libraries\/([^/]+)\//.exec(path)?.[1];
 }
 
 function crossesLayers(from: string, to: string): boolean {
@@ -93,28 +112,26 @@ const rules: readonly Rule[] = [
     isViolatedBy: (_, to) => to.includes('/testing/'),
   },
   {
-    description:
-      'apimachinery is imported only as #apimachinery, and imports only the kit and exercise types',
-    isViolatedBy: (from, to) =>
-      from.startsWith('exercises/apimachinery/')
-        ? !/^(course\/kit$|#exercise\/|exercises\/apimachinery\/)/.test(to)
-        : to.startsWith('exercises/apimachinery/'),
+    description: 'a library is imported only by its # specifier',
+    isViolatedBy: (from, to) => libraryOf(to) !== undefined && libraryOf(to) !== libraryOf(from),
   },
   {
-    description:
-      'the Kubernetes logic is imported only as #kubernetes-logic, and imports only the kit, apimachinery, exercise types and text/messages.ts',
-    isViolatedBy: (from, to) =>
-      from.startsWith('exercises/kubernetes-logic/')
-        ? !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/kubernetes-logic\/|text\/messages\.ts$)/.test(
-            to,
-          )
-        : to.startsWith('exercises/kubernetes-logic/'),
+    description: 'a library imports only the kit, exercise types and what is listed for it',
+    isViolatedBy: (from, to) => {
+      const library = libraryOf(from);
+      return (
+        library !== undefined &&
+        libraryOf(to) !== library &&
+        !/^(course\/kit$|#exercise\/)/.test(to) &&
+        !libraries[library]?.includes(to)
+      );
+    },
   },
   {
     description: 'the live cluster does not import the small cluster, which is a test double',
     isViolatedBy: (from, to) =>
       from.startsWith('cluster/') &&
-      /^(#|exercises\/)small-cluster/.test(to) &&
+      to === '#small-cluster' &&
       // The story's machines are simulated.
       from !== 'cluster/story/story-machine.ts',
   },
@@ -182,15 +199,6 @@ const rules: readonly Rule[] = [
         !to.startsWith(`${ownDir}/`)
       );
     },
-  },
-  {
-    description:
-      'the small cluster imports only the kit, apimachinery, the Kubernetes logic, exercise and scene types, text/messages.ts and its own files',
-    isViolatedBy: (from, to) =>
-      from.startsWith('exercises/small-cluster/') &&
-      !/^(course\/kit$|#apimachinery$|#kubernetes-logic$|text\/messages\.ts$|#scene$|#exercise\/|exercises\/small-cluster\/)/.test(
-        to,
-      ),
   },
   {
     description:

@@ -10,7 +10,8 @@ function createCourse(json: string) {
   onTestFinished(() => rmSync(root, { recursive: true }));
   const files = {
     'lessons/wording.de.yaml': '',
-    'any-layer/index.ts': `msg('open'); split('x'); t(\n'It\\'s "{name}"');\nplural("a Pod", "{count} Pods", n);`,
+    'libraries/narration/pods.ts': "msg('open')",
+    'any-layer/index.ts': `split('x'); t(\n'It\\'s "{name}"');\nplural("a Pod", "{count} Pods", n);`,
     'any-layer/view.test.ts': "t('only in a test')",
     'exercises/index.ts': '',
     'exercises/etcd/lease/exercise.json': '{ "points": { "Expiry": 100 } }',

@@ -33,10 +33,12 @@ export function extractMessages(
   );
 }
 
-/** Lists the files of every layer. All but the front ends have an `index.ts`. */
+/** Lists the files of every layer. All but the front ends and the libraries have an `index.ts`. */
 function listFiles(root: string): string[] {
   return readdirSync(root)
-    .filter((dir) => ['bin', 'web'].includes(dir) || existsSync(join(root, dir, 'index.ts')))
+    .filter(
+      (dir) => ['bin', 'libraries', 'web'].includes(dir) || existsSync(join(root, dir, 'index.ts')),
+    )
     .flatMap((dir) =>
       readdirSync(join(root, dir), { recursive: true, encoding: 'utf8' }).map(
         (path) => `${dir}/${path.replaceAll(sep, '/')}`,

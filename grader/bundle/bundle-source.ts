@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import type { Plugin } from 'esbuild';
 import { courseRoot } from '../course-root.ts';
 import { loadEsbuild, translateEsbuildError } from './esbuild.ts';
 import { hashSource } from './hash.ts';
@@ -17,6 +19,16 @@ interface BundleOptions {
   /** Strips whitespace, which saves a third of the size. Use it for code that no one reads. */
   readonly minify?: boolean;
 }
+
+/** The released StatefulSet suite imports its controller by path, and so do schools' copies of it. */
+const releasedControllerPath: Plugin = {
+  name: 'released controller path',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /\/exercises\/small-cluster\/.*\/statefulset-controller\.ts$/ }, () => ({
+      path: join(courseRoot, 'libraries', 'kubernetes-logic', 'index.ts'),
+      sideEffects: false,
+    })),
+};
 
 /**
  * Bundles a TypeScript file. Imports listed in `external` remain `require` calls. Throws
@@ -46,10 +58,11 @@ export async function bundleSource(
         '#cases': './grader/engine/random-cases.ts',
         '#lifelike': './grader/engine/lifelike.ts',
         '#cluster': './cluster/kubernetes/index.ts',
-        '#nftables': './exercises/nftables/index.ts',
+        '#nftables': './libraries/nftables/index.ts',
         '#simulation': './exercises/simulation/index.ts',
-        '#small-cluster': './exercises/small-cluster/index.ts',
+        '#small-cluster': './libraries/small-cluster/index.ts',
       },
+      plugins: [releasedControllerPath],
       tsconfigRaw: '{}',
     }),
   );

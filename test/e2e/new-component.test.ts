@@ -55,6 +55,7 @@ it('runs, authorizes and narrates a new component after adding only its director
     'cluster',
     'exercises',
     'grader/answer-keys',
+    'libraries',
     'platform',
     'text',
     'package.json',

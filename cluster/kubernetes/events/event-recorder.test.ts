@@ -1,6 +1,6 @@
 import { ApiError, type Event } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { SmallCluster } from '../../../exercises/small-cluster/small-cluster.ts';
+import { SmallCluster } from '../../../libraries/small-cluster/small-cluster.ts';
 import { ClusterEventRecorder } from './event-recorder.ts';
 
 function createPodRecorder(cluster: SmallCluster) {

@@ -12,7 +12,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { SmallServer } from '../../../exercises/small-cluster/store/small-server.ts';
+import { SmallServer } from '../../../libraries/small-cluster/store/small-server.ts';
 import { ExpressionCompiler } from '../apiserver/admission/cel/expression-compiler.ts';
 import { expressions } from '../apiserver/cel/compile.ts';
 import { getStrategy } from '../apiserver/defaults-and-validation/strategies.ts';

@@ -1,5 +1,5 @@
 import { type Client, type ManualClock, manualClock, type Pod, type Stored } from 'course/kit';
-import { FakeRuntime } from '../../../exercises/small-cluster/fake-runtime.ts';
+import { FakeRuntime } from '../../../libraries/small-cluster/fake-runtime.ts';
 import type { Access } from '../apiserver/access.ts';
 import { expressions } from '../apiserver/cel/compile.ts';
 import { Cluster, type Failure } from '../cluster.ts';

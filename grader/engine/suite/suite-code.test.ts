@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
-import { loadSuiteCode } from './suite-code.ts';
+import { compileSuite, loadSuiteCode } from './suite-code.ts';
 
 it("prefers a school's custom suite to the prebuilt one", async () => {
   const exercise = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
@@ -31,4 +31,24 @@ it('compiles an answer key to the same hash in any directory, so random tests ge
   const [original, copied] = [await loadSuiteCode(id, answerKey), await loadSuiteCode(id, copy)];
   rmSync(copy, { recursive: true });
   expect(copied.hash).toBe(original.hash);
+});
+
+it("keeps the libraries' directory out of the hash, so that stored grades stay current", async () => {
+  const { id, answerKey } = readCatalog(courseRoot).find(({ id }) => id === 'proxy/nftables')!;
+  const { code } = await compileSuite(join(answerKey, 'suite.test.ts'), id);
+  expect(code).toContain('\n// exercises/nftables/apply.ts\n');
+  expect(code).not.toContain('libraries/');
+});
+
+it('resolves the path by which the released StatefulSet suite imports its controller', async () => {
+  const customDir = mkdtempSync(join(tmpdir(), 'own-answer-key-'));
+  writeFileSync(
+    join(customDir, 'suite.test.ts'),
+    `import { describe, it } from 'vitest';
+    import { StatefulSetController } from '../../../../exercises/small-cluster/workloads/statefulset/statefulset-controller.ts';
+    describe('Ours', () => it(typeof StatefulSetController, () => {}));`,
+  );
+  const { tests } = await loadSuiteCode('controllers/statefulset', customDir);
+  rmSync(customDir, { recursive: true });
+  expect(tests).toEqual(['Ours > function']);
 });

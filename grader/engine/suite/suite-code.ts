@@ -59,12 +59,14 @@ export async function compileSuite(source: string, id: string): Promise<SuiteCod
 /**
  * Removes the two things in esbuild's output that depend on a file's location: its path in a
  * comment, and whether an enclosing package.json marks it as an ES module. Paths are rewritten to
- * the course's own layout, and every suite is treated as a module.
+ * the layout of the released versions, which had the libraries in exercises/, and every suite is
+ * treated as a module.
  */
 function normalizeLocation(code: string, folder: string, id: string): string {
   const relativeFolder = relative(courseRoot, folder).split(sep).join('/');
   return code
     .replaceAll(`\n// ${relativeFolder}/`, `\n// grader/answer-keys/${id}/`)
+    .replaceAll('\n// libraries/', '\n// exercises/')
     .replace(/__toESM\(require\(("[^"]*")\)\)/g, '__toESM(require($1), 1)');
 }
 

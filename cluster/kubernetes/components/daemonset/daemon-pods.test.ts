@@ -1,7 +1,7 @@
 import { ApiError, type EventRecorder, manualClock, type Pod, type Stored } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import { type Relay, RelayClient } from '#kubernetes-logic';
-import { SmallServer } from '../../../../exercises/small-cluster/store/small-server.ts';
+import { SmallServer } from '../../../../libraries/small-cluster/store/small-server.ts';
 import { DaemonPods } from './daemon-pods.ts';
 import { FailedPodBackOff } from './failed-pod-back-off.ts';
 

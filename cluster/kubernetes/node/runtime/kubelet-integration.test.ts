@@ -4,7 +4,7 @@ import { ContainerPreparer, PodWorkers, postReports } from '#kubernetes-logic';
 import * as actions from '#reference/kubelet/compute-pod-actions';
 import * as status from '#reference/kubelet/pod-phase-and-conditions';
 import * as probes from '#reference/kubelet/probe-worker';
-import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.ts';
+import { SmallCluster } from '../../../../libraries/small-cluster/small-cluster.ts';
 import { FakeMachine } from './fake-machine.ts';
 import { RemoteRuntime } from './remote-runtime.ts';
 

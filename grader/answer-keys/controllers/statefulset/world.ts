@@ -1,7 +1,8 @@
+// biome-ignore-all assist/source/organizeImports: another order would change the suite's hash.
 import { keyOf, type StatefulSet } from 'course/kit';
 import type * as Exercise from '#exercise/controllers/statefulset';
 import { attachCalls, attachTrace, FakeCluster } from '#suite';
-import { StatefulSetController } from '../../../../exercises/small-cluster/workloads/statefulset/statefulset-controller.ts';
+import { StatefulSetController } from '#kubernetes-logic';
 import { formatPlanCall } from './format-calls.ts';
 
 type Spec = NonNullable<StatefulSet['spec']>;

@@ -1,6 +1,6 @@
 import { manualClock, type Service, type ServiceSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { SmallServer } from '../../../../../exercises/small-cluster/store/small-server.ts';
+import { SmallServer } from '../../../../../libraries/small-cluster/store/small-server.ts';
 import { rejectionOf, simulateWrite } from '../../../testing/simulate-write.ts';
 
 function serviceOf(spec: ServiceSpec = {}, name = 'web'): Service {
