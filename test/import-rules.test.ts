@@ -117,7 +117,7 @@ describe('import rules', () => {
     [
       'cluster/kubernetes/etcd/x.ts',
       "import { x } from '../../story/names.ts';",
-      'the parts of the cluster import only the kit, exercise and scene types, text/words.ts, text/messages.ts, apimachinery, the Kubernetes logic, each other, and libraries that use no OS APIs',
+      'the parts of the cluster import only the kit, exercise and scene types, text/words.ts, text/messages.ts, apimachinery, the Kubernetes logic, protobuf, each other, and libraries that use no OS APIs',
     ],
     [
       'grader/boundary/sandbox-x.ts',

@@ -202,10 +202,10 @@ const rules: readonly Rule[] = [
   },
   {
     description:
-      'the parts of the cluster import only the kit, exercise and scene types, text/words.ts, text/messages.ts, apimachinery, the Kubernetes logic, each other, and libraries that use no OS APIs',
+      'the parts of the cluster import only the kit, exercise and scene types, text/words.ts, text/messages.ts, apimachinery, the Kubernetes logic, protobuf, each other, and libraries that use no OS APIs',
     isViolatedBy: (from, to) =>
       from.startsWith('cluster/kubernetes/') &&
-      !/^(course\/kit$|#exercise\/|#scene$|#apimachinery$|#kubernetes-logic$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/(words|messages)\.ts$|cluster\/kubernetes\/)/.test(
+      !/^(course\/kit$|#exercise\/|#scene$|#apimachinery$|#kubernetes-logic$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/(words|messages)\.ts$|cluster\/(kubernetes|protobuf)\/)/.test(
         to,
       ),
   },

@@ -30,7 +30,8 @@ describe('a protobuf message', () => {
     expect(readMessage('LeaseRequest', Buffer.from(unknown, 'hex')).id).toBe(5);
   });
 
-  it.each(['0a05', '08', '0f', `08${'ff'.repeat(11)}`, '0801120a61'])(
+  const negativeLength = `0af5${'ff'.repeat(8)}01`;
+  it.each(['0a05', '08', '0f', `08${'ff'.repeat(11)}`, '0801120a61', '1a0161', negativeLength])(
     "is rejected if it's malformed: %s",
     (hex) => {
       expect(() => readMessage('PutRequest', Buffer.from(hex, 'hex'))).toThrow(RangeError);

@@ -1,5 +1,5 @@
 import { utf8 } from 'course/kit';
-import { readWire } from './read-wire.ts';
+import { findWireValue, readWire } from '../../../../protobuf/read-wire.ts';
 
 /** The wrapper around a protobuf-encoded object. */
 export interface Envelope {
@@ -31,7 +31,7 @@ export function readEnvelope(body: string): Envelope {
 function createFieldLookup(bytes: Uint8Array): (number: number) => Uint8Array {
   const fields = readWire(bytes);
   return (fieldNumber) => {
-    const value = fields.find(({ number }) => number === fieldNumber)?.value;
+    const value = findWireValue(fields, fieldNumber);
     return value instanceof Uint8Array ? value : new Uint8Array();
   };
 }

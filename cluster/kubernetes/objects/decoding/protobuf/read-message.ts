@@ -1,8 +1,8 @@
 import type { JsonObject } from 'course/kit';
 import type { ApiField, ApiType } from '#apimachinery';
 import { findFieldByNumber, findFieldType, findWireType } from '#apimachinery';
+import { findWireValue, readWire, type WireField } from '../../../../protobuf/read-wire.ts';
 import { readScalarMessage } from './read-scalar-message.ts';
-import { readWire, type WireField } from './read-wire.ts';
 
 /** Decodes a protobuf message to the equivalent JSON object. */
 export function readMessage(bytes: Uint8Array, type: ApiType): JsonObject {
@@ -43,8 +43,7 @@ function checkWireType({ value }: WireField, field: ApiField): void {
 function readMapEntry(bytes: Uint8Array, field: ApiField): JsonObject {
   const wireFields = readWire(bytes);
   const [key, value] = [1, 2].map(
-    (fieldNumber) =>
-      wireFields.find(({ number }) => number === fieldNumber)?.value ?? new Uint8Array(),
+    (number) => findWireValue(wireFields, number) ?? new Uint8Array(),
   );
   return Object.fromEntries([
     [readScalarMessage(key!, 'string') as string, readValue(value!, field)],

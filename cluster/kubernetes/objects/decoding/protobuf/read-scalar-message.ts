@@ -1,13 +1,12 @@
 import { base64, formatMicroTime, formatTime, utf8 } from 'course/kit';
-import { readWire } from './read-wire.ts';
+import { findWireValue, readWire, toInteger } from '../../../../protobuf/read-wire.ts';
 
 /**
  * Decodes a protobuf value that is a scalar in JSON, such as a Quantity or a Time.
  * Upstream: generated.proto in apimachinery's packages.
  */
 export function readScalarMessage(value: bigint | Uint8Array, type: string): unknown {
-  if (typeof value === 'bigint')
-    return type === 'bool' ? value !== 0n : Number(BigInt.asIntN(64, value));
+  if (typeof value === 'bigint') return type === 'bool' ? value !== 0n : toInteger(value);
   if (type === 'string') return utf8(value);
   if (type === 'bytes') return base64(value);
   return readWrapperMessage(value, type);
@@ -15,9 +14,8 @@ export function readScalarMessage(value: bigint | Uint8Array, type: string): unk
 
 function readWrapperMessage(bytes: Uint8Array, type: string): unknown {
   const fields = readWire(bytes);
-  const find = (fieldNumber: number) => fields.find(({ number }) => number === fieldNumber)?.value;
-  const readNumber = (number: number) =>
-    Number(BigInt.asIntN(64, BigInt((find(number) as bigint) ?? 0n)));
+  const find = (number: number) => findWireValue(fields, number);
+  const readNumber = (number: number) => toInteger((find(number) as bigint) ?? 0n);
   const readString = (number: number) => utf8((find(number) as Uint8Array) ?? new Uint8Array());
   switch (type) {
     case 'Quantity':
