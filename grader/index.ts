@@ -55,12 +55,12 @@ export { getSimulationTitle, listSimulationParts } from './simulation/built-simu
 export { MissingPartError } from './simulation/missing-part-error.ts';
 export type { SimulationFrame, SimulationInput } from './simulation/simulation-frame.ts';
 export type { Simulator } from './simulation/simulator.ts';
-export { isEdited, parseDeclarations } from './solution/declarations.ts';
 export { fingerprintFile, fingerprintWithImports } from './solution/fingerprint.ts';
 export { toolFolders } from './solution/resolve-import.ts';
 export { SourceTree } from './solution/source-tree.ts';
 export { hashSolution, openSourceTree, readSources, type Sources } from './solution/sources.ts';
 export { getSuiteHash, suiteHashesPath } from './suite-hashes.ts';
+export { isEdited, parseDeclarations } from './syntax/declarations.ts';
 export { hasTraps, withTraps } from './traps/with-traps.ts';
 export { listAdvice } from './verdict/advice.ts';
 export { redactForClass } from './verdict/class-view.ts';

@@ -1,4 +1,4 @@
-import { parseSource } from '../traps/syntax-tree.ts';
+import { parseSource } from '../syntax/syntax-tree.ts';
 import type { Program } from './program.ts';
 
 /** A line of a student's file. Numbers start at 1. */

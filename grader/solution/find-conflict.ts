@@ -1,4 +1,4 @@
-import { scanTokens } from './list-imports.ts';
+import { scanTokens } from '../syntax/scan-tokens.ts';
 
 /** Matches git's markers, even if an editor has indented them. */
 const markerLine = /^([ \t]*)(?:([<|>])\2{6,}(?: .*)?|={7,}[ \t]*)$/gm;

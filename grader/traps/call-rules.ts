@@ -1,7 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import { alwaysThrows, neverRight, throws } from './evidence.ts';
-import { inferElementType, is, isNullable, isOption } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -12,7 +9,10 @@ import {
   resolveVariable,
   splitAccess,
   splitCall,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import { alwaysThrows, neverRight, throws } from './evidence.ts';
+import { inferElementType, is, isNullable, isOption } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 /** Traps in calling functions. */
 export const callRules: readonly Rule[] = [

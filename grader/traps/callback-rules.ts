@@ -1,8 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import type { Symptoms } from '../verdict/symptoms.ts';
-import { listNumbers, neverRight, shows } from './evidence.ts';
-import { inferElementType, inferType, is, isNullable } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -13,7 +9,11 @@ import {
   resolveVariable,
   splitAccess,
   splitCall,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import type { Symptoms } from '../verdict/symptoms.ts';
+import { listNumbers, neverRight, shows } from './evidence.ts';
+import { inferElementType, inferType, is, isNullable } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 const asyncMessage = msg(
   'An `async` function returns a Promise instead of its result or its error. The exercises are synchronous, so remove `async` and `await`.',

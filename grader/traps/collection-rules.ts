@@ -1,7 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import { neverRight, shows } from './evidence.ts';
-import { inferType, is, isUsedAsObject } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -15,7 +12,10 @@ import {
   splitAccess,
   splitCall,
   unwrap,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import { neverRight, shows } from './evidence.ts';
+import { inferType, is, isUsedAsObject } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 /** Traps in indexing, searching and comparing collections. */
 export const collectionRules: readonly Rule[] = [

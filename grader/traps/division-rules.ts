@@ -1,8 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import type { Symptoms } from '../verdict/symptoms.ts';
-import { listWrongNumbers, neverRight, shows } from './evidence.ts';
-import { inferType, is } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -12,7 +8,11 @@ import {
   type Node,
   resolveVariable,
   splitAccess,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import type { Symptoms } from '../verdict/symptoms.ts';
+import { listWrongNumbers, neverRight, shows } from './evidence.ts';
+import { inferType, is } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 const commentMessage = msg(
   '`//` starts a comment, so nothing is divided. Write `Math.floor(a / b)`.',

@@ -1,5 +1,5 @@
+import { getLine, type Node } from '../syntax/syntax-tree.ts';
 import type { Symptoms } from '../verdict/symptoms.ts';
-import { getLine, type Node } from './syntax-tree.ts';
 
 /** The kinds of evidence, strongest first. */
 export const evidenceKinds = ['error', 'never-right', 'value', 'crash-site'] as const;

@@ -1,5 +1,6 @@
 import { escapeControlChars } from '../../text/index.ts';
 import { findConflictMarker } from '../solution/find-conflict.ts';
+import { type Node, parseSource, type SourceFile } from '../syntax/syntax-tree.ts';
 import type { ResultRecord, Trap } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 import { type Failure, getSymptoms } from '../verdict/symptoms.ts';
@@ -16,7 +17,6 @@ import { operatorRules } from './operator-rules.ts';
 import { measureDistance } from './reachability.ts';
 import type { Rule } from './rule.ts';
 import { statementRules } from './statement-rules.ts';
-import { type Node, parseSource, type SourceFile } from './syntax-tree.ts';
 import { truthinessRules } from './truthiness-rules.ts';
 
 export const rules: readonly Rule[] = [

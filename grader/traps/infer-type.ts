@@ -12,7 +12,7 @@ import {
   splitAccess,
   splitCall,
   unwrap,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
 
 /** Well-known fields of the kit's types, whose declarations aren't in the learner's file. */
 const kitFields: readonly (readonly [RegExp, string])[] = [

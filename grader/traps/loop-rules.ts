@@ -1,7 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import { neverRight, throws } from './evidence.ts';
-import { inferElementType, inferType, is, isUsedAsObject } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -10,7 +7,10 @@ import {
   type Node,
   splitAccess,
   splitCall,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import { neverRight, throws } from './evidence.ts';
+import { inferElementType, inferType, is, isUsedAsObject } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 /** Traps in looping over collections. */
 export const loopRules: readonly Rule[] = [

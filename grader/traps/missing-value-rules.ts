@@ -1,8 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import type { Symptoms } from '../verdict/symptoms.ts';
-import { crashesWith, neverRight, shows, showsNaN } from './evidence.ts';
-import { inferType, is, isOption } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findInitializer,
@@ -16,7 +12,11 @@ import {
   splitAccess,
   splitCall,
   unwrap,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import type { Symptoms } from '../verdict/symptoms.ts';
+import { crashesWith, neverRight, shows, showsNaN } from './evidence.ts';
+import { inferType, is, isOption } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 const nanMessage = msg(
   'A missing key or field is `undefined`, not 0, and arithmetic on it yields `NaN`. Add a default: `(counts[key] ?? 0) + 1`.',

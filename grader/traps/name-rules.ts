@@ -1,8 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import { globals, lookUp, methods, statics } from './equivalents.ts';
-import { alwaysThrows, neverRight, throws } from './evidence.ts';
-import { inferType, is } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   listDefinitions,
@@ -10,7 +6,11 @@ import {
   resolveVariable,
   splitAccess,
   splitCall,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import { globals, lookUp, methods, statics } from './equivalents.ts';
+import { alwaysThrows, neverRight, throws } from './evidence.ts';
+import { inferType, is } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 const undeclaredMessage = msg(
   'A variable must be declared, and exists only inside its braces. Write `let {name}` in a block that contains all of its uses.',

@@ -1,8 +1,8 @@
 import { msg } from '../../text/messages.ts';
+import { getStatement, resolveVariable } from '../syntax/syntax-tree.ts';
 import { listNumbers, neverRight, shows, showsNaN } from './evidence.ts';
 import { is } from './infer-type.ts';
 import type { Rule } from './rule.ts';
-import { getStatement, resolveVariable } from './syntax-tree.ts';
 
 /** Traps in operators and literals. */
 export const operatorRules: readonly Rule[] = [

@@ -1,11 +1,11 @@
-import type { Symptoms } from '../verdict/symptoms.ts';
 import {
   contains,
   findAncestor,
   listDescendants,
   type Node,
   type SourceFile,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import type { Symptoms } from '../verdict/symptoms.ts';
 
 /**
  * Returns a function that estimates how far a node is from a failure: 0 if the last call can reach

@@ -1,5 +1,5 @@
+import type { Node } from '../syntax/syntax-tree.ts';
 import type { Evidence } from './evidence.ts';
-import type { Node } from './syntax-tree.ts';
 
 /** Recognizes code that doesn't do what it would in Go, Python or Java. */
 export interface Rule {

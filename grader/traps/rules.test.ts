@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { t } from '../../text/messages.ts';
 import { courseRoot } from '../course-root.ts';
+import { parseSource } from '../syntax/syntax-tree.ts';
 import type { Failure } from '../verdict/symptoms.ts';
 import { createTrapFinder, findBestCandidate, listCandidates, rules } from './find-traps.ts';
-import { parseSource } from './syntax-tree.ts';
 import {
   called,
   correctExamples,

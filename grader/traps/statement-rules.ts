@@ -1,6 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import { neverRight, shows } from './evidence.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -11,7 +9,9 @@ import {
   type Node,
   resolveVariable,
   splitCall,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import { neverRight, shows } from './evidence.ts';
+import type { Rule } from './rule.ts';
 
 const aliasMessage = msg(
   "Assignment doesn't copy, so changing this variable also changes `{fix}`. Copy it with `structuredClone({fix})`.",

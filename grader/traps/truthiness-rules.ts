@@ -1,8 +1,4 @@
 import { msg } from '../../text/messages.ts';
-import type { Symptoms } from '../verdict/symptoms.ts';
-import { shows } from './evidence.ts';
-import { inferType, is, isNullable, isOption } from './infer-type.ts';
-import type { Rule } from './rule.ts';
 import {
   findAncestor,
   findChild,
@@ -17,7 +13,11 @@ import {
   resolveVariable,
   splitAccess,
   splitCall,
-} from './syntax-tree.ts';
+} from '../syntax/syntax-tree.ts';
+import type { Symptoms } from '../verdict/symptoms.ts';
+import { shows } from './evidence.ts';
+import { inferType, is, isNullable, isOption } from './infer-type.ts';
+import type { Rule } from './rule.ts';
 
 const emptyMessage = msg(
   "An empty collection is truthy, so this doesn't test for emptiness. Compare `items.length`, `map.size` or `Object.keys(object).length` with 0.",

@@ -4,7 +4,7 @@ import {
   isEdited,
   listDependencies,
   parseDeclarations,
-} from '../../solution/declarations.ts';
+} from '../../syntax/declarations.ts';
 import type { Step } from '../../verdict/rules/steps.ts';
 import { isFailure } from '../../verdict/rules/test-state.ts';
 import type { RawTest } from '../thread/raw-run.ts';
