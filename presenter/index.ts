@@ -74,10 +74,11 @@ export type {
   WorkspacePort,
 } from './ports/ports.ts';
 export { createProgressPort } from './ports/progress-port.ts';
+export { createRegradePort } from './ports/regrade-port.ts';
 export { createSimulatorPort } from './ports/simulator-port.ts';
 export { createWorkspacePort } from './ports/workspace-port.ts';
 export type { RunnerAction } from './runner-action.ts';
-export { findFailingStep, findFirstFailing } from './scene/find-first-failing.ts';
+export { findSceneFailure } from './scene/find-scene-failure.ts';
 export { sanitizeSceneEvent } from './scene/sanitize-scene-event.ts';
 export { ScenePlayer } from './scene/scene-player.ts';
 export {

@@ -1,6 +1,6 @@
 import type { SceneEvent } from '../../cluster/index.ts';
 import type { Wording } from '../../content/index.ts';
-import type { Guide } from '../../exercises/index.ts';
+import type { Exercise, Guide } from '../../exercises/index.ts';
 import type {
   ResultRecord,
   SimulationFrame,
@@ -109,6 +109,15 @@ export interface GraderPort {
    * can take seconds.
    */
   reviewReset(exercise: string, target: ResetTarget): Promise<readonly string[]>;
+}
+
+/** Finds out whether files still pass. It saves nothing, and doesn't diagnose failures. */
+export interface RegradePort {
+  /** Yields each exercise's verdict. A caller that stops iterating skips the remaining ones. */
+  regrade(
+    exercises: readonly Exercise[],
+    signal: AbortSignal,
+  ): AsyncIterable<ResultRecord> | Iterable<ResultRecord>;
 }
 
 /** The replay of a failing test. */

@@ -3,7 +3,7 @@ import type { SceneEvent } from '../../cluster/index.ts';
 import { loadScene } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot, type ResultRecord } from '../../grader/index.ts';
-import { findFailingStep, findFirstFailing, sanitizeSceneEvent } from '../../presenter/index.ts';
+import { createRegradePort, findSceneFailure, sanitizeSceneEvent } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { translateTitle } from '../workbench/translate-title.ts';
 
@@ -20,9 +20,10 @@ export async function* playScene(
 ): AsyncIterable<SceneEvent> {
   const scene = await loadScene(id);
   const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
-  const failing = verdict === undefined && (await findFirstFailing(root, exercises, signal));
-  if (failing && exercises.length > 1) {
-    const { title, file } = translateTitle(failing.exercise);
+  const grader = verdict ? { regrade: () => [verdict] } : createRegradePort(root);
+  const failure = await findSceneFailure(grader, exercises, signal);
+  if (failure && exercises.length > 1) {
+    const { title, file } = translateTitle(failure.exercise);
     const text = t('This scene runs your own code, so "{title}" ({file}) has to pass first.', {
       title,
       file,
@@ -30,12 +31,10 @@ export async function* playScene(
     yield { kind: 'end', ok: false, text };
     return;
   }
-  const record = failing ? failing.record : verdict;
-  const play = record === undefined || record.status === 'passed' ? playPassed : playUnfinished;
-  const step = record && findFailingStep(exercises[0]!, record);
+  const play = failure ? playUnfinished : playPassed;
   const events = new ReadableStream<SceneEvent>({
     async start(stream) {
-      const all = await play(scene, root, signal, (event) => stream.enqueue(event), step);
+      const all = await play(scene, root, signal, (event) => stream.enqueue(event), failure?.step);
       stream.enqueue(all.at(-1)!);
       stream.close();
     },

@@ -9,7 +9,11 @@ import {
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { findFailingStep, findFirstFailing, sanitizeSceneEvent } from '../../../presenter/index.ts';
+import {
+  createRegradePort,
+  findSceneFailure,
+  sanitizeSceneEvent,
+} from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import { outdatedClusterError } from '../cluster/outdated-cluster.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
@@ -53,12 +57,9 @@ async function play(
   const catalog = readCatalog(courseRoot);
   const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
   emit(words.checkingEvent(exercises));
-  const failing = await findFirstFailing(root, exercises, signal);
-  if (failing && exercises.length > 1) return words.notPassingEvent(failing.exercise);
-  if (failing) {
-    const step = findFailingStep(failing.exercise, failing.record);
-    return (await playUnfinished(scene, root, signal, emit, step)).at(-1)!;
-  }
+  const failure = await findSceneFailure(createRegradePort(root), exercises, signal);
+  if (failure && exercises.length > 1) return words.notPassingEvent(failure.exercise);
+  if (failure) return (await playUnfinished(scene, root, signal, emit, failure.step)).at(-1)!;
   if (!(await findCluster(root))) {
     emit(words.startingEvent());
     const { own } = await chooseOwnParts(clusterTarget, catalog, { workspace: root });

@@ -22,7 +22,11 @@ import {
   type SimulationFrame,
   type SimulationInput,
 } from '../../../grader/index.ts';
-import { findFailingStep, findFirstFailing, sanitizeSceneEvent } from '../../../presenter/index.ts';
+import {
+  createRegradePort,
+  findSceneFailure,
+  sanitizeSceneEvent,
+} from '../../../presenter/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
@@ -128,14 +132,13 @@ for (const [kind, options, ids] of [
       const [scene, root] = [await loadScene(id), writeWorkspace(files)];
       const { signal } = new AbortController();
       const exercises = Object.keys(scene.listens).map(findExercise);
-      const failing = await findFirstFailing(root, exercises, signal);
-      const step = failing && findFailingStep(failing.exercise, failing.record);
-      const installed = await (failing ? playUnfinished : playPassed)(
+      const failure = await findSceneFailure(createRegradePort(root), exercises, signal);
+      const installed = await (failure ? playUnfinished : playPassed)(
         scene,
         root,
         signal,
         undefined,
-        step,
+        failure?.step,
       );
       expect(events).toEqual(installed.map(sanitizeSceneEvent));
       return events;

@@ -1,0 +1,39 @@
+import type { Exercise } from '../../exercises/index.ts';
+import {
+  evaluateSteps,
+  findFailures,
+  getExerciseSteps,
+  type ResultRecord,
+  type Step,
+} from '../../grader/index.ts';
+import type { RegradePort } from '../ports/ports.ts';
+
+/** One of a scene's exercises that doesn't pass. */
+export interface SceneFailure {
+  readonly exercise: Exercise;
+  /** The step whose failure the verdict leads with, so that the scene can point to the same. */
+  readonly step: Step | undefined;
+}
+
+/**
+ * Regrades a scene's exercises and returns the first that fails, because a file may have changed
+ * since it passed.
+ */
+export async function findSceneFailure(
+  grader: RegradePort,
+  exercises: readonly Exercise[],
+  signal: AbortSignal,
+): Promise<SceneFailure | undefined> {
+  for await (const record of grader.regrade(exercises, signal)) {
+    if (record.status === 'passed') continue;
+    const exercise = exercises.find(({ id }) => id === record.exercise)!;
+    return { exercise, step: findFailingStep(exercise, record) };
+  }
+  return undefined;
+}
+
+function findFailingStep(exercise: Exercise, { tests }: ResultRecord): Step | undefined {
+  const steps = evaluateSteps(getExerciseSteps(exercise), tests);
+  const [failure] = findFailures(steps, tests);
+  return failure && steps.find(({ groups }) => groups.includes(failure.group));
+}
