@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 import { t } from '../../../text/messages.ts';
 import type { ContainerLocation } from '../../kubernetes/http/pod-connection.ts';
-import type { WebRequest } from '../../kubernetes/http/web-request.ts';
+import { toAsciiJson, type WebRequest } from '../../kubernetes/http/web-request.ts';
 import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 import type { EtcdCall, EtcdResults } from '../../kubernetes/live/etcd-call.ts';
 import type {
@@ -232,12 +232,4 @@ function toWebRequest({ method, url, body, as }: ApiRequest): WebRequest {
     ...(as && { 'impersonate-user': [as] }),
   };
   return { method, url, headers, body: body ? toAsciiJson(body) : '' };
-}
-
-/** Serializes to ASCII-only JSON, so that each character is one byte. */
-function toAsciiJson(value: object): string {
-  return JSON.stringify(value).replace(
-    /[^\0-\x7F]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 }

@@ -1,6 +1,7 @@
 import { badRequest, utf8 } from 'course/kit';
 import { toBytes } from '../objects/decoding/protobuf/read-envelope.ts';
 import type { ApiCall } from './api-call.ts';
+import { toAsciiJson } from './web-request.ts';
 
 /** A request's body, with YAML converted to JSON. */
 export interface RequestBody {
@@ -29,11 +30,4 @@ export function readBody({ request, apiserver }: ApiCall): RequestBody {
   } catch (error) {
     throw badRequest(`error decoding YAML: ${(error as Error).message}`);
   }
-}
-
-function toAsciiJson(value: unknown): string {
-  return JSON.stringify(value).replace(
-    /[\u0080-\uffff]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 }

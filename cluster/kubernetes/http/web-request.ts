@@ -39,3 +39,11 @@ export interface ResponseStream {
    */
   fail(message: string): string;
 }
+
+/** Serializes a request body as ASCII-only JSON, so that each character is one byte. */
+export function toAsciiJson(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[\u0080-\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}

@@ -2,6 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { ApiError } from 'course/kit';
 import type { WebResponse } from '../../kubernetes/http/web-request.ts';
+import { internalError } from '../../kubernetes/objects/server-errors.ts';
 import type { OpenStreams } from './open-streams.ts';
 
 /** A response to send. If it has `pieces`, they're streamed after the body as they arrive. */
@@ -69,12 +70,6 @@ export function sendError(response: ServerResponse, error: unknown): void {
   response.statusCode = code;
   response.setHeader('content-type', 'application/json');
   response.end(`${JSON.stringify(status)}\n`);
-}
-
-/** Creates a 500 error with the real apiserver's wording. */
-export function internalError(reason: string): ApiError {
-  const message = `Internal error occurred: ${reason}`;
-  return new ApiError({ code: 500, reason: 'InternalError', message });
 }
 
 /**

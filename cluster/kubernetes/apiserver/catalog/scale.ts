@@ -1,4 +1,6 @@
-import { ApiError, type LabelSelector, type Stored, type Unstructured } from 'course/kit';
+import type { ApiError, LabelSelector, Stored, StringMap, Unstructured } from 'course/kit';
+import { formatSelector } from '../../objects/format-selector.ts';
+import { internalError } from '../../objects/server-errors.ts';
 import type { ScalePaths } from '../crd/crd.ts';
 import { readPath, writePath } from '../crd/scale-paths.ts';
 
@@ -19,7 +21,7 @@ export function toScale(object: Stored<Unstructured>, paths?: ScalePaths): Store
   if (paths && replicas === undefined) throw missingReplicasError(specReplicasPath);
   const selector = paths
     ? String((labelSelectorPath && readPath(object, labelSelectorPath)) ?? '')
-    : formatSelector(readPath(object, '.spec.selector'));
+    : formatWorkloadSelector(readPath(object, '.spec.selector'));
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
@@ -43,29 +45,13 @@ export function withScale(
 }
 
 function missingReplicasError(path: string): ApiError {
-  const message = `Internal error occurred: the spec replicas field ${JSON.stringify(path)} does not exist`;
-  return new ApiError({ code: 500, reason: 'InternalError', message });
+  return internalError(`the spec replicas field ${JSON.stringify(path)} does not exist`);
 }
 
-/**
- * Formats a selector as `app=web,tier in (a,b)`. A ReplicationController's selector is a plain
- * label map.
- */
-function formatSelector(selector: unknown): string {
+/** A ReplicationController's selector is a plain label map. */
+function formatWorkloadSelector(selector: unknown): string {
   const { matchLabels, matchExpressions = [] } = (selector ?? {}) as LabelSelector;
-  const labels = matchLabels ?? (matchExpressions.length > 0 ? {} : (selector ?? {}));
-  const terms = [
-    ...Object.entries(labels).map(([key, value]) => ({ key, text: `${key}=${value}` })),
-    ...matchExpressions.map(({ key, operator, values = [] }) => {
-      const set = ` ${operator.toLowerCase()} (${values.toSorted().join()})`;
-      return {
-        key,
-        text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}`,
-      };
-    }),
-  ];
-  return terms
-    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))
-    .map(({ text }) => text)
-    .join();
+  return matchLabels || matchExpressions.length > 0
+    ? formatSelector(selector as LabelSelector)
+    : formatSelector({ matchLabels: (selector ?? {}) as StringMap });
 }

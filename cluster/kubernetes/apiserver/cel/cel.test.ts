@@ -151,3 +151,15 @@ describe('the cost limit stops', () => {
     expect(() => evaluate(source)).toThrow('operation cancelled: actual cost limit exceeded');
   });
 });
+
+it.each([
+  ['10.0.100.0', true],
+  ['0001::10.0.0.1', true],
+  ['010.0.0.1', false],
+  ['10.0.0.01', false],
+  ['::010.0.0.1', false],
+  ['00001::', false],
+  ['::ffff:10.0.0.1', false],
+])('is stricter about IP addresses than API fields are: isIP(%j) is %s', (address, isValid) => {
+  expect(evaluate(`isIP('${address}')`)).toBe(isValid);
+});

@@ -1,4 +1,5 @@
 import type { ApiResource } from 'course/kit';
+import { isConditionTrue } from '../../objects/conditions.ts';
 import { isBuiltInType, storedResource } from '../catalog/built-in.ts';
 import {
   type ServedResource,
@@ -7,7 +8,6 @@ import {
   statusSubresource,
 } from '../catalog/served-resource.ts';
 import type { Crd, CrdVersion, StoredCrd } from './crd.ts';
-import { isConditionTrue } from './lifecycle/conditions.ts';
 
 /**
  * Returns a resource for each served version of a CRD. Returns none while the CRD's names conflict

@@ -1,14 +1,15 @@
 import type { Job } from 'course/kit';
 import type { Write, WriteSummary } from '#kubernetes-logic';
 import { plural, t } from '../../../../text/messages.ts';
+import { findFinishedCondition } from '../../objects/conditions.ts';
 
 /** Summarizes a Job write that finishes the Job or counts more Pods as succeeded or failed. */
 export function summarizeJobWrite({ before, after }: Write): WriteSummary | undefined {
   const [old, job] = [before as Job | undefined, after as Job | undefined];
   const subject = job?.metadata?.name ?? '';
   const label = 'status jobs';
-  const finishedType = getFinishedType(job);
-  if (finishedType && !getFinishedType(old))
+  const finishedType = findFinishedCondition(job)?.type;
+  if (finishedType && !findFinishedCondition(old))
     return {
       subject,
       label,
@@ -38,10 +39,4 @@ export function summarizeJobWrite({ before, after }: Write): WriteSummary | unde
       };
   }
   return undefined;
-}
-
-function getFinishedType(job: Job | undefined): string | undefined {
-  const isTerminal = (type: string) => type === 'Complete' || type === 'Failed';
-  return job?.status?.conditions?.find(({ type, status }) => isTerminal(type) && status === 'True')
-    ?.type;
 }

@@ -1,5 +1,5 @@
 import { type Client, controllerOf } from 'course/kit';
-import { findObject } from '#kubernetes-logic';
+import { findObject, isFinished } from '#kubernetes-logic';
 import { setFinalizer } from '../set-finalizer.ts';
 import { claimFinalizer, type StoredClaim } from './pod-claims.ts';
 
@@ -46,5 +46,5 @@ function isPodDone(client: Client, namespace: string, { name, uid }: PodReferenc
   const pod = findObject(client, 'pods', namespace, name);
   if (pod?.metadata.uid !== uid) return true;
   if (pod.metadata.deletionTimestamp && !pod.spec?.nodeName) return true;
-  return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+  return isFinished(pod);
 }

@@ -2,12 +2,12 @@ import {
   type Client,
   type Clock,
   type Controller,
-  type Job,
   parseTime,
   type SyncResult,
   splitKey,
 } from 'course/kit';
 import { findObject } from '#kubernetes-logic';
+import { findFinishedCondition } from '../../objects/conditions.ts';
 
 /**
  * Deletes finished Jobs once their `ttlSecondsAfterFinished` has passed. Upstream: kubernetes
@@ -25,7 +25,7 @@ export class TtlController implements Controller {
   sync(key: string): SyncResult {
     const { namespace, name } = splitKey(key);
     const job = findObject(this.#client, 'jobs', namespace, name);
-    const finishTime = job && getFinishTime(job);
+    const finishTime = job && findFinishedCondition(job)?.lastTransitionTime;
     const ttlSeconds = job?.spec?.ttlSecondsAfterFinished;
     if (!finishTime || ttlSeconds === undefined || job.metadata.deletionTimestamp) return undefined;
     const remainingMs = parseTime(finishTime) + ttlSeconds * 1000 - this.#clock.now();
@@ -37,11 +37,4 @@ export class TtlController implements Controller {
     });
     return undefined;
   }
-}
-
-function getFinishTime({ status }: Job): string | undefined {
-  const isTerminal = (type: string) => type === 'Complete' || type === 'Failed';
-  return status?.conditions?.find(
-    ({ type, status: conditionStatus }) => isTerminal(type) && conditionStatus === 'True',
-  )?.lastTransitionTime;
 }

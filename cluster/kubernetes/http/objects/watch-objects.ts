@@ -1,4 +1,5 @@
-import { ApiError, type Watch, type WatchEvent } from 'course/kit';
+import type { Watch, WatchEvent } from 'course/kit';
+import { serverError } from '../../objects/server-errors.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readNumber } from '../options/read-number.ts';
 import type { ResponseStream, WebResponse } from '../web-request.ts';
@@ -71,7 +72,7 @@ class EventStream implements ResponseStream {
   }
 
   fail(message: string): string {
-    const { status } = new ApiError({ code: 500, reason: 'InternalError', message });
+    const { status } = serverError(message);
     return `${JSON.stringify({ type: 'ERROR', object: status })}\n`;
   }
 

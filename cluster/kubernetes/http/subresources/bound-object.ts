@@ -1,11 +1,11 @@
 import {
-  ApiError,
   apiResources,
   badRequest,
   conflict,
   type ObjectClaim,
   type Pod,
   type Stored,
+  unlessGone,
 } from 'course/kit';
 import type { TokenOptions } from '../../apiserver/auth/service-account-tokens.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -53,10 +53,6 @@ function getPodClaims(call: ApiCall, { spec }: Stored<Pod>): Pick<TokenOptions, 
 }
 
 function getNodeClaim({ registryOf }: ApiCall, name: string): ObjectClaim {
-  try {
-    return { name, uid: registryOf(apiResources.nodes).get('', name).metadata.uid };
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 404) return { name, uid: '' };
-    throw error;
-  }
+  const node = unlessGone(() => registryOf(apiResources.nodes).get('', name));
+  return { name, uid: node?.metadata.uid ?? '' };
 }

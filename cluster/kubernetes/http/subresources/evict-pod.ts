@@ -14,6 +14,7 @@ import {
   createDisruptionTarget,
   replaceCondition,
 } from '../../components/disruption/disruption-target.ts';
+import { serverError } from '../../objects/server-errors.ts';
 import type { ApiCall } from '../api-call.ts';
 import { decodeBody } from '../decode-body.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
@@ -76,5 +77,5 @@ function budgetViolationError(budget: Stored, desired: number, healthy: number):
 function multipleBudgetsError(): ApiError {
   const message =
     'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
-  return new ApiError({ code: 500, reason: 'InternalError', message });
+  return serverError(message);
 }

@@ -1,5 +1,5 @@
+import { formatLabels } from '../format-selector.ts';
 import type { Cell } from './column.ts';
-import { formatLabels } from './resources/format-selector.ts';
 import type { Table, TableRow } from './to-table.ts';
 
 /** The output flags of `kubectl get`. */

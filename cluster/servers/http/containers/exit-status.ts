@@ -1,5 +1,5 @@
 import type { ApiStatus } from 'course/kit';
-import { internalError } from '../send-reply.ts';
+import { internalError } from '../../../kubernetes/objects/server-errors.ts';
 
 const statusMeta = { apiVersion: 'v1', kind: 'Status', metadata: {} };
 

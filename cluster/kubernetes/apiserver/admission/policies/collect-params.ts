@@ -1,10 +1,10 @@
 import {
-  ApiError,
   type ApiResource,
   type Client,
   matchesLabelSelector,
   type Stored,
   type Unstructured,
+  unlessGone,
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
 } from 'course/kit';
@@ -70,11 +70,9 @@ function listParams(
   { name, selector }: ParamRef,
 ): Stored<Unstructured>[] {
   const resource = clientResourceName(type);
-  try {
-    if (name) return [client.get(resource, namespace, name) as unknown as Stored<Unstructured>];
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 404) return [];
-    throw error;
+  if (name) {
+    const param = unlessGone(() => client.get(resource, namespace, name));
+    return param ? [param as unknown as Stored<Unstructured>] : [];
   }
   const { items } = client.list(resource, namespace);
   return (items as unknown as Stored<Unstructured>[]).filter(({ metadata }) =>

@@ -11,6 +11,7 @@ import {
   utf8,
 } from 'course/kit';
 import { applyJsonPatch } from '#apimachinery';
+import { internalError } from '../../../objects/server-errors.ts';
 import type { DetailedRequest } from '../request.ts';
 
 /** The `response` field of the AdmissionReview that a webhook returns. */
@@ -199,7 +200,6 @@ export function applyWebhookPatch(
       `admission webhook "${name}" attempted to modify the object, which is not supported for this operation`,
     );
   } catch (error) {
-    const message = `Internal error occurred: ${(error as Error).message}`;
-    throw new ApiError({ code: 500, reason: 'InternalError', message });
+    throw internalError((error as Error).message);
   }
 }

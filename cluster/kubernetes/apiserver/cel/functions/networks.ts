@@ -1,3 +1,7 @@
+import {
+  formatIpAddress,
+  parseIpAddress,
+} from '../../defaults-and-validation/network/ip-addresses.ts';
 import { fail, TypedValue } from '../values.ts';
 import { canParse, defineEach, type Library } from './overload.ts';
 
@@ -21,6 +25,12 @@ const nonGlobalRanges = [
   ...ranges.isLinkLocalUnicast,
   ...['224.0.0.0/4', 'ff00::/8', '255.255.255.255/32'],
 ];
+
+/**
+ * Matches a leading zero in an IPv4 part, or an IPv6 group of more than four digits. API fields
+ * allow both, but CEL doesn't.
+ */
+const excessZeros = /\b0\d+\.|\.0\d|[\da-f]{5}/i;
 
 const isNonGlobal = isInAny(nonGlobalRanges);
 
@@ -70,13 +80,14 @@ function containsCidr(cidr: Cidr, { value: [bits, length] }: Cidr): boolean {
 
 function parseIp(text: string): Ip {
   const quoted = JSON.stringify(text);
-  const bits = text.includes(':') ? parseIpv6(text) : parseIpv4(text);
-  if (!bits)
+  const parsed = excessZeros.test(text) ? undefined : parseIpAddress(text);
+  if (!parsed)
     fail(
       `IP Address ${quoted} parse error during conversion from string: ParseAddr(${quoted}): unable to parse IP`,
     );
-  if (/^0{80}1{16}/.test(bits)) fail(`IPv4-mapped IPv6 address ${quoted} is not allowed`);
-  return new TypedValue('net.IP', bits);
+  if (parsed.bits === 32 && text.includes(':'))
+    fail(`IPv4-mapped IPv6 address ${quoted} is not allowed`);
+  return new TypedValue('net.IP', parsed.address.toString(2).padStart(parsed.bits, '0'));
 }
 
 function parseCidr(text: string): Cidr {
@@ -89,42 +100,6 @@ function parseCidr(text: string): Cidr {
   );
 }
 
-function parseIpv4(text: string): string | undefined {
-  const parts = text.split('.');
-  if (
-    parts.length !== 4 ||
-    !parts.every((each) => /^(0|[1-9]\d*)$/.test(each) && Number(each) < 256)
-  )
-    return undefined;
-  return parts.map((each) => Number(each).toString(2).padStart(8, '0')).join('');
-}
-
-/**
- * Returns 128 binary digits, or undefined if the address is invalid. Internally, `?` marks an
- * invalid group.
- */
-function parseIpv6(text: string): string | undefined {
-  const parseGroup = (group: string) => {
-    if (/^[\da-f]{1,4}$/i.test(group))
-      return Number.parseInt(group, 16).toString(2).padStart(16, '0');
-    return (text.endsWith(`:${group}`) && parseIpv4(group)) || '?';
-  };
-  const halves = text
-    .split('::')
-    .map((half) => (half ? half.split(':').map(parseGroup).join('') : ''));
-  const [head = '', tail] = halves;
-  if (halves.length > 2 || halves.join().includes('?')) return undefined;
-  if (tail === undefined) return head.length === 128 ? head : undefined;
-  return head.length + tail.length < 128 ? head.padEnd(128 - tail.length, '0') + tail : undefined;
-}
-
-function formatAddress(bits: string): string {
-  if (bits.length === 32)
-    return bits
-      .match(/.{8}/g)!
-      .map((each) => Number.parseInt(each, 2))
-      .join('.');
-  const groups = bits.match(/.{16}/g)!.map((each) => Number.parseInt(each, 2).toString(16));
-  // URL normalizes an IPv6 address to its shortest form.
-  return new URL(`http://[${groups.join(':')}]`).hostname.slice(1, -1);
+function formatAddress(digits: string): string {
+  return formatIpAddress({ bits: digits.length === 32 ? 32 : 128, address: BigInt(`0b${digits}`) });
 }

@@ -1,4 +1,5 @@
-import { ApiError, isObject, NoAnswerError, type Unstructured } from 'course/kit';
+import { type ApiError, isObject, NoAnswerError, type Unstructured } from 'course/kit';
+import { serverError } from '../../../objects/server-errors.ts';
 import { omitGeneratedIds } from '../../admission/webhooks/admission-review.ts';
 import { callWebhook, type WebhookCallContext } from '../../admission/webhooks/call-webhook.ts';
 import type { Crd } from '../crd.ts';
@@ -35,8 +36,7 @@ export function convertObjects(
   };
   const conversionError = (reason: string) => {
     const type = `${unconverted[0]!.apiVersion}, Kind=${spec.names.kind}`;
-    const message = `conversion webhook for ${type} failed: ${reason}`;
-    return new ApiError({ code: 500, reason: 'InternalError', message });
+    return serverError(`conversion webhook for ${type} failed: ${reason}`);
   };
   const converted = parseConversionResponse(
     () => callWebhook(webhookRequest, context),

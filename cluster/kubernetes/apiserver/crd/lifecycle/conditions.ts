@@ -1,13 +1,5 @@
 import { formatTime } from 'course/kit';
-import type { CrdCondition, StoredCrd } from '../crd.ts';
-
-/** Returns true if a CRD has the condition with status `True`. */
-export function isConditionTrue(
-  { status }: Pick<StoredCrd, 'status'>,
-  type: CrdCondition['type'],
-): boolean {
-  return status?.conditions?.find((each) => each.type === type)?.status === 'True';
-}
+import type { CrdCondition } from '../crd.ts';
 
 /**
  * Adds or updates a condition. Its `lastTransitionTime` only changes when its status does.

@@ -1,5 +1,6 @@
+import { isConditionTrue } from '../../../objects/conditions.ts';
 import type { Crd, CrdCondition, CrdNames, CrdStatus, StoredCrd } from '../crd.ts';
-import { isConditionTrue, setCondition } from './conditions.ts';
+import { setCondition } from './conditions.ts';
 
 type Names = Partial<CrdNames>;
 type NameField = keyof CrdNames;

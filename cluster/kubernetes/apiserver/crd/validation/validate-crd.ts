@@ -1,5 +1,6 @@
 import { deepEqual, type FieldError, type Unstructured } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue, validateString } from '#apimachinery';
+import { isConditionTrue } from '../../../objects/conditions.ts';
 import { kindName } from '../../defaults-and-validation/fields/kind-name.ts';
 import { validateObjectMeta } from '../../defaults-and-validation/fields/metadata.ts';
 import { findNewErrors } from '../../defaults-and-validation/fields/new-errors.ts';
@@ -9,7 +10,6 @@ import {
   validateRequiredString,
 } from '../../defaults-and-validation/fields/validators.ts';
 import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../crd.ts';
-import { isConditionTrue } from '../lifecycle/conditions.ts';
 import { asResource, type RuleContext } from '../rules/compile-rule.ts';
 import { validateRuleCosts } from '../rules/validate-rule-costs.ts';
 import { validateRules } from '../rules/validate-rules.ts';

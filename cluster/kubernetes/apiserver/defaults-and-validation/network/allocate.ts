@@ -1,4 +1,5 @@
-import { ApiError, deepEqual, type Service, type ServicePort, type ServiceSpec } from 'course/kit';
+import { deepEqual, type Service, type ServicePort, type ServiceSpec } from 'course/kit';
+import { serverError } from '../../../objects/server-errors.ts';
 import type { AddressRange } from './address-range.ts';
 import { needsHealthCheck, needsNodePorts } from './default-service.ts';
 import { dropTypeDependentFields } from './drop-type-dependent-fields.ts';
@@ -62,8 +63,7 @@ function allocateClusterIp(
   if (!isUnchanged && !spec.clusterIP && !oldSpec.clusterIP) return {};
   const taken = new Set(others.map((service) => service.spec?.clusterIP ?? ''));
   const clusterIP = spec.clusterIP ?? oldSpec.clusterIP ?? range.findFree(taken);
-  if (!clusterIP)
-    throw allocationError(`failed to allocate IP for the Service: ${range.text} is full`);
+  if (!clusterIP) throw serverError(`failed to allocate IP for the Service: ${range.text} is full`);
   return {
     clusterIP,
     ...(isUnchanged && { clusterIPs: [clusterIP] }),
@@ -125,9 +125,5 @@ function takeFreePort(taken: Set<number | undefined>): number {
     taken.add(port);
     return port;
   }
-  throw allocationError('failed to allocate a nodePort: range is full');
-}
-
-function allocationError(message: string): ApiError {
-  return new ApiError({ code: 500, reason: 'InternalError', message });
+  throw serverError('failed to allocate a nodePort: range is full');
 }

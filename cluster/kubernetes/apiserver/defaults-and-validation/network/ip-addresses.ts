@@ -44,7 +44,7 @@ export function contains(outer: Network, inner: Network): boolean {
 }
 
 /** Formats an address in its canonical form (RFC 5952). */
-export function formatIpAddress({ bits, address }: Network): string {
+export function formatIpAddress({ bits, address }: Omit<Network, 'prefix'>): string {
   if (bits === 32) return [24n, 16n, 8n, 0n].map((shift) => (address >> shift) & 255n).join('.');
   const text = address.toString(16).padStart(32, '0').match(/.{4}/g)!.join(':');
   const trimmed = text.replace(/\b0{1,3}/g, '');

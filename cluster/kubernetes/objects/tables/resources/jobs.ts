@@ -1,5 +1,6 @@
 import type { CronJob, Job } from 'course/kit';
 import { parseTime } from 'course/kit';
+import { isConditionTrue } from '../../conditions.ts';
 import { formatAge, formatHumanDuration } from '../age.ts';
 import {
   ageColumn,
@@ -36,13 +37,11 @@ export const cronJobColumns: readonly Column<CronJob>[] = [
   selectorColumn(({ spec }) => spec?.jobTemplate.spec?.selector),
 ];
 
-function formatStatus({ metadata, status }: Job): string {
-  const hasCondition = (type: string) =>
-    status?.conditions?.find((each) => each.type === type)?.status === 'True';
-  if (hasCondition('Complete')) return 'Complete';
-  if (hasCondition('Failed')) return 'Failed';
-  if (metadata?.deletionTimestamp) return 'Terminating';
-  return ['Suspended', 'FailureTarget'].find(hasCondition) ?? 'Running';
+function formatStatus(job: Job): string {
+  if (isConditionTrue(job, 'Complete')) return 'Complete';
+  if (isConditionTrue(job, 'Failed')) return 'Failed';
+  if (job.metadata?.deletionTimestamp) return 'Terminating';
+  return ['Suspended', 'FailureTarget'].find((type) => isConditionTrue(job, type)) ?? 'Running';
 }
 
 function formatCompletions({ spec, status }: Job): string {

@@ -8,8 +8,8 @@ import type {
   Service,
   ServiceCIDR,
 } from 'course/kit';
+import { formatLabels, formatSelector } from '../../format-selector.ts';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
-import { formatLabels, formatSelector } from './format-selector.ts';
 import { formatTruncatedList } from './format-truncated-list.ts';
 
 export const serviceColumns: readonly Column<Service>[] = [

@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod } from 'course/kit';
+import { isConditionTrue } from '../../conditions.ts';
 
 /** The container details that `kubectl get pods` shows for a Pod. */
 export interface PodSummary {
@@ -22,7 +23,7 @@ export function summarizePod(pod: Pod): PodSummary {
   const isSidecar = ({ name }: ContainerStatus) => sidecars.has(name);
   const blockingIndex = inits.findIndex((init) => !isDone(init, isSidecar(init)));
   const reachedInits = blockingIndex < 0 ? inits : inits.slice(0, blockingIndex + 1);
-  const isInitialized = blockingIndex < 0 || hasCondition(pod, 'Initialized');
+  const isInitialized = blockingIndex < 0 || isConditionTrue(pod, 'Initialized');
   const started = isInitialized ? containerStatuses : [];
   const counted = isInitialized ? [...reachedInits.filter(isSidecar), ...started] : reachedInits;
   const fallbackReason =
@@ -34,11 +35,6 @@ export function summarizePod(pod: Pod): PodSummary {
     restarts: counted.reduce((sum, { restartCount }) => sum + restartCount, 0),
     restartedAt: counted.map(getLastExitTime).sort().at(-1),
   };
-}
-
-/** Returns whether a Pod's condition is True. */
-export function hasCondition({ status }: Pod, type: string): boolean {
-  return status?.conditions?.find((each) => each.type === type)?.status === 'True';
 }
 
 function findSidecars({ spec }: Pod): ReadonlySet<string> {
@@ -83,7 +79,7 @@ function getContainerReason(pod: Pod, containers: readonly ContainerStatus[]): s
     )
     .find(Boolean);
   if (reason !== 'Completed' || !containers.some(isReady)) return reason;
-  return hasCondition(pod, 'Ready') ? 'Running' : 'NotReady';
+  return isConditionTrue(pod, 'Ready') ? 'Running' : 'NotReady';
 }
 
 function getTerminationReason(terminated: {

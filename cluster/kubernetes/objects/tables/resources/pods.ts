@@ -1,7 +1,8 @@
 import type { Pod } from 'course/kit';
+import { isConditionTrue } from '../../conditions.ts';
 import { formatAge } from '../age.ts';
 import { ageColumn, type Column, nameColumn, textColumn, wideColumns } from '../column.ts';
-import { hasCondition, summarizePod } from './pod-status.ts';
+import { summarizePod } from './pod-status.ts';
 
 export const podColumns: readonly Column<Pod>[] = [
   nameColumn,
@@ -29,6 +30,6 @@ function formatRestarts(pod: Pod, now: number): string {
 
 function formatReadinessGates(pod: Pod): string {
   const gates = pod.spec?.readinessGates ?? [];
-  const satisfied = gates.filter(({ conditionType }) => hasCondition(pod, conditionType));
+  const satisfied = gates.filter(({ conditionType }) => isConditionTrue(pod, conditionType));
   return gates.length === 0 ? '<none>' : `${satisfied.length}/${gates.length}`;
 }

@@ -1,6 +1,6 @@
 import type { KubernetesObject, LabelSelector, PodSpec } from 'course/kit';
+import { formatSelector } from '../../format-selector.ts';
 import { type Column, textColumn, wideColumns } from '../column.ts';
-import { formatSelector } from './format-selector.ts';
 
 /** An object that creates Pods from a template. */
 interface Workload extends KubernetesObject {

@@ -7,8 +7,8 @@ import type {
   ReplicationController,
   StatefulSet,
 } from 'course/kit';
+import { formatLabels } from '../../format-selector.ts';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
-import { formatLabels } from './format-selector.ts';
 import { containerColumns, selectorColumn, templateColumns } from './template.ts';
 
 const readyColumn = textColumn<Deployment | StatefulSet>(
