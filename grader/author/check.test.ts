@@ -34,9 +34,7 @@ beforeEach(async () => {
   edit(secretPath('feedback.txt'), (text) =>
     text
       .split(/^(?=# )/m)
-      .filter(
-        (section, i) => i === 0 || sample.some(({ name }) => section.startsWith(`# ${name}\n`)),
-      )
+      .filter((section, i) => i === 0 || sample.some(({ name }) => section.split(/\s/)[1] === name))
       .join('')
       .replace(/\n+$/, '\n'),
   );

@@ -12,7 +12,8 @@ const catalog = readCatalog(courseRoot);
 
 it.each(catalog)('labels the values in the feedback of $id', ({ answerKey }) => {
   const entries = readFileSync(join(answerKey, 'feedback.txt'), 'utf8').split(/^# /m);
-  const withValues = entries.filter((entry) => /^ {2}expected {2}(?!an error)/m.test(entry));
+  const inFull = entries.filter((entry) => /^\S+\n/.test(entry));
+  const withValues = inFull.filter((entry) => /^ {2}expected {2}(?!an error)/m.test(entry));
   expect(withValues.filter((entry) => !/^ {2}compared /m.test(entry))).toEqual([]);
 });
 

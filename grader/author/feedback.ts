@@ -13,8 +13,6 @@ import { listFailures } from '../verdict/rules/test-state.ts';
  */
 export type Feedback = ReadonlyMap<string, string>;
 
-type Section = readonly [name: string, failure: string];
-
 /**
  * Formats the first screen of the leading failure, or returns null if no test failed. It leaves out
  * blank lines and the rules' text, so that rewording a brief rarely changes the recording. The
@@ -43,9 +41,7 @@ export function checkFeedback({ id, answerKey }: Exercise, feedback: Feedback): 
   if (!existsSync(path)) return [createFinding('', 'is missing')];
   const recorded = readFileSync(path, 'utf8');
   if (recorded === formatFeedbackFile(feedback)) return [];
-  const changed = omitRepeatedCalls(feedback).filter(
-    (section) => !recorded.includes(formatSection(section)),
-  );
+  const changed = [...formatSections(feedback)].filter(([, text]) => !recorded.includes(text));
   return changed.length > 0
     ? changed.map(([name]) => createFinding(`"${name}"`, 'is out of date'))
     : [createFinding('', 'has extra entries, or lists the mutants in a different order')];
@@ -53,27 +49,32 @@ export function checkFeedback({ id, answerKey }: Exercise, feedback: Feedback): 
 
 function formatFeedbackFile(feedback: Feedback): string {
   const header = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
-  return [header, ...omitRepeatedCalls(feedback).map(formatSection)].join('\n');
+  return [header, ...formatSections(feedback).values()].join('\n');
 }
 
 /**
- * Mutants that fail the same test make nearly the same calls, so only the first of them keeps its
- * call log. A failure starts with the test's title and ends with that log.
+ * Formats each mutant's section, whose first line is the only one that can start with `#`. Mutants
+ * that fail the same test get nearly the same screen, so only the first of them shows it in full.
  */
-function omitRepeatedCalls(feedback: Feedback): Section[] {
-  const sections = [...feedback];
-  const titles = sections.map(([, failure]) => failure.split('\n')[0]!);
-  return sections.map(([name, failure], index) =>
-    titles.indexOf(titles[index]!) === index
-      ? [name, failure]
-      : [name, failure.split('\n  What the test did\n')[0]!],
-  );
+function formatSections(feedback: Feedback): Map<string, string> {
+  const firstByTitle = new Map<string, string>();
+  const sections = new Map<string, string>();
+  for (const [name, failure] of feedback) {
+    const title = failure.split('\n')[0]!;
+    const first = firstByTitle.get(title);
+    if (first === undefined) firstByTitle.set(title, name);
+    const lines =
+      first === undefined
+        ? [`# ${name}`, failure]
+        : [`# ${name} (compared with ${first})`, ...listNewLines(failure, feedback.get(first)!)];
+    sections.set(name, `${lines.join('\n')}\n`);
+  }
+  return sections;
 }
 
-/**
- * Formats one mutant's section. Only its first line can start with `#`, since a failure starts with
- * a status symbol and indents its other lines.
- */
-function formatSection([name, failure]: Section): string {
-  return `# ${name}\n${failure}\n`;
+/** Lists the lines above a failure's call log that an earlier failure doesn't have. */
+function listNewLines(failure: string, earlier: string): string[] {
+  const earlierLines = earlier.split('\n');
+  const [summary] = failure.split('\n  What the test did\n');
+  return summary!.split('\n').filter((line) => !earlierLines.includes(line));
 }
