@@ -132,6 +132,28 @@ it.each(manuals.filter((page) => page.startsWith('docs/')))(
   },
 );
 
+/** The pages and headings that released messages, templates, READMEs and policies point to. */
+const releasedLinks = [
+  'architecture.md#layers',
+  'authoring.md#add-a-lesson',
+  'authoring.md#add-a-translation',
+  'authoring.md#add-an-exercise',
+  'authoring.md#translations',
+  'cluster.md#who-can-access-your-cluster',
+  'goals.md#add-a-goal',
+  'learning.md#upgrade-the-course',
+  'limits.md#without-bubblewrap',
+  'pipelines.md',
+  'teaching.md#what-a-grade-cannot-tell',
+  'term.md#roster-changes',
+  'workers.md#who-can-read-what',
+  'workers.md#workers-in-containers',
+];
+
+it.each(releasedLinks)('keeps the released link to docs/%s working', (link) => {
+  expect(findDeadLinks('README.md', `[link](docs/${link})`)).toEqual([]);
+});
+
 it('detects dead links, dead paths and invalid commands', () => {
   const page = 'docs/cluster.md';
   expect(findDeadLinks(page, '[a](gone.md) [b](limits.md#gone) [c](limits.md)')).toHaveLength(2);
