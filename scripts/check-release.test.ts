@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { createTempDir } from '../test/support/create-temp-dir.ts';
 
 const sampleUrl = 'git+https://github.com/example/course.git';
 const github = { GITHUB_REPOSITORY: 'example/course', GITHUB_REF_NAME: 'v1.2.0' };
@@ -15,8 +15,7 @@ it.each([
   ['rejects another repository', sampleUrl, { ...github, GITHUB_REPOSITORY: 'a/b' }, 1, /a\/b.git/],
   ['rejects another tag', sampleUrl, { ...github, GITHUB_REF_NAME: 'v2' }, 1, /v2, but.*1\.2\.0/],
 ])('%s', (_, url, env, status, message) => {
-  const cwd = mkdtempSync(join(tmpdir(), 'course-release-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = createTempDir('course-release-');
   writeFileSync(
     join(cwd, 'package.json'),
     JSON.stringify({ version: '1.2.0', repository: { url } }),

@@ -1,16 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../test/support/create-temp-dir.ts';
 
 const root = join(import.meta.dirname, '..');
 let folder: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'course-protos-'));
+  folder = createTempDir('course-protos-');
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 function compare(...fields: string[]): string[] {
   const file = ['package k8s.io.api.core.v1;', 'message KeyToPath {', ...fields, '}'];

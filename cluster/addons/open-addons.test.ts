@@ -1,15 +1,14 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import type { Addon, AddonContext } from './addon.ts';
 import { openAddons } from './open-addons.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'addons-'));
+  folder = createTempDir('addons-');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 it('reports an add-on that fails to open and still opens the others', async () => {
   const closed: string[] = [];

@@ -1,22 +1,19 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { acquireClusterLock } from './cluster-lock.ts';
 
 let root: string;
 let folder: ClusterFolder;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'claim-'));
+  root = createTempDir('claim-');
   vi.stubEnv('XDG_STATE_HOME', root);
   folder = new ClusterFolder(root);
   mkdirSync(folder.path, { recursive: true });
 });
-afterEach(() => {
-  vi.unstubAllEnvs();
-  rmSync(root, { recursive: true });
-});
+afterEach(() => vi.unstubAllEnvs());
 
 it('lets only one process at a time run a cluster', async () => {
   const first = await acquireClusterLock(folder);

@@ -1,15 +1,13 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { acknowledgeFileSignal, sendFileSignal } from './file-signal.ts';
 
 it('accepts an acknowledgment that arrives while the sender is paused', async () => {
-  const root = mkdtempSync(join(tmpdir(), 'knock-'));
+  const root = createTempDir('knock-');
   onTestFinished(() => {
     vi.useRealTimers();
-    rmSync(root, { recursive: true });
   });
   const folder = new ClusterFolder(root);
   mkdirSync(folder.path, { recursive: true });

@@ -6,16 +6,15 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   openSync,
   renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
 import { createServer, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { acquireClusterLock, type ClusterLock } from './cluster-lock.ts';
 import { findLockHolder } from './find-lock-holder.ts';
@@ -39,7 +38,7 @@ async function listen(socket: string): Promise<void> {
 }
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'holder-'));
+  root = createTempDir('holder-');
   vi.stubEnv('XDG_STATE_HOME', root);
   folder = createFolder('w');
 });
@@ -48,7 +47,6 @@ afterEach(() => {
   lock = undefined;
   for (const server of servers.splice(0)) server.close();
   vi.unstubAllEnvs();
-  rmSync(root, { recursive: true });
 });
 
 it('finds a daemon whose sockets were deleted, and makes it recreate them', async () => {

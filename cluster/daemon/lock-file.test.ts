@@ -1,7 +1,6 @@
-import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { linkSync, mkdirSync, writeFileSync } from 'node:fs';
+import { expect, it, vi } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { readLockFile, writeLockFile } from './lock-file.ts';
 
@@ -11,8 +10,7 @@ it.each([
   ['takes a free lock', undefined],
   ['leaves the lock to a process that takes it first', 'the other process'],
 ])('%s on a file system without hard links', (_, winner) => {
-  const root = mkdtempSync(join(tmpdir(), 'lock-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  const root = createTempDir('lock-');
   const folder = new ClusterFolder(root);
   mkdirSync(folder.path, { recursive: true });
   vi.mocked(linkSync).mockImplementation(() => {

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { isAbandoned } from './is-abandoned.ts';
 import { openOutageFiles } from './outage-files.ts';
 import { getThrowawayRoot, writeThrowawayInfo } from './throwaway-info.ts';
@@ -10,12 +10,11 @@ import { getThrowawayRoot, writeThrowawayInfo } from './throwaway-info.ts';
 let root: string;
 let dir: string;
 beforeEach(() => {
-  const workspace = mkdtempSync(join(tmpdir(), 'course-outage-'));
+  const workspace = createTempDir('course-outage-');
   root = getThrowawayRoot(workspace);
   dir = join(root, '.course');
   mkdirSync(dir, { recursive: true });
   writeThrowawayInfo(root, { goal: 'funfair' });
-  return () => rmSync(workspace, { recursive: true });
 });
 
 it('lets a cluster stay for an hour after its outage, and indefinitely before that', () => {

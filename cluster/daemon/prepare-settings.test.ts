@@ -1,7 +1,7 @@
-import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
 import { prepareSettings } from './prepare-settings.ts';
 
@@ -13,7 +13,7 @@ let original: ClusterSettings;
 
 /** Set up a cluster that has run before. */
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'settings-'));
+  root = createTempDir('settings-');
   folder = new ClusterFolder(join(root, 'my-cluster'));
   for (const path of [folder.state, ...[1, 2, 3].map((node) => folder.logsOf(`node-${node}`))])
     mkdirSync(path, { recursive: true });
@@ -21,7 +21,6 @@ beforeEach(() => {
   original = { ...settings, ports: { apiserver: 6443 } };
   folder.saveSettings(original);
 });
-afterEach(() => rmSync(root, { recursive: true }));
 
 it('keeps the settings, even when the workspace is moved', () => {
   expect(prepareSettings(folder, undefined, now)).toEqual({ settings: original, remarks: [] });

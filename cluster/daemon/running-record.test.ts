@@ -1,8 +1,8 @@
-import { chownSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chownSync, mkdirSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findRunningRecord } from './find-running-record.ts';
@@ -16,7 +16,7 @@ let folder: ClusterFolder;
 let record: RunningRecord;
 let listener: Server;
 beforeEach(async () => {
-  root = mkdtempSync(join(tmpdir(), 'record-'));
+  root = createTempDir('record-');
   folder = new ClusterFolder(root);
   mkdirSync(folder.path, { recursive: true });
   const runFolder = join(root, 'course-run');
@@ -28,7 +28,6 @@ beforeEach(async () => {
 });
 afterEach(() => {
   listener.close();
-  rmSync(root, { recursive: true });
 });
 
 it('finds a cluster that is listening on its socket', async () => {

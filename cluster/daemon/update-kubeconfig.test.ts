@@ -1,8 +1,7 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { beforeEach, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { renewCertificates } from '../servers/certificates/certificates.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
 import { deleteCluster } from './delete-cluster.ts';
@@ -10,12 +9,11 @@ import { updateKubeconfig } from './update-kubeconfig.ts';
 
 let [root, folder, settings] = [] as unknown as [string, ClusterFolder, ClusterSettings];
 beforeEach(async () => {
-  root = mkdtempSync(join(tmpdir(), 'kubeconfig-'));
+  root = createTempDir('kubeconfig-');
   folder = new ClusterFolder(root);
   settings = { ...folder.createSettings(1, 'secret'), name: 'home' };
   await start(settings, 6443);
 });
-afterEach(() => rmSync(root, { recursive: true }));
 
 async function start(next: ClusterSettings, port: number) {
   folder.saveSettings({ ...next, ports: { apiserver: port } });

@@ -1,19 +1,18 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { join } from './join.ts';
 
 it('retries when the apiserver responds with 429 at startup', async () => {
   const codes = [429, 401];
   const server = createServer((_, response) => response.writeHead(codes.shift()!).end());
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const folder = mkdtempSync(`${tmpdir()}/join-`);
+  const folder = createTempDir('join-');
   onTestFinished(() => {
     server.close();
-    rmSync(folder, { recursive: true });
   });
   const cluster = { server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
   const kubeconfig = `${folder}/config`;

@@ -1,13 +1,12 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { getEtcdCertificatePaths } from '../servers/certificates/etcd-files.ts';
 import { startRealApiserver } from './start-real-apiserver.ts';
 
 it('reports the end of the log if the binary exits immediately, and writes no kubeconfig', async () => {
-  const root = mkdtempSync(join(tmpdir(), 'course real '));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  const root = createTempDir('course real ');
   const binary = join(root, 'kube-apiserver');
   writeFileSync(binary, '#!/bin/sh\necho "unknown flag" >&2\nexit 1\n', { mode: 0o755 });
   await expect(

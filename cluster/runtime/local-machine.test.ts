@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
 import { findIsolation } from './isolation/find-isolation.ts';
 import { LogFolder } from './log/log-folder.ts';
@@ -109,20 +109,19 @@ it('lists the available images when an image is unknown', async () => {
 });
 
 it("fails only the container whose log can't be written", async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'logs-'));
+  const folder = createTempDir('logs-');
   const logs = new LogFolder(folder);
   host = new TestMachine({ isolated: false, logs });
   writeFileSync(join(folder, 'default_web-1_pod-1'), 'in the way');
   const [failed, healthy] = [host.run({ image: 'pause' }), host.run({ image: 'pause' })];
   expect(await host.waitForEvent('ended', `${failed}-0`)).toMatchObject({ exitCode: 128 });
   await host.waitForEvent('started', `${healthy}-0`);
-  rmSync(folder, { recursive: true });
 });
 
 it.runIf(findIsolation().isAvailable)(
   "retries a failed sandbox when the Pod's next container starts",
   async () => {
-    const disk = join(mkdtempSync(join(tmpdir(), 'disk-')), 'disk');
+    const disk = join(createTempDir('disk-'), 'disk');
     writeFileSync(disk, 'in the way');
     host = new TestMachine({ disk });
     const uid = host.run({ image: 'pause' }, {}, { disk: true });

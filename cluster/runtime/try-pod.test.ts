@@ -1,18 +1,17 @@
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { describeIsolated } from './testing/isolation-modes.ts';
 import { tryPod } from './try-pod.ts';
 
 const { execPath } = process;
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'try-pod-'));
+  folder = createTempDir('try-pod-');
 });
 afterEach(() => {
   process.execPath = execPath;
-  rmSync(folder, { recursive: true });
 });
 
 it('starts a Pod that responds', async () => {

@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { buildCoreBundle, entryFile } from './core-bundle.ts';
 import { LearnerFileCache } from './learner-file-cache.ts';
 
@@ -17,14 +17,13 @@ let files: LearnerFileCache;
 
 const save = (file: string, text: string) => writeFileSync(join(root, file), text);
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'course-taken-'));
+  root = createTempDir('course-taken-');
   for (const folder of ['controllers', 'scheduler']) mkdirSync(join(root, folder));
   for (const { file } of exercises)
     save(file, `import './more.ts'; export const from = 'the first text';`);
   for (const folder of ['controllers', 'scheduler']) save(`${folder}/more.ts`, 'export {};');
   files = new LearnerFileCache(root);
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 async function readPart(id: string): Promise<string> {
   const { importModule } = await buildCoreBundle('', { exercises, learnerIds, files });

@@ -1,15 +1,14 @@
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { OperatorDependencies } from '#exercise/controllers/operator';
 import { type Attempt, OperatorProcess, WebsiteCluster } from '#small-cluster';
 import { bundleSource } from '../../grader/bundle/bundle-source.ts';
 import { loadTrusted } from '../../grader/simulation/load-simulation.ts';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 
 it('lets a file outside the course import every name that a release exported', async () => {
-  const dir = mkdtempSync(join(tmpdir(), 'released-imports-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = createTempDir('released-imports-');
   const source = join(dir, 'custom.ts');
   copyFileSync(join(import.meta.dirname, 'testing/released-imports.ts'), source);
 

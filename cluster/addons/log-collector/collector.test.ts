@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { collectLogs } from '../../kubernetes/components/log-collector/collect-logs.ts';
@@ -26,7 +26,7 @@ let collector: Collector;
 /** Runs while the collector is waiting for the core's response. */
 let duringRequest: () => Promise<void> | void;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'collector-'));
+  root = createTempDir('collector-');
   logs = new LogFolder(join(root, 'pods'), true);
   log = openLog(0);
   collector = openCollector();
@@ -35,7 +35,6 @@ beforeEach(() => {
 afterEach(() => {
   log.close();
   collector.close();
-  rmSync(root, { recursive: true });
 });
 
 function openLog(restartCount: number): LogWriter {

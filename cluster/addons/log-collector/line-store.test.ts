@@ -1,7 +1,7 @@
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { type LineFilter, LineReader } from './line-reader.ts';
 import { getStoreFilePath, LineStore, listStoreFiles } from './line-store.ts';
@@ -10,14 +10,11 @@ let root: string;
 let folder: string;
 let store: LineStore;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'lines-'));
+  root = createTempDir('lines-');
   folder = join(new ClusterFolder(root).addons, 'log-collector', 'lines');
   store = new LineStore(folder, { maxFileBytes: 1000, maxTotalBytes: 3000 });
 });
-afterEach(() => {
-  store.close();
-  rmSync(root, { recursive: true });
-});
+afterEach(() => store.close());
 
 function add(pod: string, ...texts: string[]): void {
   store.add({

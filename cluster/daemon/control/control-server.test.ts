@@ -1,9 +1,9 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import type { OpenCluster } from '../open-cluster.ts';
 import { sendControlRequest } from './control-client.ts';
 import { ControlServer } from './control-server.ts';
@@ -11,10 +11,9 @@ import { ControlServer } from './control-server.ts';
 let folder: string;
 let path: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'control-'));
+  folder = createTempDir('control-');
   path = join(folder, 'control');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Creates a fake cluster that only handles GET requests. */
 function createFakeCluster(get: () => Promise<unknown>): OpenCluster {

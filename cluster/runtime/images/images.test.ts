@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
 import { bignumPatch } from './bignum-patch.ts';
 import { containerCommand } from './container-command.ts';
@@ -93,11 +93,10 @@ it('the python image provides `python` as an alias for python3', () => {
 if (!hasProgram('perl')) reportSkipped('the perl image, because perl is not installed');
 
 it.skipIf(!hasProgram('perl'))('perl computes more than 1000 digits of pi on any version', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'perl-'));
+  const folder = createTempDir('perl-');
   writeFileSync(join(folder, 'bignum.pm'), bignumPatch.replace('/etc/perl', folder));
   const args = [`-I${folder}`, '-Mbignum=bpi', '-e', 'print length bpi(1001)'];
   expect(execFileSync('perl', args, { encoding: 'utf8' })).toBe('1002');
-  rmSync(folder, { recursive: true });
 });
 
 it('rejects a volume mount that only the real Bitnami image would read', () => {

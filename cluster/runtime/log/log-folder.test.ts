@@ -1,17 +1,16 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { LogFolder } from './log-folder.ts';
 import { LogWriter } from './log-writer.ts';
 
 const pod = { namespace: 'shop', name: 'web', uid: 'u1' };
 let path: string;
 beforeEach(() => {
-  path = mkdtempSync(join(tmpdir(), 'log-folder-'));
+  path = createTempDir('log-folder-');
 });
-afterEach(() => rmSync(path, { recursive: true, force: true }));
 
 /** Writes enough output to fill three files. */
 async function fill(logs: LogFolder): Promise<LogWriter> {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { appendAtomically } from '../../supervisor/store/append-atomically.ts';
 import { LogWriter } from './log-writer.ts';
 
@@ -12,7 +12,7 @@ vi.mock('../../supervisor/store/append-atomically.ts', async (load) => {
 });
 
 it('drops lines while the disk is full, then resumes writing', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'log-writer-'));
+  const folder = createTempDir('log-writer-');
   const log = new LogWriter(join(folder, '0.log'), { maxFileBytes: () => 1000 });
   vi.mocked(appendAtomically).mockImplementationOnce(() => {
     throw new Error('ENOSPC');
@@ -24,5 +24,4 @@ it('drops lines while the disk is full, then resumes writing', async () => {
   }
   expect(readFileSync(log.path, 'utf8')).toMatch(/^\S+ stdout F two\n$/);
   log.close();
-  rmSync(folder, { recursive: true });
 });

@@ -1,23 +1,20 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { LogWriter } from './log-writer.ts';
 import { type ReadLogOptions, readLog } from './read-log.ts';
 
 let folder: string;
 let log: LogWriter;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'log-'));
+  folder = createTempDir('log-');
   log = new LogWriter(join(folder, '0.log'), { maxFileBytes: () => 100_000 });
 });
-afterEach(() => {
-  log.close();
-  rmSync(folder, { recursive: true });
-});
+afterEach(() => log.close());
 
 /** Writes to the log as a container's stdout would. */
 async function print(...chunks: string[]): Promise<void> {

@@ -1,7 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
 import { hasProgram } from '../images/has-program.ts';
 import { describeBothModes, describeIsolated } from '../testing/isolation-modes.ts';
@@ -131,7 +131,7 @@ describeBothModes((isolated) => {
   });
 
   it('enforces the hostPath type, creating the path for the OrCreate types', async () => {
-    const disk = mkdtempSync(join(tmpdir(), 'disk-'));
+    const disk = createTempDir('disk-');
     harness = new TestMachine({ isolated, disk });
     const run = (type: string, path: string) => {
       const hostPathChecks = [{ volume: 'data', path, type }];
@@ -146,11 +146,10 @@ describeBothModes((isolated) => {
     expect((await run('FileOrCreate', '/a/b')).exitCode).toBe(0);
     expect(statSync(join(disk, 'host/a/b')).isFile()).toBe(true);
     expect((await run('Socket', '/a')).message).toContain('/a is not a socket file');
-    rmSync(disk, { recursive: true, force: true });
   });
 
   it('keeps hostPath data for the next Pod', async () => {
-    const disk = mkdtempSync(join(tmpdir(), 'disk-'));
+    const disk = createTempDir('disk-');
     harness = new TestMachine({ isolated, disk });
     const data = isolated ? '/data' : '$POD_FILES/data';
     const shared = { '/data': '/host/mnt/data' };
@@ -170,7 +169,6 @@ describeBothModes((isolated) => {
     if (isolated)
       expect(await run(`echo no > ${data}/c`, { readOnly: ['/data'] })).toContain('Read-only');
     if (isolated) expect(statSync(join(disk, 'host/tmp')).mode & 0o7777).toBe(0o1777);
-    rmSync(disk, { recursive: true, force: true });
   });
 });
 

@@ -1,16 +1,15 @@
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { ensureEtcdCertificates, getEtcdCertificatePaths } from './etcd-files.ts';
 
 const now = Date.parse('2026-12-01T12:00:00Z');
 const year = 365 * 24 * 3_600_000;
 let folder: string;
 beforeEach(() => {
-  folder = join(mkdtempSync(join(tmpdir(), 'etcd-files-')), 'etcd');
+  folder = join(createTempDir('etcd-files-'), 'etcd');
 });
-afterEach(() => rmSync(join(folder, '..'), { recursive: true }));
 
 it('reuses existing certificates, so that open shells keep working', () => {
   const created = ensureEtcdCertificates(folder, now);

@@ -1,10 +1,10 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
 import { Curlrc } from './curlrc.ts';
 import { ServiceListeners } from './service-listeners.ts';
@@ -15,7 +15,7 @@ if (!hasCurl) reportSkipped('the settings for curl, because curl is not installe
 it.skipIf(!hasCurl)(
   "curl reaches a Service at its fallback address and keeps the user's own config",
   async () => {
-    const home = mkdtempSync(join(tmpdir(), 'curlrc-'));
+    const home = createTempDir('curlrc-');
     const listeners = new ServiceListeners(async () => {
       const echo = new PassThrough();
       echo.write('HTTP/1.1 200 OK\r\nContent-Length: 32\r\n\r\n');
@@ -24,7 +24,6 @@ it.skipIf(!hasCurl)(
     onTestFinished(() => {
       vi.unstubAllEnvs();
       listeners.close();
-      rmSync(home, { recursive: true });
     });
     vi.stubEnv('HOME', home);
     writeFileSync(join(home, '.curlrc'), 'request = PUT\n');

@@ -1,10 +1,10 @@
 // @module-tag slow
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import type { CoreSupervisor } from '../core-supervisor.ts';
 import { LearnerFileCache } from '../learner-file-cache.ts';
 import { watchParts } from './watch-parts.ts';
@@ -14,10 +14,9 @@ const reference = join(courseRoot, 'grader/answer-keys', exercise.id, 'reference
 let root: string;
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'course-parts-'));
+  root = createTempDir('course-parts-');
   mkdirSync(join(root, 'addons'));
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 it("doesn't load a broken file that was saved while a passing one was being graded", async () => {
   const path = join(root, exercise.file);

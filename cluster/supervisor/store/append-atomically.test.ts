@@ -1,7 +1,7 @@
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { appendAtomically } from './append-atomically.ts';
 
 vi.mock('node:fs', async (load) => {
@@ -10,7 +10,7 @@ vi.mock('node:fs', async (load) => {
 });
 
 it('leaves no partial write behind when the disk is full', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'append-'));
+  const folder = createTempDir('append-');
   const file = openSync(join(folder, 'log'), 'a');
   appendAtomically(file, 'one\n');
   vi.mocked(writeSync).mockImplementationOnce((fd) => {
@@ -21,5 +21,4 @@ it('leaves no partial write behind when the disk is full', () => {
   expect(appendAtomically(file, 'drü\n')).toBe(5);
   expect(readFileSync(join(folder, 'log'), 'utf8')).toBe('one\ndrü\n');
   closeSync(file);
-  rmSync(folder, { recursive: true });
 });

@@ -2,24 +2,22 @@ import {
   appendFileSync,
   cpSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { StateFiles } from './state-files.ts';
 
 let root: string;
 let folder: string;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'course-mend-'));
+  root = createTempDir('course-mend-');
   folder = join(root, 'state');
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 const write = (index: number, term = 1, by = '') => JSON.stringify({ index, term, by });
 

@@ -1,16 +1,15 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { RuntimeStateFile } from './runtime-state-file.ts';
 
 let folder: string;
 let path: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'runtime-state-'));
+  folder = createTempDir('runtime-state-');
   path = join(folder, 'containers.json');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 it('retries a failed write until it succeeds', async () => {
   const file = new RuntimeStateFile(path);

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { MountedFile } from '#kubernetes-logic';
+import { createTempDir } from '../../../../test/support/create-temp-dir.ts';
 import type { Rootfs } from '../messages.ts';
 import { loadConfig } from '../web/nginx/load-config.ts';
 import { createRootfs, refreshMountedFiles } from './create-rootfs.ts';
@@ -12,8 +12,7 @@ const toFiles = (texts: Readonly<Record<string, string>>): MountedFile[] =>
   Object.entries(texts).map(([path, text]) => ({ path, text }));
 
 function mount(folders: readonly string[], files: readonly MountedFile[]) {
-  const layout = { home: mkdtempSync(join(tmpdir(), 'rootfs-')), system: null };
-  onTestFinished(() => rmSync(layout.home, { recursive: true }));
+  const layout = { home: createTempDir('rootfs-'), system: null };
   const terminationMessagePath = '/dev/termination-log';
   const rootfs = {
     container: 'app',

@@ -1,15 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
 import { get } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../../test/support/create-temp-dir.ts';
 import { serve } from './serve-site.ts';
 import type { Page } from './site.ts';
 
 it('nginx logs only a 499 for a client that disconnects before the response', async () => {
-  const sockets = mkdtempSync(join(tmpdir(), 'web-'));
-  onTestFinished(() => rmSync(sockets, { recursive: true }));
+  const sockets = createTempDir('web-');
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});
   let respond: (page: Page) => void;
   const site = () => {

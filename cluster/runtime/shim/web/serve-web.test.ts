@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../../test/support/create-temp-dir.ts';
 import { sendRedisCommand } from './redis-client.ts';
 import { serveWeb, type WebOptions } from './serve-web.ts';
 
@@ -13,10 +13,9 @@ process.setMaxListeners(20);
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'web-'));
+  folder = createTempDir('web-');
   vi.spyOn(console, 'log').mockImplementation(() => {});
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 let lastPort = 0;
 

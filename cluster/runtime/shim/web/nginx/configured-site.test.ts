@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../../../test/support/create-temp-dir.ts';
 import { configuredSite } from './configured-site.ts';
 import { getDirectiveArgs, listServers } from './list-servers.ts';
 import { loadConfig } from './load-config.ts';
@@ -20,7 +20,7 @@ server {
 }`;
 
 it('serves requests according to the files in conf.d', async () => {
-  const root = mkdtempSync(join(tmpdir(), 'nginx-'));
+  const root = createTempDir('nginx-');
   for (const each of ['etc/nginx/conf.d', 'site']) mkdirSync(join(root, each), { recursive: true });
   writeFileSync(join(root, 'etc/nginx/conf.d/default.conf'), config);
   writeFileSync(join(root, 'site/index.html'), 'app');
@@ -38,11 +38,10 @@ it('serves requests according to the files in conf.d', async () => {
   expect(await get('/old')).toMatchObject({ status: 301, headers: { location: '/new' } });
   expect(await get('/down')).toMatchObject({ status: 502 });
   expect(String((await get('/files/deep')).body)).toBe('app');
-  rmSync(root, { recursive: true });
 });
 
 it('loads a server from a template with variables, and inherits from the http block', () => {
-  const root = mkdtempSync(join(tmpdir(), 'nginx-'));
+  const root = createTempDir('nginx-');
   const write = (path: string, text: string) => writeFileSync(join(root, 'etc/nginx', path), text);
   mkdirSync(join(root, 'etc/nginx/templates'), { recursive: true });
   write('nginx.conf', 'http { root /site; include conf.d/*.conf; }');
@@ -52,5 +51,4 @@ it('loads a server from a template with variables, and inherits from the http bl
   vi.unstubAllEnvs();
   expect(getDirectiveArgs(server!, 'return')).toEqual([['200', '$uri']]);
   expect(getDirectiveArgs(server!, 'root')).toEqual([['/site']]);
-  rmSync(root, { recursive: true });
 });
