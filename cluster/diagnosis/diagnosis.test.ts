@@ -1,13 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type PartName, partNames } from '#cluster';
 import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
 import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
-import type { ClusterParts } from '../kubernetes/parts.ts';
 import { stages } from './diagnosis.ts';
 import { diagnoseSources } from './testing/diagnose-sources.ts';
 
@@ -60,10 +59,7 @@ const mutantNames: Readonly<Record<string, string>> = {
 };
 
 const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as PartName));
-let references: ClusterParts;
-beforeAll(async () => {
-  references = await loadReferences();
-});
+const references = await loadReferences();
 
 describe('detects a mutant and names its exercise as the suspect', () => {
   for (const [exercise, tier] of splitCases(exercises, 3))

@@ -1,13 +1,9 @@
 import { ApiError, type ListOptions } from 'course/kit';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { loadReferences } from '../client/load-references.ts';
-import type { ClusterParts } from './parts.ts';
 import { TestCluster } from './testing/test-cluster.ts';
 
-let parts: ClusterParts;
-beforeAll(async () => {
-  parts = await loadReferences();
-});
+const parts = await loadReferences();
 
 function getApiError(call: () => unknown): string {
   try {

@@ -1,23 +1,19 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { collectLogs } from '../../kubernetes/components/log-collector/collect-logs.ts';
 import type { CollectLogsRequest } from '../../kubernetes/components/log-collector/request.ts';
-import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { LogFolder } from '../../runtime/log/log-folder.ts';
 import { LogWriter } from '../../runtime/log/log-writer.ts';
 import { Collector } from './collector.ts';
 import { LineReader } from './line-reader.ts';
 
 const owner = { namespace: 'default', pod: 'web', uid: 'u1', container: 'app' };
-let references: ClusterParts;
-beforeAll(async () => {
-  references = await loadReferences();
-});
+const references = await loadReferences();
 
 let root: string;
 let logs: LogFolder;

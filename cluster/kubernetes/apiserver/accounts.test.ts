@@ -1,17 +1,13 @@
 import { fromBase64, utf8 } from 'course/kit';
-import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { testAccess } from '../../client/test-access.ts';
-import type { ClusterParts } from '../parts.ts';
 import { TestApi } from '../testing/test-api.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
-let parts: ClusterParts;
+const parts = await loadReferences();
 let test: TestCluster;
 let api: TestApi;
-beforeAll(async () => {
-  parts = await loadReferences();
-});
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);
   api = new TestApi(test);

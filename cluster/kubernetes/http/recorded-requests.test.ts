@@ -4,7 +4,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { testAccess } from '../../client/test-access.ts';
-import type { ClusterParts } from '../parts.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import type { ApiFrontend } from './api-frontend.ts';
 import { createFrontWithMetrics } from './testing/front-with-metrics.ts';
@@ -27,10 +26,7 @@ const commands = [
 const protobuf = 'application/vnd.kubernetes.protobuf';
 if (!readsProtobuf()) reportSkipped('requests in protobuf, because their decoder is not here');
 
-let parts: ClusterParts;
-beforeAll(async () => {
-  parts = await loadReferences();
-});
+const parts = await loadReferences();
 
 /** The expected fields in the response to each command's last request. */
 const expectedBodies: Readonly<Record<string, object>> = {

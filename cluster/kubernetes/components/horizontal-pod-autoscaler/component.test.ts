@@ -1,18 +1,14 @@
 import { formatTime } from 'course/kit';
-import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { type PodMetrics, toMetricsList } from '../../node/metrics/metrics.ts';
 import { noMetrics } from '../../node/metrics/metrics-server.ts';
-import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
-let parts: ClusterParts;
+const parts = await loadReferences();
 /** The total CPU usage of all Pods, in millicores. */
 let load: number;
 let cluster: TestCluster;
-beforeAll(async () => {
-  parts = await loadReferences();
-});
 beforeEach(() => {
   load = 0;
   cluster = new TestCluster(parts, undefined, { ...noMetrics, pods: getPodMetrics });

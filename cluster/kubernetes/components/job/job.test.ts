@@ -1,14 +1,10 @@
 import type { Job, Pod, Stored } from 'course/kit';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
-import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
-let parts: ClusterParts;
+const parts = await loadReferences();
 let cluster: TestCluster;
-beforeAll(async () => {
-  parts = await loadReferences();
-});
 beforeEach(() => {
   cluster = new TestCluster(parts);
 });

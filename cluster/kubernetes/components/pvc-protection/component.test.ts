@@ -1,12 +1,8 @@
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
-import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
-let parts: ClusterParts;
-beforeAll(async () => {
-  parts = await loadReferences();
-});
+const parts = await loadReferences();
 
 it('keeps a deleted claim until its Pod is gone, and a deleted volume until its claim is gone', () => {
   const cluster = new TestCluster(parts);

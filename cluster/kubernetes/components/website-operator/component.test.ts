@@ -5,7 +5,7 @@ import {
   websiteDefinition,
   websiteLabel,
 } from 'course/kit';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { testAccess } from '../../../client/test-access.ts';
 import type { ClusterParts } from '../../parts.ts';
@@ -19,12 +19,9 @@ const websitesPath = '/apis/course.example/v1/namespaces/shop/websites';
 const crdPath = `${crdsPath}/websites.course.example`;
 const childResources: readonly ResourceName[] = ['configmaps', 'deployments', 'services', 'pods'];
 
-let references: ClusterParts;
+const references = await loadReferences();
 let testCluster: TestCluster;
 let api: TestApi;
-beforeAll(async () => {
-  references = await loadReferences();
-});
 
 function startCluster(design?: new (options: OperatorOptions) => Controller): void {
   const overrides = design && { 'controllers/operator': { WebsiteOperator: design as Operator } };

@@ -73,18 +73,8 @@ describe('a streaming list', () => {
   });
 
   it('works for custom resources', () => {
-    const [group, apiVersion] = ['example.com', 'example.com/v1'];
-    const names = { plural: 'shops', kind: 'Shop' };
-    const schema = { openAPIV3Schema: { type: 'object' } };
-    const versions = [{ name: 'v1', served: true, storage: true, schema }];
-    const crd = {
-      apiVersion: 'apiextensions.k8s.io/v1',
-      kind: 'CustomResourceDefinition',
-      metadata: { name: `shops.${group}` },
-      spec: { group, scope: 'Cluster', names, versions },
-    };
-    const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-    expect(api.request('POST', crds, crd).code).toBe(201);
+    const apiVersion = 'example.com/v1';
+    expect(api.createCrd('shops.example.com', { kind: 'Shop', scope: 'Cluster' }).code).toBe(201);
     const shops = `/apis/${apiVersion}/shops`;
     const next = api.watch(`${shops}?${streamingQuery}`);
     expect(next()).toMatchObject([{ type: 'BOOKMARK', object: { kind: 'Shop', apiVersion } }]);

@@ -1,24 +1,19 @@
 import { apiResources, base64 } from 'course/kit';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../../../client/load-references.ts';
 import { testAccess } from '../../../../client/test-access.ts';
 import { ApiFrontend } from '../../../http/api-frontend.ts';
 import type { WebResponse } from '../../../http/web-request.ts';
-import type { ClusterParts } from '../../../parts.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 import type { ExternalCall, ExternalResponse } from '../external-calls.ts';
 
-let parts: ClusterParts;
+const parts = await loadReferences();
 let test: TestCluster;
 let front: ApiFrontend;
 /** The calls that webhooks received, as `/path OPERATION name`. */
 let webhookCalls: string[];
 /** Each webhook's response, by URL path. */
 let webhookResponses: Record<string, object>;
-
-beforeAll(async () => {
-  parts = await loadReferences();
-});
 
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);

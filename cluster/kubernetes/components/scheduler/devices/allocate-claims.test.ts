@@ -1,5 +1,5 @@
 import { type DeviceClaim, type DeviceId, type ResourceSlice, seededRandom } from 'course/kit';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadReferences } from '../../../../client/load-references.ts';
 import { expressions } from '../../../apiserver/cel/compile.ts';
 import { createDeviceEvaluator } from '../../../apiserver/cel/device-evaluator.ts';
@@ -12,11 +12,7 @@ const node = { metadata: { name: 'node-1', labels: { rack: 'a' } } };
 const evaluate = createDeviceEvaluator(() => expressions);
 const gpu = (index: number): DeviceId => ({ driver, pool: 'node-1', device: `gpu-${index}` });
 const gpus = (count: number, generation = 1) => buildSlice('node-1', count, generation);
-let parts: ClusterParts;
-
-beforeAll(async () => {
-  parts = await loadReferences();
-});
+const parts = await loadReferences();
 
 function allocate(claim: DeviceClaim, changes: Partial<AllocationContext> = {}) {
   const context = { parts, evaluate, slices: [gpus(4)], classes: [deviceClass], allocated: [] };
