@@ -1,35 +1,15 @@
-import type {
-  KeyOperations,
-  KeyValueEvent,
-  LeaseTimeToLiveResponse,
-  RequestOp,
-  ResponseOp,
-} from 'course/kit';
-import { afterEach, describe, expect, it } from 'vitest';
+import { type KeyValueEvent, type LeaseTimeToLiveResponse, runOperation } from 'course/kit';
+import { describe, expect, it } from 'vitest';
+import { runWrite, seeds, startEtcd } from '../../../../test/support/etcd-comparison.ts';
 import { isEtcdInstalled } from '../../../../test/support/is-etcd-installed.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
 import { captureOutcome } from '../../../author/etcd-outcome.ts';
-import { type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { type Call, randomCalls } from './random-calls.ts';
 import { LeasedStore, Lessor } from './reference.ts';
 
-// Compares the reference solution with a real etcd 3.4, call by call. To run more seeds or
-// operations:
-// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=10000 npx vitest run grader/answer-keys/etcd/lease/etcd.test.ts
-const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
+// Compares the reference solution with a real etcd 3.4, call by call.
 const operations = Number(process.env.ETCD_OPERATIONS ?? 1500);
-
-const started: RealEtcd[] = [];
-afterEach(async () => {
-  await Promise.all(started.splice(0).map((etcd) => etcd.stop()));
-});
-
-async function startGateway(): Promise<EtcdGateway> {
-  const etcd = await startRealEtcd();
-  started.push(etcd);
-  return new EtcdGateway(etcd);
-}
 
 /** The reference store, lessor and leased store, wired together as in an etcd server. */
 class ReferenceServer {
@@ -58,16 +38,10 @@ class ReferenceServer {
       case 'changes':
         return this.store.changes(call.fromRevision);
       case 'write':
-        return this.runWrite(call.operations);
+        return runWrite(this.store, call.operations);
       default:
         return runOperation(this.store, call);
     }
-  }
-
-  private runWrite(requests: readonly RequestOp[]): object {
-    const txn = this.store.write();
-    const responses = requests.map((operation) => runOperation(txn, operation));
-    return { revision: txn.end(), responses };
   }
 }
 
@@ -100,22 +74,11 @@ function normalizeTimeToLive({ ttl, keys, ...rest }: LeaseTimeToLiveResponse): o
   return { ...rest, ttl: Math.sign(ttl), keys: [...keys].sort() };
 }
 
-function runOperation(target: KeyOperations, operation: RequestOp): ResponseOp {
-  switch (operation.op) {
-    case 'put':
-      return target.put(operation.key, operation.value, operation);
-    case 'range':
-      return target.range(operation.key, operation);
-    case 'deleteRange':
-      return target.deleteRange(operation.key, operation);
-  }
-}
-
 describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real etcd', () => {
   it.each(seeds)(
     `returns the same response to each of ${operations} random calls, seed %i`,
     async (seed) => {
-      const gateway = await startGateway();
+      const gateway = new EtcdGateway(await startEtcd());
       const reference = new ReferenceServer();
       let count = 0;
       for (const call of randomCalls(seed, operations, reference.lessor, reference.store)) {
@@ -131,7 +94,7 @@ describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real
   // This test takes two to three seconds of real time. It only asserts that the lease doesn't
   // expire before its TTL, so a slow machine can't make it fail.
   it('expires a minimum-TTL lease with the same events, and not before its TTL', async () => {
-    const gateway = await startGateway();
+    const gateway = new EtcdGateway(await startEtcd());
     const reference = new ReferenceServer();
     const setupCalls: Call[] = [
       { op: 'grant', id: 7, ttl: 1 },

@@ -1,31 +1,20 @@
-import type { KeyOperations, RequestOp, ResponseOp } from 'course/kit';
-import { afterAll, describe, expect, it } from 'vitest';
+import { runOperation } from 'course/kit';
+import { describe, expect, it } from 'vitest';
+import { runWrite, seeds, startEtcd } from '../../../../test/support/etcd-comparison.ts';
 import { isEtcdInstalled } from '../../../../test/support/is-etcd-installed.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
 import { captureOutcome } from '../../../author/etcd-outcome.ts';
-import { type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { type Call, leases, randomCalls } from './random-calls.ts';
 import { MvccStore } from './reference.ts';
 
-// Compares the reference solution with a real etcd 3.4, call by call. To run more seeds or
-// operations:
-// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=10000 npx vitest run
-// grader/answer-keys/etcd/mvcc-store/etcd.test.ts
-const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
+// Compares the reference solution with a real etcd 3.4, call by call.
 const operations = Number(process.env.ETCD_OPERATIONS ?? 3000);
 
 describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real etcd', () => {
-  const started: RealEtcd[] = [];
-  afterAll(async () => {
-    await Promise.all(started.map((etcd) => etcd.stop()));
-  });
-
   it.each(seeds)(
     `returns the same response to each of ${operations} random calls, seed %i`,
     async (seed) => {
-      const etcd = await startRealEtcd();
-      started.push(etcd);
-      const gateway = new EtcdGateway(etcd);
+      const gateway = new EtcdGateway(await startEtcd());
       for (const lease of leases) await gateway.grant(lease, 3600);
       const store = new MvccStore();
       let count = 0;
@@ -62,21 +51,4 @@ function runOnEtcd(gateway: EtcdGateway, call: Call, revision: number): Promise<
     default:
       return gateway.run(call);
   }
-}
-
-function runOperation(target: KeyOperations, operation: RequestOp): ResponseOp {
-  switch (operation.op) {
-    case 'put':
-      return target.put(operation.key, operation.value, operation);
-    case 'range':
-      return target.range(operation.key, operation);
-    case 'deleteRange':
-      return target.deleteRange(operation.key, operation);
-  }
-}
-
-function runWrite(store: MvccStore, requests: readonly RequestOp[]): object {
-  const txn = store.write();
-  const responses = requests.map((operation) => runOperation(txn, operation));
-  return { revision: txn.end(), responses };
 }

@@ -1,32 +1,21 @@
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { seeds, startEtcd } from '../../../../test/support/etcd-comparison.ts';
 import { isEtcdInstalled } from '../../../../test/support/is-etcd-installed.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
 import { captureOutcome } from '../../../author/etcd-outcome.ts';
-import { type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { leases } from '../mvcc-store/random-calls.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { type Call, randomTransactions } from './random-transactions.ts';
 import { txn } from './reference.ts';
 
-// Compares the reference store and transactions with a real etcd 3.4, call by call. To run more
-// seeds or operations:
-// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run
-// grader/answer-keys/etcd/txn-cas-cad/etcd.test.ts
-const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
+// Compares the reference store and transactions with a real etcd 3.4, call by call.
 const operations = Number(process.env.ETCD_OPERATIONS ?? 1000);
 
 describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real etcd', () => {
-  const started: RealEtcd[] = [];
-  afterAll(async () => {
-    await Promise.all(started.map((etcd) => etcd.stop()));
-  });
-
   it.each(seeds)(
     `returns the same response to each of ${operations} random transactions, seed %i`,
     async (seed) => {
-      const etcd = await startRealEtcd();
-      started.push(etcd);
-      const gateway = new EtcdGateway(etcd);
+      const gateway = new EtcdGateway(await startEtcd());
       for (const lease of leases) await gateway.grant(lease, 3600);
       const store = new MvccStore();
       let count = 0;

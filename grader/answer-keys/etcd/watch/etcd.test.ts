@@ -1,34 +1,26 @@
-import type { KeyOperations, RequestOp, WatchResponse } from 'course/kit';
-import { afterAll, describe, expect, it } from 'vitest';
+import { runOperation, type WatchResponse } from 'course/kit';
+import { describe, expect, it } from 'vitest';
+import { runWrite, seeds, startEtcd } from '../../../../test/support/etcd-comparison.ts';
 import { isEtcdInstalled } from '../../../../test/support/is-etcd-installed.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
 import { captureOutcome } from '../../../author/etcd-outcome.ts';
 import { EtcdWatcher, type RealWatchResult } from '../../../author/etcd-watcher.ts';
-import { type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
+import type { RealEtcd } from '../../../author/real-etcd.ts';
 import { type Call, leases, randomCalls } from '../mvcc-store/random-calls.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { RandomWatches, type WatchStep } from './random-watches.ts';
 import { WatchHub } from './reference.ts';
 
 // Compares the reference solution with a real etcd 3.4: after the same random calls, each watcher
-// must receive the same events. To run more seeds or operations:
-// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run grader/answer-keys/etcd/watch/etcd.test.ts
-const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
+// must receive the same events.
 const operations = Number(process.env.ETCD_OPERATIONS ?? 1000);
 const markerKey = 'z';
 
 describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real etcd', () => {
-  const started: RealEtcd[] = [];
-  afterAll(async () => {
-    await Promise.all(started.map((etcd) => etcd.stop()));
-  });
-
   it.each(seeds)(
     `sends watchers the same events during ${operations} random calls, seed %i`,
     async (seed) => {
-      const etcd = await startRealEtcd();
-      started.push(etcd);
-      const comparison = await WatchComparison.create(etcd);
+      const comparison = await WatchComparison.create(await startEtcd());
       const watches = new RandomWatches(seed, comparison.store);
       for (const call of randomCalls(seed, operations, comparison.store)) {
         const step = watches.next(comparison.watcherCount);
@@ -156,18 +148,9 @@ class WatchComparison {
 
   private runOnStore(call: Exclude<Call, { op: 'changes' }>): object {
     if (call.op === 'compact') return this.store.compact(call.revision);
-    if (call.op !== 'write') return runOperation(this.store, call);
-    const txn = this.store.write();
-    const responses = call.operations.map((operation) => runOperation(txn, operation));
-    return { revision: txn.end(), responses };
+    if (call.op === 'write') return runWrite(this.store, call.operations);
+    return runOperation(this.store, call);
   }
-}
-
-function runOperation(target: KeyOperations, operation: RequestOp): object {
-  if (operation.op === 'put') return target.put(operation.key, operation.value, operation);
-  return operation.op === 'range'
-    ? target.range(operation.key, operation)
-    : target.deleteRange(operation.key, operation);
 }
 
 /** Converts one drain's responses to the form that the real etcd's watcher returns. */
