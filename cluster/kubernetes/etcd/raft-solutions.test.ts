@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { manualClock, type ReplicationHalf, type SavedLog } from 'course/kit';
+import { manualClock } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import type { EtcdParts } from './parts.ts';
 import { createReferenceEtcd } from './testing/reference-etcd.ts';
 import { readAllValues, writeWithCrashes } from './testing/write-with-crashes.ts';
 
@@ -11,13 +12,7 @@ const answerKeyDir = join(
 );
 const accepted = readdirSync(join(answerKeyDir, 'accepted')).map((file) => `accepted/${file}`);
 
-interface ReplicationPart {
-  readonly Replication: new (
-    id: number,
-    voters: readonly number[],
-    saved?: SavedLog,
-  ) => ReplicationHalf;
-}
+type ReplicationPart = EtcdParts['etcd/raft-log-replication'];
 
 /** Wraps a replication module to record the maximum length that its log reaches. */
 function measureLogLength({ Replication }: ReplicationPart) {
