@@ -6,7 +6,6 @@ import { answerPacket, type ResolveName } from './answer-packet.ts';
 
 /** A DNS server that's listening on this machine. */
 export interface DnsListener {
-  readonly host: string;
   readonly port: number;
   close(): void;
 }
@@ -57,7 +56,6 @@ async function listenAt(
   }
   answerDatagrams(udp, resolveName);
   return {
-    host,
     port,
     close() {
       udp.close();

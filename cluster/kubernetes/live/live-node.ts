@@ -91,10 +91,6 @@ export class LiveNode {
     });
   }
 
-  get isCut(): boolean {
-    return this.#isCut;
-  }
-
   /** Disconnects the node from the cluster. Its containers keep running. */
   cut(): void {
     this.#isCut = true;

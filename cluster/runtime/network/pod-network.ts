@@ -66,11 +66,7 @@ export class PodNetwork {
     return [...this.#pods.values()];
   }
 
-  /** The cluster's DNS server. Without one, Services are listed in each Pod's /etc/hosts. */
-  get nameServer(): NameServer | undefined {
-    return this.#nameServer;
-  }
-
+  /** Sets the cluster's DNS server. Without one, Services are listed in each Pod's /etc/hosts. */
   setNameServer(server: NameServer): void {
     this.#nameServer = server;
     this.#scheduleUpdate();
