@@ -1,23 +1,19 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { collectLogs } from '../../kubernetes/components/log-collector/collect-logs.ts';
 import type { CollectLogsRequest } from '../../kubernetes/components/log-collector/request.ts';
-import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { LogFolder } from '../../runtime/log/log-folder.ts';
 import { LogWriter } from '../../runtime/log/log-writer.ts';
 import { Collector } from './collector.ts';
 import { LineReader } from './line-reader.ts';
 
 const owner = { namespace: 'default', pod: 'web', uid: 'u1', container: 'app' };
-let references: ClusterParts;
-beforeAll(async () => {
-  references = await loadReferences();
-});
+const references = await loadReferences();
 
 let root: string;
 let logs: LogFolder;
@@ -26,7 +22,7 @@ let collector: Collector;
 /** Runs while the collector is waiting for the core's response. */
 let duringRequest: () => Promise<void> | void;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'collector-'));
+  root = createTempDir('collector-');
   logs = new LogFolder(join(root, 'pods'), true);
   log = openLog(0);
   collector = openCollector();
@@ -35,7 +31,6 @@ beforeEach(() => {
 afterEach(() => {
   log.close();
   collector.close();
-  rmSync(root, { recursive: true });
 });
 
 function openLog(restartCount: number): LogWriter {
