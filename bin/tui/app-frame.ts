@@ -7,40 +7,31 @@ import {
   getKeyContext,
   getStatusMessage,
 } from './app-state.ts';
-import { bodyTop, isTooSmall } from './components/layout.ts';
+import { bodyRows, isTooSmall } from './components/layout.ts';
 import { footerLine } from './input/key-help.ts';
 import { getScreen } from './screens.ts';
 
-/** One complete frame of the UI, used both for drawing and for hit-testing mouse events. */
-export interface Frame {
-  readonly rows: number;
-  /** Blocks of lines, each starting at row `top`. Later blocks cover earlier ones. */
-  readonly parts: readonly { readonly top: number; readonly lines: readonly Line[] }[];
-}
-
 /**
  * Lays out what all screens share: a header, the body, a status line and a footer with the
- * available keys.
+ * available keys. The result has a line per row, and is also used for hit-testing mouse events.
  */
-export function drawFrame(state: AppState): Frame {
+export function drawFrame(state: AppState): readonly Line[] {
   const { context } = state;
-  const { columns, rows } = context.size;
+  const { columns } = context.size;
   const active = activeScreen(state);
   const body = getScreen(active).view.body(active, context);
-  if (isTooSmall(context.size)) return { rows: body.length, parts: [{ top: 0, lines: body }] };
+  if (isTooSmall(context.size)) return body;
   const front = frontScreen(state);
   const [left, right] = getScreen(front).view.header(front, context);
   const margin = span(' ');
   const status = truncateAtWord([margin, ...renderStatusLine(state)], columns);
   const footer = [margin, ...footerLine(getActiveMode(state), getKeyContext(state), columns - 2)];
-  return {
-    rows: rows - 1,
-    parts: [
-      { top: 0, lines: [headerLine([margin, ...left], [...right, margin], columns)] },
-      { top: bodyTop, lines: body },
-      { top: rows - 3, lines: [status, footer].map((text) => fitLine(text, columns)) },
-    ],
-  };
+  return [
+    headerLine([margin, ...left], [...right, margin], columns),
+    ...Array.from({ length: bodyRows(context.size) }, (_, row) => body[row] ?? []),
+    fitLine(status, columns),
+    fitLine(footer, columns),
+  ];
 }
 
 /** Returns the app's current message, or else the screen's own status. */

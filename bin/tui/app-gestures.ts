@@ -44,8 +44,7 @@ export function handleGesture(state: AppState, gesture: Gesture): Transition {
 }
 
 function findSpan(state: AppState, { column, row }: Cell): Span | undefined {
-  const part = drawFrame(state).parts.findLast(({ top }) => top <= row);
-  return spanAt(part?.lines[row - part.top] ?? [], column);
+  return spanAt(drawFrame(state)[row] ?? [], column);
 }
 
 function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): Transition {

@@ -1,12 +1,11 @@
 import { useInput } from 'ink';
-import { useSyncExternalStore } from 'react';
+import { useLayoutEffect, useSyncExternalStore } from 'react';
 import { drawFrame } from './app-frame.ts';
 import { type AppState, getActiveMode } from './app-state.ts';
-import { type FrameBuffer, FrameBufferContext } from './components/frame-buffer.ts';
-import { FrameRoot } from './components/frame-root.tsx';
-import { Lines, ThemeContext } from './components/lines.tsx';
+import type { FrameBuffer } from './components/frame-buffer.ts';
 import type { Gesture } from './input/gesture.ts';
 import { keyNames } from './input/key-names.ts';
+import { paintLine } from './text/paint.ts';
 import type { Theme } from './theme.ts';
 
 /** The store that the app renders from and sends its input to. */
@@ -34,22 +33,7 @@ export function App({ source, theme, frameBuffer }: AppProps) {
       if (getActiveMode(source.current()) === 'confirm') break;
     }
   });
-  return (
-    <ThemeContext.Provider value={theme}>
-      <FrameBufferContext.Provider value={frameBuffer}>
-        <FrameView state={state} />
-      </FrameBufferContext.Provider>
-    </ThemeContext.Provider>
-  );
-}
-
-function FrameView({ state }: { readonly state: AppState }) {
-  const { rows, parts } = drawFrame(state);
-  return (
-    <FrameRoot rows={rows}>
-      {parts.map(({ top, lines }) => (
-        <Lines key={top} top={top} lines={lines} />
-      ))}
-    </FrameRoot>
-  );
+  const frame = drawFrame(state).map((line) => paintLine(line, theme));
+  useLayoutEffect(() => frameBuffer.draw(frame));
+  return null;
 }

@@ -1,7 +1,8 @@
 // @module-tag slow
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { readCourseOutline } from '../../learner/index.ts';
+import { drawFrame } from './app-frame.ts';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
 import { createFixtureCluster } from './fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from './fixture/ports.ts';
@@ -11,14 +12,10 @@ import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
 import { stripStyles } from './testing/recording-frame-buffer.ts';
 import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
-import { createStateRenderer } from './testing/state-renderer.tsx';
+import { paintLine } from './text/paint.ts';
+import { detectTheme } from './theme.ts';
 
 let app: TestApp;
-let canvas: ReturnType<typeof createStateRenderer> | undefined;
-afterEach(() => {
-  canvas?.unmount();
-  canvas = undefined;
-});
 
 const startAt = (screen: 'lesson' | 'exercise', id: string, passed = false) => ({
   progress: {
@@ -185,12 +182,8 @@ it.each([
   const visitedModes = new Set<Mode>();
   for (const [index, scenario] of scenarios.entries())
     for (const [step, state] of (await collectStates(scenario, size)).entries()) {
-      canvas ??= createStateRenderer(state);
       visitedModes.add(getActiveMode(state));
-      await expectKeysToWork(
-        state,
-        `walk ${index}, after ${String(scenario[step] ?? 'its start')}`,
-      );
+      expectKeysToWork(state, `walk ${index}, after ${String(scenario[step] ?? 'its start')}`);
     }
   expect([...visitedModes].sort()).toEqual([
     'checkpoint',
@@ -217,6 +210,7 @@ it.each([
   ]);
 });
 
+const colorTheme = detectTheme({});
 const textAfterEllipsis = /\S…[\p{L}\p{N}]/u;
 const secondKeys: Readonly<Record<string, string>> = { '↑↓': 'up', '←→': 'left' };
 
@@ -224,9 +218,9 @@ const secondKeys: Readonly<Record<string, string>> = { '↑↓': 'up', '←→':
  * Expects each footer key to change the frame (by more than a message that it's disabled) or to
  * trigger a side effect.
  */
-async function expectKeysToWork(state: AppState, where: string): Promise<void> {
+function expectKeysToWork(state: AppState, where: string): void {
   const cleared = { ...state, message: null, disabledKey: null };
-  const before = await canvas!.render(cleared);
+  const before = paintFrame(cleared);
   expect(stripStyles(before), `a word starts right after an ellipsis: ${where}`).not.toMatch(
     textAfterEllipsis,
   );
@@ -236,17 +230,23 @@ async function expectKeysToWork(state: AppState, where: string): Promise<void> {
     state.context.size.columns - 2,
   )) {
     const keys = [binding.keys[0]!, secondKeys[footer.keys]].filter((key) => key !== undefined);
-    const works: boolean[] = [];
-    for (const key of keys) works.push(await hasVisibleEffect(cleared, key, before));
+    const works = keys.map((key) => hasVisibleEffect(cleared, key, before));
     expect(works, `${footer.keys} ${footer.label}: ${where}`).toContain(true);
   }
 }
 
-async function hasVisibleEffect(state: AppState, key: string, before: string): Promise<boolean> {
+function hasVisibleEffect(state: AppState, key: string, before: string): boolean {
   const step = pressKey(state, key);
   if (step.effects.some(({ effect }) => !effect.startsWith('save-') && effect !== 'watch'))
     return true;
-  return (await canvas!.render({ ...step.state, message: null, disabledKey: null })) !== before;
+  return paintFrame({ ...step.state, message: null, disabledKey: null }) !== before;
+}
+
+/** Returns a state's frame with its colors, since a key may only change a style. */
+function paintFrame(state: AppState): string {
+  return drawFrame(state)
+    .map((line) => paintLine(line, colorTheme))
+    .join('\n');
 }
 
 it('Esc leads from every state back to the home screen', async () => {

@@ -85,7 +85,7 @@ async function switchLanguage(name: string): Promise<void> {
 }
 
 function frameRows(): string[] {
-  return drawFrame(session.current()).parts.flatMap(({ lines }) => lines.map(plainText));
+  return drawFrame(session.current()).map(plainText);
 }
 
 const onMap: Progress = {

@@ -6,9 +6,6 @@ export const minTerminalSize: Size = { columns: 60, rows: 16 };
 /** Rows that every screen reserves for the header, the status line and the footer. */
 const reservedRows = 3;
 
-/** The first row of a screen's body. */
-export const bodyTop = 1;
-
 /**
  * Returns the height of a screen's body. One terminal row stays empty, because filling it would
  * make the terminal scroll.

@@ -8,10 +8,7 @@ beforeEach(() => {
   writer = new FrameWriter((text) => written.push(text));
 });
 
-function draw(...lines: string[]) {
-  writer.put(0, lines);
-  writer.flush(lines.length);
-}
+const draw = (...lines: string[]) => writer.draw(lines);
 
 const synchronized = (text: string) => `\u001b[?2026h${text}\u001b[?2026l`;
 
@@ -36,13 +33,6 @@ it('erases lines that were removed', () => {
   draw('a', 'b');
   draw('a');
   expect(written[1]).toBe(synchronized('\u001b[2;1H\u001b[K'));
-});
-
-it('accepts rows in any order', () => {
-  writer.put(1, ['b']);
-  writer.put(0, ['a']);
-  writer.flush(2);
-  expect(written[0]).toContain('\u001b[1;1H\u001b[Ka\u001b[2;1H\u001b[Kb');
 });
 
 it('redraws everything after being invalidated', () => {

@@ -9,20 +9,13 @@ const endSync = '\u001b[?2026l';
  * row, so the cursor can't drift.
  */
 export class FrameWriter implements FrameBuffer {
-  private readonly pending: string[] = [];
   private displayed: readonly string[] | null = null;
 
   constructor(private readonly write: (text: string) => void) {}
 
-  put(top: number, lines: readonly string[]): void {
-    lines.forEach((text, index) => {
-      this.pending[top + index] = text.trimEnd();
-    });
-  }
-
   /** Writes the changed lines, if there are any. */
-  flush(rows: number): void {
-    const lines = Array.from({ length: rows }, (_, row) => this.pending[row] ?? '');
+  draw(frame: readonly string[]): void {
+    const lines = frame.map((text) => text.trimEnd());
     const changes = diffFrames(this.displayed, lines);
     this.displayed = lines;
     if (changes) this.write(beginSync + changes + endSync);
@@ -31,7 +24,6 @@ export class FrameWriter implements FrameBuffer {
   /** Forces a full redraw, after a resize or after another program used the terminal. */
   invalidate(): void {
     this.displayed = null;
-    this.pending.length = 0;
   }
 }
 

@@ -10,8 +10,7 @@ function announce(...frames: readonly string[][]): string[] {
   });
   for (const lines of frames) {
     output = '';
-    writer.put(0, [...lines, ...Array.from({ length: 6 - lines.length }, () => '')]);
-    writer.flush(6);
+    writer.draw(lines);
     outputs.push(output);
   }
   return outputs;

@@ -6,32 +6,20 @@ import type { FrameBuffer } from '../components/frame-buffer.ts';
  * moves the cursor, so a key press is announced with a sentence instead of the whole screen.
  */
 export class ScreenReaderWriter implements FrameBuffer {
-  private readonly pending: string[] = [];
   private announced: readonly string[] = [];
 
   constructor(private readonly write: (text: string) => void) {}
 
-  put(top: number, lines: readonly string[]): void {
-    lines.forEach((text, index) => {
-      this.pending[top + index] = text;
-    });
-  }
-
-  flush(rows: number): void {
-    const lines = Array.from({ length: rows }, (_, row) =>
-      toSpeakableText(this.pending[row] ?? ''),
-    );
+  draw(frame: readonly string[]): void {
+    const lines = frame.map(toSpeakableText);
     const added = findNewLines(this.announced, lines);
     this.announced = lines;
-    // Every frame writes all of its lines, and is often shorter than the previous one.
-    this.pending.length = 0;
     if (added.length > 0) this.write(`${added.join('\n')}\n`);
   }
 
   /** Makes the next frame be announced in full. */
   invalidate(): void {
     this.announced = [];
-    this.pending.length = 0;
   }
 }
 

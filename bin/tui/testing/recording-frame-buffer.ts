@@ -5,17 +5,8 @@ import type { Size } from '../session/screen-context.ts';
 /** Creates a frame buffer that records every frame, and a fake stdout for Ink. */
 export function createRecordingFrameBuffer(size: Size) {
   const frames: string[] = [];
-  const rows: string[] = [];
   const frameBuffer: FrameBuffer = {
-    put: (top, lines) => {
-      lines.forEach((text, index) => {
-        rows[top + index] = text;
-      });
-    },
-    flush: (count) => {
-      frames.push(Array.from({ length: count }, (_, row) => rows[row] ?? '').join('\n'));
-      rows.length = 0;
-    },
+    draw: (frame) => void frames.push(frame.join('\n')),
     invalidate: () => {},
   };
   const stdout = Object.assign(new EventEmitter(), {

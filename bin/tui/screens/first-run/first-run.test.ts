@@ -25,9 +25,7 @@ function launch(earlier: EarlierWork) {
     reducedMotion: true,
   });
   onTestFinished(() => session.close());
-  const frame = drawFrame(session.current())
-    .parts.flatMap(({ lines }) => lines.map(plainText))
-    .join('\n');
+  const frame = drawFrame(session.current()).map(plainText).join('\n');
   return { session, workspace, frame };
 }
 

@@ -82,9 +82,7 @@ class Player {
   }
 
   get screen(): string {
-    return drawFrame(this.app)
-      .parts.flatMap(({ lines }) => lines.map(plainText))
-      .join('\n');
+    return drawFrame(this.app).map(plainText).join('\n');
   }
 
   async open(id: string, experiment?: Experiment): Promise<void> {
