@@ -42,8 +42,22 @@ export function pagerKeys<State>(move: MoveHandler<State>): KeyBinding<State, Mo
   ];
 }
 
+/** Creates the bindings for moving through a list below a text field, which takes the letters. */
+export function resultListKeys<State>(
+  move: MoveHandler<State>,
+): KeyBinding<State, MoveKeyContext>[] {
+  const up = moveKey(move, 'up', ['up', 'ctrl+p'], msg('Move up'));
+  const down = moveKey(move, 'down', ['down', 'ctrl+n'], msg('Move down'));
+  return [
+    { ...down, footer: { rank: 2, label: msg('key::move') }, pairedWith: up },
+    up,
+    moveKey(move, 'page-down', ['pagedown'], msg('Page down')),
+    moveKey(move, 'page-up', ['pageup'], msg('Page up')),
+  ];
+}
+
 /** Creates a movement binding that is disabled when it can't move any further. */
-export function moveKey<State>(
+function moveKey<State>(
   move: MoveHandler<State>,
   to: Movement,
   keys: readonly string[],

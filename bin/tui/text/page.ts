@@ -65,7 +65,7 @@ export function clampTop(top: number, page: Pick<Page, 'lines' | 'height'>): num
 export type Movement = RelativeMovement | 'top' | 'bottom';
 
 /** A movement by a number of rows. */
-export type RelativeMovement = 'down' | 'up' | 'page-down' | 'page-up' | 'half-down' | 'half-up';
+type RelativeMovement = 'down' | 'up' | 'page-down' | 'page-up' | 'half-down' | 'half-up';
 
 /** Returns the first visible line after a movement. */
 export function moveTop(to: Movement, top: number, page: Page): number {

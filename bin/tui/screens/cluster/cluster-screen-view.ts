@@ -15,6 +15,7 @@ import {
 import { t } from '../../../../text/messages.ts';
 import { renderPicture } from '../../../pictures/render-picture.ts';
 import { bodyRows } from '../../components/layout.ts';
+import { listRow, topToCenter } from '../../components/list.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { ClusterView } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -237,15 +238,10 @@ function paneLines(
   const rows = getPaneRows(state, pane);
   if (rows.length === 0) return emptyPane(state, pane, columns, cd);
   const selectedIndex = getSelectedIndex({ ...state, pane }, getRowKeys(rows));
-  const top = Math.max(0, Math.min(selectedIndex - Math.floor(height / 2), rows.length - height));
+  const top = topToCenter(selectedIndex, { length: rows.length, height });
   return rows.slice(top, top + height).map((row, index) => {
     const isSelected = state.pane === pane && top + index === selectedIndex;
-    const line = [span(isSelected ? '▸ ' : '  ', 'accent'), ...row.draw(columns - 2)];
-    return pickable(
-      isSelected ? withStyle(fitLine(line, columns), 'selected') : line,
-      'row',
-      row.key,
-    );
+    return pickable(listRow(row.draw(columns - 2), isSelected, columns), 'row', row.key);
   });
 }
 

@@ -1,5 +1,6 @@
+import { moveIndex } from '../../components/list.ts';
 import type { ClusterView, Goal } from '../../ports.ts';
-import { type Movement, movementDelta } from '../../text/page.ts';
+import type { Movement } from '../../text/page.ts';
 import type { Row } from './row.ts';
 
 /**
@@ -113,11 +114,8 @@ function move(
   state: ClusterState,
   { to, rows, height }: Extract<ClusterAction, { type: 'move' }>,
 ): ClusterState {
-  const last = rows.length - 1;
-  const index = getSelectedIndex(state, rows);
-  const target = to === 'top' ? 0 : to === 'bottom' ? last : index + movementDelta(to, height);
-  const next = Math.max(0, Math.min(target, last));
-  if (state.pane === 'log' && next === last)
+  const next = moveIndex(to, getSelectedIndex(state, rows), { length: rows.length, height });
+  if (state.pane === 'log' && next === rows.length - 1)
     return clusterReducer({ ...state, note: null }, { type: 'resume' });
   return selectRow(state, rows[next]);
 }

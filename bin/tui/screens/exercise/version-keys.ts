@@ -1,9 +1,10 @@
 import { msg } from '../../../../text/messages.ts';
+import { moveIndex } from '../../components/list.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import { listKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Movement, movementDelta } from '../../text/page.ts';
+import type { Movement } from '../../text/page.ts';
 import { applyBriefAction } from './brief-reading.ts';
 import type { ExerciseKeyContext } from './exercise-key-context.ts';
 import { exerciseLayout, versionListHeight } from './exercise-layout.ts';
@@ -73,7 +74,6 @@ function move(state: ExerciseState, context: ScreenContext, to: Movement): Outco
   if (overlay?.kind !== 'versions' || overlay.isDiffFocused)
     return applyBriefAction(state, context, { type: 'move', to });
   const { length } = overlay.versions;
-  if (to === 'top' || to === 'bottom') return selectVersion(state, to === 'top' ? 0 : length);
   const height = versionListHeight(exerciseLayout(context), length);
-  return selectVersion(state, overlay.selected + movementDelta(to, height));
+  return selectVersion(state, moveIndex(to, overlay.selected, { length, height }));
 }

@@ -1,13 +1,6 @@
-import {
-  fitLine,
-  type Line,
-  padToWidth,
-  pickable,
-  span,
-  widthOf,
-  withStyle,
-} from '../../../../text/index.ts';
+import { fitLine, type Line, padToWidth, pickable, span, widthOf } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
+import { listRow, topToCenter } from '../../components/list.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { exerciseLayout, panelInnerWidth, versionListHeight } from './exercise-layout.ts';
@@ -22,24 +15,23 @@ export function versionListPanel(
   const layout = exerciseLayout(context);
   const height = versionListHeight(layout, versions.length);
   const rows = height - panelBorder.rows;
-  const top = Math.max(0, Math.min(selected - Math.floor(rows / 2), versions.length - rows));
+  const top = topToCenter(selected, { length: versions.length, height: rows });
   const timeWidth = Math.max(...versions.map(({ time }) => widthOf(time)));
   const scoreWidth = Math.max(...versions.map(({ score }) => widthOf(score)));
+  const width = panelInnerWidth(layout.overlay);
   const lines = versions
     .slice(top, top + rows)
     .map(({ id, time, score, passed, isCurrent }, row) => {
-      const isSelected = top + row === selected;
       const mark = passed ? (screenReader ? t('Passed') : '✓') : ' ';
       const cells = [
-        span(isSelected ? '▸ ' : '  ', 'accent'),
         span(`${id}  `, 'muted'),
         span(`${padToWidth(time, timeWidth)}  `),
         span(`${mark} `, 'pass'),
         span(`${padToWidth(score, scoreWidth)}  `),
         span(isCurrent ? t('version::current') : '', 'strong'),
       ];
-      const line = fitLine(cells, panelInnerWidth(layout.overlay));
-      return pickable(isSelected ? withStyle(line, 'selected') : line, 'version', top + row);
+      const line = listRow(fitLine(cells, width - 2), top + row === selected, width);
+      return pickable(line, 'version', top + row);
     });
   return panel({
     screenReader,

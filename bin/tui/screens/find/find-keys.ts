@@ -2,12 +2,12 @@ import { type SearchResult, searchDocuments } from '../../../../presenter/index.
 import { foldForSearch } from '../../../../text/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
-import { ifAtEnd, ifAtTop } from '../../input/disabled-reasons.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext, SearchKeyContext } from '../../input/key-context.ts';
+import { resultListKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import type { RelativeMovement } from '../../text/page.ts';
+import type { Movement } from '../../text/page.ts';
 import { findLayout } from './find-layout.ts';
 import { type FindState, initialFindState, moveInResults } from './find-state.ts';
 
@@ -17,17 +17,12 @@ export interface FindKeyContext extends MoveKeyContext, SearchKeyContext {
   readonly canOpen: boolean;
 }
 
-const up = moveKey('up', ['up', 'ctrl+p'], msg('Move up'));
-
 export const findKeys: readonly KeyBinding<FindState, FindKeyContext>[] = [
-  {
-    ...moveKey('down', ['down', 'ctrl+n'], msg('Move down')),
-    footer: { rank: 2, label: msg('key::move') },
-    pairedWith: up,
-  },
-  up,
-  moveKey('page-down', ['pagedown'], msg('Page down')),
-  moveKey('page-up', ['pageup'], msg('Page up')),
+  ...resultListKeys(move).map((key) => ({
+    ...key,
+    disabledReason: (keyContext: FindKeyContext) =>
+      ifNoResults(keyContext) || key.disabledReason!(keyContext),
+  })),
   {
     keys: ['enter'],
     description: msg('Open at the match'),
@@ -49,24 +44,9 @@ export const findKeys: readonly KeyBinding<FindState, FindKeyContext>[] = [
   suspendKey,
 ];
 
-function moveKey(
-  to: RelativeMovement,
-  keys: readonly string[],
-  description: string,
-): KeyBinding<FindState, FindKeyContext> {
-  const ifAtEdge = to.endsWith('down') ? ifAtEnd : ifAtTop;
-  return {
-    keys,
-    description,
-    disabledReason: (keyContext) => ifNoResults(keyContext) || ifAtEdge(keyContext),
-    press: (state, context) => {
-      const list = {
-        length: getResults(state, context).length,
-        height: findLayout(context).results,
-      };
-      return { state: moveInResults(state, to, list) };
-    },
-  };
+function move(state: FindState, context: ScreenContext, to: Movement): Outcome<FindState> {
+  const list = { length: getResults(state, context).length, height: findLayout(context).results };
+  return { state: moveInResults(state, to, list) };
 }
 
 function ifNoResults({ matches }: FindKeyContext): DisabledReason {

@@ -1,4 +1,5 @@
-import { movementDelta, type RelativeMovement } from '../../text/page.ts';
+import { type ListSize, moveIndex } from '../../components/list.ts';
+import type { Movement } from '../../text/page.ts';
 
 /** The state of the screen that searches the whole course. */
 export interface FindState {
@@ -10,22 +11,11 @@ export interface FindState {
   readonly top: number;
 }
 
-/** The total and visible number of results. */
-export interface ResultListSize {
-  readonly length: number;
-  readonly height: number;
-}
-
 export const initialFindState: FindState = { kind: 'find', query: '', selected: 0, top: 0 };
 
 /** Moves the selection, scrolling just enough to keep it visible. */
-export function moveInResults(
-  state: FindState,
-  to: RelativeMovement,
-  list: ResultListSize,
-): FindState {
-  const by = movementDelta(to, list.height);
-  const selected = Math.max(0, Math.min(state.selected + by, list.length - 1));
+export function moveInResults(state: FindState, to: Movement, list: ListSize): FindState {
+  const selected = moveIndex(to, state.selected, list);
   const top = Math.max(selected + 1 - list.height, Math.min(state.top, selected));
   return { ...state, selected, top };
 }

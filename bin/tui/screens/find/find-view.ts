@@ -17,11 +17,11 @@ import {
   truncateAtWord,
   truncateLine,
   widthOf,
-  withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
 import { joinSentences, plural, t } from '../../../../text/messages.ts';
 import { kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
+import { listRow } from '../../components/list.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import { getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
@@ -108,7 +108,6 @@ function resultLine(
   const kind = context.screenReader ? '' : `${paddedKindLabel(doc.kind)}  `;
   const available = width - titleWidth - widthOf(kind) - 7;
   const row = [
-    span(selected ? '▸ ' : '  ', 'accent'),
     resultSymbol(doc, context),
     span(` ${kind}`, 'muted'),
     ...title,
@@ -118,7 +117,7 @@ function resultLine(
       available,
     ),
   ];
-  return selected ? withStyle(fitLine(row, width), 'selected') : row;
+  return listRow(row, selected, width);
 }
 
 function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext): Span {

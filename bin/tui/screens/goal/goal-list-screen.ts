@@ -1,18 +1,17 @@
 import { selectTopic } from '../../../../content/index.ts';
 import {
   fitBlock,
-  fitLine,
   foldForSearch,
   indentLines,
   justifyLine,
   type Line,
   pickable,
   span,
-  withStyle,
 } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
 import { bodyRows } from '../../components/layout.ts';
+import { listRow, moveIndex, topToCenter } from '../../components/list.ts';
 import { searchLine } from '../../components/search-line.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
@@ -23,7 +22,7 @@ import { matchKeys, searchKey, searchKeymap } from '../../input/search-keys.ts';
 import type { Goal } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Movement, movementDelta } from '../../text/page.ts';
+import type { Movement } from '../../text/page.ts';
 import type { SearchAction } from '../../text/page-search.ts';
 import { acceptSearch, emptySearch } from '../../text/search.ts';
 import type { Screen } from '../screen.ts';
@@ -146,14 +145,8 @@ function listHeight({ size }: ScreenContext): number {
 }
 
 function move(state: GoalListState, context: ScreenContext, to: Movement): Outcome<GoalListState> {
-  const last = listGoals(state, context).length - 1;
-  const target =
-    to === 'top'
-      ? 0
-      : to === 'bottom'
-        ? last
-        : state.selected + movementDelta(to, listHeight(context));
-  return { state: { ...state, selected: Math.max(0, Math.min(target, last)) } };
+  const list = { length: listGoals(state, context).length, height: listHeight(context) };
+  return { state: { ...state, selected: moveIndex(to, state.selected, list) } };
 }
 
 /** Renders the rows around the selection. */
@@ -169,7 +162,7 @@ function drawList(state: GoalListState, context: ScreenContext): Line[] {
   const lines = groups.flat();
   const selectedLine = groups.slice(0, state.selected + 1).flat().length - 1;
   const height = listHeight(context);
-  const top = Math.max(0, Math.min(selectedLine - Math.floor(height / 2), lines.length - height));
+  const top = topToCenter(selectedLine, { length: lines.length, height });
   const rows = lines.slice(top, top + height);
   return fitBlock([[], ...indentLines(rows, ' ')], size.columns, bodyRows(size));
 }
@@ -182,12 +175,8 @@ function goalLine(
   const width = Math.min(size.columns - 2, 88);
   const status = goalItemStatus(goal, progress);
   const marker = screenReader ? span(`${t(spokenStatuses[status])}:`) : statusSymbol(status);
-  const left = [span(isSelected ? '▸ ' : '  ', 'accent'), marker, span(` ${goal.title}`)];
   const level = difficultyLabel(goal.level);
-  const row = justifyLine(
-    left,
-    [span(goal.kind === 'build' ? t('build, {level}', { level }) : level, 'muted')],
-    width,
-  );
-  return isSelected ? withStyle(fitLine(row, width), 'selected') : row;
+  const note = goal.kind === 'build' ? t('build, {level}', { level }) : level;
+  const row = justifyLine([marker, span(` ${goal.title}`)], [span(note, 'muted')], width - 2);
+  return listRow(row, isSelected, width);
 }

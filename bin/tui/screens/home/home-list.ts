@@ -11,7 +11,6 @@ import {
 } from '../../../../learner/index.ts';
 import { highlightMatches, memoizeLast } from '../../../../presenter/index.ts';
 import {
-  fitLine,
   foldForSearch,
   justifyLine,
   type Line,
@@ -19,10 +18,10 @@ import {
   pickable,
   span,
   truncateLine,
-  withStyle,
 } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel, kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
+import { listRow } from '../../components/list.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
 import { formatExerciseProgress, type ScreenContext } from '../../session/screen-context.ts';
 import { formatReachedCount } from '../goal/goal-state.ts';
@@ -139,20 +138,17 @@ function sectionLine(
 }
 
 function entryLine(entry: Entry, options: RowOptions): Line {
-  const { selected, query, width } = options;
+  const { selected, query } = options;
+  const width = options.width - 2;
   const isSelected = selected?.kind === entry.kind && selected.id === entry.id;
   const title = [span(entryTitle(entry), ...(isSelected ? ['strong' as const] : []))];
-  const left = [
-    span(isSelected ? '▸ ' : '  ', 'accent'),
-    ...entryPrefix(entry, options),
-    ...highlightMatches(title, query),
-  ];
+  const left = [...entryPrefix(entry, options), ...highlightMatches(title, query)];
   const note = [span(noteOf(entry, options), 'muted')];
   const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;
   // If space is short, prefer the title, since the details pane shows the rest.
   const fitting = [[...left, ...componentSuffix(entry, options)], left].find(fits);
   const row = fitting ? justifyLine(fitting, note, width) : truncateLine(left, width);
-  return isSelected ? withStyle(fitLine(row, width), 'selected') : row;
+  return listRow(row, isSelected, options.width);
 }
 
 /** Narrower lists leave out extras to make space for the titles. */

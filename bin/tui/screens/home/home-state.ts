@@ -1,6 +1,7 @@
 import type { ItemRef } from '../../../../presenter/index.ts';
 import { foldForSearch } from '../../../../text/index.ts';
-import { type Movement, movementDelta } from '../../text/page.ts';
+import { moveIndex } from '../../components/list.ts';
+import type { Movement } from '../../text/page.ts';
 import type { SearchAction } from '../../text/page-search.ts';
 import {
   acceptSearch,
@@ -62,8 +63,10 @@ export function createHomeState(selected: EntryRef | null): HomeState {
 export function homeReducer(state: HomeState, action: HomeAction, list: HomeList): HomeState {
   const current = selectedIndex(state, list);
   switch (action.type) {
-    case 'move':
-      return selectAt(state, moveIndex(action.to, current, list), list);
+    case 'move': {
+      const size = { length: list.items.length, height: list.height };
+      return selectAt(state, moveIndex(action.to, current, size), list);
+    }
     case 'go-to-part':
       return scrollToComponent(state, adjacentComponentIndex(current, action.by, list), list);
     case 'select':
@@ -117,12 +120,6 @@ export function isListed(item: EntryRef, list: HomeList): boolean {
 
 function indexOf({ kind, id }: EntryRef, list: HomeList): number {
   return list.items.findIndex(({ item }) => item.kind === kind && item.id === id);
-}
-
-function moveIndex(to: Movement, current: number, list: HomeList): number {
-  if (to === 'top') return 0;
-  if (to === 'bottom') return list.items.length - 1;
-  return current + movementDelta(to, list.height);
 }
 
 /**

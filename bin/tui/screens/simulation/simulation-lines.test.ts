@@ -58,7 +58,7 @@ it("never collapses the learner's own choices", () => {
 
 it('indicates when more choices are hidden above or below', () => {
   const lines = (selectedId: string) =>
-    choiceLines({ ...stateWith(moment('It begins.')), selectedId }, 40, 4, true).map((line) =>
+    choiceLines({ ...stateWith(moment('It begins.')), selectedId }, 40, 4).map((line) =>
       plainText(line).trimEnd(),
     );
   expect(lines('a')).toEqual(['▸ do a', '  do b', '  do c', '  do d  ▼ more']);

@@ -9,16 +9,9 @@ import {
   type SimulationState,
   selectedChoice,
 } from '../../../../presenter/index.ts';
-import {
-  fitLine,
-  indentLines,
-  type Line,
-  pickable,
-  span,
-  withStyle,
-  wrapLine,
-} from '../../../../text/index.ts';
+import { indentLines, type Line, pickable, span, wrapLine } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
+import { listRow, topToCenter } from '../../components/list.ts';
 
 /**
  * Returns the height of the tallest picture so far. A cluster picture has a row per component and
@@ -161,34 +154,20 @@ function muteLine(line: Line): Line {
  * Renders the choices, scrolled to the selected one. A choice is unavailable, and muted, if it has
  * a reason in `why`. A click identifies its row by the offset from the selected choice.
  */
-export function choiceLines(
-  state: SimulationState,
-  columns: number,
-  rows: number,
-  showsSelection: boolean,
-): Line[] {
+export function choiceLines(state: SimulationState, columns: number, rows: number): Line[] {
   const choices = getCurrentMoment(state)?.choices ?? [];
   const selected = selectedChoice(state);
   const selectedIndex = choices.findIndex(({ id }) => id === selected?.id);
-  const top = Math.max(0, Math.min(selectedIndex - Math.floor(rows / 2), choices.length - rows));
+  const top = topToCenter(selectedIndex, { length: choices.length, height: rows });
   const visible = choices.slice(top, top + rows);
   return visible.map(({ label, why }, index) => {
-    const isSelected = top + index === selectedIndex && showsSelection;
-    const text = [
-      span(isSelected ? '▸ ' : '  ', 'accent'),
-      span(label, ...(why ? (['muted'] as const) : [])),
-    ];
     const line = [
-      ...text,
+      span(label, ...(why ? (['muted'] as const) : [])),
       ...(why ? [span(`  ${t('choice::unavailable')}`, 'muted')] : []),
       ...moreIndicator(index, visible.length, top > 0, top + rows < choices.length),
     ];
-    return pickable(
-      isSelected ? withStyle(fitLine(line, columns), 'selected') : line,
-      'choice',
-      top + index - selectedIndex,
-      'enter',
-    );
+    const offset = top + index - selectedIndex;
+    return pickable(listRow(line, offset === 0, columns), 'choice', offset, 'enter');
   });
 }
 

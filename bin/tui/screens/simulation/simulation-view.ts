@@ -207,7 +207,7 @@ function choicesPanel(
     screenReader: context.screenReader,
     title: [span(t('Choices'), 'strong')],
     note: [span(choicesNote(state, choices.rows - panelBorder.rows), 'muted')],
-    lines: choiceLines(state, innerWidth, choices.rows - panelBorder.rows, true),
+    lines: choiceLines(state, innerWidth, choices.rows - panelBorder.rows),
     width: choices.columns,
     height: choices.rows,
     focused: sideBySide || state.choosing === true,

@@ -1,17 +1,12 @@
 import { msg } from '../../../../text/messages.ts';
+import { moveIndex } from '../../components/list.ts';
 import { appKeys, backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
-import { moveKey, pagerKeys } from '../../input/move-keys.ts';
+import { pagerKeys, resultListKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import {
-  type Movement,
-  movementDelta,
-  moveTop,
-  type RelativeMovement,
-  scrollEdges,
-} from '../../text/page.ts';
+import { type Movement, moveTop, scrollEdges } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { type ListView, listView, pushView, type TypesState } from './types-state.ts';
 import { listedTypes, listRows, typePage, typesView } from './types-view.ts';
@@ -32,17 +27,8 @@ const stepBackKey: TypesKey = {
   },
 };
 
-const up = moveKey(move, 'up', ['up', 'ctrl+p'], msg('Move up'));
-
 const listKeys: readonly TypesKey[] = [
-  {
-    ...moveKey(move, 'down', ['down', 'ctrl+n'], msg('Move down')),
-    footer: { rank: 2, label: msg('key::move') },
-    pairedWith: up,
-  },
-  up,
-  moveKey(move, 'page-down', ['pagedown'], msg('Page down')),
-  moveKey(move, 'page-up', ['pageup'], msg('Page up')),
+  ...resultListKeys(move),
   {
     keys: ['enter'],
     description: msg('Show the declaration'),
@@ -120,9 +106,8 @@ function move(state: TypesState, context: ScreenContext, to: Movement): Outcome<
     const top = moveTop(to, view.top, typePage(view, context));
     return { state: { ...state, view: { ...view, top } } };
   }
-  const last = listedTypes(state, view, context).length - 1;
-  const target = view.selected + movementDelta(to as RelativeMovement, listRows(context));
-  return { state: { ...state, view: { ...view, selected: Math.max(0, Math.min(target, last)) } } };
+  const list = { length: listedTypes(state, view, context).length, height: listRows(context) };
+  return { state: { ...state, view: { ...view, selected: moveIndex(to, view.selected, list) } } };
 }
 
 /** From a list, opens the selected type. From a type, lists the types that it uses. */

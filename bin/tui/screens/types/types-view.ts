@@ -1,8 +1,9 @@
 import { type KitType, searchKit } from '../../../../presenter/index.ts';
-import { fitBlock, fitLine, type Line, pickable, span, withStyle } from '../../../../text/index.ts';
+import { fitBlock, type Line, pickable, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/render-types.ts';
 import { bodyRows } from '../../components/layout.ts';
+import { listRow } from '../../components/list.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -54,14 +55,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
   const lines = renderTypeSummaries(types.slice(top, top + rows), width - 2).map((row, index) =>
-    pickable(
-      top + index === view.selected
-        ? withStyle(fitLine([span('▸ ', 'accent'), ...row], width), 'selected')
-        : [span('  '), ...row],
-      'row',
-      top + index,
-      'enter',
-    ),
+    pickable(listRow(row, top + index === view.selected, width), 'row', top + index, 'enter'),
   );
   return [
     ...fitBlock([queryLine(view)], size.columns, 1),
