@@ -26,7 +26,7 @@ import { exercisePages } from './screens/exercise/exercise-pages.ts';
 import { findKeys } from './screens/find/find-keys.ts';
 import { initialFindState } from './screens/find/find-state.ts';
 import { lessonPage } from './screens/lesson/lesson-page.ts';
-import type { SessionSettings } from './session/create-screen-context.ts';
+import type { SessionSettings } from './session/screen-context.ts';
 import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
 

@@ -1,4 +1,5 @@
 import {
+  type RunnerAction,
   type SimulationOutcome,
   type SimulationPlayer,
   SimulationRunner,
@@ -6,8 +7,6 @@ import {
   simulationReducers,
   tickSimulation,
 } from '../../presenter/index.ts';
-
-type RunnerAction = Parameters<ConstructorParameters<typeof SimulationRunner>[1]>[0];
 
 /** One of the playback controls that the site shares with the terminal, such as `stepForward`. */
 export type Command = (state: SimulationState) => SimulationOutcome;

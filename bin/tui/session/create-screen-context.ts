@@ -1,19 +1,6 @@
 import { isEndingDue } from '../../../presenter/index.ts';
 import type { Ports } from '../ports.ts';
-import type { ScreenContext, Size } from './screen-context.ts';
-
-/** The display settings of a session. */
-export interface SessionSettings {
-  readonly size: Size;
-  /** Whether inline code keeps its backticks, because no color sets it apart. */
-  readonly showBackticks: boolean;
-  /** Whether a screen reader is in use. */
-  readonly screenReader: boolean;
-  /** Whether animation and autoplay are disabled. */
-  readonly reducedMotion: boolean;
-  /** Whether the terminal reports mouse events. */
-  readonly mouse?: boolean;
-}
+import type { ScreenContext, SessionSettings } from './screen-context.ts';
 
 /** Creates the initial context for the screens. */
 export function createScreenContext(ports: Ports, settings: SessionSettings): ScreenContext {

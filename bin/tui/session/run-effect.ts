@@ -76,7 +76,11 @@ const effectHandlers: EffectHandlers = {
     saver.save((progress) => progress.saveSolutionSeen(exercise));
     dispatch({ type: 'solution-read', exercise, text });
   },
-  trace: (effect, services) => void replayTest(effect, services),
+  trace: async ({ exercise, test }, { ports, dispatch }) => {
+    const trace = await ports.grader.trace(exercise, test);
+    if (trace) dispatch({ type: 'trace-ready', exercise, trace });
+    else dispatch({ type: 'show-message', message: t(messages.noLongerFails) });
+  },
   debug: ({ exercise, test }, { ports, terminal }) =>
     terminal.handOver(() => ports.debugger.run(exercise, test)),
   'read-versions': readVersions,
@@ -168,20 +172,6 @@ async function switchLanguage(services: SessionServices): Promise<void> {
     }
   }
   dispatch({ type: 'show-message', message });
-}
-
-/** Replays a failing test. The verdict stays on screen in the meantime. */
-async function replayTest(
-  { exercise, test }: Extract<Effect, { effect: 'trace' }>,
-  { ports, dispatch }: SessionServices,
-): Promise<void> {
-  try {
-    const trace = await ports.grader.trace(exercise, test);
-    if (trace) dispatch({ type: 'trace-ready', exercise, trace });
-    else dispatch({ type: 'show-message', message: t(messages.noLongerFails) });
-  } catch (error) {
-    dispatch({ type: 'show-message', message: logAndDescribeError(error as Error, ports.log) });
-  }
 }
 
 /**

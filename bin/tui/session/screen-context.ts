@@ -40,13 +40,25 @@ export interface Size {
   readonly rows: number;
 }
 
+/** The display settings of a session. */
+export interface SessionSettings {
+  readonly size: Size;
+  /** Whether inline code keeps its backticks, because no color sets it apart. */
+  readonly showBackticks: boolean;
+  /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */
+  readonly screenReader: boolean;
+  /** Whether animation and autoplay are disabled. */
+  readonly reducedMotion: boolean;
+  /** Whether the terminal reports mouse events. */
+  readonly mouse?: boolean;
+}
+
 /**
  * The data that all screens share: the course, the learner's progress and the terminal. Screens
  * also spread it into the typesetter's options, so the fields that both have must keep the same
  * names.
  */
-export interface ScreenContext {
-  readonly size: Size;
+export interface ScreenContext extends SessionSettings {
   readonly outline: Outline;
   /** Empty until after the first frame. */
   readonly goals: readonly Goal[];
@@ -76,14 +88,6 @@ export interface ScreenContext {
   readonly editor: () => string | null;
   /** The syntax highlighter, once it has loaded. */
   readonly highlight: TypesetOptions['highlight'];
-  /** Whether inline code keeps its backticks, because no color sets it apart. */
-  readonly showBackticks: boolean;
-  /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */
-  readonly screenReader: boolean;
-  /** Whether animation and autoplay are disabled. */
-  readonly reducedMotion: boolean;
-  /** Whether the terminal reports mouse events. */
-  readonly mouse?: boolean;
   readonly definition: (term: string) => string | undefined;
   /** Returns the exercises whose code a simulation runs, starting with its own. */
   readonly partsOf: (simulation: string) => readonly string[];

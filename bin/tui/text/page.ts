@@ -47,7 +47,8 @@ export function scrollEdges(page: Pick<Page, 'lines' | 'height'>, top: number) {
 }
 
 export function visibleLines(page: Page, top: number): readonly Line[] {
-  return page.lines.slice(top, top + page.height);
+  const first = clampTop(top, page);
+  return page.lines.slice(first, first + page.height);
 }
 
 /** Returns the percentage of the page up to the last visible line. */

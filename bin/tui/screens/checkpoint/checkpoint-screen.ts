@@ -3,7 +3,7 @@ import { checkpointWords } from '../../../../presenter/index.ts';
 import { fitBlock, indentLines, type Line, span } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, scrollEdges, visibleLines } from '../../text/page.ts';
+import { scrollEdges, visibleLines } from '../../text/page.ts';
 import { messages as goalMessages } from '../goal/wording.ts';
 import type { Screen } from '../screen.ts';
 import { type CheckpointKeyContext, checkpointKeys, getStage } from './checkpoint-keys.ts';
@@ -35,7 +35,7 @@ export const checkpointScreen: Screen<CheckpointState, CheckpointKeyContext> = {
     status: drawStatus,
     body: (state, context) => {
       const page = checkpointPage(state, context);
-      const lines = indentLines(visibleLines(page, clampTop(state.top, page)), '  ');
+      const lines = indentLines(visibleLines(page, state.top), '  ');
       return fitBlock(lines, context.size.columns, page.height);
     },
   },

@@ -7,7 +7,7 @@ import { getFocusedStep } from '../../../../presenter/index.ts';
 import { plainText } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { positionAt } from '../../text/page.ts';
+import { type Movement, positionAt } from '../../text/page.ts';
 import { type SearchAction, scrollToPhrase } from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseAction, type ExerciseState, exerciseReducer } from './exercise-state.ts';
@@ -20,8 +20,17 @@ export function searchBrief(
   return applyBriefAction(state, context, { type: 'search', search });
 }
 
+/** Moves in the overlay, or else in the focused pane. */
+export function moveFocused(
+  state: ExerciseState,
+  context: ScreenContext,
+  to: Movement,
+): Outcome<ExerciseState> {
+  return applyBriefAction(state, context, { type: 'move', to });
+}
+
 /** Applies an action that may scroll the brief, and saves the reading position if it changed. */
-export function applyBriefAction(
+function applyBriefAction(
   before: ExerciseState,
   context: ScreenContext,
   action: ExerciseAction,

@@ -19,16 +19,20 @@ import {
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import type { Movement } from '../../text/page.ts';
 import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { goBackWithReminder } from '../summary/completion.ts';
 import { createTypesState } from '../types/types-state.ts';
-import { applyBriefAction, searchBrief } from './brief-reading.ts';
+import { moveFocused, searchBrief } from './brief-reading.ts';
 import { editKeys } from './edit-keys.ts';
 import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
-import { type ExerciseState, exerciseReducer, showGradingIndicator } from './exercise-state.ts';
+import {
+  closeOverlay,
+  type ExerciseState,
+  exerciseReducer,
+  showGradingIndicator,
+} from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';
 import { resetKeys } from './reset-keys.ts';
 import { showNextHint } from './show-next-hint.ts';
@@ -93,7 +97,7 @@ const commonKeys: readonly ExerciseKey[] = [
 
 /** The bindings for the brief and the verdict. */
 export const exerciseKeys: readonly ExerciseKey[] = [
-  ...listKeys(move, 7),
+  ...listKeys(moveFocused, 7),
   {
     ...searchKey(searchBrief),
     description: msg('Search the brief'),
@@ -199,12 +203,12 @@ export const exerciseKeys: readonly ExerciseKey[] = [
 
 const closeOverlayKey: ExerciseKey = {
   ...backKey,
-  press: (state) => ({ state: { ...state, overlay: null, hasUnseenVerdict: false } }),
+  press: (state) => ({ state: closeOverlay(state) }),
 };
 
 /** The bindings while an overlay covers the brief and the verdict. */
 export const overlayKeys: readonly ExerciseKey[] = [
-  ...pagerKeys(move),
+  ...pagerKeys(moveFocused),
   hintKey,
   guideKey,
   answerKey,
@@ -243,10 +247,6 @@ function ifNoMoreHints({
   if (groupWithoutHints)
     return t('There are no hints for “{group}”.', { group: translateStepTitle(groupWithoutHints) });
   return overlay === 'hints' && !hasMoreHints && msg('That was the last hint for this group.');
-}
-
-function move(state: ExerciseState, context: ScreenContext, to: Movement): Outcome<ExerciseState> {
-  return applyBriefAction(state, context, { type: 'move', to });
 }
 
 function toggleFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {

@@ -3,7 +3,7 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, positionAt, topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';
-import type { ExerciseState } from './exercise-state.ts';
+import { closeOverlay, type ExerciseState, openOverlay } from './exercise-state.ts';
 import { focusDiff, selectVersion } from './version-keys.ts';
 
 /** Mouse handlers for the exercise screen. Clicking a tab or a verdict entry closes any overlay. */
@@ -12,9 +12,7 @@ export const exerciseMouse: MouseHandlers<ExerciseState> = {
     state.overlay ? focusDiff(state, pane === 'diff') : showPane(state, pane),
   onClick: {
     tab: (state, _, pane) => ({ state: showPane(state, pane) }),
-    term: (state, _, term) => ({
-      state: { ...state, overlay: { kind: 'term', term }, overlayTop: 0 },
-    }),
+    term: (state, _, term) => ({ state: openOverlay(state, { kind: 'term', term }) }),
     version: (state, _, index) => selectVersion(state, Number(index)),
     remark: (state, _, selected) => ({
       state: { ...showPane(state, 'verdict'), folds: { ...state.folds, selected } },
@@ -24,12 +22,7 @@ export const exerciseMouse: MouseHandlers<ExerciseState> = {
 };
 
 function showPane(state: ExerciseState, pane: string): ExerciseState {
-  return {
-    ...state,
-    pane: pane === 'brief' ? 'brief' : 'verdict',
-    overlay: null,
-    hasUnseenVerdict: false,
-  };
+  return { ...closeOverlay(state), pane: pane === 'brief' ? 'brief' : 'verdict' };
 }
 
 /** Scrolls by lines, even in the verdict, where the keys jump from entry to entry. */

@@ -6,10 +6,11 @@ import type { Reducers } from '../screen.ts';
 import { applyPendingSearch, scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import {
+  closeOverlay,
   createExerciseState,
   type ExerciseState,
   initialFolds,
-  type Overlay,
+  openOverlay,
   type SimulationPreview,
   showGradingIndicator,
 } from './exercise-state.ts';
@@ -65,12 +66,7 @@ export const exerciseReducers: Reducers<ExerciseState> = {
     state.overlay?.kind === 'warnings' && state.overlay.request === request
       ? { ...state, overlay: { ...state.overlay, canAccept: true } }
       : state,
-  'reset-done': (state, { canUndo }) => ({
-    ...state,
-    canUndo,
-    overlay: null,
-    hasUnseenVerdict: false,
-  }),
+  'reset-done': (state, { canUndo }) => closeOverlay({ ...state, canUndo }),
   'grading-started': (state) => ({ ...state, grading: 'started' }),
   'grading-slow': showGradingIndicator,
   graded: (state, { record, focusVerdict }, context) =>
@@ -89,10 +85,6 @@ export const exerciseReducers: Reducers<ExerciseState> = {
   'solution-read': (state, { text }) => openOverlay(state, { kind: 'solution', text }),
   'trace-ready': (state, { trace }) => openOverlay(state, { kind: 'trace', ...trace }),
 };
-
-function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {
-  return { ...state, overlay, overlayTop: 0 };
-}
 
 /** Shows the warnings. Without any, the reset stays pending only if it still needs a yes. */
 function applyReview(state: ExerciseState, warnings: readonly string[]): ExerciseState {

@@ -177,6 +177,14 @@ export function exerciseReducer(
   }
 }
 
+export function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {
+  return { ...state, overlay, overlayTop: 0 };
+}
+
+export function closeOverlay(state: ExerciseState): ExerciseState {
+  return { ...state, overlay: null, hasUnseenVerdict: false };
+}
+
 /** Returns the selected version, if the list of saved versions is open and not empty. */
 export function getSelectedVersion({ overlay }: ExerciseState): VersionSummary | undefined {
   return overlay?.kind === 'versions' ? overlay.versions[overlay.selected] : undefined;

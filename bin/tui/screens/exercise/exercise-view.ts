@@ -380,12 +380,11 @@ function overlayPanel(
   context: ScreenContext,
 ): Line[] {
   const layout = exerciseLayout(context);
-  const top = clampTop(state.overlayTop, page);
   return panel({
     screenReader: context.screenReader,
     title: [span(overlayTitle(overlay, state), 'strong')],
-    ...scrollIndicators(page, top, context.screenReader),
-    lines: visibleLines(page, top),
+    ...scrollIndicators(page, state.overlayTop, context.screenReader),
+    lines: visibleLines(page, state.overlayTop),
     width: layout.overlay,
     height: page.height + panelBorder.rows,
     focused: overlay.kind !== 'versions' || overlay.isDiffFocused,

@@ -3,7 +3,7 @@ import type { KeyBinding } from '../../input/key-binding.ts';
 import { clampTop } from '../../text/page.ts';
 import type { ExerciseKeyContext } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
-import type { ExerciseState } from './exercise-state.ts';
+import { type ExerciseState, openOverlay } from './exercise-state.ts';
 
 /** Opens the guide, with the answer to its question hidden. */
 export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
@@ -16,11 +16,7 @@ export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
     return !passed && msg('The guide unlocks once your code passes.');
   },
   press: (state) => ({
-    state: {
-      ...state,
-      overlay: { kind: 'guide', id: state.id, isAnswerShown: false },
-      overlayTop: 0,
-    },
+    state: openOverlay(state, { kind: 'guide', id: state.id, isAnswerShown: false }),
   }),
 };
 
@@ -35,10 +31,7 @@ export const answerKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   },
   press: (state, context) => {
     const promptLine = exercisePages(state, context).overlay.lines.length - 1;
-    const next: ExerciseState = {
-      ...state,
-      overlay: { kind: 'guide', id: state.id, isAnswerShown: true },
-    };
+    const next = openOverlay(state, { kind: 'guide', id: state.id, isAnswerShown: true });
     return {
       state: { ...next, overlayTop: clampTop(promptLine, exercisePages(next, context).overlay) },
     };

@@ -7,9 +7,9 @@ import { confirmKeymap } from '../../input/confirm-keymap.ts';
 import type { KeyBinding, Keymap } from '../../input/key-binding.ts';
 import { listKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { applyBriefAction } from './brief-reading.ts';
+import { moveFocused } from './brief-reading.ts';
 import type { ExerciseKeyContext } from './exercise-key-context.ts';
-import type { ExerciseState } from './exercise-state.ts';
+import { closeOverlay, type ExerciseState } from './exercise-state.ts';
 
 /** Starts the review of a reset. */
 export function requestReset(state: ExerciseState, target: ResetTarget): Outcome<ExerciseState> {
@@ -68,9 +68,7 @@ export const reviewKeymap: Keymap<ExerciseState, ExerciseKeyContext> = {
       }),
       press: cancelReset,
     },
-    ...listKeys<ExerciseState>((state, context, to) =>
-      applyBriefAction(state, context, { type: 'move', to }),
-    ),
+    ...listKeys(moveFocused),
     ...appKeys,
   ],
 };
@@ -78,7 +76,7 @@ export const reviewKeymap: Keymap<ExerciseState, ExerciseKeyContext> = {
 function acceptWarnings(state: ExerciseState): Outcome<ExerciseState> {
   if (state.overlay?.kind !== 'warnings') return { state };
   return {
-    state: closeWarnings(state),
+    state: closeOverlay(state),
     effects: [{ effect: 'reset', exercise: state.id, target: state.overlay.request.target }],
   };
 }
@@ -89,15 +87,11 @@ function cancelReset(state: ExerciseState): Outcome<ExerciseState> {
   if (state.overlay?.kind !== 'warnings') return { state: { ...state, reset: null }, message };
   const { target } = state.overlay.request;
   return {
-    state: closeWarnings(state),
+    state: closeOverlay(state),
     message,
     effects:
       typeof target === 'string'
         ? []
         : [{ effect: 'read-versions', exercise: state.id, ...target }],
   };
-}
-
-function closeWarnings(state: ExerciseState): ExerciseState {
-  return { ...state, overlay: null, hasUnseenVerdict: false };
 }

@@ -28,7 +28,7 @@ export function showNextHint(state: ExerciseState, context: ScreenContext): Outc
 }
 
 /** Returns the group that `h` should help with. The selected one wins, even if it has no hints. */
-export function findHintGroup(state: ExerciseState): string | undefined {
+function findHintGroup(state: ExerciseState): string | undefined {
   return selectedGroup(state) ?? suggestHintGroup(state.text, state.record);
 }
 

@@ -5,7 +5,7 @@ import { listKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Movement } from '../../text/page.ts';
-import { applyBriefAction } from './brief-reading.ts';
+import { moveFocused } from './brief-reading.ts';
 import type { ExerciseKeyContext } from './exercise-key-context.ts';
 import { exerciseLayout, versionListHeight } from './exercise-layout.ts';
 import { type ExerciseState, getSelectedVersion } from './exercise-state.ts';
@@ -71,8 +71,7 @@ export function selectVersion(state: ExerciseState, index: number): Outcome<Exer
 
 function move(state: ExerciseState, context: ScreenContext, to: Movement): Outcome<ExerciseState> {
   const { overlay } = state;
-  if (overlay?.kind !== 'versions' || overlay.isDiffFocused)
-    return applyBriefAction(state, context, { type: 'move', to });
+  if (overlay?.kind !== 'versions' || overlay.isDiffFocused) return moveFocused(state, context, to);
   const { length } = overlay.versions;
   const height = versionListHeight(exerciseLayout(context), length);
   return selectVersion(state, moveIndex(to, overlay.selected, { length, height }));

@@ -20,7 +20,7 @@ import {
 import { joinSentences, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, createPage, type Page, visibleLines } from '../../text/page.ts';
+import { createPage, type Page, visibleLines } from '../../text/page.ts';
 import { isManualRefresh, ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
 import { type GoalState, goalAfter, revealedHints } from './goal-state.ts';
@@ -46,7 +46,7 @@ export function goalPage(state: GoalState, context: ScreenContext): Page {
 export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const page = goalPage(state, context);
-  const visible = visibleLines(page, clampTop(state.top, page));
+  const visible = visibleLines(page, state.top);
   // The sentence that introduces the shell command only appears together with it.
   const endsBeforeCommand = plainText(visible.at(-1) ?? []) === t(messages.secondTerminal);
   const text = indentLines(endsBeforeCommand ? visible.slice(0, -1) : visible, '  ');

@@ -1,4 +1,3 @@
-import { firstOutageId } from '../../../../exercises/index.ts';
 import { goalProgress, isReached, listNextGoals } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
@@ -73,14 +72,12 @@ export function goalAfter(goal: Goal, { goals, progress }: ScreenContext): Goal 
   return listNextGoals(goals, progress, goal)[0];
 }
 
-/** Returns the outage to offer: the core path's, and once that's reached, any that isn't. */
+/** Returns the outage to offer: the first that isn't reached, or else the very first. */
 export function findOfferedOutage({
   goals,
   progress,
 }: Pick<ScreenContext, 'goals' | 'progress'>): Goal | undefined {
-  const outages = goals
-    .filter(({ kind }) => kind === 'outage')
-    .sort((a, b) => Number(b.name === firstOutageId) - Number(a.name === firstOutageId));
+  const outages = goals.filter(({ kind }) => kind === 'outage');
   return outages.find((goal) => !isReached(goal, progress)) ?? outages[0];
 }
 

@@ -7,7 +7,7 @@ import { backKey, quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
+import { moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import type { HelpState } from './help-state.ts';
 
@@ -34,12 +34,11 @@ export const helpScreen: Screen<HelpState, MoveKeyContext> = {
 };
 
 function drawHelp({ page, top }: HelpState, { screenReader, size }: ScreenContext): Line[] {
-  const first = clampTop(top, page);
   return panel({
     screenReader,
     title: [span(t('Keys'), 'strong')],
-    ...scrollIndicators(page, first, screenReader),
-    lines: visibleLines(page, first),
+    ...scrollIndicators(page, top, screenReader),
+    lines: visibleLines(page, top),
     width: size.columns,
     height: bodyRows(size),
     focused: true,

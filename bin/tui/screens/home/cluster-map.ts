@@ -29,6 +29,7 @@ import {
   componentStatus,
   exercisesIn,
   formatConformanceScore,
+  formatPassedCount,
 } from './map-components.ts';
 
 /** The size of the large map. */
@@ -196,9 +197,6 @@ function drawCount(
   exercises: readonly OutlineItem[],
   context: Pick<ScreenContext, 'progress'>,
 ): void {
-  const passed = exercises.filter(
-    (item) => getItemStatus(item, context.progress) === 'done',
-  ).length;
-  const text = exercises.length > 0 ? `${passed}/${exercises.length}` : '';
+  const text = formatPassedCount(exercises, context);
   canvas.put(end - text.length, row, text, 'muted');
 }

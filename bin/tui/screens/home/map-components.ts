@@ -2,6 +2,7 @@ import { msg, t } from '../../../../text/messages.ts';
 import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
   getItemStatus,
+  getTotals,
   type ItemStatus,
   itemsOf,
   type ScreenContext,
@@ -47,4 +48,12 @@ export function componentStatus(
   const statuses = exercises.map((item) => getItemStatus(item, context.progress));
   if (statuses.length > 0 && statuses.every((each) => each === 'done')) return 'done';
   return statuses.some((each) => each !== 'open') ? 'started' : 'open';
+}
+
+/** Formats how many of the exercises pass, such as `2/5`, or returns '' if there are none. */
+export function formatPassedCount(
+  exercises: readonly OutlineItem[],
+  { progress }: Pick<ScreenContext, 'progress'>,
+): string {
+  return exercises.length > 0 ? `${getTotals(exercises, progress).passed}/${exercises.length}` : '';
 }

@@ -3,13 +3,14 @@ import { type Line, pickable, type Span, span } from '../../../../text/index.ts'
 import { t } from '../../../../text/messages.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
-import { getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
+import { getItemStatus, getTotals, type ScreenContext } from '../../session/screen-context.ts';
 import {
   componentName,
   componentNames,
   componentStatus,
   exercisesIn,
   formatConformanceScore,
+  formatPassedCount,
 } from './map-components.ts';
 
 /** The height of the small map, and of its screen reader version. */
@@ -54,7 +55,7 @@ function scoreLine({ conformanceScore }: ScreenContext): Line {
 function describeComponent(id: string, context: ScreenContext): Line[] {
   const exercises = exercisesIn(context, id);
   if (exercises.length === 0) return [];
-  const passed = countPassed(exercises, context);
+  const { passed } = getTotals(exercises, context.progress);
   const values = { component: componentName(id), passed, total: exercises.length };
   return [[span(t('{component}: {passed} of {total} exercises passed.', values))]];
 }
@@ -73,22 +74,12 @@ function componentLabel(
   return [
     span(`${id === selected ? '▸' : ''}${componentName(id)}${check}`, ...styles),
     span(exercises.length > 0 ? ' ' : ''),
-    ...(narrow ? [passedCountLabel(exercises, context)] : exerciseStatuses(exercises, context)),
+    ...(narrow
+      ? [span(formatPassedCount(exercises, context), 'muted')]
+      : exerciseStatuses(exercises, context)),
   ];
 }
 
 function exerciseStatuses(exercises: readonly OutlineItem[], { progress }: ScreenContext): Span[] {
   return exercises.map((item) => statusSymbol(getItemStatus(item, progress)));
-}
-
-/** Replaces the status symbols when they don't fit. */
-function passedCountLabel(exercises: readonly OutlineItem[], context: ScreenContext): Span {
-  return span(
-    exercises.length > 0 ? `${countPassed(exercises, context)}/${exercises.length}` : '',
-    'muted',
-  );
-}
-
-function countPassed(exercises: readonly OutlineItem[], { progress }: ScreenContext): number {
-  return exercises.filter((item) => getItemStatus(item, progress) === 'done').length;
 }

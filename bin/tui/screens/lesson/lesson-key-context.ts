@@ -1,4 +1,4 @@
-import { getAnswer } from '../../../../presenter/index.ts';
+import { getAnswer, isAnsweredCorrectly } from '../../../../presenter/index.ts';
 import type {
   MoveKeyContext,
   PlayKeyContext,
@@ -43,7 +43,7 @@ export function getLessonKeyContext(state: LessonState, context: ScreenContext):
     hasExercise: exercisesOf(context.outline, state.id).length > 0,
     hasSimulation: simulationsOf(state).length > 0,
     isAnswered: answer !== undefined,
-    isCorrect: question && answer !== undefined ? question.choices[answer]!.correct : false,
+    isCorrect: question !== undefined && isAnsweredCorrectly(question, state.quiz),
     isLastQuestion: state.quiz.focused === page.questions.length - 1,
   };
 }

@@ -146,7 +146,7 @@ it("doesn't offer a summary that was already seen after a restart", async () => 
 });
 
 const content = createFixtureContent(fixtureOutline);
-const outages = ['flood', firstOutageId].map(
+const outages = [firstOutageId, 'flood'].map(
   (name) =>
     ({ ...content.goals()[0]!, name, title: `The ${name} is down`, kind: 'outage' }) as const,
 );

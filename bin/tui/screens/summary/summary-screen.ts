@@ -15,7 +15,7 @@ import { pagerKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
+import { type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
 import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';
 import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './summary-page.ts';
@@ -147,6 +147,6 @@ function drawBody(state: SummaryState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const page = summaryPage(state, context);
   const margin = ' '.repeat(Math.max(1, Math.floor((columns - summaryWidth(context)) / 2)));
-  const lines = indentLines(visibleLines(page, clampTop(state.top, page)), margin);
+  const lines = indentLines(visibleLines(page, state.top), margin);
   return fitBlock(lines, columns, bodyRows(context.size));
 }

@@ -7,7 +7,7 @@ import { listRow } from '../../components/list.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, createPage, type Page, visibleLines } from '../../text/page.ts';
+import { createPage, type Page, visibleLines } from '../../text/page.ts';
 import type { ScreenView } from '../screen.ts';
 import type { ListView, TypesState, TypeView } from './types-state.ts';
 
@@ -99,12 +99,11 @@ function titleOf({ usedBy, query }: ListView): string {
 function drawType(view: TypeView, context: ScreenContext): Line[] {
   const { size, screenReader } = context;
   const page = typePage(view, context);
-  const top = clampTop(view.top, page);
   return panel({
     screenReader,
     title: [span(view.name, 'strong')],
-    ...scrollIndicators(page, top, screenReader),
-    lines: visibleLines(page, top),
+    ...scrollIndicators(page, view.top, screenReader),
+    lines: visibleLines(page, view.top),
     width: size.columns,
     height: bodyRows(size),
     focused: true,

@@ -64,7 +64,7 @@ function drawObject(object: ObjectView, name: string, columns: number, now: numb
 }
 
 /** Truncates a name from the start, because a Deployment's Pods only differ in their suffix. */
-export function truncateStart(name: string, columns: number): string {
+function truncateStart(name: string, columns: number): string {
   return name.length <= columns ? name : `…${name.slice(1 - columns)}`;
 }
 
