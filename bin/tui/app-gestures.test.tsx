@@ -1,15 +1,14 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { widthOf } from '../../text/width.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixtureCluster } from './fixture/cluster.ts';
-import { partialProgress } from './fixture/ports.ts';
+import { inExercise, partialProgress } from './fixture/ports.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { Cell } from './input/gesture.ts';
 import type { ExerciseState } from './screens/exercise/exercise-state.ts';
 import { large, renderApp, small, type TestApp } from './testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 function openHome(size = small) {
   app = renderApp({ progress: partialProgress, cluster: createFixtureCluster() }, size);
@@ -21,10 +20,8 @@ function openLesson(size = small) {
 }
 
 function openExercise(size = small) {
-  const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
-  app = renderApp({ progress: { ...partialProgress, exercises: {}, place } }, size);
-  app.ports.save();
-  app.ports.finishGrading(failedRecord);
+  app = renderApp(inExercise(), size);
+  app.ports.saveAndGrade(failedRecord);
 }
 
 const front = () => frontScreen(app.session.current());
@@ -194,8 +191,7 @@ it('clicking a term in a brief shows its definition below', async () => {
 
 it('clicking the prompts opens the guide and then reveals its answer', async () => {
   openExercise();
-  app.ports.save();
-  app.ports.finishGrading(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await click('Press o to see the real code')).toContain('A guide to the real code');
   app.press('G');
   expect(await click('Press a to see the answer')).toContain('It keeps a tombstone.');

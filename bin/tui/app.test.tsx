@@ -1,15 +1,12 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { partialProgress } from './fixture/ports.ts';
 import { expectGolden } from './testing/golden.ts';
-import { large, renderApp, small, type TestApp } from './testing/render-app.tsx';
-
-let app: TestApp;
-afterEach(() => app.unmount());
+import { large, renderApp, small } from './testing/render-app.tsx';
 
 const folder = import.meta.dirname;
 
 it('the first run offers to create the workspace', async () => {
-  app = renderApp({ hasWorkspace: false }, small);
+  const app = renderApp({ hasWorkspace: false }, small);
   expectGolden(`${folder}/screens/first-run`, 'first-80x24', await app.lastFrame());
   app.press('enter');
   expect(app.ports.calls[0]).toBe('create');
@@ -17,12 +14,12 @@ it('the first run offers to create the workspace', async () => {
 });
 
 it('renders the first-run screen in a large terminal', async () => {
-  app = renderApp({ hasWorkspace: false }, large);
+  const app = renderApp({ hasWorkspace: false }, large);
   expectGolden(`${folder}/screens/first-run`, 'first-120x40', await app.lastFrame());
 });
 
 it("? shows the current screen's keys, and why a key is disabled", async () => {
-  app = renderApp({ progress: partialProgress }, large);
+  const app = renderApp({ progress: partialProgress }, large);
   app.press('j', 'enter', 'x', '?');
   expectGolden(`${folder}/screens/help`, 'exercise-120x40', await app.lastFrame());
   app.press('?');
@@ -30,13 +27,13 @@ it("? shows the current screen's keys, and why a key is disabled", async () => {
 });
 
 it('the help scrolls in a small terminal', async () => {
-  app = renderApp({ progress: partialProgress }, small);
+  const app = renderApp({ progress: partialProgress }, small);
   app.press('?', 'G');
   expectGolden(`${folder}/screens/help`, 'end-80x24', await app.lastFrame());
 });
 
 it('shows a notice in a terminal that is too small, where only q works', async () => {
-  app = renderApp({ progress: partialProgress }, { columns: 40, rows: 10 });
+  const app = renderApp({ progress: partialProgress }, { columns: 40, rows: 10 });
   expectGolden(`${folder}/screens/too-small`, '40x10', await app.lastFrame());
   app.press('enter');
   expect(await app.lastFrame()).toContain('Resize it to');
@@ -45,7 +42,7 @@ it('shows a notice in a terminal that is too small, where only q works', async (
 });
 
 it('every frame fits the terminal and leaves its last row empty', async () => {
-  app = renderApp({ progress: partialProgress }, large);
+  const app = renderApp({ progress: partialProgress }, large);
   const sizes = [
     small,
     large,
@@ -64,7 +61,7 @@ it('every frame fits the terminal and leaves its last row empty', async () => {
 });
 
 it('handles keys from the terminal, including several in one chunk', async () => {
-  app = renderApp({ progress: partialProgress }, small);
+  const app = renderApp({ progress: partialProgress }, small);
   app.type('g');
   app.type('jj');
   expect(await app.lastFrame()).toContain('▸ ● lesson    Revisions');
@@ -75,7 +72,7 @@ it('handles keys from the terminal, including several in one chunk', async () =>
 });
 
 it("reports an unbound key, and doesn't redraw when it's repeated", async () => {
-  app = renderApp({ progress: partialProgress }, small);
+  const app = renderApp({ progress: partialProgress }, small);
   app.press('Z');
   expect(await app.lastFrame()).toContain('Z does nothing here. Press ? for help.');
   const framesBefore = app.frameCount();
@@ -84,7 +81,7 @@ it("reports an unbound key, and doesn't redraw when it's repeated", async () => 
 });
 
 it("doesn't redraw when only time passes", async () => {
-  app = renderApp({ progress: partialProgress }, small);
+  const app = renderApp({ progress: partialProgress }, small);
   const before = app.frameCount();
   app.ports.runTimers();
   expect(app.frameCount()).toBe(before);

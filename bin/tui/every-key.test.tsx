@@ -11,7 +11,7 @@ import { fixtureWarnings } from './fixture/versions.ts';
 import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
 import { stripStyles } from './testing/recording-frame-buffer.ts';
-import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
+import { renderApp, sizes, small, type TestApp } from './testing/render-app.tsx';
 import { paintLine } from './text/paint.ts';
 import { detectTheme } from './theme.ts';
 
@@ -29,10 +29,7 @@ const startAt = (screen: 'lesson' | 'exercise', id: string, passed = false) => (
 const exercise = (passed = false) => startAt('exercise', 'etcd/mvcc-store', passed);
 const lesson = startAt('lesson', 'etcd/revisions');
 type Input = string | (() => void);
-const saveAndGrade = (record: typeof failedRecord) => () => {
-  app.ports.save();
-  app.ports.finishGrading(record);
-};
+const saveAndGrade = (record: typeof failedRecord) => () => app.ports.saveAndGrade(record);
 
 const finishReview =
   (warnings: readonly string[] = []) =>
@@ -170,15 +167,10 @@ async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], s
     await app.lastFrame();
     states.push(app.session.current());
   }
-  app.unmount();
   return states;
 }
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])("every key in every screen's footer has a visible effect, at %s", async (_, size) => {
+it.each(sizes)('every footer key has a visible effect at %s', async (_, size) => {
   const visitedModes = new Set<Mode>();
   for (const [index, scenario] of scenarios.entries())
     for (const [step, state] of (await collectStates(scenario, size)).entries()) {

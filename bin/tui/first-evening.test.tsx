@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   estimateReadingMinutes,
   type LessonSize,
@@ -72,7 +72,6 @@ it('a new learner reads little and presses few keys before writing the first lin
   await content.prepare();
   const real = { content, simulator: createSimulatorPort(context) };
   app = renderApp({ real, hasWorkspace: false, untouched: true }, small);
-  onTestFinished(() => app.unmount());
   const frames: string[] = [];
   let keys = 0;
   const capture = async (caption: string, ...pressed: string[]) => {
@@ -82,8 +81,7 @@ it('a new learner reads little and presses few keys before writing the first lin
   };
   const save = async (line: string, expectedText: string) => {
     const record = await gradeWith(line);
-    app.ports.save();
-    app.ports.finishGrading(record);
+    app.ports.saveAndGrade(record);
     await waitForPods(expectedText);
   };
 

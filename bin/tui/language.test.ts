@@ -21,6 +21,7 @@ import { openLearnerContext } from '../commands/launch/launch-ui.ts';
 import { drawFrame } from './app-frame.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixturePorts } from './fixture/ports.ts';
+import { fixtureSettings, fixtureTerminal } from './fixture/session.ts';
 import type { Ports, Progress } from './ports.ts';
 import { exercisePages } from './screens/exercise/exercise-pages.ts';
 import { findKeys } from './screens/find/find-keys.ts';
@@ -56,11 +57,8 @@ afterEach(() => {
 });
 
 function startSession(progress: Progress, settings: Partial<SessionSettings> = {}): Session {
-  const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
-  return new Session({ ...createFixturePorts({ progress }), ...ports }, terminal, {
-    size: { columns: 80, rows: 24 },
-    showBackticks: false,
-    screenReader: false,
+  return new Session({ ...createFixturePorts({ progress }), ...ports }, fixtureTerminal, {
+    ...fixtureSettings,
     reducedMotion: true,
     ...settings,
   });

@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { parseGlossary } from '../../content/glossary.ts';
 import { readBlocks } from '../../content/markdown/read-blocks.ts';
 import { nextFromLastScreen } from '../../learner/outline/active-path.ts';
@@ -13,7 +13,6 @@ import { nextItem } from './session/screen-context.ts';
 import { renderApp, type TestApp } from './testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const inLesson = (progress = noProgress) => ({
   progress: setPlace(progress, { screen: 'lesson', id: 'etcd/revisions' }),
@@ -32,8 +31,7 @@ it("a search in the brief doesn't hide the Next line after a pass", async () => 
     progress: setPlace(noProgress, { screen: 'exercise', id: 'etcd/mvcc-store' }),
   });
   app.press('/', ...'key', 'enter');
-  app.ports.save();
-  app.ports.finishGrading(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).not.toContain('/key');
 });
 

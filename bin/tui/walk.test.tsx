@@ -1,13 +1,12 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createFixtureCluster, type FixtureCluster } from './fixture/cluster.ts';
 import { shortOutline } from './fixture/outline.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { ResultRecord } from './ports.ts';
 import { expectGolden } from './testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
+import { renderApp, sizes, type TestApp } from './testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 /** One step of the walkthrough: key presses, an outside event such as a save, or both. */
 interface Step {
@@ -23,8 +22,7 @@ function gradeWithoutSaving(exercise: string, record: ResultRecord): void {
 }
 
 function saveAndGrade(exercise: string, record = passedRecord): void {
-  app.ports.save();
-  app.ports.finishGrading({ ...record, exercise });
+  app.ports.saveAndGrade({ ...record, exercise });
 }
 
 let cluster: FixtureCluster;
@@ -96,24 +94,23 @@ const steps: readonly Step[] = [
   { label: '] and Enter lead through the scene to the last screen', keys: [']', 'enter'] },
 ];
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])('a learner can get from the first launch to the final screen at %s', async (name, size) => {
-  cluster = createFixtureCluster();
-  app = renderApp({ outline: shortOutline, hasWorkspace: false, untouched: true, cluster }, size);
-  const frames: string[] = [];
-  for (const { label, keys = [], trigger } of steps) {
-    app.press(...keys);
-    trigger?.();
-    frames.push(`##### ${frames.length + 1}. ${label}\n${withEndMarker(await app.lastFrame())}`);
-  }
-  expectGolden(import.meta.dirname, `walk-${name}`, frames.join('\n\n'));
-  expect(await app.lastFrame()).toContain('Your cluster is complete');
-  app.press('q');
-  expect(app.quitCount()).toBe(1);
-});
+it.each(sizes)(
+  'a learner can get from the first launch to the final screen at %s',
+  async (name, size) => {
+    cluster = createFixtureCluster();
+    app = renderApp({ outline: shortOutline, hasWorkspace: false, untouched: true, cluster }, size);
+    const frames: string[] = [];
+    for (const { label, keys = [], trigger } of steps) {
+      app.press(...keys);
+      trigger?.();
+      frames.push(`##### ${frames.length + 1}. ${label}\n${withEndMarker(await app.lastFrame())}`);
+    }
+    expectGolden(import.meta.dirname, `walk-${name}`, frames.join('\n\n'));
+    expect(await app.lastFrame()).toContain('Your cluster is complete');
+    app.press('q');
+    expect(app.quitCount()).toBe(1);
+  },
+);
 
 /** Appends an end marker so that trailing blank lines show up in the golden file. */
 function withEndMarker(frame: string): string {

@@ -3,6 +3,7 @@ import { noProgress } from '../../../learner/progress/progress-state.ts';
 import { frontScreen } from '../app-state.ts';
 import { createFixturePorts, type FixtureOptions, partialProgress } from '../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../fixture/records.ts';
+import { fixtureSettings } from '../fixture/session.ts';
 import { hasPassed } from './screen-context.ts';
 import { Session } from './session.ts';
 
@@ -18,13 +19,7 @@ function open(options: FixtureOptions = {}) {
     suspend: async () => void terminalCalls.push('suspended'),
     quit: () => void terminalCalls.push('quit'),
   };
-  const settings = {
-    size: { columns: 80, rows: 24 },
-    showBackticks: false,
-    screenReader: false,
-    reducedMotion: false,
-  };
-  const session = new Session(ports, terminal, settings);
+  const session = new Session(ports, terminal, fixtureSettings);
   session.start();
   const press = (...keys: string[]) => {
     for (const key of keys) session.press(key);
@@ -103,8 +98,7 @@ it('opens the warm-up on the first launch, and goes through the map to the first
   const { press, ports, session, topScreen } = open({ hasWorkspace: false, progress: noProgress });
   press('enter');
   expect(topScreen()).toBe('exercise start/warm-up');
-  ports.save();
-  ports.finishGrading({ ...passedRecord, exercise: 'start/warm-up' });
+  ports.saveAndGrade({ ...passedRecord, exercise: 'start/warm-up' });
   expect(session.current().context.completed).toBeNull();
   press(']');
   expect(topScreen()).toBe('home');
@@ -144,8 +138,7 @@ it('only watches the exercise on the top screen', () => {
 
 it('saves a verdict before showing it, and stays on the exercise', () => {
   const { ports, session, topScreen } = open(resumeAt('exercise', 'etcd/watch'));
-  ports.save();
-  ports.finishGrading({ ...passedRecord, exercise: 'etcd/watch' });
+  ports.saveAndGrade({ ...passedRecord, exercise: 'etcd/watch' });
   expect(ports.calls.at(-1)).toBe('save verdict passed');
   expect(hasPassed(session.current().context.progress, 'etcd/watch')).toBe(true);
   expect(topScreen()).toBe('exercise etcd/watch');

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events';
 import { beforeEach, expect, it } from 'vitest';
 import type { AppSource } from '../app.tsx';
 import { createFixturePorts, partialProgress } from '../fixture/ports.ts';
+import { fixtureSettings, fixtureTerminal } from '../fixture/session.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
 import { TerminalHost } from './terminal-host.tsx';
@@ -30,14 +31,8 @@ beforeEach(() => {
     },
     (error) => errors.push(error),
   );
-  const terminal = { handOver: () => Promise.resolve(), suspend: async () => {}, quit: () => {} };
-  const settings = {
-    size: host.size(),
-    showBackticks: false,
-    screenReader: false,
-    reducedMotion: false,
-  };
-  session = new Session(createFixturePorts({ progress: partialProgress }), terminal, settings);
+  const ports = createFixturePorts({ progress: partialProgress });
+  session = new Session(ports, fixtureTerminal, { ...fixtureSettings, size: host.size() });
 });
 
 function fakeStdout() {

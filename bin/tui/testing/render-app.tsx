@@ -1,4 +1,5 @@
 import { render } from 'ink';
+import { onTestFinished } from 'vitest';
 import { App } from '../app.tsx';
 import { createFixturePorts, type FixtureOptions, type FixturePorts } from '../fixture/ports.ts';
 import type { Size } from '../session/screen-context.ts';
@@ -22,20 +23,28 @@ export interface TestApp {
   lastFrame(): Promise<string>;
   /** Presses keys, named as in the keymaps. */
   press(...keys: string[]): void;
+  /** Presses keys one at a time, letting each key's effects finish, and returns the frame. */
+  pressSlowly(...keys: string[]): Promise<string>;
   /** Sends raw bytes, as a terminal would. */
   type(bytes: string): void;
   resize(size: Size): void;
   /** Returns the number of frames rendered so far. */
   frameCount(): number;
   quitCount(): number;
-  unmount(): void;
 }
 
 export const narrow: Size = { columns: 60, rows: 20 };
 export const small: Size = { columns: 80, rows: 24 };
 export const large: Size = { columns: 120, rows: 40 };
 
-/** Renders the fixture course in a fake terminal of the given size. */
+/** The three sizes, with the names that they have in golden files. */
+export const sizes = [
+  ['60x20', narrow],
+  ['80x24', small],
+  ['120x40', large],
+] as const;
+
+/** Renders the fixture course in a fake terminal of the given size, until the test ends. */
 export function renderApp(
   options: FixtureOptions = {},
   size: Size = small,
@@ -71,16 +80,25 @@ export function renderApp(
       patchConsole: false,
     },
   );
+  onTestFinished(() => instance.unmount());
   session.start();
+  const lastFrame = async () => {
+    await waitForRender();
+    return stripStyles(frameBuffer.frames.at(-1) ?? '');
+  };
   return {
     ports,
     session,
-    lastFrame: async () => {
-      await waitForRender();
-      return stripStyles(frameBuffer.frames.at(-1) ?? '');
-    },
+    lastFrame,
     press: (...keys) => {
       for (const key of keys) session.press(key);
+    },
+    pressSlowly: async (...keys) => {
+      for (const key of keys) {
+        session.press(key);
+        await waitForRender();
+      }
+      return lastFrame();
     },
     type: keyboard.type,
     resize: (newSize) => {
@@ -89,6 +107,5 @@ export function renderApp(
     },
     frameCount: () => frameBuffer.frames.length,
     quitCount: () => terminalCalls.length,
-    unmount: () => instance.unmount(),
   };
 }

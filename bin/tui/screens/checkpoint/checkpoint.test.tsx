@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
 import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
 import { getCorePath } from '../../../../learner/outline/outline.ts';
@@ -19,7 +19,6 @@ const exercises = getCorePath(outline).flatMap(({ kind, id }) => (kind === 'exer
 const fit = 'scheduler/node-resources-fit';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const front = () => frontScreen(app.session.current());
 
@@ -32,8 +31,7 @@ async function passUpTo(id: string, start = noProgress, size = small): Promise<v
   const progress = { ...before, place: { screen: 'exercise', id } } as const;
   app = renderApp({ outline, progress, real: { content } }, size);
   await app.lastFrame();
-  app.ports.save();
-  app.ports.finishGrading({ ...passedRecord, exercise: id });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: id });
 }
 
 const answerAll = () => app.press('1', 'enter', '1', 'enter', '1', 'enter');
@@ -98,7 +96,6 @@ it('is skipped with one key, and can be reopened from the map', async () => {
 it('is where the next launch resumes', async () => {
   await passUpTo(fit);
   const progress = app.ports.progress.read();
-  app.unmount();
   app = renderApp({ outline, progress, real: { content } });
   expect(await app.lastFrame()).toContain('Question 1 of 3');
 });

@@ -1,19 +1,13 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createFixtureCluster, type FixtureCluster } from '../../fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import type { Size } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+import { large, renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
-const sizes = [
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-] as const;
 
 /** Opens the cluster screen from home and returns its frame. */
 async function openCluster(

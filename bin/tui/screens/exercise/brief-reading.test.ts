@@ -3,18 +3,14 @@ import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
 import { withMessages } from '../../../../text/messages.ts';
 import { createFixturePorts } from '../../fixture/ports.ts';
+import { fixtureSettings } from '../../fixture/session.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
 import { scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
-const context = createScreenContext(createFixturePorts(), {
-  size: { columns: 80, rows: 24 },
-  showBackticks: false,
-  screenReader: false,
-  reducedMotion: false,
-});
+const context = createScreenContext(createFixturePorts(), fixtureSettings);
 const rules = Array.from({ length: 30 }, (_, i) => `${i + 1}. A rule.`).join('\n');
 const brief = `# Store\n\n**Put** (step 1: \`put\`)\n\n${rules}\n\n**Get** (step 2: \`get\`)\n\n${rules}`;
 

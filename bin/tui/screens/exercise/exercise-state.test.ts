@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { isFailure } from '../../../../grader/index.ts';
 import { createFixturePorts } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
+import { fixtureSettings } from '../../fixture/session.ts';
 import type { Action } from '../../session/action.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
@@ -16,10 +17,8 @@ const pages = {
 };
 const exercise = 'etcd/mvcc-store';
 const context = createScreenContext(createFixturePorts(), {
+  ...fixtureSettings,
   size: { columns: 120, rows: 40 },
-  showBackticks: false,
-  screenReader: false,
-  reducedMotion: false,
 });
 const opened = createExerciseState(exercise, null);
 

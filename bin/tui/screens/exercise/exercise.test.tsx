@@ -1,8 +1,8 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { clearStatus } from '../../../../learner/progress/exercise-progress.ts';
 import { markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { createPassedProgress } from '../../fixture/passed-progress.ts';
-import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
+import { inExercise } from '../../fixture/ports.ts';
 import {
   brokenRecord,
   failedRecord,
@@ -12,29 +12,12 @@ import {
   passedRecord,
 } from '../../fixture/records.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+import { large, narrow, renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
-const progress = {
-  ...partialProgress,
-  exercises: {},
-  place: { screen: 'exercise', id: 'etcd/mvcc-store' },
-} as const;
-const inExercise: FixtureOptions = { progress };
-
-function saveAndGrade(record = failedRecord) {
-  app.ports.save();
-  app.ports.finishGrading(record);
-}
-
-const sizes = [
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-] as const;
+const { progress } = inExercise();
 
 it.each(sizes)('renders every overlay at %s', async (name, size) => {
   const overlays = [
@@ -46,9 +29,9 @@ it.each(sizes)('renders every overlay at %s', async (name, size) => {
     ['reset', failedRecord, 'R'],
   ] as const;
   for (const [overlay, record, ...keys] of overlays) {
-    app = renderApp(inExercise, size);
-    saveAndGrade();
-    saveAndGrade(record);
+    app = renderApp(inExercise(), size);
+    app.ports.saveAndGrade(failedRecord);
+    app.ports.saveAndGrade(record);
     app.press(...keys);
     await app.lastFrame();
     expectGolden(folder, `${overlay}-${name}`, await app.lastFrame());
@@ -58,11 +41,11 @@ it.each(sizes)('renders every overlay at %s', async (name, size) => {
 });
 
 it('unlocks the guide after a pass, and reveals its answer on request', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
   app.press('o');
   expect(await app.lastFrame()).toContain('The guide unlocks once your code passes.');
-  saveAndGrade(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('Press o to see the real code');
   app.press('o', 'G');
   expect(await app.lastFrame()).toContain('Press a to see the answer.');
@@ -74,8 +57,8 @@ it('unlocks the guide after a pass, and reveals its answer on request', async ()
 it("doesn't offer a guide when the exercise has none", async () => {
   const place = { screen: 'exercise', id: 'etcd/watch' } as const;
   app = renderApp({ progress: { ...progress, place } }, small);
-  saveAndGrade({ ...failedRecord, exercise: place.id });
-  saveAndGrade({ ...passedRecord, exercise: place.id });
+  app.ports.saveAndGrade({ ...failedRecord, exercise: place.id });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: place.id });
   app.press('o');
   expect(await app.lastFrame()).toContain('Passed');
   expect(await app.lastFrame()).toContain('This exercise has no guide.');
@@ -87,8 +70,8 @@ it.each([
   [80, 40, true],
   [130, 24, true],
 ])('at %ix%i, suggests E only if the editor would have room', async (columns, rows, suggests) => {
-  app = renderApp({ ...inExercise, hasPanes: true }, { columns, rows });
-  saveAndGrade();
+  app = renderApp({ ...inExercise(), hasPanes: true }, { columns, rows });
+  app.ports.saveAndGrade(failedRecord);
   expect((await app.lastFrame()).includes('or E to keep the verdict')).toBe(suggests);
 });
 
@@ -103,7 +86,7 @@ it.each([
 ])('decides whether to offer the primer to %s', async (_, progress, isOffered) => {
   app = renderApp({ progress }, large);
   const trap = { line: 1, code: 'len(a)', message: 'Use a.length.', values: {} };
-  saveAndGrade({ ...brokenRecord, problem: { ...brokenRecord.problem!, trap } });
+  app.ports.saveAndGrade({ ...brokenRecord, problem: { ...brokenRecord.problem!, trap } });
   const frame = await app.lastFrame();
   expect(frame).toContain('Use a.length.');
   expect(frame.includes('New to TypeScript? Press f')).toBe(isOffered);
@@ -111,19 +94,15 @@ it.each([
 });
 
 it('explains how to start before the first verdict', async () => {
-  app = renderApp(inExercise, large);
+  app = renderApp(inExercise(), large);
   expectGolden(folder, 'new-120x40', await app.lastFrame());
 });
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])(
+it.each(sizes)(
   "doesn't count unimplemented steps as failures, and selects the next one, at %s",
   async (name, size) => {
-    app = renderApp({ ...inExercise, untouched: true }, size);
-    saveAndGrade(firstStepRecord);
+    app = renderApp({ ...inExercise(), untouched: true }, size);
+    app.ports.saveAndGrade(firstStepRecord);
     expectGolden(folder, `begun-${name}`, await app.lastFrame());
     app.press('enter');
     expect(await app.lastFrame()).toContain('3 tests waiting for step 2: range');
@@ -135,14 +114,14 @@ it.each([
 );
 
 it('shows the last calls of a long failure and the difference between expected and received', async () => {
-  app = renderApp({ ...inExercise, untouched: true }, small);
-  saveAndGrade(longRecord);
+  app = renderApp({ ...inExercise(), untouched: true }, small);
+  app.ports.saveAndGrade(longRecord);
   expectGolden(folder, 'long-80x24', await app.lastFrame());
 });
 
 it('only marks tests of implemented steps as failed', async () => {
-  app = renderApp({ ...inExercise, untouched: true }, small);
-  saveAndGrade(halfRecord);
+  app = renderApp({ ...inExercise(), untouched: true }, small);
+  app.ports.saveAndGrade(halfRecord);
   expectGolden(folder, 'half-80x24', await app.lastFrame());
   app.press('j');
   expect(await app.lastFrame()).toContain('┃ ▸ ○ Deleting');
@@ -152,37 +131,36 @@ it('only marks tests of implemented steps as failed', async () => {
 });
 
 it('lists the test groups instead of a verdict while the stub is unchanged', async () => {
-  app = renderApp({ ...inExercise, untouched: true, lastVerdict: failedRecord }, large);
+  app = renderApp({ ...inExercise(), untouched: true, lastVerdict: failedRecord }, large);
   app.ports.startGrading();
   app.ports.finishGrading(failedRecord);
   expectGolden(folder, 'new-120x40', await app.lastFrame());
-  app.ports.save();
-  app.ports.finishGrading(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toContain('Not passing yet');
 });
 
 it('shows the brief and the verdict side by side, with only the first failure expanded', async () => {
-  app = renderApp(inExercise, large);
-  saveAndGrade();
+  app = renderApp(inExercise(), large);
+  app.ports.saveAndGrade(failedRecord);
   expectGolden(folder, 'failed-120x40', await app.lastFrame());
 });
 
 it('switches to the verdict after a save in a small terminal', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade(brokenRecord);
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(brokenRecord);
+  app.ports.saveAndGrade(failedRecord);
   expectGolden(folder, 'failed-80x24', await app.lastFrame());
 });
 
 it('stays on the brief after the initial grading', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
   expectGolden(folder, 'brief-80x24', await app.lastFrame());
 });
 
 it('Enter expands and collapses the selected failure', async () => {
-  app = renderApp(inExercise, large);
-  saveAndGrade();
+  app = renderApp(inExercise(), large);
+  app.ports.saveAndGrade(failedRecord);
   app.press('tab', 'j', 'enter', 'j', 'enter');
   expectGolden(folder, 'second-unfolded-120x40', await app.lastFrame());
   app.press('enter', 'k', 'k', 'enter');
@@ -190,51 +168,51 @@ it('Enter expands and collapses the selected failure', async () => {
 });
 
 it("scrolls an entry into view when it's expanded at the bottom edge", async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
   app.press('tab', 'j', 'enter', 'j', 'enter');
   expectGolden(folder, 'unfolded-80x24', await app.lastFrame());
 });
 
 it('expands type errors and printed output', async () => {
-  app = renderApp(inExercise, large);
-  saveAndGrade();
+  app = renderApp(inExercise(), large);
+  app.ports.saveAndGrade(failedRecord);
   app.press('tab', 'G', 'enter', 'k', 'enter');
   expectGolden(folder, 'types-and-output-120x40', await app.lastFrame());
 });
 
 it('keeps showing a pass until the learner moves on', async () => {
-  app = renderApp(inExercise, large);
-  saveAndGrade(passedRecord);
+  app = renderApp(inExercise(), large);
+  app.ports.saveAndGrade(passedRecord);
   app.ports.runTimers();
   expectGolden(folder, 'passed-120x40', await app.lastFrame());
 });
 
 it('shows the location of a syntax error', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade(brokenRecord);
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(brokenRecord);
   expectGolden(folder, 'broken-80x24', await app.lastFrame());
 });
 
 it('replays a failing test step by step', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   app.press('t');
   await app.lastFrame();
   expect(await app.lastFrame()).toContain('1. Tick 1: node 1 asks nodes 2 and 3');
 });
 
 it('has nothing to replay when no test fails', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade(passedRecord);
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(passedRecord);
   app.press('t');
   expect(await app.lastFrame()).toContain("No tests are failing, so there's nothing to replay.");
 });
 
 it('/ searches the brief, n goes to the next match, and Esc clears the search before it leaves', async () => {
-  app = renderApp(inExercise, small);
+  app = renderApp(inExercise(), small);
   app.press('/', ...'revision', 'enter', 'n');
   expectGolden(folder, 'search-80x24', await app.lastFrame());
   app.press('tab', '/');
@@ -248,7 +226,7 @@ it('/ searches the brief, n goes to the next match, and Esc clears the search be
 });
 
 it('reopens the brief at the saved position', async () => {
-  app = renderApp(inExercise, small);
+  app = renderApp(inExercise(), small);
   app.press('G');
   const frameBeforeLeaving = await app.lastFrame();
   app.press('esc', 'enter');
@@ -258,7 +236,7 @@ it('reopens the brief at the saved position', async () => {
 });
 
 it('reopens on the verdict pane if it had focus last time', async () => {
-  app = renderApp({ ...inExercise, lastVerdict: failedRecord }, small);
+  app = renderApp({ ...inExercise(), lastVerdict: failedRecord }, small);
   app.press('tab');
   app.session.close();
   expect(app.ports.calls).toContain('save place exercise etcd/mvcc-store verdict');
@@ -268,10 +246,10 @@ it('reopens on the verdict pane if it had focus last time', async () => {
 });
 
 it('announces a verdict that arrives while an overlay is open, and Esc shows it', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
   app.press('h');
-  saveAndGrade();
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toContain(
     '✗ Graded: 30 of 100 points. Press Esc to see the verdict.',
   );
@@ -283,15 +261,15 @@ it('announces a verdict that arrives while an overlay is open, and Esc shows it'
 });
 
 it('highlights the query in a brief that was opened from the global search', async () => {
-  app = renderApp(inExercise, small);
+  app = renderApp(inExercise(), small);
   // A lesson and a glossary term rank above the brief.
   app.press('esc', 'f', ...'deleting', 'down', 'down', 'enter');
   expect(await app.lastFrame()).toContain('/deleting  match 1 of');
 });
 
 it("reveals the failing group's hints one at a time", async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
   app.press('h');
   expect(await app.lastFrame()).toContain('Hints for “Ranges”, 1 of 3');
   app.press('h', 'h', 'h');
@@ -304,9 +282,9 @@ it("reveals the failing group's hints one at a time", async () => {
 });
 
 it('h shows hints for the selected failure, or says that there are none', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   app.press('j', 'enter', 'j', 'h');
   expect(await app.lastFrame()).toContain('Hints for “Deleting”, 1 of 1');
   app.press('esc', 'j', 'h');
@@ -319,9 +297,9 @@ it('h shows hints for the selected failure, or says that there are none', async 
 });
 
 it("in a small pane, shows the values before the calls and counts what's hidden below", async () => {
-  app = renderApp(inExercise, narrow);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), narrow);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   const frame = await app.lastFrame();
   expect(frame.indexOf('received')).toBeLessThan(frame.indexOf('calls  '));
   expect(frame).toMatch(/▼ \d+ lines below, 2 more failures/);
@@ -329,10 +307,10 @@ it("in a small pane, shows the values before the calls and counts what's hidden 
 });
 
 it.each(sizes)('j and Enter reach the same entry at %s', async (_, size) => {
-  app = renderApp(inExercise, size);
-  saveAndGrade();
+  app = renderApp(inExercise(), size);
+  app.ports.saveAndGrade(failedRecord);
   if (size === large) app.press('tab');
-  saveAndGrade();
+  app.ports.saveAndGrade(failedRecord);
   app.press('j', 'enter', 'j', 'enter');
   expect(await app.lastFrame()).toContain('┃   ▾ ✗ deleting a missing key makes no revision');
 });
@@ -340,30 +318,30 @@ it.each(sizes)('j and Enter reach the same entry at %s', async (_, size) => {
 it.each(sizes)(
   'explains in the status line how to run the tests until they pass, at %s',
   async (_, size) => {
-    app = renderApp({ ...inExercise, untouched: true }, size);
+    app = renderApp({ ...inExercise(), untouched: true }, size);
     const instructions =
       /Press e to open etcd\/mvcc-store\.ts in vim.*Save to (run the tests|test)\./;
     expect(await app.lastFrame()).toMatch(instructions);
-    saveAndGrade();
+    app.ports.saveAndGrade(failedRecord);
     expect(await app.lastFrame()).toMatch(instructions);
-    saveAndGrade(passedRecord);
+    app.ports.saveAndGrade(passedRecord);
     expect(await app.lastFrame()).not.toMatch(instructions);
   },
 );
 
 it('counts every grading as an attempt, even if the verdict is the same', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toContain('attempt 2');
-  saveAndGrade();
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toContain('attempt 3');
 });
 
 it('keeps the failure visible while its hint is open', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   app.press('h');
   const frame = await app.lastFrame();
   expect(frame).toContain('the end of a range is not part of it');
@@ -372,22 +350,22 @@ it('keeps the failure visible while its hint is open', async () => {
 });
 
 it("shows the cluster key in a small terminal's footer, unless the learner needs help", async () => {
-  app = renderApp(inExercise, small);
+  app = renderApp(inExercise(), small);
   expect(await app.lastFrame()).toContain('K cluster');
   for (const record of [failedRecord, failedRecord]) {
-    saveAndGrade(record);
+    app.ports.saveAndGrade(record);
     expect(await app.lastFrame()).toContain('] next  e edit  h hint  t trace');
   }
-  saveAndGrade(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('K cluster');
 });
 
 it('labels d "my changes" before a pass and "compare" after it', async () => {
-  app = renderApp({ ...inExercise, untouched: true }, large);
+  app = renderApp({ ...inExercise(), untouched: true }, large);
   expect(await app.lastFrame()).not.toMatch(/d (my changes|compare)/);
-  saveAndGrade();
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toContain('d my changes');
-  saveAndGrade(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('d compare');
   expect(await app.lastFrame()).not.toContain('h hint');
   app.press('d');
@@ -400,7 +378,7 @@ it('labels d "my changes" before a pass and "compare" after it', async () => {
 });
 
 it('pressing d twice before a pass explains when the solution diff unlocks', async () => {
-  app = renderApp(inExercise, large);
+  app = renderApp(inExercise(), large);
   app.press('d', 'd');
   expect(await app.lastFrame()).toContain(
     'Once you pass, d also compares your file with the solution.',
@@ -408,18 +386,17 @@ it('pressing d twice before a pass explains when the solution diff unlocks', asy
 });
 
 it('only shows the solution after a pass', async () => {
-  app = renderApp(inExercise, small);
+  app = renderApp(inExercise(), small);
   app.press('s');
   expect(await app.lastFrame()).toContain('The solution unlocks once your code passes.');
-  saveAndGrade(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   app.press('s');
   expect(await app.lastFrame()).toContain('Reference solution');
 });
 
 it('adds late type errors to the verdict without switching panes', async () => {
-  app = renderApp(inExercise, small);
-  app.ports.save();
-  app.ports.finishGrading({ ...failedRecord, typeErrors: null });
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade({ ...failedRecord, typeErrors: null });
   app.ports.finishGrading(failedRecord);
   expect(await app.lastFrame()).toContain('[Brief]');
   app.press('tab', 'G');
@@ -428,9 +405,9 @@ it('adds late type errors to the verdict without switching panes', async () => {
 });
 
 it('shows the most relevant type error at the bottom without moving anything else', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade({ ...failedRecord, typeErrors: null });
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade({ ...failedRecord, typeErrors: null });
   app.press('j');
   const rows = async () => (await app.lastFrame()).split('\n');
   const before = await rows();
@@ -442,23 +419,23 @@ it('shows the most relevant type error at the bottom without moving anything els
 });
 
 it.each(sizes)('shows the score exactly once at %s', async (_, size) => {
-  app = renderApp(inExercise, size);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), size);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   expect((await app.lastFrame()).match(/\d+ of \d+/g)).toEqual(['30 of 100']);
 });
 
 it('shows advice directly below a pass', async () => {
-  app = renderApp(inExercise, small);
+  app = renderApp(inExercise(), small);
   const tests = passedRecord.tests.with(0, { ...passedRecord.tests[0]!, advice: 'Keep less.' });
-  saveAndGrade({ ...passedRecord, tests });
+  app.ports.saveAndGrade({ ...passedRecord, tests });
   app.press('tab');
   expect(await app.lastFrame()).toContain('Tip (no points lost): Keep less.');
 });
 
 it('indicates a slow grading while keeping the previous verdict readable', async () => {
-  app = renderApp(inExercise, large);
-  saveAndGrade();
+  app = renderApp(inExercise(), large);
+  app.ports.saveAndGrade(failedRecord);
   const [footer] = (await app.lastFrame()).split('\n').slice(-1);
   app.ports.save();
   expect(await app.lastFrame()).not.toContain('grading …');
@@ -469,37 +446,37 @@ it('indicates a slow grading while keeping the previous verdict readable', async
 });
 
 it('opens the editor at the failing line', async () => {
-  app = renderApp(inExercise, large);
-  saveAndGrade();
+  app = renderApp(inExercise(), large);
+  app.ports.saveAndGrade(failedRecord);
   app.press('tab', 'j', 'enter', 'j', 'e');
   expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:41:7');
 });
 
 it('opens the editor at the last function that the test called if only a value is wrong', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   app.press('e');
   expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:17');
 });
 
 it('opens the editor at a syntax error', async () => {
-  app = renderApp(inExercise, small);
-  saveAndGrade(brokenRecord);
+  app = renderApp(inExercise(), small);
+  app.ports.saveAndGrade(brokenRecord);
   app.press('e');
   expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:12:3');
 });
 
 it('e explains which variable to set when no editor is found', async () => {
-  app = renderApp({ ...inExercise, editor: null }, small);
+  app = renderApp({ ...inExercise(), editor: null }, small);
   app.press('e');
   expect(await app.lastFrame()).toContain('No editor found. Set VISUAL or EDITOR');
 });
 
 it('renders the verdict without borders for screen readers', async () => {
-  app = renderApp(inExercise, small, true);
-  saveAndGrade();
-  saveAndGrade();
+  app = renderApp(inExercise(), small, true);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());
   app.press('enter');
   expect(await app.lastFrame()).toContain('▸ collapsed: ✗ the end of a range');

@@ -1,20 +1,14 @@
-import { afterEach, expect, it } from 'vitest';
-import { partialProgress } from '../../fixture/ports.ts';
+import { expect, it } from 'vitest';
+import { inExercise } from '../../fixture/ports.ts';
 import { failedRecord, firstStepRecord, longRecord } from '../../fixture/records.ts';
 import type { ResultRecord } from '../../ports.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 function showVerdict(record: ResultRecord, size = small): void {
-  const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
-  app = renderApp(
-    { progress: { ...partialProgress, exercises: {}, place }, untouched: true },
-    size,
-  );
-  app.ports.save();
-  app.ports.finishGrading(record);
+  app = renderApp({ ...inExercise(), untouched: true }, size);
+  app.ports.saveAndGrade(record);
 }
 
 it('shows the whole of the newest hint, even after the hints are reopened', async () => {

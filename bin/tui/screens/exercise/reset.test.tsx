@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { activateLanguage } from '../../../choose-language.ts';
-import { partialProgress } from '../../fixture/ports.ts';
+import { inExercise } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
 import { fixtureVersions, fixtureWarnings } from '../../fixture/versions.ts';
 import { expectGolden } from '../../testing/golden.ts';
@@ -8,21 +8,10 @@ import { narrow, renderApp, small, type TestApp } from '../../testing/render-app
 import { describeReset } from './wording.ts';
 
 let app: TestApp;
-afterEach(() => {
-  app.unmount();
-  activateLanguage('en');
-});
-
-const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
+afterEach(() => void activateLanguage('en'));
 
 function open(size = small, screenReader = false, env: Record<string, string> = {}): void {
-  const progress = { ...partialProgress, exercises: {}, place };
-  app = renderApp({ progress }, size, screenReader, env);
-}
-
-function saveAndGrade(record = failedRecord): void {
-  app.ports.save();
-  app.ports.finishGrading(record);
+  app = renderApp(inExercise(), size, screenReader, env);
 }
 
 function finishReview(result?: readonly string[] | Error): Promise<string> {
@@ -60,7 +49,7 @@ it.each([
 
 it('restores a version without asking if there are no warnings', async () => {
   open();
-  saveAndGrade(brokenRecord);
+  app.ports.saveAndGrade(brokenRecord);
   expect(await press('v', 'enter')).toContain('Your files already match this version.');
   expect(await press('G', 'enter', 'enter')).toContain('Checking what this would change');
   expect(await finishReview()).toContain('Replaced etcd/mvcc-store.ts. Press u to undo.');
@@ -72,10 +61,10 @@ it("keeps a reset's message if the restored files pass, but not after a later pa
   open();
   app.press('v', 'j', 'enter');
   await finishReview();
-  saveAndGrade(passedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('Press u to undo.');
-  saveAndGrade(failedRecord);
-  saveAndGrade(passedRecord);
+  app.ports.saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).not.toContain('Press u to undo.');
 });
 
@@ -84,7 +73,7 @@ it('explains an empty list, and fills it when a grading finishes', async () => {
   app.ports.versions = [];
   expect(await press('v')).toContain('This exercise has no saved versions yet.');
   app.ports.versions = fixtureVersions.slice(0, 1);
-  saveAndGrade();
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toMatch(/▸ abc0000 .* current/);
 });
 
@@ -92,7 +81,7 @@ it('keeps the same version selected when a grading adds one', async () => {
   open();
   app.press('v', 'j', 'j');
   app.ports.versions = [{ ...fixtureVersions[0]!, id: 'fff0000' }, ...fixtureVersions];
-  saveAndGrade();
+  app.ports.saveAndGrade(failedRecord);
   expect(await app.lastFrame()).toMatch(/4 of 301.*fff0000.*▸ abc0002.*line 1 of abc0002/s);
 });
 

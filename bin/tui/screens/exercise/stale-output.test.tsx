@@ -1,25 +1,20 @@
-import { afterEach, expect, it } from 'vitest';
-import { partialProgress } from '../../fixture/ports.ts';
+import { expect, it } from 'vitest';
+import { inExercise } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, longRecord } from '../../fixture/records.ts';
 import type { ResultRecord } from '../../ports.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 /** Opens an exercise and saves twice, which focuses the verdict. */
 function open(id: string, record: ResultRecord = failedRecord): void {
-  app = renderApp(
-    { progress: { ...partialProgress, exercises: {}, place: { screen: 'exercise', id } } },
-    small,
-  );
+  app = renderApp(inExercise(id), small);
   save(id);
   save(id, record);
 }
 
 function save(exercise: string, record: ResultRecord = failedRecord): void {
-  app.ports.save();
-  app.ports.finishGrading({ ...record, exercise });
+  app.ports.saveAndGrade({ ...record, exercise });
 }
 
 const warmUp = 'start/warm-up';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { widthOf } from '../../../../text/index.ts';
 import { activateLanguage } from '../../../choose-language.ts';
-import { partialProgress } from '../../fixture/ports.ts';
+import { inExercise } from '../../fixture/ports.ts';
 import {
   brokenRecord,
   failedRecord,
@@ -19,19 +19,10 @@ const englishPattern =
 let app: TestApp;
 beforeEach(() => {
   activateLanguage('zh-CN');
-  const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
-  app = renderApp({ progress: { ...partialProgress, exercises: {}, place } }, small);
+  app = renderApp(inExercise(), small);
   app.press('tab');
 });
-afterEach(() => {
-  app.unmount();
-  activateLanguage('en');
-});
-
-function saveAndGrade(record: ResultRecord): void {
-  app.ports.save();
-  app.ports.finishGrading(record);
-}
+afterEach(() => void activateLanguage('en'));
 
 it.each<[string, ResultRecord[], string[]]>([
   ['an untouched exercise', [], []],
@@ -45,7 +36,7 @@ it.each<[string, ResultRecord[], string[]]>([
   ['the reset prompt', [failedRecord], ['R']],
   ['the review of a reset', [failedRecord], ['R', 'y']],
 ])('translates %s', async (_, records, keys) => {
-  for (const record of records) saveAndGrade(record);
+  for (const record of records) app.ports.saveAndGrade(record);
   app.press(...keys);
   await app.lastFrame();
   expect(await app.lastFrame()).not.toMatch(englishPattern);
@@ -60,12 +51,12 @@ it.each<[string, Partial<TestResult>]>([
   ],
 ])("translates the grader's own words in a failure: %s", async (text, failure) => {
   const tests = failedRecord.tests.map((test) => ({ ...test, ...failure }));
-  saveAndGrade({ ...failedRecord, tests });
+  app.ports.saveAndGrade({ ...failedRecord, tests });
   expect(await app.lastFrame()).toContain(text);
 });
 
 it('aligns the values next to labels of different widths', async () => {
-  saveAndGrade(failedRecord);
+  app.ports.saveAndGrade(failedRecord);
   const labels = (await app.lastFrame()).match(/(?<= {4})(预期|实际|调用|规则 \d+) +/g)!;
   expect(new Set(labels.map(widthOf))).toEqual(new Set([10]));
 });

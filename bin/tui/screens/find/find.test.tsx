@@ -1,10 +1,9 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+import { renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
 const openFind = (size = small, screenReader = false) => {
@@ -12,11 +11,7 @@ const openFind = (size = small, screenReader = false) => {
   app.press('f');
 };
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])('shows results with their context at %s', async (name, size) => {
+it.each(sizes)('shows results with their context at %s', async (name, size) => {
   openFind(size);
   app.press(...'revision', 'down', 'down');
   expectGolden(folder, `revision-${name}`, await app.lastFrame());

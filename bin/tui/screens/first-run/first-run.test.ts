@@ -4,6 +4,7 @@ import { plainText } from '../../../../text/line.ts';
 import { drawFrame } from '../../app-frame.ts';
 import { frontScreen } from '../../app-state.ts';
 import { createFixturePorts } from '../../fixture/ports.ts';
+import { fixtureSettings, fixtureTerminal } from '../../fixture/session.ts';
 import { Session } from '../../session/session.ts';
 
 const lost = { dir: '/home/ada/my-cluster', mirror: '/mirror', savedAt: 1, exercises: 3 };
@@ -17,13 +18,7 @@ function launch(earlier: EarlierWork) {
     create: vi.fn(),
     restore: vi.fn(),
   };
-  const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
-  const session = new Session({ ...ports, workspace }, terminal, {
-    size: { columns: 80, rows: 24 },
-    showBackticks: false,
-    screenReader: false,
-    reducedMotion: true,
-  });
+  const session = new Session({ ...ports, workspace }, fixtureTerminal, fixtureSettings);
   onTestFinished(() => session.close());
   const frame = drawFrame(session.current()).map(plainText).join('\n');
   return { session, workspace, frame };

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createFixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { partialProgress } from '../../fixture/ports.ts';
@@ -20,35 +20,28 @@ beforeEach(() => {
     small,
   );
 });
-afterEach(() => app.unmount());
-
-async function press(...keys: string[]): Promise<string> {
-  for (const key of keys) {
-    app.press(key);
-    await app.lastFrame();
-  }
-  return app.lastFrame();
-}
 
 it('lists outages under their own heading, and shows no topics', async () => {
-  const frame = await press('r');
+  const frame = await app.pressSlowly('r');
   expect(frame).toMatch(/The ferry.*\n *\n Outages *\n.*The town is under water/);
   expect(frame).not.toContain('RBAC');
 });
 
 it('narrows the list to a topic, and Esc widens it again without moving the selection', async () => {
-  const frame = await press('r', '/', ...'rbac', 'enter');
+  const frame = await app.pressSlowly('r', '/', ...'rbac', 'enter');
   expect(frame).toContain('▸ ○ The ferry');
   expect(frame).not.toContain('The mill');
-  expect(await press('esc')).toMatch(/The mill.*\n.*▸ ○ The ferry/);
-  expect(await press('/', ...'rbac', 'enter', 'enter')).toContain('The Deployment');
+  expect(await app.pressSlowly('esc')).toMatch(/The mill.*\n.*▸ ○ The ferry/);
+  expect(await app.pressSlowly('/', ...'rbac', 'enter', 'enter')).toContain('The Deployment');
 });
 
 it('has nothing to open if no goal matches', async () => {
-  expect(await press('r', '/', ...'zzz', 'enter', 'enter', 'n')).not.toContain('stands still');
+  expect(await app.pressSlowly('r', '/', ...'zzz', 'enter', 'enter', 'n')).not.toContain(
+    'stands still',
+  );
 });
 
 it("finds a goal by its topic in the map's search", async () => {
   // The first match is the RBAC exercise.
-  expect(await press('/', ...'rbac', 'enter', 'n')).toMatch(/▸ .*The ferry stands still/);
+  expect(await app.pressSlowly('/', ...'rbac', 'enter', 'n')).toMatch(/▸ .*The ferry stands still/);
 });

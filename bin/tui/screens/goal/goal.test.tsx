@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { markGoalReached } from '../../../../learner/progress/progress-state.ts';
 import { createFixtureCluster } from '../../fixture/cluster.ts';
 import { createFixtureContent } from '../../fixture/course.ts';
@@ -8,15 +8,6 @@ import { expectGolden } from '../../testing/golden.ts';
 import { narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
-
-async function press(...keys: string[]): Promise<string> {
-  for (const key of keys) {
-    app.press(key);
-    await app.lastFrame();
-  }
-  return app.lastFrame();
-}
 
 /** Opens the first goal without setting it up. */
 function openGoal(
@@ -25,7 +16,7 @@ function openGoal(
   screenReader = false,
 ): Promise<string> {
   app = renderApp({ progress: partialProgress, ...options }, size, screenReader);
-  return press('r', 'enter');
+  return app.pressSlowly('r', 'enter');
 }
 
 /** Makes the next goal check return `missing`, runs it, and returns the frame. */
@@ -44,27 +35,27 @@ const withGoals = (goals: ReturnType<typeof content.goals>) => ({
 it("Enter sets up a goal, and the screen keeps showing what's missing", async () => {
   expect(await openGoal()).toContain('Press Enter to set up this goal');
   expect(app.ports.calls).not.toContain('set up mill');
-  expect(await press('enter')).toContain('Not yet: 0 of 2 Pods are ready.');
+  expect(await app.pressSlowly('enter')).toContain('Not yet: 0 of 2 Pods are ready.');
   expect(await runCheck('1 of 2 Pods are ready.')).toContain('Not yet: 1 of 2');
   expect(savedGoal()).toEqual({ hints: 0 });
 });
 
 it("Enter starts an outage's test once service is restored, and the debrief follows", async () => {
   await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, kind: 'outage' }))));
-  expect(await press('enter', 'enter')).toContain('Restore service first.');
+  expect(await app.pressSlowly('enter', 'enter')).toContain('Restore service first.');
   app.ports.goals.isRestored = true;
   expect(await runCheck('✓ Service is restored.')).toMatch(/\n ✓ Service.*start test/s);
   expect(app.ports.calls).not.toContain('run trial');
-  await press('enter');
+  await app.pressSlowly('enter');
   expect(app.ports.calls).toContain('run trial');
   app.ports.goals.isTrialRunning = true;
   expect(await runCheck('The test is running.')).not.toContain('start test');
-  expect(await press('enter')).toContain('already running');
+  expect(await app.pressSlowly('enter')).toContain('already running');
   app.ports.goals.isTrialRunning = false;
   expect(await runCheck('The last test failed.')).toContain('Enter start test');
   app.ports.goals.debrief = 'The fuse blew.';
   expect(await runCheck(undefined)).toMatch(/The fuse blew.*What happened.*look around/s);
-  await press('s');
+  await app.pressSlowly('s');
   expect(app.ports.calls).toContain('shell for mill');
 });
 
@@ -73,37 +64,39 @@ const withLongTask = (paragraphs: number, throwaway: boolean) =>
 
 it('shows how to reach a temporary cluster on the first screen, however long the task', async () => {
   await openGoal(withLongTask(20, true));
-  expect(await press('enter')).toMatch(/your own cluster.*npx course cluster shell.*Fix it/s);
+  expect(await app.pressSlowly('enter')).toMatch(
+    /your own cluster.*npx course cluster shell.*Fix it/s,
+  );
 });
 
 it('never ends a page between the shell command and the sentence before it', async () => {
   await openGoal(withLongTask(11, false));
-  let frame = await press('enter');
+  let frame = await app.pressSlowly('enter');
   for (let line = 0; line < 10; line++) {
     expect(frame.includes('second terminal:')).toBe(frame.includes('cluster shell'));
-    frame = await press('down');
+    frame = await app.pressSlowly('down');
   }
   expect(frame).toContain('cluster shell');
 });
 
 it('reveals hints one at a time and scrolls to them', async () => {
   await openGoal({}, { columns: 60, rows: 16 });
-  const first = await press('enter', 'h');
+  const first = await app.pressSlowly('enter', 'h');
   expect(first).toContain('Hint 1 of 2');
   expect(first).not.toContain('Hint 2 of 2');
-  expect(await press('h')).toContain('Hint 2 of 2');
-  expect(await press('h')).toContain("You've seen all the hints.");
+  expect(await app.pressSlowly('h')).toContain('Hint 2 of 2');
+  expect(await app.pressSlowly('h')).toContain("You've seen all the hints.");
   expect(savedGoal()).toEqual({ hints: 2 });
 });
 
 it('saves and explains a reached goal, and links to its lesson and the next goal', async () => {
   await openGoal();
-  await press('enter');
+  await app.pressSlowly('enter');
   expectGolden(import.meta.dirname, 'reached-80x24', await runCheck(undefined));
   expect(savedGoal()?.reachedAt).toBeDefined();
-  await press('l');
+  await app.pressSlowly('l');
   expect(app.ports.progress.read().place).toMatchObject({ id: 'etcd/revisions' });
-  expect(await press('esc', 'enter')).toMatch(
+  expect(await app.pressSlowly('esc', 'enter')).toMatch(
     /Goals › The ferry.*Press Enter to set up this goal/s,
   );
 });
@@ -111,41 +104,40 @@ it('saves and explains a reached goal, and links to its lesson and the next goal
 it("shows the goal's Pods, and K opens its namespace", async () => {
   const cluster = createFixtureCluster();
   await openGoal({ cluster, ...withGoals([{ ...content.goals()[0]!, name: 'default' }]) }, narrow);
-  await press('enter');
+  await app.pressSlowly('enter');
   while (cluster.advance());
   expectGolden(import.meta.dirname, 'playing-60x20', await app.lastFrame());
-  expect(await press('K')).toContain('namespace default');
-  expect(await press('esc')).toMatch(/web-.*Not yet/s);
+  expect(await app.pressSlowly('K')).toContain('namespace default');
+  expect(await app.pressSlowly('esc')).toMatch(/web-.*Not yet/s);
 });
 
 it("lists a build task's requirements, one per line", async () => {
   await openGoal();
-  await press('enter');
+  await app.pressSlowly('enter');
   const frame = await runCheck('There is no Service.\n✓ two Pods run\n○ a Service leads to them');
   expect(frame).toMatch(/Not yet: There is no Service\. *\n ✓ two Pods run *\n ○ a Service/);
 });
 
 it('opens a shell in this terminal, or in a pane only inside tmux', async () => {
   await openGoal();
-  expect(await press('s')).toContain("The goal isn't set up");
-  expect(await press('enter', 's', 't')).toContain("isn't running inside tmux");
+  expect(await app.pressSlowly('s')).toContain("The goal isn't set up");
+  expect(await app.pressSlowly('enter', 's', 't')).toContain("isn't running inside tmux");
   expect(app.ports.calls.filter((each) => /shell|pane/.test(each))).toEqual(['shell for mill']);
-  app.unmount();
   await openGoal({ hasPanes: true });
-  await press('enter', 't');
+  await app.pressSlowly('enter', 't');
   expect(app.ports.calls).toContain('open pane');
 });
 
 it('Esc explains how to remove a goal, reopening resumes it, and x removes it', async () => {
   await openGoal();
-  expect(await press('enter', 'esc')).toContain('open it and press x');
+  expect(await app.pressSlowly('enter', 'esc')).toContain('open it and press x');
   await runCheck(undefined);
   expect(savedGoal()?.reachedAt).toBeUndefined();
   await runCheck('1 of 2');
-  expect(await press('enter')).toContain('Not yet: 1 of 2');
-  expect(await press('R')).toContain('Restart this goal');
-  expect(await press('n', 'x')).toContain('Leave this goal and delete its objects?');
-  expect(await press('y')).toMatch(/Press Enter to set up this goal.*Goal removed/s);
+  expect(await app.pressSlowly('enter')).toContain('Not yet: 1 of 2');
+  expect(await app.pressSlowly('R')).toContain('Restart this goal');
+  expect(await app.pressSlowly('n', 'x')).toContain('Leave this goal and delete its objects?');
+  expect(await app.pressSlowly('y')).toMatch(/Press Enter to set up this goal.*Goal removed/s);
   expect(app.ports.calls.filter((each) => each.endsWith(' mill'))).toEqual([
     'set up mill',
     'leave mill',
@@ -159,7 +151,7 @@ it("doesn't count a goal as reached while it's still being set up", async () => 
     resolve = done;
   });
   Object.assign(app.ports.goals, { missing: undefined, onSetUp: () => promise });
-  await press('enter', 'esc', 'enter');
+  await app.pressSlowly('enter', 'esc', 'enter');
   app.ports.goals.missing = 'No Pod is ready.';
   resolve();
   expect(await app.lastFrame()).toContain('Not yet: No Pod is ready.');
@@ -169,9 +161,9 @@ it("doesn't count a goal as reached while it's still being set up", async () => 
 it('shows cluster errors, and Enter retries', async () => {
   await openGoal();
   app.ports.goals.onSetUp = () => Promise.reject(new Error('No room.\nClose a program.'));
-  expect(await press('enter')).toMatch(/No room\. *\n Close a program\..*Enter set up/s);
+  expect(await app.pressSlowly('enter')).toMatch(/No room\. *\n Close a program\..*Enter set up/s);
   app.ports.goals.onSetUp = async () => {};
-  expect(await press('enter')).toContain('Not yet');
+  expect(await app.pressSlowly('enter')).toContain('Not yet');
   expect(await runCheck(new Error('Your cluster has stopped.'))).toMatch(
     /has stopped.*Enter set up/s,
   );
@@ -181,7 +173,7 @@ it("only updates what's missing when a screen reader is in use", async () => {
   const cluster = createFixtureCluster();
   const goals = withGoals([{ ...content.goals()[0]!, name: 'default' }]);
   await openGoal({ cluster, ...goals }, small, true);
-  const before = await press('enter');
+  const before = await app.pressSlowly('enter');
   while (cluster.advance());
   expect(await app.lastFrame()).toBe(before);
   expectGolden(import.meta.dirname, 'spoken-80x24', before);
@@ -194,11 +186,13 @@ it('with forty goals, shows the next three on the map and all of them in the lis
     title: `Place ${index}.`,
   }));
   app = renderApp({ progress: markGoalReached(partialProgress, 'goal-0', 0), ...withGoals(forty) });
-  const map = await press('a', 'G');
+  const map = await app.pressSlowly('a', 'G');
   expect(map.match(/(?<=goal +)Place \d+/g)).toEqual(['Place 1', 'Place 2', 'Place 3']);
   expect(map).toContain('1 of 40 reached');
-  expect(await press('r')).toContain('▸ ○ Place 1.');
-  expect(await press('G', 'enter')).toContain('Goals › Place 39.');
-  expect(await press('esc', 'esc', '/', ...'goal-27', 'enter', 'enter')).toContain('› Place 27.');
-  expect(await press('esc', 'esc')).toMatch(/▸ +○ goal +Place 1\./);
+  expect(await app.pressSlowly('r')).toContain('▸ ○ Place 1.');
+  expect(await app.pressSlowly('G', 'enter')).toContain('Goals › Place 39.');
+  expect(await app.pressSlowly('esc', 'esc', '/', ...'goal-27', 'enter', 'enter')).toContain(
+    '› Place 27.',
+  );
+  expect(await app.pressSlowly('esc', 'esc')).toMatch(/▸ +○ goal +Place 1\./);
 });

@@ -20,10 +20,7 @@ beforeEach(() => {
   app.ports.goals.missing = '…';
 });
 
-afterEach(() => {
-  app.unmount();
-  activateLanguage('en');
-});
+afterEach(() => void activateLanguage('en'));
 
 it.each([
   ['goal', ['r', 'enter', 'enter'], '由模型译自英文'],

@@ -1,9 +1,6 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { partialProgress } from '../../fixture/ports.ts';
-import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
-
-let app: TestApp;
-afterEach(() => app.unmount());
+import { renderApp, small } from '../../testing/render-app.tsx';
 
 const places = [
   { screen: 'exercise', id: 'etcd/watch' },
@@ -14,7 +11,7 @@ const places = [
 it.each(places)(
   'the help for $screen is only a few pages long and truncates no text',
   async (place) => {
-    app = renderApp({ progress: { ...partialProgress, place } }, small);
+    const app = renderApp({ progress: { ...partialProgress, place } }, small);
     app.press('?');
     const first = await app.lastFrame();
     expect(Number(/▼ (\d+) lines below/.exec(first)?.[1])).toBeLessThan(60);

@@ -1,14 +1,11 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { readAssignment } from '../../../../classroom/index.ts';
 import { itemsOf } from '../../../../learner/outline/outline.ts';
 import { withAssignment } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { partialProgress } from '../../fixture/ports.ts';
+import { inExercise, partialProgress } from '../../fixture/ports.ts';
 import { firstStepRecord } from '../../fixture/records.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
-
-let app: TestApp;
-afterEach(() => app.unmount());
 
 const catalog = itemsOf(fixtureOutline).flatMap((item) =>
   item.kind === 'exercise' ? [item.exercise] : [],
@@ -22,7 +19,7 @@ async function renderWithAssignment(exercise: string, now: string): Promise<Test
 }
 
 it('shows the assignment with its deadline and remaining work, and c continues it', async () => {
-  app = await renderWithAssignment('apiserver/registry', '2027-01-10');
+  const app = await renderWithAssignment('apiserver/registry', '2027-01-10');
   const map = await app.lastFrame();
   expect(map).toMatch(/assignment .* 0 of 12 points/);
   expect(map).toMatch(/Assignment due .* Jan.*1 exercise left/);
@@ -32,12 +29,12 @@ it('shows the assignment with its deadline and remaining work, and c continues i
 });
 
 it('suggests submitting once all exercises pass', async () => {
-  app = await renderWithAssignment('etcd/mvcc-store', '2027-01-10');
+  const app = await renderWithAssignment('etcd/mvcc-store', '2027-01-10');
   expect(await app.lastFrame()).toContain('To submit it: npx course hand-in');
 });
 
 it('goes back to the core path long after the deadline', async () => {
-  app = await renderWithAssignment('apiserver/registry', '2027-03-01');
+  const app = await renderWithAssignment('apiserver/registry', '2027-03-01');
   expect(await app.lastFrame()).toMatch(/The core path.*Assignment was due/s);
 });
 
@@ -55,14 +52,9 @@ it.each([
       await readAssignment({ text, path: '' }, catalog),
       0,
     );
-    const progress = {
-      ...partialProgress,
-      exercises: {},
-      place: { screen: 'exercise', id },
-    } as const;
-    app = renderApp({ outline, progress, untouched: true }, small);
-    app.ports.save();
-    app.ports.finishGrading(firstStepRecord);
+    const { progress } = inExercise(id);
+    const app = renderApp({ outline, progress, untouched: true }, small);
+    app.ports.saveAndGrade(firstStepRecord);
     const frame = await app.lastFrame();
     expect(frame.match(/[\d.]+ of +\d+ points/g)).toEqual([`${earned} of 12 points`]);
   },

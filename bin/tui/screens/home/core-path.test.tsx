@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
 import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
 import { getCorePath, titleOf } from '../../../../learner/outline/outline.ts';
@@ -15,7 +15,6 @@ import { expectGolden } from '../../testing/golden.ts';
 import { large, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const nonCoreLesson = 'What etcd is for';
 
@@ -33,7 +32,6 @@ it('a lists the full course and persists, while the progress bar still measures 
   expectGolden(import.meta.dirname, 'all-80x24', await app.lastFrame());
   const progress = app.ports.progress.read();
   expect(parseProgress(serializeProgress(progress), '')).toMatchObject({ showsAll: true });
-  app.unmount();
   app = renderApp({ progress }, large);
   expect(await app.lastFrame()).toContain(nonCoreLesson);
   expect(await app.lastFrame()).toMatch(/core path .* 2 of 5 built/);

@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { recordGrading } from '../../../../learner/progress/exercise-progress.ts';
 import {
   markLessonRead,
@@ -12,7 +12,6 @@ import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const started: FixtureOptions = { progress: partialProgress };
 const folder = import.meta.dirname;
@@ -76,7 +75,6 @@ it('estimates the time for the full course once the learner goes beyond the core
     );
   app = renderApp({ progress: markLessonRead(progress, 'etcd/leases', 1) }, small);
   expect(await app.lastFrame()).toMatch(/full course .* 5 of 24 built {2}about \d+ h left/);
-  app.unmount();
   app = renderApp({ progress }, small);
   // Skip the last scene and the core path's final summary.
   app.press('c', 'enter', 'enter');

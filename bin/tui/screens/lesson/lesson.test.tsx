@@ -1,10 +1,7 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
-
-let app: TestApp;
-afterEach(() => app.unmount());
+import { large, narrow, renderApp, small } from '../../testing/render-app.tsx';
 
 const inLesson: FixtureOptions = {
   progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/revisions' } },
@@ -12,24 +9,24 @@ const inLesson: FixtureOptions = {
 const folder = import.meta.dirname;
 
 it('starts a lesson with its title and summary', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   expectGolden(folder, 'top-80x24', await app.lastFrame());
 });
 
 it('shows an outline next to the text in a wide terminal', async () => {
-  app = renderApp(inLesson, large);
+  const app = renderApp(inLesson, large);
   app.press('space');
   expectGolden(folder, 'middle-120x40', await app.lastFrame());
 });
 
 it('keeps callouts, tables and Chinese text aligned', async () => {
-  app = renderApp(inLesson, large);
+  const app = renderApp(inLesson, large);
   app.press('space', 'space');
   expectGolden(folder, 'wide-characters-120x40', await app.lastFrame());
 });
 
 it('collapses the More section until m is pressed, but still searches it', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('G');
   expect(await app.lastFrame()).toContain('▸ Then and now, Sources. Press m to expand.');
   app.press('m');
@@ -41,19 +38,19 @@ it('collapses the More section until m is pressed, but still searches it', async
 });
 
 it('explains a wrong answer without revealing the other choices', async () => {
-  app = renderApp(inLesson, large);
+  const app = renderApp(inLesson, large);
   app.press('tab', '1', 'enter');
   expectGolden(folder, 'wrong-answer-120x40', await app.lastFrame());
 });
 
 it('explains every choice after the correct answer', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('tab', 'j', 'enter');
   expectGolden(folder, 'right-answer-80x24', await app.lastFrame());
 });
 
 it('keeps marking an earlier wrong choice after the correct answer, but no other choice', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
   const frame = await app.lastFrame();
   expect(frame).toContain('✗ 1. etcd compares');
@@ -63,7 +60,7 @@ it('keeps marking an earlier wrong choice after the correct answer, but no other
 });
 
 it('Tab at the end of the lesson goes to the first unsolved question', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('G', 'tab');
   expect(await app.lastFrame()).toContain('┃ Question 1 of');
   app.press('2', 'esc', 'G', 'tab');
@@ -71,7 +68,7 @@ it('Tab at the end of the lesson goes to the first unsolved question', async () 
 });
 
 it('Tab after the last question returns to the text', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('tab', 'tab');
   expect(await app.lastFrame()).toContain('Question 2 of 2');
   expect(await app.lastFrame()).toContain('Tab continue');
@@ -81,14 +78,14 @@ it('Tab after the last question returns to the text', async () => {
 });
 
 it('] on the last question goes to the next item', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('G', 'tab', '2', 'tab', 'enter', ']');
   expect(await app.lastFrame()).toContain('MVCC store');
   expect(app.ports.calls).toContain('save place exercise etcd/mvcc-store brief');
 });
 
 it('saves each answer and allows another try', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
   expect(app.ports.calls).toContain('save answer same-value 0');
   expect(app.ports.calls).toContain('save answer same-value 1');
@@ -96,7 +93,7 @@ it('saves each answer and allows another try', async () => {
 });
 
 it('t defines the terms on screen', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('t');
   expectGolden(folder, 'terms-80x24', await app.lastFrame());
   app.press('esc');
@@ -104,7 +101,7 @@ it('t defines the terms on screen', async () => {
 });
 
 it('shows the number of matching lines, and Esc returns to where the search started', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   const before = await app.lastFrame();
   app.press('/', ...'compact');
   expectGolden(folder, 'search-80x24', await app.lastFrame());
@@ -113,7 +110,7 @@ it('shows the number of matching lines, and Esc returns to where the search star
 });
 
 it('n and N move between matches and wrap around', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('/', ...'guarantees', 'enter');
   expect(await app.lastFrame()).toContain('/guarantees  match 1 of 2');
   app.press('n');
@@ -125,13 +122,13 @@ it('n and N move between matches and wrap around', async () => {
 });
 
 it('replaces a diagram with its description for screen readers', async () => {
-  app = renderApp(inLesson, small, true);
+  const app = renderApp(inLesson, small, true);
   app.press('space');
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());
 });
 
 it('saves the reading position once scrolling stops, and keeps it across a resize', async () => {
-  app = renderApp(inLesson, small);
+  const app = renderApp(inLesson, small);
   app.press('space', 'space');
   expect(app.ports.calls.join()).not.toContain('save position');
   app.ports.runTimers();
@@ -142,7 +139,7 @@ it('saves the reading position once scrolling stops, and keeps it across a resiz
 });
 
 it('marks a lesson as read at its end', async () => {
-  app = renderApp({
+  const app = renderApp({
     progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
   app.press('G');
@@ -153,7 +150,7 @@ it.each([small, large])(
   "doesn't mark a lesson as read just because it fits on the screen",
   async (size) => {
     const short = { screen: 'lesson', id: 'etcd/leases' } as const;
-    app = renderApp(
+    const app = renderApp(
       { progress: { ...partialProgress, place: short, showsAll: true } },
       { ...size, rows: size.rows * 5 },
     );
@@ -165,7 +162,7 @@ it.each([small, large])(
 );
 
 it("scrolls an answer's result into view, and only offers a retry after a wrong one", async () => {
-  app = renderApp(inLesson, narrow);
+  const app = renderApp(inLesson, narrow);
   app.press('tab', 'enter');
   expect(await app.lastFrame()).toContain('✗ Not quite.');
   expect(await app.lastFrame()).toContain('r try again');
@@ -175,7 +172,7 @@ it("scrolls an answer's result into view, and only offers a retry after a wrong 
 });
 
 it('shows that a lesson has been read', async () => {
-  app = renderApp({
+  const app = renderApp({
     progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
   expect(await app.lastFrame()).not.toContain('✓ read');
@@ -184,7 +181,7 @@ it('shows that a lesson has been read', async () => {
 });
 
 it('x says so when the lesson has no exercise', async () => {
-  app = renderApp({
+  const app = renderApp({
     progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/what-etcd-is-for' } },
   });
   app.press('x');

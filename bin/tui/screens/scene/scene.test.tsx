@@ -1,14 +1,13 @@
-import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { activateLanguage } from '../../../choose-language.ts';
 import { createFixtureCluster } from '../../fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { createFixtureScene } from '../../fixture/scene.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+import { large, renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const store = 'etcd/mvcc-store';
 
@@ -32,11 +31,7 @@ async function frameAfter(pauses: number): Promise<string> {
   return app.lastFrame();
 }
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])('w plays the scene of a passed exercise at %s', async (name, size) => {
+it.each(sizes)('w plays the scene of a passed exercise at %s', async (name, size) => {
   app = renderApp(passedAt(store), size);
   expect(await app.lastFrame()).toContain('Press w to watch your code in action');
   app.press('w');
@@ -100,7 +95,6 @@ it('Enter goes to the same place as ] does from the exercise', async () => {
   app = renderApp(passedAt(store));
   app.press(']');
   const next = await app.lastFrame();
-  app.unmount();
   app = renderApp(passedAt(store));
   app.press('w', 'enter');
   expect(await app.lastFrame()).toBe(next);
@@ -126,7 +120,6 @@ it('shows nothing until the scene is over when motion is reduced', async () => {
   );
   app.press('w');
   expect(await frameAfter(3)).not.toContain('price');
-  app.unmount();
   app = renderApp(passedAt(store), small, false, reducedMotionEnv);
   app.press('w');
   expect(await frameAfter(0)).toContain('Your store keeps the past.');

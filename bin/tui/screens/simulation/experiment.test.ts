@@ -34,6 +34,7 @@ import {
   tickClock,
 } from '../../app-state.ts';
 import { createFixturePorts } from '../../fixture/ports.ts';
+import { fixtureSettings } from '../../fixture/session.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
 import { navigate, restoreScreens } from '../../session/navigation.ts';
 import { expectGolden } from '../../testing/golden.ts';
@@ -69,9 +70,7 @@ class Player {
   readonly #runs = new Map<string, ReturnType<Simulator['begin']>>();
 
   constructor(screenReader = false) {
-    const size = { columns: 80, rows: 24 };
-    const settings = { size, screenReader, showBackticks: false, reducedMotion: false };
-    const context = createScreenContext(createFixturePorts(), settings);
+    const context = createScreenContext(createFixturePorts(), { ...fixtureSettings, screenReader });
     const { screens } = restoreScreens(context);
     const idle = { help: null, message: null, resetMessage: null, disabledKey: null };
     this.app = { ...idle, context, screens, lastVerdict: null };

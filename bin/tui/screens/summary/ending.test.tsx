@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { firstOutageId } from '../../../../exercises/index.ts';
 import { markGoalReached, markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { createFixtureContent } from '../../fixture/course.ts';
@@ -8,10 +8,9 @@ import type { FixtureOptions } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+import { large, narrow, renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const last = corePathIds.at(-1)!;
 const completeTitle = '✓ The core path is complete';
@@ -19,8 +18,7 @@ const completeTitle = '✓ The core path is complete';
 function passAsLast(id: string, size = small, options: FixtureOptions = {}): void {
   const others = corePathIds.filter((star) => star !== id);
   app = renderApp({ progress: createPassedProgress(others, id), ...options }, size);
-  app.ports.save();
-  app.ports.finishGrading({ ...passedRecord, exercise: id });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: id });
 }
 
 it.each(corePathIds)(
@@ -36,17 +34,16 @@ it.each(corePathIds)(
   },
 );
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])('the final summary shows what was built and what to do next at %s', async (name, size) => {
-  passAsLast(last, size);
-  app.press(']', 'enter');
-  const top = await app.lastFrame();
-  app.press('G');
-  expectGolden(import.meta.dirname, `end-${name}`, `${top}\n${await app.lastFrame()}`);
-});
+it.each(sizes)(
+  'the final summary shows what was built and what to do next at %s',
+  async (name, size) => {
+    passAsLast(last, size);
+    app.press(']', 'enter');
+    const top = await app.lastFrame();
+    app.press('G');
+    expectGolden(import.meta.dirname, `end-${name}`, `${top}\n${await app.lastFrame()}`);
+  },
+);
 
 it('reaches the summary even if the final scene fails', async () => {
   passAsLast(last, small, { scene: [new Error('Port 6443 is in use.')] });
@@ -111,8 +108,7 @@ it('c opens the course summary even though no lesson or exercise is left', async
 it('drops T from the footer once the exercise passes', async () => {
   app = renderApp({ progress: createPassedProgress([], last) }, large);
   expect(await app.lastFrame()).toContain('T types');
-  app.ports.save();
-  app.ports.finishGrading({ ...passedRecord, exercise: last });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: last });
   expect(await app.lastFrame()).not.toContain('T types');
 });
 
@@ -122,7 +118,6 @@ it('reopens on the summary after quitting right after the last pass, until the l
   app.press('enter');
   await app.lastFrame();
   const progress = app.ports.progress.read();
-  app.unmount();
   app = renderApp({ progress });
   expect(await app.lastFrame()).not.toContain('is complete');
 });
@@ -139,7 +134,6 @@ it("doesn't offer a summary that was already seen after a restart", async () => 
   app.press(']', 'enter', 'esc');
   await app.lastFrame();
   const progress = app.ports.progress.read();
-  app.unmount();
   app = renderApp({ progress });
   expect(await app.lastFrame()).not.toContain('The end of the core path');
   expect(app.session.current().context.completed).toBeNull();

@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { recordGrading } from '../../../../learner/progress/exercise-progress.ts';
 import { noProgress } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
@@ -7,10 +7,9 @@ import { failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Progress } from '../../ports.ts';
 import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+import { renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
-afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
 const startDate = Date.UTC(2026, 4, 1);
@@ -37,17 +36,12 @@ function passLast(progress: Progress, id: string, size = small) {
   app = renderApp({ progress: { ...progress, place: { screen: 'exercise', id } } }, size);
   app.ports.startGrading();
   app.ports.finishGrading({ ...failedRecord, exercise: id });
-  app.ports.save();
-  app.ports.finishGrading({ ...passedRecord, exercise: id });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: id });
 }
 
 const last = 'etcd/raft-log-replication';
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])(
+it.each(sizes)(
   'shows the summary of a just-completed component when the learner moves on, at %s',
   async (name, size) => {
     passLast(passAllBut(last, 'apiserver/patch'), last, size);
@@ -58,15 +52,14 @@ it.each([
   },
 );
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])('leads to the final summary after the last unpassed exercise at %s', async (name, size) => {
-  passLast(passAllBut(last), last, size);
-  app.press(']', 'enter');
-  expectGolden(folder, `course-${name}`, await app.lastFrame());
-});
+it.each(sizes)(
+  'leads to the final summary after the last unpassed exercise at %s',
+  async (name, size) => {
+    passLast(passAllBut(last), last, size);
+    app.press(']', 'enter');
+    expectGolden(folder, `course-${name}`, await app.lastFrame());
+  },
+);
 
 it('] leads to the final summary from the exercise that is last in course order', async () => {
   passLast(passAllBut('addons/cluster-dns'), 'addons/cluster-dns');
@@ -108,8 +101,7 @@ it('Esc after completing a component goes home and names the key for its summary
 
 it("doesn't complete anything on a failure", async () => {
   app = renderApp({ progress: { ...passAllBut(last), place: { screen: 'exercise', id: last } } });
-  app.ports.save();
-  app.ports.finishGrading({ ...failedRecord, exercise: last });
+  app.ports.saveAndGrade({ ...failedRecord, exercise: last });
   app.press('esc');
   expect(await app.lastFrame()).toContain('Raft log replication');
   expect(await app.lastFrame()).not.toContain('complete');
@@ -134,11 +126,9 @@ it('I counts the parts that the learner wrote, excluding the warm-up', async () 
   app = renderApp({ progress }, small);
   app.press('I');
   expect(await app.lastFrame()).toContain("You haven't built any components yet.");
-  app.unmount();
   app = renderApp({ progress: partialProgress }, small);
   app.press('I');
   expect(await app.lastFrame()).toContain("You've written 3 of its 24 components.");
-  app.unmount();
   app = renderApp({ progress: passAllBut() }, small);
   app.press('I');
   expect(await app.lastFrame()).toContain('You wrote 24 components');
