@@ -1,4 +1,4 @@
-import type { Token } from 'marked';
+import { type Token, walkTokens } from 'marked';
 import { AuthorError } from '../exercises/index.ts';
 import type { Glossary } from './glossary.ts';
 import { isMoreHeading } from './markdown/markdown.ts';
@@ -84,14 +84,9 @@ function dropCode<T>(tokens: T): T {
 }
 
 function listMarkedTerms(tokens: readonly Token[]): string[] {
-  return tokens.flatMap((token): string[] => {
-    if (token.type === 'term') return [(token as Token & { text: string }).text];
-    if (token.type === 'list')
-      return token.items.flatMap((item: { tokens: Token[] }) => listMarkedTerms(item.tokens));
-    if (token.type === 'table')
-      return [token.header, ...token.rows]
-        .flat()
-        .flatMap((cell: { tokens: Token[] }) => listMarkedTerms(cell.tokens));
-    return 'tokens' in token && token.tokens ? listMarkedTerms(token.tokens) : [];
+  const words: string[] = [];
+  walkTokens([...tokens], (token) => {
+    if (token.type === 'term') words.push(token.text);
   });
+  return words;
 }

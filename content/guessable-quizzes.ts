@@ -1,5 +1,5 @@
 import { AuthorError } from '../exercises/index.ts';
-import type { Lesson, Question } from './lesson.ts';
+import { type Lesson, listQuestions, type Question } from './lesson.ts';
 
 /** By chance alone, the correct choice is the longest of three in a third of the questions. */
 const maxGuessable = (questions: number) => Math.ceil(questions / 3);
@@ -9,9 +9,7 @@ const maxGuessable = (questions: number) => Math.ceil(questions / 3);
  * longest.
  */
 export function checkGuessableQuizzes(lesson: Lesson): AuthorError[] {
-  const questions = lesson.blocks.flatMap((block) =>
-    block.type === 'quiz' ? block.questions : [],
-  );
+  const questions = listQuestions(lesson);
   const guessable = questions.filter(isCorrectChoiceLongest);
   if (guessable.length <= maxGuessable(questions.length)) return [];
   return [

@@ -1,7 +1,7 @@
 import type { Token } from 'marked';
 import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
-import type { LessonBlock } from '../lesson.ts';
+import { type LessonBlock, listQuestions } from '../lesson.ts';
 import { readDiagram } from './diagram.ts';
 import { checkMarkdown, getFenceLanguage, isMoreHeading, lex, specialFences } from './markdown.ts';
 import { checkQuestionIds, readQuiz } from './quiz.ts';
@@ -17,10 +17,7 @@ export function readBlocks(body: string, glossary: Glossary, file: string): Less
     seen[fence] = (seen[fence] ?? 0) + 1;
     return readSpecialBlock(fence, group[0]!, file, `${fence} ${seen[fence]}`, glossary);
   });
-  checkQuestionIds(
-    blocks.flatMap((block) => (block.type === 'quiz' ? block.questions : [])),
-    file,
-  );
+  checkQuestionIds(listQuestions({ blocks }), file);
   checkMoreIsLast(blocks, file);
   return blocks;
 }
