@@ -42,8 +42,6 @@ export interface Lesson extends LessonHead {
   readonly body: string;
   /** The body, split into blocks at each special fence. */
   readonly blocks: readonly LessonBlock[];
-  /** The number of words, excluding code and quizzes. */
-  readonly words: number;
 }
 
 export type LessonBlock = MarkdownBlock | QuizBlock | DiagramBlock | SimulationBlock | TryBlock;

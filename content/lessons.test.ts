@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { AuthorError } from '../exercises/validate-content.ts';
 import { readLessonHeads } from './lesson-heads.ts';
+import { measureLesson } from './lesson-size.ts';
 import { readLessons } from './lessons.ts';
 import { createLesson, createLessonFolder, frontMatter } from './testing/lesson-folder.ts';
 
@@ -47,7 +48,6 @@ describe('lessons', () => {
       number: 1,
       language: 'en',
       minutes: 12,
-      words: 2,
       title: 'Revisions: 1, 2, 3',
       summary: 'Every change has a number.',
       body: 'Two words.',
@@ -96,7 +96,7 @@ describe('lessons', () => {
       '|---|---|',
       '| c | d e |',
     ].join('\n');
-    expect(createLesson(body, 'lease: a time limit').words).toBe(2 + 7 + 2 + 5);
+    expect(measureLesson(createLesson(body, 'lease: a time limit')).words).toBe(2 + 7 + 2 + 5);
   });
 });
 

@@ -4,7 +4,6 @@ import type { Lesson, LessonBlock, LessonHead } from './lesson.ts';
 import { addGoals, type LessonGoal } from './lesson-goals.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from './markdown/front-matter.ts';
-import { countWords } from './markdown/prose.ts';
 import { readBlocks } from './markdown/read-blocks.ts';
 import { shuffleChoices } from './shuffle-choices.ts';
 import { anyTerm } from './translated-head.ts';
@@ -34,8 +33,7 @@ export function readLesson(
   const blocks = readBlocks(addGoals(body, head.id, goals), terms, head.file).map(
     shuffleQuizChoices,
   );
-  const prose = blocks.flatMap((block) => (block.type === 'markdown' ? block.tokens : []));
-  return { ...head, body, blocks, words: countWords(prose) };
+  return { ...head, body, blocks };
 }
 
 function shuffleQuizChoices(block: LessonBlock): LessonBlock {
