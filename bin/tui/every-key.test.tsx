@@ -1,7 +1,8 @@
 // @module-tag slow
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { readCourseOutline } from '../../learner/index.ts';
+import { drawFrame } from './app-frame.ts';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
 import { createFixtureCluster } from './fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from './fixture/ports.ts';
@@ -10,15 +11,11 @@ import { fixtureWarnings } from './fixture/versions.ts';
 import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
 import { stripStyles } from './testing/recording-frame-buffer.ts';
-import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
-import { createStateRenderer } from './testing/state-renderer.tsx';
+import { renderApp, sizes, small, type TestApp } from './testing/render-app.tsx';
+import { paintLine } from './text/paint.ts';
+import { detectTheme } from './theme.ts';
 
 let app: TestApp;
-let canvas: ReturnType<typeof createStateRenderer> | undefined;
-afterEach(() => {
-  canvas?.unmount();
-  canvas = undefined;
-});
 
 const startAt = (screen: 'lesson' | 'exercise', id: string, passed = false) => ({
   progress: {
@@ -32,10 +29,7 @@ const startAt = (screen: 'lesson' | 'exercise', id: string, passed = false) => (
 const exercise = (passed = false) => startAt('exercise', 'etcd/mvcc-store', passed);
 const lesson = startAt('lesson', 'etcd/revisions');
 type Input = string | (() => void);
-const saveAndGrade = (record: typeof failedRecord) => () => {
-  app.ports.save();
-  app.ports.finishGrading(record);
-};
+const saveAndGrade = (record: typeof failedRecord) => () => app.ports.saveAndGrade(record);
 
 const finishReview =
   (warnings: readonly string[] = []) =>
@@ -173,24 +167,15 @@ async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], s
     await app.lastFrame();
     states.push(app.session.current());
   }
-  app.unmount();
   return states;
 }
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])("every key in every screen's footer has a visible effect, at %s", async (_, size) => {
+it.each(sizes)('every footer key has a visible effect at %s', async (_, size) => {
   const visitedModes = new Set<Mode>();
   for (const [index, scenario] of scenarios.entries())
     for (const [step, state] of (await collectStates(scenario, size)).entries()) {
-      canvas ??= createStateRenderer(state);
       visitedModes.add(getActiveMode(state));
-      await expectKeysToWork(
-        state,
-        `walk ${index}, after ${String(scenario[step] ?? 'its start')}`,
-      );
+      expectKeysToWork(state, `walk ${index}, after ${String(scenario[step] ?? 'its start')}`);
     }
   expect([...visitedModes].sort()).toEqual([
     'checkpoint',
@@ -217,6 +202,7 @@ it.each([
   ]);
 });
 
+const colorTheme = detectTheme({});
 const textAfterEllipsis = /\S…[\p{L}\p{N}]/u;
 const secondKeys: Readonly<Record<string, string>> = { '↑↓': 'up', '←→': 'left' };
 
@@ -224,9 +210,9 @@ const secondKeys: Readonly<Record<string, string>> = { '↑↓': 'up', '←→':
  * Expects each footer key to change the frame (by more than a message that it's disabled) or to
  * trigger a side effect.
  */
-async function expectKeysToWork(state: AppState, where: string): Promise<void> {
+function expectKeysToWork(state: AppState, where: string): void {
   const cleared = { ...state, message: null, disabledKey: null };
-  const before = await canvas!.render(cleared);
+  const before = paintFrame(cleared);
   expect(stripStyles(before), `a word starts right after an ellipsis: ${where}`).not.toMatch(
     textAfterEllipsis,
   );
@@ -236,17 +222,23 @@ async function expectKeysToWork(state: AppState, where: string): Promise<void> {
     state.context.size.columns - 2,
   )) {
     const keys = [binding.keys[0]!, secondKeys[footer.keys]].filter((key) => key !== undefined);
-    const works: boolean[] = [];
-    for (const key of keys) works.push(await hasVisibleEffect(cleared, key, before));
+    const works = keys.map((key) => hasVisibleEffect(cleared, key, before));
     expect(works, `${footer.keys} ${footer.label}: ${where}`).toContain(true);
   }
 }
 
-async function hasVisibleEffect(state: AppState, key: string, before: string): Promise<boolean> {
+function hasVisibleEffect(state: AppState, key: string, before: string): boolean {
   const step = pressKey(state, key);
   if (step.effects.some(({ effect }) => !effect.startsWith('save-') && effect !== 'watch'))
     return true;
-  return (await canvas!.render({ ...step.state, message: null, disabledKey: null })) !== before;
+  return paintFrame({ ...step.state, message: null, disabledKey: null }) !== before;
+}
+
+/** Returns a state's frame with its colors, since a key may only change a style. */
+function paintFrame(state: AppState): string {
+  return drawFrame(state)
+    .map((line) => paintLine(line, colorTheme))
+    .join('\n');
 }
 
 it('Esc leads from every state back to the home screen', async () => {

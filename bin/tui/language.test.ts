@@ -21,12 +21,13 @@ import { openLearnerContext } from '../commands/launch/launch-ui.ts';
 import { drawFrame } from './app-frame.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixturePorts } from './fixture/ports.ts';
+import { fixtureSettings, fixtureTerminal } from './fixture/session.ts';
 import type { Ports, Progress } from './ports.ts';
 import { exercisePages } from './screens/exercise/exercise-pages.ts';
 import { findKeys } from './screens/find/find-keys.ts';
 import { initialFindState } from './screens/find/find-state.ts';
 import { lessonPage } from './screens/lesson/lesson-page.ts';
-import type { SessionSettings } from './session/create-screen-context.ts';
+import type { SessionSettings } from './session/screen-context.ts';
 import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
 
@@ -56,11 +57,8 @@ afterEach(() => {
 });
 
 function startSession(progress: Progress, settings: Partial<SessionSettings> = {}): Session {
-  const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
-  return new Session({ ...createFixturePorts({ progress }), ...ports }, terminal, {
-    size: { columns: 80, rows: 24 },
-    showBackticks: false,
-    screenReader: false,
+  return new Session({ ...createFixturePorts({ progress }), ...ports }, fixtureTerminal, {
+    ...fixtureSettings,
     reducedMotion: true,
     ...settings,
   });
@@ -85,7 +83,7 @@ async function switchLanguage(name: string): Promise<void> {
 }
 
 function frameRows(): string[] {
-  return drawFrame(session.current()).parts.flatMap(({ lines }) => lines.map(plainText));
+  return drawFrame(session.current()).map(plainText);
 }
 
 const onMap: Progress = {

@@ -47,7 +47,8 @@ export function scrollEdges(page: Pick<Page, 'lines' | 'height'>, top: number) {
 }
 
 export function visibleLines(page: Page, top: number): readonly Line[] {
-  return page.lines.slice(top, top + page.height);
+  const first = clampTop(top, page);
+  return page.lines.slice(first, first + page.height);
 }
 
 /** Returns the percentage of the page up to the last visible line. */
@@ -65,7 +66,7 @@ export function clampTop(top: number, page: Pick<Page, 'lines' | 'height'>): num
 export type Movement = RelativeMovement | 'top' | 'bottom';
 
 /** A movement by a number of rows. */
-export type RelativeMovement = 'down' | 'up' | 'page-down' | 'page-up' | 'half-down' | 'half-up';
+type RelativeMovement = 'down' | 'up' | 'page-down' | 'page-up' | 'half-down' | 'half-up';
 
 /** Returns the first visible line after a movement. */
 export function moveTop(to: Movement, top: number, page: Page): number {

@@ -1,12 +1,13 @@
 import { type KitType, searchKit } from '../../../../presenter/index.ts';
-import { fitBlock, fitLine, type Line, pickable, span, withStyle } from '../../../../text/index.ts';
+import { fitBlock, type Line, pickable, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/render-types.ts';
 import { bodyRows } from '../../components/layout.ts';
+import { listRow } from '../../components/list.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, createPage, type Page, visibleLines } from '../../text/page.ts';
+import { createPage, type Page, visibleLines } from '../../text/page.ts';
 import type { ScreenView } from '../screen.ts';
 import type { ListView, TypesState, TypeView } from './types-state.ts';
 
@@ -54,14 +55,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
   const lines = renderTypeSummaries(types.slice(top, top + rows), width - 2).map((row, index) =>
-    pickable(
-      top + index === view.selected
-        ? withStyle(fitLine([span('▸ ', 'accent'), ...row], width), 'selected')
-        : [span('  '), ...row],
-      'row',
-      top + index,
-      'enter',
-    ),
+    pickable(listRow(row, top + index === view.selected, width), 'row', top + index, 'enter'),
   );
   return [
     ...fitBlock([queryLine(view)], size.columns, 1),
@@ -105,12 +99,11 @@ function titleOf({ usedBy, query }: ListView): string {
 function drawType(view: TypeView, context: ScreenContext): Line[] {
   const { size, screenReader } = context;
   const page = typePage(view, context);
-  const top = clampTop(view.top, page);
   return panel({
     screenReader,
     title: [span(view.name, 'strong')],
-    ...scrollIndicators(page, top, screenReader),
-    lines: visibleLines(page, top),
+    ...scrollIndicators(page, view.top, screenReader),
+    lines: visibleLines(page, view.top),
     width: size.columns,
     height: bodyRows(size),
     focused: true,
