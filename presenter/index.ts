@@ -1,5 +1,6 @@
 // The logic that the terminal and the site share.
 
+export type { DiffLine } from '../learner/index.ts';
 export {
   areAllExercisesPassed,
   type BuiltSummary,
@@ -55,7 +56,6 @@ export { createGraderPort } from './ports/grader-port.ts';
 export { LearnerContext } from './ports/learner-context.ts';
 export type {
   ClockPort,
-  DiffLine,
   EditorPosition,
   ExerciseText,
   GraderPort,

@@ -9,6 +9,7 @@ import type {
 } from '../../grader/index.ts';
 import type {
   CheckpointOutcome,
+  DiffLine,
   EarlierWork,
   GradingTrigger,
   LostWorkspace,
@@ -158,12 +159,6 @@ export interface ScenePort {
    * unless the signal aborts it.
    */
   playScene(scene: string, signal: AbortSignal): AsyncIterable<SceneEvent>;
-}
-
-/** One line of a diff. */
-export interface DiffLine {
-  readonly kind: 'same' | 'added' | 'removed' | 'hunk-header';
-  readonly text: string;
 }
 
 /** What an exercise's files can go back to. `undo` means what its last reset or update replaced. */
