@@ -22,7 +22,8 @@ import { cliPath, LessonCommand, type User } from './lesson-command.ts';
  * seconds until a node counts as lost.
  */
 const timeoutMs = 120_000;
-const retryDelayMs = 500;
+/** Each retry starts a process, so the delay grows during a long wait. */
+const [minRetryDelayMs, maxRetryDelayMs] = [500, 3000];
 /**
  * The addresses that lessons use: the Ingress port, the DNS server, and the Service and Pod IP
  * prefixes.
@@ -42,6 +43,8 @@ export class LessonCluster {
   /** Background commands that came last in their code block. They run until the lesson ends. */
   readonly #longRunning: LessonCommand[] = [];
   readonly #environment: NodeJS.ProcessEnv;
+  /** The variables that the current lesson has exported. */
+  #exports: NodeJS.ProcessEnv = {};
   /**
    * This cluster's equivalents of `defaultAddresses`, which another cluster on this machine may be
    * using.
@@ -83,7 +86,7 @@ export class LessonCluster {
   async runSteps(steps: readonly TryStep[]): Promise<string | null> {
     for (const step of steps.map((each) => this.#substituteAddresses(each))) {
       const exported = /^export (\w+)=/.exec(step.command)?.[1];
-      if (exported) this.#environment[exported] = this.#readVariableAfter(step.command, exported);
+      if (exported) this.#exports[exported] = this.#readVariableAfter(step.command, exported);
       const missing = exported ? null : await this.#runUntilOutputMatches(step);
       if (missing !== null) return missing;
     }
@@ -97,8 +100,23 @@ export class LessonCluster {
     return longRunning ? longRunning.waitForExpectedOutput() : null;
   }
 
+  /**
+   * Removes what a lesson leaves behind, so that the next one's expected output can't match it.
+   * Returns the same as `runSteps`.
+   */
+  reset(): Promise<string | null> {
+    this.#killCommands();
+    this.#exports = {};
+    const kinds = 'hpa,deployments,replicasets,services,pods,events';
+    const selector = '--field-selector metadata.name!=kubernetes';
+    return this.runSteps([
+      { command: `kubectl delete ${kinds} ${selector} --now --wait=false`, shows: [] },
+      { command: 'kubectl get pods --all-namespaces', shows: ['No resources found'] },
+    ]);
+  }
+
   close(): void {
-    for (const running of [...this.#background, ...this.#longRunning]) running.kill();
+    this.#killCommands();
     // A lesson may have created a second workspace.
     for (const name of readdirSync(this.#home)) {
       const workspace = join(this.#home, name);
@@ -106,6 +124,11 @@ export class LessonCluster {
         this.#runCourse('cluster', 'down', '--delete', '--workspace', workspace);
     }
     rmSync(this.#home, { recursive: true, force: true });
+  }
+
+  #killCommands(): void {
+    for (const running of [...this.#background.splice(0), ...this.#longRunning.splice(0)])
+      running.kill();
   }
 
   /** Substitutes this cluster's addresses, as a reader would after checking `cluster status`. */
@@ -119,7 +142,8 @@ export class LessonCluster {
   }
 
   #start(step: TryStep): LessonCommand {
-    return new LessonCommand(step, this.workspace, this.#environment, timeoutMs, this.#user);
+    const env = { ...this.#environment, ...this.#exports };
+    return new LessonCommand(step, this.workspace, env, timeoutMs, this.#user);
   }
 
   /**
@@ -149,12 +173,12 @@ export class LessonCluster {
   async #runUntilOutputMatches(step: TryStep): Promise<string | null> {
     if (step.command.endsWith('&')) return this.#startInBackground(step);
     const deadline = Date.now() + timeoutMs;
-    for (;;) {
+    for (let delayMs = minRetryDelayMs; ; delayMs = Math.min(delayMs * 1.5, maxRetryDelayMs)) {
       const running = this.#start(step);
       const missing = await running.waitForExpectedOutput();
       running.kill();
       if (missing === null || !isReadOnly(step.command) || Date.now() > deadline) return missing;
-      await sleep(retryDelayMs);
+      await sleep(delayMs);
     }
   }
 
@@ -166,7 +190,7 @@ export class LessonCluster {
     const options = {
       ...this.#user,
       cwd: this.workspace,
-      env: this.#environment,
+      env: { ...this.#environment, ...this.#exports },
       encoding: 'utf8',
     } as const;
     return execFileSync('bash', ['--norc', '-c', `${command}; printf %s "$${variable}"`], options);

@@ -1,30 +1,14 @@
-// Runs the commands that lessons ask readers to try, on a fresh cluster for each lesson.
-import { spawnSync } from 'node:child_process';
-import { afterEach, describe, expect, it } from 'vitest';
-import { readLessons } from '../../../content/lessons.ts';
+// Runs the commands that lessons ask readers to try, without bubblewrap and on a fresh cluster for
+// each lesson. The try-*.test.ts files run them with bubblewrap.
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
-import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { findKubernetesBinary } from '../../support/find-kubernetes-binary.ts';
 import { splitCases } from '../../support/nightly.ts';
-import { reportSkipped } from '../../support/report-skipped.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { LessonCommand } from './lesson-command.ts';
+import { canTry, kubectl, lessonsToTry } from './lessons-to-try.ts';
 
-const lessons = readLessons(courseRoot).flatMap(({ id, blocks }) => {
-  const fences = blocks.flatMap((block) => (block.type === 'try' ? [block.steps] : []));
-  return fences.length > 0 ? [{ id, fences }] : [];
-});
 /** These lessons tell readers that the output differs without bubblewrap. */
 const lessonsNeedingBubblewrap = ['proxy/pod-network'];
-const lessonsNeedingRealApiserver = ['addons/the-real-one'];
-const hasRealApiserver =
-  findKubernetesBinary('kube-apiserver', `the commands of ${lessonsNeedingRealApiserver}`) !==
-  undefined;
-const kubectl = (await findClients(newest))?.kubectl ?? '';
-const hasTools =
-  spawnSync('etcdctl', ['version']).status === 0 && spawnSync('dig', ['-v']).status === 0;
-if (!hasTools)
-  reportSkipped('the commands of the lessons, because etcdctl or dig is not installed');
 
 it("detects expected output that a command doesn't print", async () => {
   const step = { command: 'echo node/node-1', shows: ['node/moon'] };
@@ -34,19 +18,12 @@ it("detects expected output that a command doesn't print", async () => {
   );
 });
 
-let cluster: LessonCluster | undefined;
-afterEach(() => cluster?.close());
-
-describe.skipIf(!kubectl || !hasTools).each([
-  { useBubblewrap: true, where: 'on this machine' },
-  { useBubblewrap: false, where: 'as an unprivileged user without bubblewrap' },
-])('commands print what the lesson says $where', ({ useBubblewrap }) => {
-  const runnable = lessons.filter(
-    ({ id }) => useBubblewrap || !lessonsNeedingBubblewrap.includes(id),
-  );
-  for (const [{ id, fences }, tier] of splitCases(runnable, useBubblewrap ? lessons.length : 2))
-    it.skipIf(lessonsNeedingRealApiserver.includes(id) && !hasRealApiserver)(id, tier, async () => {
-      cluster = new LessonCluster(kubectl, useBubblewrap);
-      for (const steps of fences) expect(await cluster.runSteps(steps)).toBeNull();
+describe('commands print what the lesson says as an unprivileged user without bubblewrap', () => {
+  const lessons = lessonsToTry.filter(({ id }) => !lessonsNeedingBubblewrap.includes(id));
+  for (const [lesson, tier] of splitCases(lessons))
+    it.runIf(canTry(lesson))(lesson.id, tier, async () => {
+      const cluster = new LessonCluster(kubectl, false);
+      onTestFinished(() => cluster.close());
+      for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
     });
 });

@@ -1,0 +1,3 @@
+import { tryOnSharedCluster } from './try-on-shared-cluster.ts';
+
+tryOnSharedCluster('nodes');
