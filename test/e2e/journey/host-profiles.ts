@@ -17,9 +17,11 @@ export interface HostProfile {
    * macOS code paths.
    */
   readonly isMac?: boolean;
+  /** Set for the hosts that every CI run tests. The others are tested nightly. */
+  readonly alwaysRuns?: boolean;
 }
 
-const node24 = '24.24.0';
+const [node20, node24] = ['20.19.6', '24.24.0'];
 
 const allExcept =
   (...missing: string[]) =>
@@ -44,12 +46,13 @@ const essentialBinaries =
 
 /** The hosts that the journey test runs on. */
 export const hostProfiles: readonly HostProfile[] = [
-  ...['20.19.6', '22.24.0', node24, '26.15.1'].map(
+  ...[node20, '22.24.0', node24, '26.15.1'].map(
     (node): HostProfile => ({
       name: `Node ${Number.parseInt(node, 10)} with bubblewrap`,
       node,
       sandbox: 'bubblewrap',
       has: allExcept(...rareBinaries),
+      alwaysRuns: node === node20,
     }),
   ),
   {
@@ -69,6 +72,7 @@ exit 1`,
     sandbox: 'process',
     has: allExcept(...linuxOnlyBinaries, 'wget', 'etcdctl'),
     isMac: true,
+    alwaysRuns: true,
   },
   {
     name: 'a minimal machine with Node and kubectl',

@@ -10,6 +10,7 @@ import { findClients, newest } from '../../support/clients/find-clients.ts';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
+import { nightly } from '../../support/nightly.ts';
 import { parseNpmPackOutput } from '../../support/npm-pack.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { hasTmux, type Terminal } from '../../support/tmux.ts';
@@ -25,6 +26,7 @@ const runsLocally = process.platform !== 'linux' || process.env.JOURNEY === 'her
 const localProfile = {
   name: 'this machine',
   has: () => true,
+  alwaysRuns: true,
 } as Partial<HostProfile> as HostProfile;
 const tarballDir = mkdtempSync(join(tmpdir(), 'course-journey-'));
 let tarball: string;
@@ -83,7 +85,7 @@ describe
    * another.
    */
   const step = (name: string, run: (terminal: Terminal) => Promise<void>) =>
-    it(name, async ({ skip }) => {
+    it(name, profile.alwaysRuns ? {} : nightly, async ({ skip }) => {
       if (!host) return skip();
       const terminal = host.openTerminal();
       await runCommand(terminal, `cd ${courseFolder}`);

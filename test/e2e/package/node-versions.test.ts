@@ -1,5 +1,5 @@
 // Runs the built course on every supported Node version, nightly. The journey test covers fewer
-// commands, but isn't limited to nightly runs.
+// commands, but always runs on the oldest version.
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
