@@ -18,8 +18,8 @@ const parts = listSimulationParts(getStoryOwner(courseRoot).id);
  * cluster's diagnosis.
  */
 const mistakes: [exercise: string, mutant: string][] = [
-  ['etcd/mvcc-store', 'shows-what-was-deleted'],
   ['etcd/txn-cas-cad', 'never-ends-the-write'],
+  ['etcd/mvcc-store', 'shows-what-was-deleted'],
   ['etcd/raft-leader-election', 'keeps-its-vote-in-a-new-term'],
   ['etcd/raft-log-replication', 'waits-for-all-voters'],
   ['scheduler/scheduling-cycle', 'does-not-assume'],
@@ -44,7 +44,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("the story blames a bug on the learner's file that contains it", () => {
-  for (const [[id, name], tier] of splitCases(mistakes, 2))
+  for (const [[id, name], tier] of splitCases(mistakes))
     it(`${id} ${name}`, tier, async () => {
       const mutant = (await readKillableMutants(exercise(id))).find((each) => each.name === name)!;
       writeFileSync(learnerPath(id), applyMutant(exercise(id), mutant));

@@ -19,6 +19,7 @@ import {
 import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
 import { TestServer } from '../../../cluster/kubernetes/testing/test-server.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
+import { nightly } from '../../support/nightly.ts';
 
 // RECORD=1 re-records the requests that the newest kubectl sends. Review the diff before you commit
 // it.
@@ -61,7 +62,10 @@ describe.each(releases)('kubectl %s', async (release) => {
     if (process.env.RECORD) writeFileSync(file, formatRecording(all));
   });
 
-  it.skipIf(!kubectl).each(commands)('%s', async (command) => {
+  // versions.test.ts always tests what differs between the releases.
+  const tier = release === newest ? {} : nightly;
+
+  it.skipIf(!kubectl).each(commands)('%s', tier, async (command) => {
     requests = [];
     requestsByCommand.set(command, requests);
     const { line, expectedError } = parseCommand(command);

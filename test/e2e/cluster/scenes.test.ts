@@ -9,12 +9,15 @@ import { findCluster, type SceneEvent } from '../../../cluster/index.ts';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
 import { builtFile } from '../../../grader/hosting.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { nightly } from '../../support/nightly.ts';
 import { reserveNetwork } from '../../support/own-network.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-scenes-'));
 const workspace = join(folder, 'my-cluster');
 const corePathExercises = readCatalog(courseRoot).filter(({ heart }) => heart);
 const warmUp = corePathExercises.find(({ id }) => id === 'start/warm-up')!;
+/** The other scenes run nightly. The finale always runs the files of all of them. */
+const sampleIds = [warmUp.id, 'etcd/mvcc-store', 'proxy/service-proxy'];
 
 beforeAll(() => {
   reserveNetwork(folder);
@@ -83,23 +86,25 @@ it('simulates the scene of an unsolved exercise, says what to do next, and start
   expect(await findCluster(workspace)).toBeUndefined();
 });
 
-it.each(corePathExercises)(
-  'the scene for $id shows calls to that file and cleans up',
-  async (exercise) => {
+for (const exercise of corePathExercises) {
+  const tier = sampleIds.includes(exercise.id) ? {} : nightly;
+
+  it(`the scene for ${exercise.id} shows calls to that file and cleans up`, tier, async () => {
     solve(exercise);
     const { code, called, end } = playScene(exercise.id);
     expect(end).toMatchObject({ ok: true });
     expect(code).toBe(0);
     expect(new Set(called)).toEqual(new Set([exercise.id]));
     expect(await listLeftovers()).toEqual([]);
-  },
-);
+  });
+}
 
 it('plays the scene of the most recently passed exercise by default', () => {
   expect(new Set(playScene().called)).toEqual(new Set([corePathExercises.at(-1)!.id]));
 });
 
 it('the finale follows one Pod through all eight parts', () => {
+  for (const exercise of corePathExercises) solve(exercise);
   const { events, called, end } = playScene('finale');
   expect(end).toMatchObject({ ok: true });
   expect(called).toEqual([

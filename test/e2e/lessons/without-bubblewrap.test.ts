@@ -15,6 +15,7 @@ import {
 import { courseRoot } from '../../../grader/index.ts';
 import { findOnPath } from '../../../grader/sandbox/host.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 
@@ -26,6 +27,20 @@ if (!hasTools) reportSkipped('a cluster without bubblewrap, because kubectl or c
 const goals = readGoals(courseRoot).filter(
   ({ kind, throwaway }) => kind === 'repair' && !throwaway,
 );
+/**
+ * These goals cover what depends on the host: images, logs, Services, DNS, volumes, probes, Ingress,
+ * webhooks and network policies. The others run nightly, and always on a simulated cluster.
+ */
+const sampleGoals = [
+  'bakery',
+  'pottery',
+  'courier',
+  'weavers',
+  'clinic',
+  'tram',
+  'warehouse',
+  'telegraph',
+];
 
 describe.skipIf(!hasTools)('without bubblewrap', () => {
   let lessonCluster: LessonCluster;
@@ -86,10 +101,8 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
     await expectOutput('kubectl delete deployments,pods --all --now');
   });
 
-  it.each(goals.filter((goal) => !needsBubblewrap(goal)))(
-    'the solution to $name reaches the goal',
-    (goal) => runSolution(goal, lessonCluster),
-  );
+  for (const goal of goals.filter((each) => !needsBubblewrap(each)))
+    testSolution(goal, () => lessonCluster);
 });
 
 const bubblewrapGoals = goals.filter(needsBubblewrap);
@@ -103,14 +116,17 @@ describe.runIf(hasTools && bubblewrapGoals.length > 0 && (await canIsolatePods()
     });
     afterAll(() => lessonCluster.close());
 
-    it.each(bubblewrapGoals)('the solution to $name reaches the goal', (goal) =>
-      runSolution(goal, lessonCluster),
-    );
+    for (const goal of bubblewrapGoals) testSolution(goal, () => lessonCluster);
   },
 );
 
 function needsBubblewrap({ needs = [] }: Goal): boolean {
   return needs.includes('bubblewrap');
+}
+
+function testSolution(goal: Goal, getCluster: () => LessonCluster): void {
+  const tier = sampleGoals.includes(goal.name) ? {} : nightly;
+  it(`the solution to ${goal.name} reaches the goal`, tier, () => runSolution(goal, getCluster()));
 }
 
 async function runSolution(goal: Goal, lessonCluster: LessonCluster): Promise<void> {

@@ -6,12 +6,15 @@ import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { isReady } from '../../../cluster/diagnosis/objects.ts';
 import { enforcesNetworkPolicies } from '../../../cluster/runtime/network/firewall.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { nightly } from '../../support/nightly.ts';
 import { PolicyCluster, type PolicyScenario } from './policy-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl;
 const recipes: Record<string, PolicyScenario> = parse(
   readFileSync(new URL('recipes.yaml', import.meta.url), 'utf8'),
 );
+/** These select by Pod, namespace and port, and limit egress. The others run nightly. */
+const sampleRecipes = /^(07|09|11) /;
 const denyAll = { podSelector: {}, policyTypes: ['Ingress', 'Egress'] };
 const denyIngress = { podSelector: {} };
 const allowFrom = (peer: object, ports: object[] = []) => ({
@@ -40,9 +43,10 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
     });
     afterAll(() => cluster.remove());
 
-    it.each(Object.entries(recipes))('enforces the recipe %s', (_, recipe) =>
-      cluster.runScenario(recipe),
-    );
+    for (const [name, recipe] of Object.entries(recipes)) {
+      const tier = sampleRecipes.test(name) ? {} : nightly;
+      it(`enforces the recipe ${name}`, tier, () => cluster.runScenario(recipe));
+    }
 
     it('drops traffic on every path to a Pod, and allows it again once the policy is deleted', async () => {
       await cluster.runScenario({

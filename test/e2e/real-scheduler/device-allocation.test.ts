@@ -18,6 +18,7 @@ import {
   meetsConstraint,
 } from '../../../grader/answer-keys/scheduler/device-allocation/reference.ts';
 import { findMissingProgram } from '../../oracle/kube-apiserver.ts';
+import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { classes, generateScenarios, type Scenario } from './generate-scenarios.ts';
 import { findMissingScheduler } from './kube-scheduler.ts';
@@ -28,54 +29,64 @@ if (missing) reportSkipped(`device allocation is not compared, because ${missing
 
 const parts = await loadReferences();
 const evaluate = createDeviceEvaluator(() => expressions);
-const exact = generateScenarios('exact', 400);
-const full = generateScenarios('full', 300);
 const selectors = selectorCases.map(([expression], i) =>
   createSelectorScenario(`selector-${i}`, expression),
 );
 
-describe.skipIf(missing)('the real kube-scheduler', () => {
-  let real: Map<string, Outcome>;
+/** The scheduler's work grows with the square of the number of scenarios. */
+const runs = [
+  { title: 'a sample', exactCount: 120, fullCount: 120, tier: {} },
+  { title: 'all scenarios', exactCount: 400, fullCount: 300, tier: nightly },
+];
 
-  beforeAll(async () => {
-    real = await scheduleScenarios([...exact, ...full, ...selectors]);
-  });
+for (const { title, exactCount, fullCount, tier } of runs)
+  describe.skipIf(missing)(`the real kube-scheduler, on ${title}`, tier, () => {
+    const exact = generateScenarios('exact', exactCount);
+    const full = generateScenarios('full', fullCount);
+    let real: Map<string, Outcome>;
 
-  function findDisagreements(
-    scenarios: readonly Scenario[],
-    decide: (scenario: Scenario) => Outcome,
-  ): string[] {
-    return scenarios.flatMap((each) => {
-      const [expected, actual] = [real.get(each.name), decide(each)];
-      return expected === actual
-        ? []
-        : `real: ${expected}, ours: ${actual}, ${JSON.stringify(each)}`;
+    beforeAll(async () => {
+      real = await scheduleScenarios([...exact, ...full, ...selectors]);
     });
-  }
 
-  it('agrees with the reference solution on whether claims can be allocated', () => {
-    expect(findDisagreements(exact, allocateWithReference)).toEqual([]);
-  });
+    function findDisagreements(
+      scenarios: readonly Scenario[],
+      decide: (scenario: Scenario) => Outcome,
+    ): string[] {
+      return scenarios.flatMap((each) => {
+        const [expected, actual] = [real.get(each.name), decide(each)];
+        return expected === actual
+          ? []
+          : `real: ${expected}, ours: ${actual}, ${JSON.stringify(each)}`;
+      });
+    }
 
-  it('agrees with the cluster, including on alternatives, All, admin access and changing pools', () => {
-    expect(findDisagreements([...exact, ...full], allocateWithCluster)).toEqual([]);
-  });
+    it('agrees with the reference solution on whether claims can be allocated', () => {
+      expect(findDisagreements(exact, allocateWithReference)).toEqual([]);
+    });
 
-  it('agrees with the cluster on which selectors match, and which fail', () => {
-    expect(findDisagreements(selectors, allocateWithCluster)).toEqual([]);
-  });
+    it('agrees with the cluster, including on alternatives, All, admin access and changing pools', () => {
+      expect(findDisagreements([...exact, ...full], allocateWithCluster)).toEqual([]);
+    });
 
-  it('disagrees with a greedy allocator in over a tenth of the scenarios', () => {
-    expect(findDisagreements(exact, allocateGreedily).length).toBeGreaterThan(exact.length / 10);
-  });
+    it('agrees with the cluster on which selectors match, and which fail', () => {
+      expect(findDisagreements(selectors, allocateWithCluster)).toEqual([]);
+    });
 
-  it.each(['allocated', 'unsatisfiable'])('finds over a quarter of the scenarios %s', (outcome) => {
-    for (const scenarios of [exact, full])
-      expect(scenarios.filter(({ name }) => real.get(name) === outcome).length).toBeGreaterThan(
-        scenarios.length / 4,
-      );
+    it('disagrees with a greedy allocator in over a tenth of the scenarios', () => {
+      expect(findDisagreements(exact, allocateGreedily).length).toBeGreaterThan(exact.length / 10);
+    });
+
+    it.each(['allocated', 'unsatisfiable'])(
+      'finds over a quarter of the scenarios %s',
+      (outcome) => {
+        for (const scenarios of [exact, full])
+          expect(scenarios.filter(({ name }) => real.get(name) === outcome).length).toBeGreaterThan(
+            scenarios.length / 4,
+          );
+      },
+    );
   });
-});
 
 function allocateWithReference({ claims, slices, allocated }: Scenario): Outcome {
   return allocate(claims as readonly Claim[], { slices, classes, allocated }, evaluate)
