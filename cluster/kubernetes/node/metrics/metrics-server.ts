@@ -52,9 +52,11 @@ export class MetricsServer implements Metrics {
   /** Records a node's measurements. Containers missing from the report have exited. */
   record({ node, at, containers }: UsageReport): void {
     const previous = this.#histories.get(node);
-    const startTimes = this.#getStartTimes();
+    // Listing every Pod is slow, and only new containers need it.
+    const hasNewContainer = Object.keys(containers).some((id) => !previous?.has(id));
+    const startTimes = hasNewContainer ? this.#getStartTimes() : undefined;
     const histories = Object.entries(containers).flatMap(([id, usage]) => {
-      const startedAt = startTimes.get(id);
+      const startedAt = startTimes?.get(id);
       const history =
         previous?.get(id) ?? (startedAt === undefined ? undefined : new UsageHistory(startedAt));
       history?.add(usage, at);
