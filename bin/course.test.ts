@@ -13,13 +13,25 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  it,
+  onTestFinished,
+  vi,
+} from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { builtFile } from '../grader/bundle/built-file.ts';
+import { Grader } from '../grader/engine/grader.ts';
 import { courseRoot } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { course } from './testing/course-process.ts';
 import { runCourseInProcess } from './testing/run-course-in-process.ts';
+import { shareGrader } from './testing/share-grader.ts';
 
 const catalog = readCatalog(courseRoot);
 const store = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;
@@ -27,6 +39,7 @@ const templateDir = mkdtempSync(join(tmpdir(), 'course walk '));
 let folder: string;
 let workspace: string;
 
+shareGrader();
 beforeAll(() => course(templateDir, ['init']));
 afterAll(() => rmSync(templateDir, { recursive: true }));
 beforeEach(() => {
@@ -452,8 +465,20 @@ describe('bad input', () => {
     );
   });
 
-  // These are slow, because the time limit has to allow for the slowest correct solution.
+  /** The real time limit has to allow for the slowest correct solution, so it takes a while. */
+  function shortenTimeLimit(): void {
+    const { grade } = Grader.prototype;
+    const spy = vi.spyOn(Grader.prototype, 'grade').mockImplementation(function (
+      this: Grader,
+      request,
+    ) {
+      return grade.call(this, { ...request, exercise: { ...request.exercise, timeLimitMs: 500 } });
+    });
+    onTestFinished(() => spy.mockRestore());
+  }
+
   it('times out on an infinite loop instead of hanging', async () => {
+    shortenTimeLimit();
     createWorkspace();
     const reference = readFileSync(join(store.answerKey, 'reference.ts'), 'utf8');
     const emptyKeyCheck = "if (key === '') throw new EtcdError('EmptyKey');";
@@ -463,6 +488,7 @@ describe('bad input', () => {
   });
 
   it('times out on an infinite loop at load time', async () => {
+    shortenTimeLimit();
     createWorkspace();
     writeExercise('for (;;) {}\n');
     await expectExit(1, /timed out while loading/, 'grade', store.id);

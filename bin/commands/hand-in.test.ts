@@ -17,6 +17,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, markGoalReached, openProgress } from '../../learner/index.ts';
 import { saveAsGraded } from '../../learner/testing/learner-texts.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
+import { shareGrader } from '../testing/share-grader.ts';
 
 const [store, taints] = ['etcd/mvcc-store', 'scheduler/taints-tolerations'].map(
   (exerciseId) => readCatalog(courseRoot).find(({ id }) => id === exerciseId)!,
@@ -35,6 +36,7 @@ const write = (path: string, text: string) => {
   writeFileSync(join(folder, path), text);
 };
 
+shareGrader();
 beforeAll(async () => {
   await runCourseInProcess(folder, ['init']);
 });

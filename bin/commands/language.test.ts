@@ -7,6 +7,7 @@ import { courseRoot, reporters } from '../../grader/index.ts';
 import { widthOf } from '../../text/index.ts';
 import { course } from '../testing/course-process.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
+import { shareGrader } from '../testing/share-grader.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-language-'));
 const chinese = { LANG: 'zh_CN.UTF-8' };
@@ -19,8 +20,9 @@ const run = async (commandLine: string, env: Record<string, string> = chinese) =
 const removeTimes = (text: string): string =>
   text.replace(/((?:Ms|At|_time|current)": ?|time=")[\d.]+/g, '$1');
 
-beforeAll(() => {
-  course(folder, ['init']);
+shareGrader();
+beforeAll(async () => {
+  await run('init', english);
   const reference = join(courseRoot, 'grader/answer-keys/etcd/mvcc-store/reference.ts');
   const buggy = readFileSync(reference, 'utf8').replace(/\+ 1\b/g, '+ 2');
   writeFileSync(join(folder, 'my-cluster/etcd/mvcc-store.ts'), buggy);
@@ -85,32 +87,31 @@ it.each([
   expect(err).toMatch(/isn't available in "fr"[\s\S]*en, zh-CN/);
 });
 
-it('quotes the same rules from the translated brief', () => {
-  const grade = (env: Record<string, string>) =>
-    course(folder, ['grade', 'etcd/mvcc-store', '--seed', '1'], env).out;
-  const [original, translated] = [grade(english), grade(chinese)];
+it('quotes the same rules from the translated brief', async () => {
+  const grade = (env: Record<string, string>) => run('grade etcd/mvcc-store --seed 1', env);
+  const [original, translated] = [await grade(english), await grade(chinese)];
   expect(translated).toMatch(/规则 \d+：.*\p{sc=Han}/u);
   expect(translated.match(/(?<=^ +规则 )\d+(?=：)/gm)).toEqual(
     original.match(/(?<=^ +Rule )\d+(?=:)/gm),
   );
 });
 
-it('stores the same results and progress in every language', () => {
-  const [original, translated] = [english, chinese].map((env) => {
+it('stores the same results and progress in every language', async () => {
+  const readStored = async (env: Record<string, string>) => {
     const home = mkdtempSync(join(folder, 'learner-'));
     const file = 'my-cluster/etcd/mvcc-store.ts';
-    course(home, ['init'], env);
+    await runCourseInProcess(home, ['init'], env);
     cpSync(join(folder, file), join(home, file));
-    course(home, ['grade', 'etcd/mvcc-store', '--seed', '1'], env);
-    course(home, ['hint', 'etcd/mvcc-store'], env);
+    await runCourseInProcess(home, ['grade', 'etcd/mvcc-store', '--seed', '1'], env);
+    await runCourseInProcess(home, ['hint', 'etcd/mvcc-store'], env);
     return ['progress.json', 'verdicts/etcd/mvcc-store.json'].map((name) =>
       removeTimes(readFileSync(join(home, 'my-cluster/.course', name), 'utf8')).replace(
         /[\w-]{36}\.json/,
         'shared.json',
       ),
     );
-  });
-  expect(translated).toEqual(original);
+  };
+  expect(await readStored(chinese)).toEqual(await readStored(english));
 });
 
 it.each([
@@ -121,12 +122,11 @@ it.each([
   ...reporters
     .filter((reporter) => reporter !== 'text')
     .map((reporter) => `grade etcd/mvcc-store --seed 1 --reporter ${reporter}`),
-])('%s prints the same output in every locale', (commandLine) => {
-  const run = (env: Record<string, string>) =>
-    removeTimes(course(folder, commandLine.split(' '), env).out);
-  const original = run(english);
+])('%s prints the same output in every locale', async (commandLine) => {
+  const original = removeTimes(await run(commandLine, english));
   expect(original).not.toBe('');
-  expect(run({ ...chinese, COURSE_LANGUAGE: 'zh-CN' })).toBe(original);
+  const translated = await run(commandLine, { ...chinese, COURSE_LANGUAGE: 'zh-CN' });
+  expect(removeTimes(translated)).toBe(original);
 });
 
 it('class grade writes no translated text', () => {

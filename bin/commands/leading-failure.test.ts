@@ -3,6 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
+import { shareGrader } from '../testing/share-grader.ts';
+
+shareGrader();
 
 let folder: string;
 beforeEach(async () => {

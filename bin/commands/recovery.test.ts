@@ -7,12 +7,14 @@ import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, hasPassed, openProgress } from '../../learner/index.ts';
 import { createTempDir } from '../../learner/testing/temporary-course.ts';
 import { openUi } from '../testing/open-ui.ts';
+import { shareGrader } from '../testing/share-grader.ts';
 import { Computer, createTwoComputers } from '../testing/two-computers.ts';
 import { type Answer, askIfAttended } from './confirm.ts';
 import { checkMirror } from './doctor-disk.ts';
 
 vi.mock('./confirm.ts');
 vi.mock('../../grader/type-check.ts', () => ({ findTypeErrors: async () => null }));
+shareGrader();
 
 const [warmUp, taints] = ['start/warm-up', 'scheduler/taints-tolerations'].map((id) => {
   const { file, dir, answerKey } = readCatalog(courseRoot).find((each) => each.id === id)!;

@@ -30,6 +30,7 @@ import type { SessionSettings } from './session/create-screen-context.ts';
 import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
 
+const course = await readCourseOutline(courseRoot, 'zh-CN');
 let home: string;
 let workspace: LearnerContext;
 let ports: Partial<Ports>;
@@ -40,7 +41,7 @@ beforeEach(async () => {
   activateLanguage('zh-CN');
   const cwd = process.cwd();
   process.chdir(home);
-  workspace = new LearnerContext(await readCourseOutline(courseRoot, 'zh-CN'), undefined);
+  workspace = new LearnerContext(course, undefined);
   workspace.create();
   process.chdir(cwd);
   const content = createContentPort(workspace);

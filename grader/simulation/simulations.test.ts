@@ -131,12 +131,12 @@ describe('the Raft simulation', () => {
     );
     const simulator = await harness.open(raft.id, { [election.id]: votesTwice });
     const inputs = [{ do: 'choose', id: 'storm' } as const, ...steps(120)];
-    const seeds = [1, 2, 3, 4, 5, 6];
-    const narration: string[] = [];
-    for (const seed of seeds) narration.push(...getSentences(await simulator.begin(seed, inputs)));
-    expect(narration).toContainEqual(
-      expect.stringMatching(/^One vote is violated: node \d votes for node/),
-    );
+    const violation = /^One vote is violated: node \d votes for node/m;
+    let narration = '';
+    // Not every storm leads to a second vote.
+    for (let seed = 1; seed <= 6 && !violation.test(narration); seed++)
+      narration = getSentences(await simulator.begin(seed, inputs)).join('\n');
+    expect(narration).toMatch(violation);
   });
 
   it('is shared by both Raft exercises', () => {

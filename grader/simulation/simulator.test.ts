@@ -33,18 +33,22 @@ const open = async () => {
   return simulator;
 };
 /** Opens the simulation with `code` as the learner's file. */
-const openWithLearnerFile = async (code: string) => {
+const openWithLearnerFile = async (code: string, timeLimitMs = store.timeLimitMs) => {
   const path = join(root, store.file);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, code);
   const own = { root, exercises: [store.id] };
-  simulator = await Simulator.open({ owner: store, catalog, own });
+  const owner = { ...store, timeLimitMs };
+  simulator = await Simulator.open({ owner, catalog: [owner], own });
   return simulator;
 };
 /** Opens the simulation with a mutated reference solution as the learner's file. */
-const openMutated = (find: string, replace: string) => {
+const openMutated = (find: string, replace: string, timeLimitMs?: number) => {
   expect(reference).toContain(find);
-  return openWithLearnerFile(reference.replace(find, () => replace));
+  return openWithLearnerFile(
+    reference.replace(find, () => replace),
+    timeLimitMs,
+  );
 };
 
 describe('a simulation with the reference solution', () => {
@@ -122,6 +126,7 @@ describe('a simulation with the learner’s file', () => {
     const opened = await openMutated(
       '    const { kvs } = this.range(',
       `    ${statement}\n    const { kvs } = this.range(`,
+      500,
     );
     const [first, second] = await opened.begin(1, [choose('delete-db')]);
     expect(first!.over).toBeNull();
@@ -161,12 +166,10 @@ describe('a simulation with the learner’s file', () => {
   });
 
   it('can be closed while the file is in an endless loop', async () => {
-    const longTimeLimit = { ...store, timeLimitMs: 60_000 };
-    const own = { root, exercises: [store.id] };
-    await openWithLearnerFile(
+    const looping = await openWithLearnerFile(
       'export class MvccStore {\n  constructor() {\n    for (;;);\n  }\n}\n',
+      60_000,
     );
-    const looping = await Simulator.open({ owner: longTimeLimit, catalog: [longTimeLimit], own });
     const rejected = expect(looping.begin(1)).rejects.toThrow(SimulationClosedError);
     await looping.close();
     await rejected;

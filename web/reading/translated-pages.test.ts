@@ -55,8 +55,9 @@ it.each([
   expect(typeset(parseMarkdown(source)[0]!, context).text).toContain(expected);
 });
 
+const passages = listPassages(course);
+
 it('finds a term by any of its names', () => {
-  const passages = listPassages(course);
   for (const query of ['退避', '回退', 'back-off'])
     expect((searchDocuments(passages, query)[0]!.doc as Passage).address).toBe(
       'glossary/#back-off',
@@ -64,7 +65,7 @@ it('finds a term by any of its names', () => {
 });
 
 it.each(['Leader 选举', '领导者选举', '选主'])('finds the same lesson for %s', (query) => {
-  const best = searchDocuments(listPassages(course), query).slice(0, 5);
+  const best = searchDocuments(passages, query).slice(0, 5);
   expect(best.map(({ doc }) => (doc as Passage).address)).toContain(
     'lessons/controllers/leader-election/',
   );
