@@ -32,6 +32,7 @@ import { createTempDir } from '../learner/testing/temporary-course.ts';
 import { openJournal } from '../learner/versions/log.ts';
 import { findVersion, listVersions, readVersion } from '../learner/versions/versions.ts';
 import { sum } from '../platform/index.ts';
+import { splitCases } from '../test/support/nightly.ts';
 import { listSeeds } from '../test/support/seeds.ts';
 import { chooseOwnParts, clusterTarget } from './commands/own-parts.ts';
 import { type OpenUi, openUi } from './testing/open-ui.ts';
@@ -441,9 +442,8 @@ function checkHistory(pc: Computer, model: Model, truth: Truth) {
   }
 }
 
-it.each(listSeeds('STATUS_SEEDS', '1-2'))(
-  'keeps every view true to the files, with seed %i',
-  async (seed) => {
+for (const [seed, tier] of splitCases(listSeeds('STATUS_SEEDS', '1-2')))
+  it(`keeps every view true to the files, with seed ${seed}`, tier, async () => {
     const random = seededRandom(seed);
     const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
     const computers = await createTwoComputers(createTempDir());
@@ -485,5 +485,4 @@ it.each(listSeeds('STATUS_SEEDS', '1-2'))(
     const readGoals = (pc: Computer) => openProgress(getWorkspace(pc)).read().goals;
     expect(readGoals(third)).toEqual(readGoals(laptop));
     expect(third.git('status', '--porcelain')).toBe('');
-  },
-);
+  });

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { splitCases } from '../test/support/nightly.ts';
 import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import { exerciseProgress, recordGrading, revealHint } from './progress/exercise-progress.ts';
 import { openProgress } from './progress/progress.ts';
@@ -14,7 +15,7 @@ import {
   undo,
 } from './testing/learner-texts.ts';
 import { prepareWorker, runWorker } from './testing/run-worker.ts';
-import { crashBeforeWrite } from './testing/simulate-crash.ts';
+import { crashAtWrites } from './testing/simulate-crash.ts';
 import {
   createTempDir,
   createTestCourse,
@@ -35,23 +36,6 @@ const grade = (workspace: Workspace) =>
   );
 const viewHint = (workspace: Workspace) =>
   openProgress(workspace).update((progress) => revealHint(progress, exercise, 'Ranges', 1));
-
-/**
- * Runs `act` repeatedly from a fresh state, simulating a crash before its first disk write, then
- * before its second, and so on. Returns the number of crash points.
- */
-function crashAtEveryWrite<T>(
-  prepare: () => T,
-  act: (start: T) => unknown,
-  check: (start: T) => void,
-): number {
-  for (let crashPoints = 0; ; crashPoints++) {
-    const start = prepare();
-    const crashed = crashBeforeWrite(crashPoints + 1, () => act(start));
-    check(start);
-    if (!crashed) return crashPoints;
-  }
-}
 
 function workspaceAfter(...steps: ((workspace: Workspace) => unknown)[]): () => Workspace {
   return () => {
@@ -77,78 +61,82 @@ function expectRepairable({ dir, contents }: ReturnType<typeof prepareEmptyDir>)
   expect(stateFiles(dir)).toEqual(['mirror.json', 'run.mjs', 'stubs', 'types', 'workspace.json']);
 }
 
-describe('a crash before any disk write', () => {
-  it('during workspace creation is repaired by a second run', () => {
-    const make = ({ dir, contents }: ReturnType<typeof prepareEmptyDir>) =>
-      createWorkspace(dir, contents);
-    expect(crashAtEveryWrite(prepareEmptyDir, make, expectRepairable)).toBeGreaterThan(30);
-  });
+for (const [step, tier] of splitCases([5, 1]))
+  describe(`a crash before one in ${step} disk writes`, tier, () => {
+    it('during workspace creation is repaired by a second run', () => {
+      const make = ({ dir, contents }: ReturnType<typeof prepareEmptyDir>) =>
+        createWorkspace(dir, contents);
+      expect(crashAtWrites(step, prepareEmptyDir, make, expectRepairable)).toBeGreaterThan(30);
+    });
 
-  it.each([
-    ['new exercises', [exercise, 'etcd/watch']],
-    ['new types only', [exercise]],
-  ])('during a refresh with %s is repaired by the next command', (_, ids) => {
-    const prepareOldWorkspace = () => {
-      const { workspace } = createTestWorkspace();
-      return { workspace, newer: createTestCourse(join(workspace.dir, '..'), '1.1.0', ids) };
-    };
-    crashAtEveryWrite(
-      prepareOldWorkspace,
-      ({ workspace, newer }) => refreshWorkspace(workspace, newer),
-      ({ workspace: { dir }, newer }) => {
-        refreshWorkspace(findWorkspace({ from: dir }), newer);
-        for (const id of ids) expect(read(dir, `${id}.ts`)).toBe(stub);
-        expect(read(dir, '.course/types/index.d.ts')).toContain('1.1.0');
-        expect(findWorkspace({ from: dir }).courseVersion).toBe('1.1.0');
-      },
-    );
-  });
+    it.each([
+      ['new exercises', [exercise, 'etcd/watch']],
+      ['new types only', [exercise]],
+    ])('during a refresh with %s is repaired by the next command', (_, ids) => {
+      const prepareOldWorkspace = () => {
+        const { workspace } = createTestWorkspace();
+        return { workspace, newer: createTestCourse(join(workspace.dir, '..'), '1.1.0', ids) };
+      };
+      crashAtWrites(
+        step,
+        prepareOldWorkspace,
+        ({ workspace, newer }) => refreshWorkspace(workspace, newer),
+        ({ workspace: { dir }, newer }) => {
+          refreshWorkspace(findWorkspace({ from: dir }), newer);
+          for (const id of ids) expect(read(dir, `${id}.ts`)).toBe(stub);
+          expect(read(dir, '.course/types/index.d.ts')).toContain('1.1.0');
+          expect(findWorkspace({ from: dir }).courseVersion).toBe('1.1.0');
+        },
+      );
+    });
 
-  it('leaves either the old or the new progress', () => {
-    crashAtEveryWrite(workspaceAfter(viewHint, viewHint), grade, (workspace) => {
-      const file = openProgress(workspace);
-      expect([0, 1]).toContain(exerciseProgress(file.read(), exercise).attempts);
-      const after = file.update((progress) => ({ ...progress, current: null }));
-      expect(exerciseProgress(after, exercise).hints).toEqual({ Ranges: 1 });
-      expect(file.takeNotice()).toBeNull();
-      const progressFiles = stateFiles(workspace.dir).filter((name) => name.startsWith('progress'));
-      expect(progressFiles).toEqual(['progress.json', 'progress.json.bak']);
+    it('leaves either the old or the new progress', () => {
+      crashAtWrites(step, workspaceAfter(viewHint, viewHint), grade, (workspace) => {
+        const file = openProgress(workspace);
+        expect([0, 1]).toContain(exerciseProgress(file.read(), exercise).attempts);
+        const after = file.update((progress) => ({ ...progress, current: null }));
+        expect(exerciseProgress(after, exercise).hints).toEqual({ Ranges: 1 });
+        expect(file.takeNotice()).toBeNull();
+        const progressFiles = stateFiles(workspace.dir).filter((name) =>
+          name.startsWith('progress'),
+        );
+        expect(progressFiles).toEqual(['progress.json', 'progress.json.bak']);
+      });
+    });
+
+    it("during a reset leaves the learner's text recoverable by undo", () => {
+      crashAtWrites(step, workspaceAfter(edit('one'), reset, edit('two')), reset, (workspace) => {
+        expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two']));
+        if (readExerciseFile(workspace) === stub) undo(workspace);
+        expect(readExerciseFile(workspace)).toBe('two');
+        undo(workspace);
+        expect(readExerciseFile(workspace)).toBe('one');
+      });
+    });
+
+    it('during an undo leaves every version reachable by undo and redo', () => {
+      const start = workspaceAfter(edit('one'), reset, edit('two'), reset, edit('three'));
+      crashAtWrites(step, start, undo, (workspace) => {
+        expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
+        if (readExerciseFile(workspace) === 'three') undo(workspace);
+        expect(readExerciseFile(workspace)).toBe('two');
+        undo(workspace);
+        expect(readExerciseFile(workspace)).toBe('one');
+        redo(workspace);
+        expect(readExerciseFile(workspace)).toBe('two');
+      });
+    });
+
+    it("during a redo leaves the learner's text recoverable by undo", () => {
+      const start = workspaceAfter(edit('one'), reset, edit('two'), undo, edit('three'));
+      crashAtWrites(step, start, redo, (workspace) => {
+        expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
+        if (readExerciseFile(workspace) === 'two') undo(workspace);
+        expect(readExerciseFile(workspace)).toBe('three');
+        expect(planUndo(workspace)).toBeNull();
+      });
     });
   });
-
-  it("during a reset leaves the learner's text recoverable by undo", () => {
-    crashAtEveryWrite(workspaceAfter(edit('one'), reset, edit('two')), reset, (workspace) => {
-      expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two']));
-      if (readExerciseFile(workspace) === stub) undo(workspace);
-      expect(readExerciseFile(workspace)).toBe('two');
-      undo(workspace);
-      expect(readExerciseFile(workspace)).toBe('one');
-    });
-  });
-
-  it('during an undo leaves every version reachable by undo and redo', () => {
-    const start = workspaceAfter(edit('one'), reset, edit('two'), reset, edit('three'));
-    crashAtEveryWrite(start, undo, (workspace) => {
-      expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
-      if (readExerciseFile(workspace) === 'three') undo(workspace);
-      expect(readExerciseFile(workspace)).toBe('two');
-      undo(workspace);
-      expect(readExerciseFile(workspace)).toBe('one');
-      redo(workspace);
-      expect(readExerciseFile(workspace)).toBe('two');
-    });
-  });
-
-  it("during a redo leaves the learner's text recoverable by undo", () => {
-    const start = workspaceAfter(edit('one'), reset, edit('two'), undo, edit('three'));
-    crashAtEveryWrite(start, redo, (workspace) => {
-      expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
-      if (readExerciseFile(workspace) === 'two') undo(workspace);
-      expect(readExerciseFile(workspace)).toBe('three');
-      expect(planUndo(workspace)).toBeNull();
-    });
-  });
-});
 
 describe('kill -9', () => {
   it('during grading loses no attempt that was already reported', async () => {

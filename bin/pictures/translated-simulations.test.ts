@@ -9,6 +9,7 @@ import {
   readReference,
   SimulationHarness,
 } from '../../grader/simulation/testing/simulation-harness.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { widthOf } from '../../text/index.ts';
 import { type MessageCatalog, setMessages } from '../../text/messages.ts';
 
@@ -36,7 +37,7 @@ function open(id: string, learnerFiles?: Record<string, string>) {
 /** Plays the open simulation with an occasional random choice. */
 async function play(
   messages: MessageCatalog | undefined,
-  length = 300,
+  length: number,
 ): Promise<SimulationFrame[]> {
   setMessages(messages);
   const random = seededRandom(1);
@@ -79,25 +80,30 @@ function listTexts(frame: SimulationFrame): string[] {
   return texts.map((text) => text.replace(/backup-and|NoSched/g, ''));
 }
 
-it.each(owners.map(({ id }) => id))(
-  '%s takes the same course in Chinese, with no English left, and fits the screen',
-  async (id) => {
-    await open(id);
-    const frames = await play(chinese);
-    expect(frames.map(withoutText)).toEqual((await play(undefined)).map(withoutText));
-    const texts = [...new Set(frames.flatMap(listTexts))].map((text) =>
-      text.replace(upstreamPattern, '').replace(commandPattern, '').replace(chartPattern, ''),
-    );
-    expect(
-      texts.filter((text) => /([a-z]{2,} ){2}[a-z]{2}|\b(the|is|and|of)\b|\{\w+\}|::/i.test(text)),
-    ).toEqual([]);
-    expect(getSentences(frames).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
-    expect(frames.flatMap(listRows).filter((row) => widthOf(row) > 76)).toEqual([]);
-    expect(
-      frames.flatMap(({ choices }) => choices).filter(({ label }) => widthOf(label) > 33),
-    ).toEqual([]);
-  },
-);
+for (const [length, tier] of splitCases([60, 300]))
+  it.each(owners.map(({ id }) => id))(
+    `%s takes the same course in Chinese for ${length} frames, with no English left, and fits the screen`,
+    tier,
+    async (id) => {
+      await open(id);
+      const frames = await play(chinese, length);
+      expect(frames.map(withoutText)).toEqual((await play(undefined, length)).map(withoutText));
+      const texts = [...new Set(frames.flatMap(listTexts))].map((text) =>
+        text.replace(upstreamPattern, '').replace(commandPattern, '').replace(chartPattern, ''),
+      );
+      expect(
+        texts.filter((text) =>
+          /([a-z]{2,} ){2}[a-z]{2}|\b(the|is|and|of)\b|\{\w+\}|::/i.test(text),
+        ),
+      ).toEqual([]);
+      expect(getSentences(frames).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
+      const rows = [...new Set(frames.flatMap(listRows))];
+      expect(rows.filter((row) => widthOf(row) > 76)).toEqual([]);
+      expect(
+        frames.flatMap(({ choices }) => choices).filter(({ label }) => widthOf(label) > 33),
+      ).toEqual([]);
+    },
+  );
 
 it.each(['etcd/mvcc-store', storyId])(
   "%s is just as Chinese with the learner's code",
@@ -113,5 +119,5 @@ it("explains a failure of the learner's code in Chinese", async () => {
   await open('etcd/mvcc-store', {
     'etcd/mvcc-store': "export class MvccStore { constructor() { throw new Error('oops'); } }",
   });
-  expect(getSentences(await play(chinese))[0]).toBe('模拟已停止：你的代码抛出了 Error: oops。');
+  expect(getSentences(await play(chinese, 1))[0]).toBe('模拟已停止：你的代码抛出了 Error: oops。');
 });

@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { readCourseOutline } from '../../learner/index.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
 import { createFixtureCluster } from './fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from './fixture/ports.ts';
@@ -177,45 +178,58 @@ async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], s
   return states;
 }
 
-it.each([
-  ['60x20', narrow],
-  ['80x24', small],
-  ['120x40', large],
-])("every key in every screen's footer has a visible effect, at %s", async (_, size) => {
-  const visitedModes = new Set<Mode>();
-  for (const [index, scenario] of scenarios.entries())
-    for (const [step, state] of (await collectStates(scenario, size)).entries()) {
-      canvas ??= createStateRenderer(state);
-      visitedModes.add(getActiveMode(state));
-      await expectKeysToWork(
-        state,
-        `walk ${index}, after ${String(scenario[step] ?? 'its start')}`,
-      );
-    }
-  expect([...visitedModes].sort()).toEqual([
-    'checkpoint',
-    'cluster',
-    'confirm',
-    'exercise',
-    'find',
-    'first-run',
-    'goal',
-    'goals',
-    'help',
-    'home',
-    'lesson',
-    'no-cluster',
-    'part',
-    'quiz',
-    'review',
-    'scene',
-    'search',
-    'sheet',
-    'simulation',
-    'terms',
-    'versions',
-  ]);
-});
+const walksBySize = new Map<typeof small, AppState[][]>();
+
+/** Returns each scenario's states. The tests share them, so they're collected once per size. */
+async function getWalks(size: typeof small): Promise<AppState[][]> {
+  if (!walksBySize.has(size)) {
+    const walks: AppState[][] = [];
+    for (const scenario of scenarios) walks.push(await collectStates(scenario, size));
+    walksBySize.set(size, walks);
+  }
+  return walksBySize.get(size)!;
+}
+
+for (const [size, tier] of splitCases([small, narrow, large]))
+  it(
+    `every key in every screen's footer has a visible effect, at ${size.columns}x${size.rows}`,
+    tier,
+    async () => {
+      const visitedModes = new Set<Mode>();
+      for (const [index, states] of (await getWalks(size)).entries())
+        for (const [step, state] of states.entries()) {
+          canvas ??= createStateRenderer(state);
+          visitedModes.add(getActiveMode(state));
+          await expectKeysToWork(
+            state,
+            `walk ${index}, after ${String(scenarios[index]![step] ?? 'its start')}`,
+          );
+        }
+      expect([...visitedModes].sort()).toEqual([
+        'checkpoint',
+        'cluster',
+        'confirm',
+        'exercise',
+        'find',
+        'first-run',
+        'goal',
+        'goals',
+        'help',
+        'home',
+        'lesson',
+        'no-cluster',
+        'part',
+        'quiz',
+        'review',
+        'scene',
+        'search',
+        'sheet',
+        'simulation',
+        'terms',
+        'versions',
+      ]);
+    },
+  );
 
 const textAfterEllipsis = /\S…[\p{L}\p{N}]/u;
 const secondKeys: Readonly<Record<string, string>> = { '↑↓': 'up', '←→': 'left' };
@@ -250,8 +264,8 @@ async function hasVisibleEffect(state: AppState, key: string, before: string): P
 }
 
 it('Esc leads from every state back to the home screen', async () => {
-  for (const [index, scenario] of scenarios.entries())
-    for (const [step, state] of (await collectStates(scenario, small)).entries()) {
+  for (const [index, states] of (await getWalks(small)).entries())
+    for (const [step, state] of states.entries()) {
       const rootScreens = ['first-run', 'home'];
       let current = state;
       for (
@@ -266,13 +280,12 @@ it('Esc leads from every state back to the home screen', async () => {
 
 it('no letter stops a machine or deletes objects without asking', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'].flatMap((key) => [key, key.toUpperCase()]);
-  for (const scenario of scenarios)
-    for (const state of await collectStates(scenario, small)) {
-      if (['confirm', 'review'].includes(getActiveMode(state))) continue;
-      for (const key of letters)
-        expect(
-          JSON.stringify(pressKey(state, key).effects),
-          `${key} in ${getActiveMode(state)}`,
-        ).not.toMatch(/"(cut-node|stop-member|stop-component|leave-goal|set-up-goal|reset)"/);
-    }
+  const destructive = /"(cut-node|stop-member|stop-component|leave-goal|set-up-goal|reset)"/;
+  for (const state of (await getWalks(small)).flat()) {
+    const mode = getActiveMode(state);
+    if (['confirm', 'review'].includes(mode)) continue;
+    const isDestructive = (key: string) =>
+      destructive.test(JSON.stringify(pressKey(state, key).effects));
+    expect(letters.filter(isDestructive), mode).toEqual([]);
+  }
 });

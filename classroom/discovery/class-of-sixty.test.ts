@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { nightlyUnless } from '../../test/support/nightly.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
@@ -107,9 +108,9 @@ const rosters: Readonly<Record<string, (person: Person) => readonly string[]>> =
   ],
 };
 
-describe.each(Object.keys(downloadWriters) as DownloadPlatform[])(
-  'a class of 60 downloaded from %s',
-  (shape) => {
+// Creating and reading sixty Git repositories takes longer than all the other platforms together.
+for (const shape of Object.keys(downloadWriters) as DownloadPlatform[])
+  describe(`a class of 60 downloaded from ${shape}`, nightlyUnless(shape !== 'github'), () => {
     const root = mkdtempSync(join(tmpdir(), 'class of sixty '));
     const dir = join(root, 'in');
     beforeAll(async () => {
@@ -151,18 +152,23 @@ describe.each(Object.keys(downloadWriters) as DownloadPlatform[])(
       for (const other of others) expect(other).toEqual(first);
     });
 
-    it('matches the same way however the roster file was saved', async () => {
-      const submissions = await listSubmissions(dir);
-      const matchWithRoster = (bytes: Uint8Array) =>
-        matchLearners(submissions, parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv')).map(
-          (learner) => learner.submissions.map(({ names }) => names),
-        );
-      const baseline = matchWithRoster(Buffer.from(formatRoster(',')));
-      for (const [variant, bytes] of Object.entries(rosterVariants))
-        expect(matchWithRoster(bytes), variant).toEqual(baseline);
-    });
-  },
-);
+    // A roster is decoded the same way for every platform.
+    it(
+      'matches the same way however the roster file was saved',
+      nightlyUnless(shape === 'moodle'),
+      async () => {
+        const submissions = await listSubmissions(dir);
+        const matchWithRoster = (bytes: Uint8Array) =>
+          matchLearners(
+            submissions,
+            parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv'),
+          ).map((learner) => learner.submissions.map(({ names }) => names));
+        const baseline = matchWithRoster(Buffer.from(formatRoster(',')));
+        for (const [variant, bytes] of Object.entries(rosterVariants))
+          expect(matchWithRoster(bytes), variant).toEqual(baseline);
+      },
+    );
+  });
 
 async function listSubmissions(rootDir: string) {
   const directories = await findEntries(rootDir, [], createNameClues(null, '', []));

@@ -1,8 +1,9 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { downloadLimits } from '../intake/download-limits.ts';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { splitCases } from '../../test/support/nightly.ts';
+import { downloadLimits, formatCount } from '../intake/download-limits.ts';
 import { writeTarGz, writeZip } from '../testing/write-archives.ts';
 import { checkDownload } from './check-download.ts';
 import { findDownload } from './find-download.ts';
@@ -69,31 +70,41 @@ it('rejects a small archive that claims to contain gigabytes', async () => {
   expect(readdirSync(root)).toEqual(['a.zip']);
 });
 
-const tooMany = Array.from({ length: downloadLimits.submissions + 1 }, (_, at) => at);
-const manyFiles = (name: (at: number) => string) =>
-  Object.fromEntries(tooMany.map((at) => [name(at), '']));
+// Archives that exceed the real limit take seconds to write, so the nightly tier tests that.
+for (const [limit, tier] of splitCases([1000, downloadLimits.submissions]))
+  describe(`with a limit of ${limit} submissions`, tier, () => {
+    const tooMany = Array.from({ length: limit + 1 }, (_, at) => at);
+    const manyFiles = (name: (at: number) => string) =>
+      Object.fromEntries(tooMany.map((at) => [name(at), '']));
+    const hasTooMany = `has ${formatCount(limit + 1)} submissions`;
 
-it.each([
-  ['a.zip', ''],
-  ['a.tgz', 'Week 1/all/'],
-])('rejects too many submissions in %s/%s before it writes anything', async (name, folder) => {
-  const files = { 'assignment.json': '{}', ...manyFiles((at) => `${folder}${at}.ts`) };
-  await (name === 'a.zip' ? writeZip : writeTarGz)(at(name), files);
-  await expect(unpack(at(name), at('out/to'))).rejects.toThrow(
-    'has 20,001 submissions, but the limit is 20,000',
-  );
-  expect(readdirSync(root)).toEqual([name]);
-});
+    beforeEach(() => {
+      const spy = vi.spyOn(downloadLimits, 'submissions', 'get').mockReturnValue(limit as never);
+      return () => spy.mockRestore();
+    });
 
-it.each<[string, (at: number) => string]>([
-  ['2,000 students on Canvas', (at) => `learner_${1000 + (at % 2000)}_${50_000 + at}_a.ts`],
-  ["one student's oversized folder", (at) => `ada/${at}.txt`],
-])("doesn't count files as submissions for %s", async (_, name) => {
-  await writeTarGz(at('a.tgz'), { ...manyFiles(name), 'ben.ts': '' });
-  expect(await checkDownload(at('a.tgz'))).toBe(tooMany.length + 1);
-});
+    it.each([
+      ['a.zip', ''],
+      ['a.tgz', 'Week 1/all/'],
+    ])('rejects too many submissions in %s/%s before it writes anything', async (name, folder) => {
+      const files = { 'assignment.json': '{}', ...manyFiles((at) => `${folder}${at}.ts`) };
+      await (name === 'a.zip' ? writeZip : writeTarGz)(at(name), files);
+      await expect(unpack(at(name), at('out/to'))).rejects.toThrow(
+        `${hasTooMany}, but the limit is ${formatCount(limit)}`,
+      );
+      expect(readdirSync(root)).toEqual([name]);
+    });
 
-it('rejects an unpacked folder with too many submissions', async () => {
-  for (const number of tooMany) writeFileSync(at(`${number}.ts`), '');
-  await expect(findDownload(root, [], null)).rejects.toThrow('has 20,001 submissions');
-});
+    it.each<[string, (at: number) => string]>([
+      ['a class on Canvas', (at) => `learner_${1000 + (at % (limit / 10))}_${50_000 + at}_a.ts`],
+      ["one student's oversized folder", (at) => `ada/${at}.txt`],
+    ])("doesn't count files as submissions for %s", async (_, name) => {
+      await writeTarGz(at('a.tgz'), { ...manyFiles(name), 'ben.ts': '' });
+      expect(await checkDownload(at('a.tgz'))).toBe(tooMany.length + 1);
+    });
+
+    it('rejects an unpacked folder with too many submissions', async () => {
+      for (const number of tooMany) writeFileSync(at(`${number}.ts`), '');
+      await expect(findDownload(root, [], null)).rejects.toThrow(hasTooMany);
+    });
+  });

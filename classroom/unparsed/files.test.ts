@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
@@ -447,77 +448,85 @@ it("reports a teacher's files as unused instead of treating them as students", a
   expect(notes).toMatch(/Unused next to the submissions: .*Report\.txt, solutions\/lease\.ts/);
 });
 
-describe('unknown files in an otherwise valid class', () => {
-  const word = fc.stringMatching(/^[bdfgkpvz][aiou][bdfgkpvz]{2}[aiou]$/);
-  const formats: Record<string, (id: string, key: string, value: string) => string> = {
-    csv: (id, key, value) => `id,${key}\n${id},"${value}"`,
-    json: (id, key, value) => JSON.stringify([{ who: id, [key]: value }]),
-    yml: (id, key, value) => `${id}:\n  ${key}: "${value}"`,
-    txt: (id, key, value) => `Student: ${id}\n${key}: ${value}`,
-    xml: (id, key, value) => `<list><row who="${id}" ${key}="${value}"/></list>`,
-  };
-  const fileWith = (values: fc.Arbitrary<string>) =>
-    fc
-      .tuple(word, word, fc.constantFrom(...Object.keys(formats)), fc.nat(2), fc.boolean(), values)
-      .map(([stem, key, format, at, isInside, value]) => {
-        const name = `${stem}.${format}`;
-        const path = isInside ? `${ids[at]}/${name}` : name;
-        return { at, name, files: { [path]: formats[format]!(ids[at]!, key, value) } };
-      });
-  const runs = { seed: 1, numRuns: 100 };
+for (const [numRuns, tier] of splitCases([25, 100]))
+  describe(`unknown files in ${numRuns} otherwise valid classes`, tier, () => {
+    const word = fc.stringMatching(/^[bdfgkpvz][aiou][bdfgkpvz]{2}[aiou]$/);
+    const formats: Record<string, (id: string, key: string, value: string) => string> = {
+      csv: (id, key, value) => `id,${key}\n${id},"${value}"`,
+      json: (id, key, value) => JSON.stringify([{ who: id, [key]: value }]),
+      yml: (id, key, value) => `${id}:\n  ${key}: "${value}"`,
+      txt: (id, key, value) => `Student: ${id}\n${key}: ${value}`,
+      xml: (id, key, value) => `<list><row who="${id}" ${key}="${value}"/></list>`,
+    };
+    const fileWith = (values: fc.Arbitrary<string>) =>
+      fc
+        .tuple(
+          word,
+          word,
+          fc.constantFrom(...Object.keys(formats)),
+          fc.nat(2),
+          fc.boolean(),
+          values,
+        )
+        .map(([stem, key, format, at, isInside, value]) => {
+          const name = `${stem}.${format}`;
+          const path = isInside ? `${ids[at]}/${name}` : name;
+          return { at, name, files: { [path]: formats[format]!(ids[at]!, key, value) } };
+        });
+    const runs = { seed: 1, numRuns };
 
-  it("don't change any total and are each reported", () =>
-    fc.assert(
-      fc.asyncProperty(
-        fileWith(
-          fc.oneof(
-            word,
-            fc.nat(999).map(String),
-            fc.constantFrom('1999-03-04', ...times.slice(0, 2)),
+    it("don't change any total and are each reported", () =>
+      fc.assert(
+        fc.asyncProperty(
+          fileWith(
+            fc.oneof(
+              word,
+              fc.nat(999).map(String),
+              fc.constantFrom('1999-03-04', ...times.slice(0, 2)),
+            ),
           ),
+          async ({ name, files }) => {
+            const { counts, notes } = await importClass({ ...allSubmitted, ...files });
+            expect([counts, notes]).toEqual([['a', 'b', 'c'], expect.stringContaining(name)]);
+          },
         ),
-        async ({ name, files }) => {
-          const { counts, notes } = await importClass({ ...allSubmitted, ...files });
-          expect([counts, notes]).toEqual([['a', 'b', 'c'], expect.stringContaining(name)]);
-        },
-      ),
-      runs,
-    ));
+        runs,
+      ));
 
-  const lateTime = fc
-    .tuple(
-      fc.integer({ min: 1, max: 400 }).map((hours) => new Date(Date.UTC(2020, 11, 14, hours))),
-      fc.constantFrom<(date: Date) => string>(
-        (date) => date.toISOString(),
-        (date) => String(date.getTime()),
-        (date) => date.toUTCString(),
-        (date) => date.toString(),
-        (date) => date.toLocaleString('de'),
-        (date) => date.toLocaleString('en-US'),
-        (date) => date.toLocaleString('zh'),
-        (date) => date.toLocaleString('fr', { dateStyle: 'long', timeStyle: 'short' }),
-        (date) => date.toISOString().replace(/\D/g, '').slice(0, 14),
-        (date) =>
-          date.toUTCString().replace(/(\w+), (\d+) (\w+) (\d+) (\S+) GMT/, '$1 $3 $2 $5 CET $4'),
-      ),
-    )
-    .map(([date, formatDate]) => formatDate(date));
+    const lateTime = fc
+      .tuple(
+        fc.integer({ min: 1, max: 400 }).map((hours) => new Date(Date.UTC(2020, 11, 14, hours))),
+        fc.constantFrom<(date: Date) => string>(
+          (date) => date.toISOString(),
+          (date) => String(date.getTime()),
+          (date) => date.toUTCString(),
+          (date) => date.toString(),
+          (date) => date.toLocaleString('de'),
+          (date) => date.toLocaleString('en-US'),
+          (date) => date.toLocaleString('zh'),
+          (date) => date.toLocaleString('fr', { dateStyle: 'long', timeStyle: 'short' }),
+          (date) => date.toISOString().replace(/\D/g, '').slice(0, 14),
+          (date) =>
+            date.toUTCString().replace(/(\w+), (\d+) (\w+) (\d+) (\S+) GMT/, '$1 $3 $2 $5 CET $4'),
+        ),
+      )
+      .map(([date, formatDate]) => formatDate(date));
 
-  it('hold only the grade of the student they could make late', () =>
-    fc.assert(
-      fc.asyncProperty(
-        fileWith(
-          fc.oneof(
-            { weight: 9, arbitrary: lateTime },
-            fc.constantFrom('LATE', '2 days late', 'verspätet'),
+    it('hold only the grade of the student they could make late', () =>
+      fc.assert(
+        fc.asyncProperty(
+          fileWith(
+            fc.oneof(
+              { weight: 9, arbitrary: lateTime },
+              fc.constantFrom('LATE', '2 days late', 'verspätet'),
+            ),
           ),
+          async ({ at, name, files }) => {
+            const { counts, asked } = await importClass({ ...allSubmitted, ...files });
+            expect(counts).toEqual(['a', 'b', 'c'].with(at, 'asked'));
+            expect(asked).toContain(name);
+          },
         ),
-        async ({ at, name, files }) => {
-          const { counts, asked } = await importClass({ ...allSubmitted, ...files });
-          expect(counts).toEqual(['a', 'b', 'c'].with(at, 'asked'));
-          expect(asked).toContain(name);
-        },
-      ),
-      runs,
-    ));
-});
+        runs,
+      ));
+  });

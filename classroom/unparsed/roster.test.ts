@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
@@ -193,46 +194,6 @@ describe('an unknown column', () => {
       expect((await grade(rosterWith([name, cells]), { [name]: 'ignore' })).totals).toBe(baseline);
     },
   );
-
-  const otherColumns = fc.shuffledSubarray(irrelevantColumns);
-  const settings = { seed: 65, numRuns: 60 };
-
-  it('changes no total and raises no question if it is irrelevant', () =>
-    fc.assert(
-      fc.asyncProperty(otherColumns, async (columns) => {
-        expect(await grade(rosterWith(...columns))).toMatchObject({
-          totals: baseline,
-          questions: [],
-        });
-      }),
-      settings,
-    ));
-
-  it('gives the right total or a question, in any language and among any other columns', () => {
-    const word = fc.string({ unit: fc.constantFrom(...'აბგდევზთიკ'), minLength: 3 });
-    // If everyone has a small number, only the header distinguishes days from a score.
-    const detectableByCells = fc.constantFrom(
-      ...relevantColumns.filter(([name]) => name !== 'Slip days'),
-    );
-    return fc.assert(
-      fc.asyncProperty(
-        detectableByCells,
-        word,
-        otherColumns,
-        fc.nat(),
-        async ([, cells, , , expected], name, columns, position) => {
-          const all = columns.toSpliced(position % (columns.length + 1), 0, [name, cells]);
-          const { totals, questions, notes } = await grade(rosterWith(...all));
-          const mismatches = totals
-            .split(' ')
-            .filter((one, index) => one !== '?' && one !== expected.split(' ')[index]);
-          expect(mismatches).toEqual([]);
-          expect([...questions.map(({ text }) => text), ...notes].join()).toContain(name);
-        },
-      ),
-      { ...settings, numRuns: 120 },
-    );
-  });
 
   it('is skipped by "*=ignore" unless its meaning is unambiguous', async () => {
     const text = rosterWith(['Extension (days)', '||1|'], ['Role', '|staff||']);
@@ -520,34 +481,90 @@ describe('an answer', () => {
   ])("leaves a value unresolved if it can't be parsed: %j", async (column, answer, totals) => {
     expect((await grade(rosterWith(column), { [column[0]]: answer })).totals).toBe(totals);
   });
-
-  it('that is offered always makes progress, until no question is left', () => {
-    const header = fc.constantFrom('Xyz', 'Status', 'Late', 'Due date', 'Handed in', 'Slip days');
-    const cell = fc.constantFrom(
-      ...['', '', '2', '48h', '26:10:00', '2020-11-23', '2020-11-21 12:00', '11/12/2020', 'yes'],
-      ...['late', 'on time', 'Excused', 'Turned in', "doctor's note, a=b", 'Piet Vance', 'Team 1'],
-      'was in hospital for the whole week and will bring a note, extension still to be agreed',
-    );
-    const cells = fc.array(cell, { minLength: 4, maxLength: 4 });
-    return fc.assert(
-      fc.asyncProperty(header, cells, fc.infiniteStream(fc.nat()), async (name, values, picks) => {
-        const text = rosterWith([name, values.join('|')]);
-        const answers: string[] = [];
-        let { questions } = await grade(text);
-        while (listOffers(questions).length > 0) {
-          const offers = listOffers(questions);
-          const [, answer] = offers[picks.next().value % offers.length]!;
-          expect(answers).not.toContain(answer);
-          answers.push(answer!);
-          const before = questions;
-          ({ questions } = await grade(text, { [name]: answers }));
-          expect(questions).not.toEqual(before);
-        }
-      }),
-      { seed: 77, numRuns: 100 },
-    );
-  });
 });
+
+for (const [numRuns, tier] of splitCases([20, 120]))
+  describe(`in ${numRuns} random rosters`, tier, () => {
+    const otherColumns = fc.shuffledSubarray(irrelevantColumns);
+    const settings = { seed: 65, numRuns };
+
+    it('an irrelevant column changes no total and raises no question', () =>
+      fc.assert(
+        fc.asyncProperty(otherColumns, async (columns) => {
+          expect(await grade(rosterWith(...columns))).toMatchObject({
+            totals: baseline,
+            questions: [],
+          });
+        }),
+        settings,
+      ));
+
+    it('an unknown column gives the right total or a question, in any language and among any other columns', () => {
+      const word = fc.string({ unit: fc.constantFrom(...'აბგდევზთიკ'), minLength: 3 });
+      // If everyone has a small number, only the header distinguishes days from a score.
+      const detectableByCells = fc.constantFrom(
+        ...relevantColumns.filter(([name]) => name !== 'Slip days'),
+      );
+      return fc.assert(
+        fc.asyncProperty(
+          detectableByCells,
+          word,
+          otherColumns,
+          fc.nat(),
+          async ([, cells, , , expected], name, columns, position) => {
+            const all = columns.toSpliced(position % (columns.length + 1), 0, [name, cells]);
+            const { totals, questions, notes } = await grade(rosterWith(...all));
+            const mismatches = totals
+              .split(' ')
+              .filter((one, index) => one !== '?' && one !== expected.split(' ')[index]);
+            expect(mismatches).toEqual([]);
+            expect([...questions.map(({ text }) => text), ...notes].join()).toContain(name);
+          },
+        ),
+        settings,
+      );
+    });
+
+    it('an answer that is offered always makes progress, until no question is left', () => {
+      const header = fc.constantFrom('Xyz', 'Status', 'Late', 'Due date', 'Handed in', 'Slip days');
+      const cell = fc.constantFrom(
+        ...['', '', '2', '48h', '26:10:00', '2020-11-23', '2020-11-21 12:00', '11/12/2020', 'yes'],
+        ...[
+          'late',
+          'on time',
+          'Excused',
+          'Turned in',
+          "doctor's note, a=b",
+          'Piet Vance',
+          'Team 1',
+        ],
+        'was in hospital for the whole week and will bring a note, extension still to be agreed',
+      );
+      const cells = fc.array(cell, { minLength: 4, maxLength: 4 });
+      return fc.assert(
+        fc.asyncProperty(
+          header,
+          cells,
+          fc.infiniteStream(fc.nat()),
+          async (name, values, picks) => {
+            const text = rosterWith([name, values.join('|')]);
+            const answers: string[] = [];
+            let { questions } = await grade(text);
+            while (listOffers(questions).length > 0) {
+              const offers = listOffers(questions);
+              const [, answer] = offers[picks.next().value % offers.length]!;
+              expect(answers).not.toContain(answer);
+              answers.push(answer!);
+              const before = questions;
+              ({ questions } = await grade(text, { [name]: answers }));
+              expect(questions).not.toEqual(before);
+            }
+          },
+        ),
+        { seed: 77, numRuns },
+      );
+    });
+  });
 
 describe('a workbook', () => {
   const text = rosterWith(['extension', '|||'], ['Total', '|||']);

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { readCompleteChinese } from '../../content/testing/complete-chinese.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
+import { nightlyUnless } from '../../test/support/nightly.ts';
 import { setMessages } from '../../text/messages.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
@@ -20,6 +21,11 @@ const root = join(import.meta.dirname, '..', '..');
 const goals = readGoals(root);
 const exercises = readCatalog(root).map(({ id }) => id);
 const chinese = readCompleteChinese();
+/**
+ * Every goal is solved in every run, but only these are also tested with shortcuts and cleared. They
+ * cover volumes, custom resources, webhooks, cleanup hooks and throwaway clusters.
+ */
+const sample = ['bakery', 'castle', 'cellar', 'library', 'orchard', 'post-office', 'warehouse'];
 let parts: ClusterParts;
 beforeAll(async () => {
   parts = await loadReferences();
@@ -37,6 +43,7 @@ it.each(goals)(
 // Build goals need real containers, so they're tested in test/e2e/cluster/goal-plays.test.ts
 // instead.
 describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal) => {
+  const tier = nightlyUnless(sample.includes(goal.name));
   let harness: GoalHarness;
   let cluster: GoalCluster;
   let rules: GoalRules;
@@ -52,6 +59,14 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
     initialObjects = await summarizeCluster(harness);
   });
 
+  /** Expects the check to say what's missing, in the learner's language. */
+  async function expectTranslatedProblem(): Promise<void> {
+    expect(await rules.check(cluster)).toBeTypeOf('string');
+    setMessages(chinese);
+    const problem = await rules.check(cluster).finally(() => setMessages(undefined));
+    expect(problem).toMatch(/\p{Script=Han}/u);
+  }
+
   async function expectWorkloadsNeeded(): Promise<void> {
     for (const removeWorkloads of [scaleToZero, deleteWorkloads]) {
       if (!(await removeWorkloads(harness))) continue;
@@ -60,31 +75,26 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
     }
   }
 
-  it("isn't reached by waiting or by the near miss", async () => {
+  it("isn't reached by waiting or by the near miss", tier, async () => {
     cluster = await setUpGoal(goal, rules, harness);
     expect(await rules.check(cluster)).toBeTypeOf('string');
     await harness.advanceSeconds(20);
     expect(await rules.check(cluster)).toBeTypeOf('string');
     await plays.nearMiss(cluster, harness);
     await harness.advanceSeconds(20);
-    expect(await rules.check(cluster)).toBeTypeOf('string');
-  });
-
-  it("says what's missing in the learner's language", async () => {
-    setMessages(chinese);
-    onTestFinished(() => setMessages(undefined));
-    expect(await rules.check(cluster)).toMatch(/\p{Script=Han}/u);
+    await expectTranslatedProblem();
   });
 
   it.skipIf(goal.throwaway)(
     "isn't reached by scaling down or deleting its workloads",
+    tier,
     expectWorkloadsNeeded,
   );
 
-  it('resets when it is set up again, and is reached by its solution', async () => {
+  it('is reached by its solution after a new setup, which discards any earlier attempt', async () => {
     harness.backgroundTask = async () => {};
     cluster = await setUpGoal(goal, rules, harness);
-    expect(await rules.check(cluster)).toBeTypeOf('string');
+    await expectTranslatedProblem();
     await plays.solution(cluster, harness);
     expect(await cluster.waitFor(isReached), await rules.check(cluster)).toBe(true);
     const workloads = (['deployments', 'statefulsets', 'daemonsets'] as const).map((each) =>
@@ -93,9 +103,13 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
     expect(goal.hasWorkloads).toBe((await Promise.all(workloads)).flat().length > 0);
   });
 
-  it.skipIf(goal.throwaway)('still requires its workloads after the repair', expectWorkloadsNeeded);
+  it.skipIf(goal.throwaway)(
+    'still requires its workloads after the repair',
+    tier,
+    expectWorkloadsNeeded,
+  );
 
-  it.skipIf(goal.throwaway)('leaves nothing behind when it is cleared', async () => {
+  it.skipIf(goal.throwaway)('leaves nothing behind when it is cleared', tier, async () => {
     harness.backgroundTask = async () => {};
     await clearGoals(harness);
     await harness.advanceSeconds(1);

@@ -1,7 +1,8 @@
 // Plays each outage at a person's pace: nothing happens for five minutes, then a fix that only
 // postpones the outage is refused, and then one that breaks the chain passes.
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { GoalCluster } from './engine/goal-cluster.ts';
 import { loadRules } from './engine/load-rules.ts';
@@ -13,12 +14,12 @@ import { GoalHarness } from './engine/testing/goal-harness.ts';
 
 const goals = readGoals(join(import.meta.dirname, '..', '..'));
 
-async function startLate(name: string) {
+async function startLate(name: string, minutes = 5) {
   const harness = new GoalHarness(await loadReferences());
   const rules = await loadRules(name);
   const cluster = await setUpGoal(goals.find((goal) => goal.name === name)!, rules, harness);
   const outage = new Outage(cluster, rules.check, rules.outage!);
-  await harness.idle(5);
+  await harness.idle(minutes);
   expect(await outage.getStatus()).toMatchObject({ stage: 'restore' });
   /** Waits until service is restored, runs a trial, and returns its failure or `passed`. */
   async function runTrial(): Promise<string | undefined> {
@@ -71,31 +72,46 @@ it('funfair explains both back-offs, and more replicas of the webhook are refuse
   expect(await runTrial()).toBe('passed');
 });
 
-it('bookshop explains the crash loop, and no probe timeout is long enough', async () => {
-  const { cluster, runTrial, check } = await startLate('bookshop');
-  const setProbes = async (livenessProbe: object, readinessProbe: object) => {
-    const [shop] = (await readPodSpec(cluster, 'shop'))!.containers;
-    await patchPods(cluster, 'shop', { containers: [{ ...shop, livenessProbe, readinessProbe }] });
-  };
+describe('bookshop', () => {
   const probe = (path: string, fields = {}) => ({
     httpGet: { path, port: 80 },
     periodSeconds: 2,
     ...fields,
   });
   const patient = (timeoutSeconds: number) => probe('/healthz', { timeoutSeconds });
-  await cluster.waitFor(async () => (await check())!.includes('back-off'));
-  expect(await check()).toMatch(/back-off, for up to \d+ seconds.*-n bookshop delete pod shop-/);
+  const notReady = "a new Pod of `shop` didn't become ready";
+  const postponingFixes: [liveness: object, readiness: object, failure: string][] = [
+    [patient(10), patient(10), 'whatever its timeout'],
+    [patient(600), patient(600), 'It could take 1800 seconds'],
+    [probe('/'), patient(600), notReady],
+    [probe('/'), probe('/healthz', { failureThreshold: 1000 }), notReady],
+  ];
 
-  await setProbes(patient(10), patient(10));
-  expect(await runTrial()).toContain('whatever its timeout');
-  await setProbes(patient(600), patient(600));
-  expect(await runTrial()).toContain('It could take 1800 seconds');
-  await setProbes(probe('/'), patient(600));
-  expect(await runTrial()).toContain("a new Pod of `shop` didn't become ready");
-  await setProbes(probe('/'), probe('/healthz', { failureThreshold: 1000 }));
-  expect(await runTrial()).toContain("a new Pod of `shop` didn't become ready");
-  await setProbes(probe('/'), probe('/'));
-  expect(await runTrial()).toBe('passed');
+  for (const [fixes, tier] of splitCases([postponingFixes.slice(0, 2), postponingFixes]))
+    it(
+      `explains the crash loop, and refuses ${fixes.length} kinds of more patient probes`,
+      tier,
+      async () => {
+        const { cluster, runTrial, check } = await startLate('bookshop');
+        const setProbes = async (livenessProbe: object, readinessProbe: object) => {
+          const [shop] = (await readPodSpec(cluster, 'shop'))!.containers;
+          await patchPods(cluster, 'shop', {
+            containers: [{ ...shop, livenessProbe, readinessProbe }],
+          });
+        };
+        await cluster.waitFor(async () => (await check())!.includes('back-off'));
+        expect(await check()).toMatch(
+          /back-off, for up to \d+ seconds.*-n bookshop delete pod shop-/,
+        );
+
+        for (const [liveness, readiness, failure] of fixes) {
+          await setProbes(liveness, readiness);
+          expect(await runTrial()).toContain(failure);
+        }
+        await setProbes(probe('/'), probe('/'));
+        expect(await runTrial()).toBe('passed');
+      },
+    );
 });
 
 it('radio-station refuses a priority that only just outranks `ratings`', async () => {
@@ -114,45 +130,53 @@ it('radio-station refuses a priority that only just outranks `ratings`', async (
   expect(await runTrial()).toBe('passed');
 });
 
-it('auction-house refuses a single attempt and a generous quota', async () => {
-  const { harness, cluster, runTrial } = await startLate('auction-house');
-  const recover = async () => {
-    for (const { metadata } of await cluster.list('configmaps'))
-      if (metadata.name.startsWith('dump-')) await cluster.delete('configmaps', metadata.name);
-    const { revision } = await cluster.etcd({ call: 'range', key: 'any' });
-    await cluster.etcd({ call: 'compact', revision });
-    for (const member of [1, 2, 3]) await cluster.etcd({ call: 'defragment', member });
-    for (const member of [1, 2, 3]) await cluster.etcd({ call: 'disarm', member });
-    await harness.advanceSeconds(5);
-  };
-  const limit = (count: number) => ({ spec: { hard: { 'count/configmaps': String(count) } } });
-  await recover();
-  const [importer] = (await readPodSpec(cluster, 'importer'))!.containers;
-  const env = importer!.env!.map((each) =>
-    each.name === 'MAX_ATTEMPTS' ? { ...each, value: '1' } : each,
-  );
-  await patchPods(cluster, 'importer', { containers: [{ ...importer, env }] });
-  await cluster.create('resourcequotas', { metadata: { name: 'objects' }, ...limit(50) });
-  expect(await runTrial()).toMatch(/Nothing stopped the importer's dumps.*ran out of space again/);
+// These two keep the apiserver busy while the learner does nothing, so waiting is slow.
+for (const [minutes, tier] of splitCases([0, 5]))
+  describe(`after ${minutes} minutes`, tier, () => {
+    it('auction-house refuses a single attempt and a generous quota', async () => {
+      const { harness, cluster, runTrial } = await startLate('auction-house', minutes);
+      const recover = async () => {
+        for (const { metadata } of await cluster.list('configmaps'))
+          if (metadata.name.startsWith('dump-')) await cluster.delete('configmaps', metadata.name);
+        const { revision } = await cluster.etcd({ call: 'range', key: 'any' });
+        await cluster.etcd({ call: 'compact', revision });
+        for (const member of [1, 2, 3]) await cluster.etcd({ call: 'defragment', member });
+        for (const member of [1, 2, 3]) await cluster.etcd({ call: 'disarm', member });
+        await harness.advanceSeconds(5);
+      };
+      const limit = (count: number) => ({ spec: { hard: { 'count/configmaps': String(count) } } });
+      await recover();
+      const [importer] = (await readPodSpec(cluster, 'importer'))!.containers;
+      const env = importer!.env!.map((each) =>
+        each.name === 'MAX_ATTEMPTS' ? { ...each, value: '1' } : each,
+      );
+      await patchPods(cluster, 'importer', { containers: [{ ...importer, env }] });
+      await cluster.create('resourcequotas', { metadata: { name: 'objects' }, ...limit(50) });
+      expect(await runTrial()).toMatch(
+        /Nothing stopped the importer's dumps.*ran out of space again/,
+      );
 
-  await harness.advanceSeconds(5);
-  await recover();
-  await cluster.patch('resourcequotas', 'objects', limit(10));
-  await patchPods(cluster, 'importer', { containers: [importer] });
-  expect(await runTrial()).toBe('passed');
-});
+      await harness.advanceSeconds(5);
+      await recover();
+      await cluster.patch('resourcequotas', 'objects', limit(10));
+      await patchPods(cluster, 'importer', { containers: [importer] });
+      expect(await runTrial()).toBe('passed');
+    });
 
-it('signal-box refuses fewer workers', async () => {
-  const { cluster, runTrial } = await startLate('signal-box');
-  const containers = [
-    { name: 'surveyor', image: 'course-surveyor', env: [{ name: 'WORKERS', value: '1' }] },
-  ];
-  await cluster.patch('daemonsets', 'surveyor', { spec: { template: { spec: { containers } } } });
-  expect(await runTrial()).toMatch(/stopped serving again.*treats them as one flow/);
+    it('signal-box refuses fewer workers', async () => {
+      const { cluster, runTrial } = await startLate('signal-box', minutes);
+      const containers = [
+        { name: 'surveyor', image: 'course-surveyor', env: [{ name: 'WORKERS', value: '1' }] },
+      ];
+      await cluster.patch('daemonsets', 'surveyor', {
+        spec: { template: { spec: { containers } } },
+      });
+      expect(await runTrial()).toMatch(/stopped serving again.*treats them as one flow/);
 
-  const account = { kind: 'ServiceAccount', name: 'signals', namespace: 'signal-box' };
-  await cluster.create('serviceaccounts', { metadata: { name: 'signals' } });
-  await cluster.patch('rolebindings', 'signals', { subjects: [account] });
-  await patchPods(cluster, 'signals', { serviceAccountName: 'signals' });
-  expect(await runTrial()).toBe('passed');
-});
+      const account = { kind: 'ServiceAccount', name: 'signals', namespace: 'signal-box' };
+      await cluster.create('serviceaccounts', { metadata: { name: 'signals' } });
+      await cluster.patch('rolebindings', 'signals', { subjects: [account] });
+      await patchPods(cluster, 'signals', { serviceAccountName: 'signals' });
+      expect(await runTrial()).toBe('passed');
+    });
+  });

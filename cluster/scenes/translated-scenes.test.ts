@@ -6,6 +6,7 @@ import { drawCluster } from '#simulation';
 import { readCompleteChinese } from '../../content/testing/complete-chinese.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { nightlyUnless, splitCases } from '../../test/support/nightly.ts';
 import { setMessages } from '../../text/messages.ts';
 import { finaleId, loadScene } from './load-scene.ts';
 import { playUnfinished, rehearseScene } from './rehearse-scene.ts';
@@ -24,40 +25,45 @@ const indistinct = {
   messages: Object.fromEntries(Object.keys(chinese.messages).map((id) => [id, '?'])),
 };
 const sceneIds = readCatalog(courseRoot).flatMap(({ id, hasScene }) => (hasScene ? [id] : []));
+const sample = ['etcd/watch', 'controllers/replicaset', finaleId];
 
-it.each([...sceneIds, finaleId])('narrates %s in Chinese', async (id) => {
-  setMessages(chinese);
-  const scene = await loadScene(id);
-  const events = await rehearseScene(scene, Object.keys(scene.listens));
-  expect(events.at(-1)).toMatchObject({ outcome: 'right' });
-  for (const event of events) {
-    const sentence = event.kind === 'call' ? event.meaning : 'text' in event && event.text;
-    if (sentence) expect(sentence).toMatch(/。$/);
-    if (!event.picture) continue;
-    const picture = JSON.stringify(drawCluster(event.picture, { columns: 76, rows: 16 }));
-    expect(picture).not.toMatch(/::|\b(your|the|it|no)\b/);
-  }
-});
+for (const id of [...sceneIds, finaleId])
+  it(`narrates ${id} in Chinese`, nightlyUnless(sample.includes(id)), async () => {
+    setMessages(chinese);
+    const scene = await loadScene(id);
+    const events = await rehearseScene(scene, Object.keys(scene.listens));
+    expect(events.at(-1)).toMatchObject({ outcome: 'right' });
+    for (const event of events) {
+      const sentence = event.kind === 'call' ? event.meaning : 'text' in event && event.text;
+      if (sentence) expect(sentence).toMatch(/。$/);
+      if (!event.picture) continue;
+      const picture = JSON.stringify(drawCluster(event.picture, { columns: 76, rows: 16 }));
+      expect(picture).not.toMatch(/::|\b(your|the|it|no)\b/);
+    }
+  });
 
-it.each([
+const unfinishedCases = [
   ['etcd/mvcc-store', 'steps 1 and 2'],
   ['etcd/mvcc-store', 'forgets-keys-that-have-not-changed-since'],
   ['etcd/watch', 'looks-for-the-previous-value-in-the-present'],
   ['apiserver/registry', 'last-write-wins'],
   ['kubelet/compute-pod-actions', 'restarts-what-has-succeeded'],
-])('plays %s the same way in any language for %s', async (id, name) => {
-  const { write } = unfinishedFiles.find((each) => each.id === id && each.name === name)!;
-  const path = join(root, `${id}.ts`);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, await write(id));
-  const play = async () =>
-    (await playUnfinished(await loadScene(id), root))
-      .filter(({ kind }) => kind !== 'picture')
-      .map(withoutText);
-  const english = await play();
-  setMessages(indistinct);
-  expect(await play()).toEqual(english);
-});
+] as const;
+
+for (const [[id, name], tier] of splitCases(unfinishedCases, 2))
+  it(`plays ${id} the same way in any language for ${name}`, tier, async () => {
+    const { write } = unfinishedFiles.find((each) => each.id === id && each.name === name)!;
+    const path = join(root, `${id}.ts`);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, await write(id));
+    const play = async () =>
+      (await playUnfinished(await loadScene(id), root))
+        .filter(({ kind }) => kind !== 'picture')
+        .map(withoutText);
+    const english = await play();
+    setMessages(indistinct);
+    expect(await play()).toEqual(english);
+  });
 
 it.each([
   [[4], 'right'],

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
@@ -12,11 +13,12 @@ import {
   SimulationHarness,
   steps,
 } from '../../grader/simulation/testing/simulation-harness.ts';
-import { nightly } from '../../test/support/nightly.ts';
+import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { getStoryOwner } from './story-owner.ts';
 
 const harness = new SimulationHarness();
 const story = getStoryOwner(courseRoot);
+const goldenFile = join(import.meta.dirname, 'golden', 'story.txt');
 
 /** Plays the story from start to finish. */
 async function playToEnd(simulator: Simulator, seed: number): Promise<SimulationFrame[]> {
@@ -41,9 +43,7 @@ describe('the story of a cluster', () => {
   it('matches the golden narration', async () => {
     const frames = await playToEnd(await harness.open(story), 1);
     expect(frames.at(-1)!.failed).toBe(false);
-    await expect(`${formatNarration(frames)}\n`).toMatchFileSnapshot(
-      join(import.meta.dirname, 'golden', 'story.txt'),
-    );
+    await expect(`${formatNarration(frames)}\n`).toMatchFileSnapshot(goldenFile);
   });
 
   it('requests Pods in its first step and shows them on nodes a few steps later', async () => {
@@ -58,19 +58,14 @@ describe('the story of a cluster', () => {
     expect(pictures[6]!.nodes.flatMap(({ pods }) => pods)).toHaveLength(3);
   });
 
-  for (const [count, tier] of [
-    [2, {}],
-    [50, { ...nightly, timeout: 1_200_000 }],
-  ] as const)
-    it(`ends the same way regardless of message timing, across ${count} seeds`, tier, async () => {
-      const simulator = await harness.open(story);
-      const ends = new Map<string, number[]>();
-      const seeds = Array.from({ length: count }, (_, index) => index + 1);
-      for (const seed of seeds) {
-        const end = getSentences((await playToEnd(simulator, seed)).slice(-1)).join(' ');
-        ends.set(end, [...(ends.get(end) ?? []), seed]);
-      }
-      expect([...ends]).toHaveLength(1);
+  // The golden narration has the first seed's ending.
+  for (const [seed, tier] of splitCases(Array.from({ length: 49 }, (_, index) => index + 2)))
+    it(`ends the same way regardless of message timing, with seed ${seed}`, tier, async () => {
+      const lastFrame = (await playToEnd(await harness.open(story), seed)).at(-1)!;
+      const golden = readFileSync(goldenFile, 'utf8').replace(/^\d+\. /gm, '');
+      const { sentences } = lastFrame;
+      expect(lastFrame.failed).toBe(false);
+      expect(sentences).toEqual(golden.trim().split('\n').slice(-sentences.length));
     });
 
   it.each(styles)(

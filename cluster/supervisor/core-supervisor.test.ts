@@ -8,6 +8,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { DebugPort } from '../../grader/debugging/debug-port.ts';
 import { DevtoolsClient } from '../../grader/debugging/testing/devtools-client.ts';
 import { Submission } from '../../grader/engine/submission/submission.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { describeHost } from '../daemon/describe-host.ts';
 import { largeState } from '../kubernetes/testing/large-state.ts';
 import { createCertificates } from '../servers/certificates/certificates.ts';
@@ -250,21 +251,23 @@ function sendAs(users: readonly string[], order: string[] = []): Promise<number>
 
 const loud: string[] = Array(200).fill('loud');
 
-it.each([false, true])(
-  'serves a quiet client ahead of a flood (after an infinite loop in flow control: %s)',
-  async (afterCrash) => {
-    core = await start();
-    if (afterCrash) {
-      save(flowPart, loopingPart);
-      await core.swapParts([flowPart]);
-      await Promise.all(sendAs(loud));
-      expect([...core.excluded]).toEqual([flowPart]);
-    }
-    const order: string[] = [];
-    expect(new Set(await Promise.all(sendAs([...loud, 'quiet'], order)))).toEqual(new Set([200]));
-    expect(order.indexOf('quiet')).toBeLessThan(30);
-  },
-);
+for (const [afterCrash, tier] of splitCases([false, true]))
+  it(
+    `serves a quiet client ahead of a flood (after an infinite loop in flow control: ${afterCrash})`,
+    tier,
+    async () => {
+      core = await start();
+      if (afterCrash) {
+        save(flowPart, loopingPart);
+        await core.swapParts([flowPart]);
+        await Promise.all(sendAs(loud));
+        expect([...core.excluded]).toEqual([flowPart]);
+      }
+      const order: string[] = [];
+      expect(new Set(await Promise.all(sendAs([...loud, 'quiet'], order)))).toEqual(new Set([200]));
+      expect(order.indexOf('quiet')).toBeLessThan(30);
+    },
+  );
 
 const flowPart = 'apiserver/flow-control';
 const firstCome = readFileSync(

@@ -72,8 +72,8 @@ const allPassed = (verdicts: Verdicts) => Object.values(verdicts).every((passed)
 // The author check and vitest.suites.config.ts already verify that both pass every reference. The
 // two tests run concurrently, so the engine grades one while plain vitest runs the other.
 for (const [exercises, tier] of splitCases([
-  completeExercises.slice(0, 3),
-  completeExercises.slice(3),
+  completeExercises.slice(0, 2),
+  completeExercises.slice(2),
 ]))
   describe(`the engine and plain vitest agree on every test in ${exercises.length} exercises`, {
     ...tier,

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { seededRandom } from 'course/kit';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { splitCases } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
@@ -95,16 +95,21 @@ describe('an earlier file in the same sandbox', () => {
     (id) => catalog.find((exercise) => exercise.id === id)!,
   );
 
+  const freshRecords = new Map<Exercise, unknown>();
+  beforeAll(async () => {
+    for (const exercise of laterExercises)
+      freshRecords.set(exercise, await gradeSolution(exercise, readReferenceSource(exercise)));
+  });
+
   it.each(Object.entries(tamperingCode))(
     "can't change later verdicts by tampering with %s",
     async (name, code) => {
       const text = `import * as kit from 'course/kit';\n${readReferenceSource(notebook)}\nvoid kit;${code}`;
       await gradeSolution(notebook, text, name);
       for (const exercise of laterExercises) {
-        const reference = readReferenceSource(exercise);
-        const record = await gradeSolution(exercise, reference, name);
+        const record = await gradeSolution(exercise, readReferenceSource(exercise), name);
         expect(record).toMatchObject({ status: 'passed' });
-        expect(record).toEqual(await gradeSolution(exercise, reference));
+        expect(record).toEqual(freshRecords.get(exercise));
       }
     },
   );
@@ -116,18 +121,20 @@ interface Solution {
   readonly text: string;
 }
 
-/** Lists an exercise's reference solution, stub, accepted solutions and mutants. */
-async function listSolutions(exercise: Exercise, maxMutants: number): Promise<Solution[]> {
+/**
+ * Lists an exercise's reference solution and stub, and up to `limit` accepted solutions and mutants
+ * each.
+ */
+async function listSolutions(exercise: Exercise, limit: number): Promise<Solution[]> {
   const accepted = join(exercise.answerKey, secretFiles.accepted);
-  const mutants = (await readKillableMutants(exercise)).slice(0, maxMutants);
+  const mutants = (await readKillableMutants(exercise)).slice(0, limit);
   const texts = {
     reference: readReferenceSource(exercise),
     stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
     ...Object.fromEntries(
-      (existsSync(accepted) ? readdirSync(accepted) : []).map((name) => [
-        name,
-        readFileSync(join(accepted, name), 'utf8'),
-      ]),
+      (existsSync(accepted) ? readdirSync(accepted) : [])
+        .slice(0, limit)
+        .map((name) => [name, readFileSync(join(accepted, name), 'utf8')]),
     ),
     ...Object.fromEntries(mutants.map((mutant) => [mutant.name, applyMutant(exercise, mutant)])),
   };
@@ -135,19 +142,17 @@ async function listSolutions(exercise: Exercise, maxMutants: number): Promise<So
 }
 
 const groups = [
-  { exercises: catalog.slice(0, 2), maxMutants: 3 },
-  { exercises: catalog, maxMutants: Infinity },
+  { exercises: catalog.slice(0, 2), limit: 2 },
+  { exercises: catalog, limit: Infinity },
 ];
 
-for (const [{ exercises, maxMutants }, tier] of splitCases(groups))
+for (const [{ exercises, limit }, tier] of splitCases(groups))
   it(`${exercises.length} exercises get the same verdicts in a shared sandbox as in fresh ones, in any order`, {
     ...tier,
     // Grading every mutant twice takes more than an hour on two cores.
     timeout: 10_800_000,
   }, async () => {
-    const texts = (
-      await Promise.all(exercises.map((each) => listSolutions(each, maxMutants)))
-    ).flat();
+    const texts = (await Promise.all(exercises.map((each) => listSolutions(each, limit)))).flat();
     const random = seededRandom(1);
     const shuffled = texts
       .map((text) => ({ text, at: random.intn(1e9) }))

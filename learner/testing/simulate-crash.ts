@@ -19,6 +19,25 @@ const mutatingCalls = [
 const deadPid = 0x7ffffffe;
 
 /**
+ * Runs `act` repeatedly from a fresh state, simulating a crash before its first disk write, then
+ * before its second, and so on. With a larger `step`, it skips the writes in between. Returns the
+ * number of writes, rounded up to a multiple of `step`.
+ */
+export function crashAtWrites<T>(
+  step: number,
+  prepare: () => T,
+  act: (start: T) => unknown,
+  check: (start: T) => void,
+): number {
+  for (let crashPoints = 0; ; crashPoints += step) {
+    const start = prepare();
+    const crashed = crashBeforeWrite(crashPoints + 1, () => act(start));
+    check(start);
+    if (!crashed) return crashPoints;
+  }
+}
+
+/**
  * Runs `action` as if the process crashed just before its nth disk write. That call and all later
  * ones throw, so nothing gets cleaned up. Returns false if `action` finished with fewer writes.
  */

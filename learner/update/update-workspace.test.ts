@@ -2,10 +2,11 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { splitCases } from '../../test/support/nightly.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
 import { isUntouched, readSavedStub } from '../saved-stub.ts';
 import { undo } from '../testing/learner-texts.ts';
-import { crashBeforeWrite } from '../testing/simulate-crash.ts';
+import { crashAtWrites } from '../testing/simulate-crash.ts';
 import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';
 import type { Workspace } from '../workspace.ts';
 import { planUpdate, updateWorkspace } from './update-workspace.ts';
@@ -84,27 +85,32 @@ it('changes nothing when planning, and has nothing to do after an update', () =>
   expect(planUpdate(workspace, contents)).toEqual([]);
 });
 
-it.each([
-  ['an untouched file', oldStub, newStub],
-  ['an edited file', edited, mergedText],
-  ['a file that cannot be merged', conflicting, conflicting],
-])(
-  'loses nothing from %s in a crash at any point, and finishes on the next update',
-  (_, learnerText, after) => {
-    for (let crashPoint = 1, crashed = true; crashed; crashPoint++) {
-      const { workspace, contents, text } = createOldWorkspace(learnerText);
-      crashed = crashBeforeWrite(crashPoint, () => updateWorkspace(workspace, contents));
-      expect([learnerText, after]).toContain(text());
-      updateWorkspace(workspace, contents);
-      expect(text()).toBe(after);
-      expect(planUpdate(workspace, contents)).toEqual([]);
-      if (learnerText !== after) {
-        undo(workspace);
-        expect(text()).toBe(learnerText);
-      }
-    }
-  },
-);
+for (const [step, tier] of splitCases([5, 1]))
+  it.each([
+    ['an untouched file', oldStub, newStub],
+    ['an edited file', edited, mergedText],
+    ['a file that cannot be merged', conflicting, conflicting],
+  ])(
+    `loses nothing from %s in a crash before one in ${step} disk writes, and finishes on the next update`,
+    tier,
+    (_, learnerText, after) => {
+      crashAtWrites(
+        step,
+        () => createOldWorkspace(learnerText),
+        ({ workspace, contents }) => updateWorkspace(workspace, contents),
+        ({ workspace, contents, text }) => {
+          expect([learnerText, after]).toContain(text());
+          updateWorkspace(workspace, contents);
+          expect(text()).toBe(after);
+          expect(planUpdate(workspace, contents)).toEqual([]);
+          if (learnerText !== after) {
+            undo(workspace);
+            expect(text()).toBe(learnerText);
+          }
+        },
+      );
+    },
+  );
 
 it.each([
   ['an untouched file', oldStub, 'updated', newStub],

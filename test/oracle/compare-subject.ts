@@ -7,17 +7,18 @@ import type { Subject } from './subject.ts';
 
 /**
  * Compares a server's responses with the recorded ones. With `sample`, runs only a deterministic
- * subset of roughly that many cases.
+ * subset of roughly that many cases, plus those named in `extraCases`.
  */
 export async function compareSubject(
   server: Server,
   subject: Subject,
   sample = Number.POSITIVE_INFINITY,
+  extraCases: readonly string[] = [],
 ): Promise<Difference[]> {
   const recorded = readRecording(subject);
   const step = Math.max(1, Math.ceil(recorded.size / sample));
   const cases = [...generateCases(subject)].filter(
-    ([name], i) => i % step === 0 || baseCases.includes(name),
+    ([name], i) => i % step === 0 || baseCases.includes(name) || extraCases.includes(name),
   );
   return findDifferences(subject.name, recorded, await runCases(server, subject, new Map(cases)));
 }

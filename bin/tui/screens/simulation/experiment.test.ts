@@ -22,6 +22,7 @@ import {
   type SimulationState,
   simulationReducers,
 } from '../../../../presenter/index.ts';
+import { nightlyUnless } from '../../../../test/support/nightly.ts';
 import { plainText } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { activateLanguage } from '../../../choose-language.ts';
@@ -174,43 +175,48 @@ describe.each(experiments)('$lesson in $language', ({ lesson, language, id, expe
       );
   });
 
-  it('can be followed to the end after any keys, in any order', async () => {
-    const player = new Player();
-    await player.open(id, experiment);
-    const script = player.state.moments;
-    for (const [index, input] of player.state.inputs.entries())
-      if (input.do === 'choose')
-        expect(script[index]!.choices.filter(({ why }) => !why).map(({ id }) => id)).toContain(
-          input.id,
-        );
-    expect(script).toHaveLength(player.state.inputs.length + 1);
+  // The keys are the same in every language.
+  it(
+    'can be followed to the end after any keys, in any order',
+    nightlyUnless(language === 'en'),
+    async () => {
+      const player = new Player();
+      await player.open(id, experiment);
+      const script = player.state.moments;
+      for (const [index, input] of player.state.inputs.entries())
+        if (input.do === 'choose')
+          expect(script[index]!.choices.filter(({ why }) => !why).map(({ id }) => id)).toContain(
+            input.id,
+          );
+      expect(script).toHaveLength(player.state.inputs.length + 1);
 
-    const keys = [
-      ...'123123rjgGnwef',
-      'left',
-      'esc',
-      'tick',
-      ...Array(6).fill(['space', 'enter']).flat(),
-    ];
-    for (let seed = 1; seed <= 3; seed++) {
-      const random = seededRandom(seed);
-      for (let turn = 0; turn < 60; turn++) {
-        await player.press(keys[random.intn(keys.length)]!);
-        if (player.state.kind !== 'simulation') await player.open(id, experiment);
-        if (!player.state.guide && random.intn(2) === 0) await player.press('e');
-        const stop = getStop(player.state);
-        if (!stop) continue;
-        expect(getCurrentMoment(player.state)).toEqual(script[stop.position]);
-        const hasPredicted = stop.taskIndex in player.state.guide!.predictions;
-        expect(hasPredicted || stop.phase === 'predict' || !stop.task.prediction).toBe(true);
+      const keys = [
+        ...'123123rjgGnwef',
+        'left',
+        'esc',
+        'tick',
+        ...Array(6).fill(['space', 'enter']).flat(),
+      ];
+      for (let seed = 1; seed <= 3; seed++) {
+        const random = seededRandom(seed);
+        for (let turn = 0; turn < 60; turn++) {
+          await player.press(keys[random.intn(keys.length)]!);
+          if (player.state.kind !== 'simulation') await player.open(id, experiment);
+          if (!player.state.guide && random.intn(2) === 0) await player.press('e');
+          const stop = getStop(player.state);
+          if (!stop) continue;
+          expect(getCurrentMoment(player.state)).toEqual(script[stop.position]);
+          const hasPredicted = stop.taskIndex in player.state.guide!.predictions;
+          expect(hasPredicted || stop.phase === 'predict' || !stop.task.prediction).toBe(true);
+        }
+        if (!player.state.guide) await player.press('e');
+        for (let turn = 0; turn < 100 && player.state.guide; turn++) await player.follow();
+        expect(player.state.guide).toBeUndefined();
+        expect(getCurrentMoment(player.state)).toEqual(script.at(-1));
+        await player.press('e');
       }
-      if (!player.state.guide) await player.press('e');
-      for (let turn = 0; turn < 100 && player.state.guide; turn++) await player.follow();
-      expect(player.state.guide).toBeUndefined();
-      expect(getCurrentMoment(player.state)).toEqual(script.at(-1));
-      await player.press('e');
-    }
-  });
+    },
+  );
 });
 
 describe('the experiments on the store', () => {

@@ -72,7 +72,7 @@ const reopen = fc.constant('reopen' as const);
  * Property test: a RegionStore that is saved and reopened at random must behave like a single store
  * that is compacted at those points. Regions with more than `maxVersions` versions are split.
  */
-export function expectSameAsSingleStore(Store: Store, maxVersions: number): void {
+export function expectSameAsSingleStore(Store: Store, maxVersions: number, numRuns = 300): void {
   const operation = fc.oneof(
     put,
     put,
@@ -103,7 +103,7 @@ export function expectSameAsSingleStore(Store: Store, maxVersions: number): void
       expect(reopened.size.inUse).toBe(fresh.size.inUse);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  fc.assert(property, { seed: 1, numRuns });
 }
 
 function snapshotAndCompact(regionStore: MultiVersionStore, control: MultiVersionStore) {
