@@ -25,7 +25,7 @@ it('rejects a scene that never shows a call to the file', async () => {
 });
 
 it("never shows calls to a reference solution as the learner's", async () => {
-  const events = await rehearseScene(await loadScene('start/warm-up'), []);
+  const events = await rehearseScene(await loadScene('controllers/replicaset'), []);
   const kinds = events.map(({ kind }) => kind);
   expect(kinds).toContain('step');
   expect(kinds).not.toContain('call');
