@@ -170,12 +170,25 @@ async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], s
   return states;
 }
 
+const walksBySize = new Map<typeof small, AppState[][]>();
+
+/** Returns each scenario's states. The tests share them, so they're collected once per size. */
+async function getWalks(size: typeof small): Promise<AppState[][]> {
+  if (!walksBySize.has(size)) {
+    const walks: AppState[][] = [];
+    for (const scenario of scenarios) walks.push(await collectStates(scenario, size));
+    walksBySize.set(size, walks);
+  }
+  return walksBySize.get(size)!;
+}
+
 it.each(sizes)('every footer key has a visible effect at %s', async (_, size) => {
   const visitedModes = new Set<Mode>();
-  for (const [index, scenario] of scenarios.entries())
-    for (const [step, state] of (await collectStates(scenario, size)).entries()) {
+  for (const [index, states] of (await getWalks(size)).entries())
+    for (const [step, state] of states.entries()) {
       visitedModes.add(getActiveMode(state));
-      expectKeysToWork(state, `walk ${index}, after ${String(scenario[step] ?? 'its start')}`);
+      const lastStep = String(scenarios[index]![step] ?? 'its start');
+      expectKeysToWork(state, `walk ${index}, after ${lastStep}`);
     }
   expect([...visitedModes].sort()).toEqual([
     'checkpoint',
@@ -242,8 +255,8 @@ function paintFrame(state: AppState): string {
 }
 
 it('Esc leads from every state back to the home screen', async () => {
-  for (const [index, scenario] of scenarios.entries())
-    for (const [step, state] of (await collectStates(scenario, small)).entries()) {
+  for (const [index, states] of (await getWalks(small)).entries())
+    for (const [step, state] of states.entries()) {
       const rootScreens = ['first-run', 'home'];
       let current = state;
       for (
@@ -258,13 +271,12 @@ it('Esc leads from every state back to the home screen', async () => {
 
 it('no letter stops a machine or deletes objects without asking', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'].flatMap((key) => [key, key.toUpperCase()]);
-  for (const scenario of scenarios)
-    for (const state of await collectStates(scenario, small)) {
-      if (['confirm', 'review'].includes(getActiveMode(state))) continue;
-      for (const key of letters)
-        expect(
-          JSON.stringify(pressKey(state, key).effects),
-          `${key} in ${getActiveMode(state)}`,
-        ).not.toMatch(/"(cut-node|stop-member|stop-component|leave-goal|set-up-goal|reset)"/);
-    }
+  const destructive = /"(cut-node|stop-member|stop-component|leave-goal|set-up-goal|reset)"/;
+  for (const state of (await getWalks(small)).flat()) {
+    const mode = getActiveMode(state);
+    if (['confirm', 'review'].includes(mode)) continue;
+    const isDestructive = (key: string) =>
+      destructive.test(JSON.stringify(pressKey(state, key).effects));
+    expect(letters.filter(isDestructive), mode).toEqual([]);
+  }
 });
