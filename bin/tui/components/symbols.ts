@@ -63,7 +63,7 @@ export const corePathSymbol: SymbolInfo = {
 };
 
 /** All symbols that indicate a status. No two of them may look alike. */
-const statusSymbols: readonly SymbolInfo[] = [
+export const statusSymbols: readonly SymbolInfo[] = [
   ...Object.values(symbolsByStatus),
   {
     symbol: '✓',
