@@ -66,9 +66,9 @@ export default defineConfig({
     ],
   },
   test: {
-    // Many tests mostly wait on child processes, so the cores can keep up with an extra worker.
+    // Many tests mostly wait on child processes, so the cores can keep up with extra workers.
     // test/support/own-network.ts has networks for twelve.
-    maxWorkers: Math.min(availableParallelism() + 1, 12),
+    maxWorkers: Math.min(availableParallelism() + 2, 12),
     // Generous, because a busy machine is many times slower than an idle one. A test that takes
     // longer has hung.
     testTimeout: 300_000,

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { builtFile } from '../../grader/bundle/built-file.ts';
+import { createCleanEnvironment } from '../../test/support/clean-environment.ts';
 
 /** The exit code and output of a `course` command. */
 export interface CourseRun {
@@ -20,10 +21,10 @@ export function course(
   env: Record<string, string> = {},
   uid?: number,
 ): CourseRun {
-  const { PATH = '', HOME = '' } = process.env;
   const run = spawnSync(process.execPath, [cliPath, ...args], {
     cwd,
-    env: { PATH, HOME, ...env },
+    // Another user couldn't write to the test file's data directory.
+    env: createCleanEnvironment(uid === undefined ? env : { XDG_DATA_HOME: '', ...env }),
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: 300_000,

@@ -1,4 +1,5 @@
 import { vi } from 'vitest';
+import { createCleanEnvironment } from '../../test/support/clean-environment.ts';
 import { setMessages } from '../../text/messages.ts';
 import { run } from '../run.ts';
 import type { CourseRun } from './course-process.ts';
@@ -13,10 +14,9 @@ export async function runCourseInProcess(
   env: Record<string, string> = {},
 ): Promise<CourseRun> {
   const [originalCwd, originalEnv] = [process.cwd(), process.env];
-  const { PATH = '', HOME = '' } = originalEnv;
   const [out, err] = [captureOutput(process.stdout), captureOutput(process.stderr)];
   process.chdir(cwd);
-  process.env = { PATH, HOME, ...env };
+  process.env = createCleanEnvironment(env);
   try {
     return { code: await run(args), out: out.end(), err: err.end() };
   } finally {
