@@ -1,19 +1,20 @@
 // Grades a few learners end to end for each download layout, using only the CLI, the download and a
 // roster.
-import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
+import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import {
   type DownloadPlatform,
   downloadWriters,
   type Person,
 } from '../../../classroom/testing/fake-downloads.ts';
-import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
+import { reuseGradings } from './reuse-gradings.ts';
+
+reuseGradings();
 
 const id = 'scheduler/taints-tolerations';
 const referenceSource = readFileSync(
@@ -66,8 +67,7 @@ describe.skipIf(!hasBubblewrap)('grading a download with a roster', () => {
 });
 
 async function runClass(...args: string[]): Promise<string> {
-  const program = builtFile('course.js');
-  const { PATH, HOME } = process.env;
-  const options = { env: { PATH, HOME } };
-  return (await promisify(execFile)(process.execPath, [program, 'class', ...args], options)).stdout;
+  const { code, out, err } = await runCourseInProcess(tmpdir(), ['class', ...args]);
+  expect(code, out + err).toBe(0);
+  return out;
 }

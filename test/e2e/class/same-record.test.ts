@@ -63,6 +63,7 @@ describe.skipIf(!hasBubblewrap)('local grading and class grading', () => {
         writeFileSync(join(root, exercise.file), text);
       }
     }
+    for (const kind of kinds) await runCourse('init', join(dir, 'home', kind));
     const points = Object.fromEntries(exercises.map(({ id }) => [id, 50]));
     writeFileSync(join(dir, 'assignment.json'), JSON.stringify({ exercises: points }));
     const files = ['--out', resultsDir, '--assignment', join(dir, 'assignment.json')];
@@ -91,7 +92,6 @@ describe.skipIf(!hasBubblewrap)('local grading and class grading', () => {
 
   async function gradeLocally({ exercise, kind }: (typeof cases)[number]): Promise<ResultRecord> {
     const workspace = join(dir, 'home', kind);
-    await runCourse('init', workspace);
     const json = await runCourse('grade', exercise.id, '--workspace', workspace, '--json');
     return (JSON.parse(json) as { results: ResultRecord[] }).results[0]!;
   }

@@ -7,6 +7,9 @@ import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.t
 import { unpack } from '../../../classroom/setup/unpack.ts';
 import { createRepository, git, writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
+import { reuseGradings } from './reuse-gradings.ts';
+
+reuseGradings();
 
 const file = 'start/warm-up.ts';
 const good = readFileSync(

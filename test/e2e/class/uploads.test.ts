@@ -9,6 +9,9 @@ import {
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
+import { reuseGradings } from './reuse-gradings.ts';
+
+reuseGradings();
 
 const good = readFileSync(
   join(courseRoot, 'grader/answer-keys/start/warm-up/reference.ts'),

@@ -12,6 +12,9 @@ import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
+import { reuseGradings } from './reuse-gradings.ts';
+
+reuseGradings();
 
 const right = readFileSync(
   join(courseRoot, 'grader/answer-keys/start/warm-up/reference.ts'),

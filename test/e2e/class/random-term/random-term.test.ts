@@ -5,11 +5,15 @@
 import { expect, it, onTestFailed } from 'vitest';
 import { seededRandom } from '../../../../exercises/kit/random.ts';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
+import { splitCases } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
+import { reuseGradings } from '../reuse-gradings.ts';
 import { Assistant } from './assistant.ts';
 import { Computer } from './computer.ts';
 import { dayMs, exercise, getTrueTermGrade, type School, type Student, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
+
+reuseGradings();
 
 const eventsPerTerm = 18;
 
@@ -131,9 +135,9 @@ function createStudents(): Student[] {
   });
 }
 
-it.each(listSeeds('TERM_SEEDS', '1-6'))(
-  'ends a term with the true grades, with seed %i',
-  async (seed) => {
+// Four seeds cover every platform.
+for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-6'), 4))
+  it(`ends a term with the true grades, with seed ${seed}`, options, async () => {
     const random = seededRandom(seed);
     const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
     const [school, students] = [createSchool(seed), createStudents()];
@@ -180,5 +184,4 @@ it.each(listSeeds('TERM_SEEDS', '1-6'))(
     expect(grades.sort()).toEqual(
       students.map((each) => [each.first, getTrueTermGrade(weeks, each)]),
     );
-  },
-);
+  });
