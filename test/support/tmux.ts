@@ -101,11 +101,11 @@ function startSession(server: readonly string[], options: readonly string[]): Te
       const { stdout } = spawnSync('pgrep', ['-P', queryTmux('#{pane_pid}')], { encoding: 'utf8' });
       return stdout.split('\n').filter(Boolean).map(Number);
     },
-    modes: () => ({
-      alternateScreen: queryTmux('#{alternate_on}') === '1',
-      cursor: queryTmux('#{cursor_flag}') === '1',
-      mouse: queryTmux('#{mouse_any_flag}#{mouse_sgr_flag}') !== '00',
-    }),
+    modes: () => {
+      const format = '#{alternate_on} #{cursor_flag} #{mouse_any_flag}#{mouse_sgr_flag}';
+      const [alternate, cursor, mouse] = queryTmux(format).split(' ');
+      return { alternateScreen: alternate === '1', cursor: cursor === '1', mouse: mouse !== '00' };
+    },
     close: () => void spawnSync('tmux', [...server, 'kill-server'], { stdio: 'ignore' }),
   };
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
+import { nightly } from '../../support/nightly.ts';
 import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -23,10 +24,10 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-describe.runIf(hasTmux()).each([
-  [80, 24],
-  [120, 40],
-])('in a terminal of %ix%i', (columns, rows) => {
+describe.runIf(hasTmux())('in a terminal of 80x24', () => declareTests(80, 24));
+describe.runIf(hasTmux())('in a terminal of 120x40', nightly, () => declareTests(120, 40));
+
+function declareTests(columns: number, rows: number): void {
   const open = () => {
     terminal = openTerminal(columns, rows, folder, launch);
     return terminal;
@@ -84,4 +85,4 @@ describe.runIf(hasTmux()).each([
     screen.send('q');
     await screen.waitFor('ended with 0');
   });
-});
+}
