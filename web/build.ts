@@ -34,7 +34,7 @@ import { typesetCheckpoints } from './workbench/checkpoint-text.ts';
 import { typesetExercises } from './workbench/exercise/exercise-text.ts';
 import { workbenchPage } from './workbench/page.ts';
 
-const [site = 'site', workbench] = process.argv.slice(2);
+const [site = 'site'] = process.argv.slice(2);
 
 if (site === 'site') rmSync(site, { recursive: true, force: true });
 const original = await readCourse();
@@ -70,7 +70,7 @@ async function writeAssets(): Promise<string> {
   mkdirSync(outdir, { recursive: true });
   const packing = writePackedCourse(outdir);
   const bundles = await Promise.all(
-    listBundles(workbench).map((options) => build({ ...options, outdir, metafile: true })),
+    listBundles().map((options) => build({ ...options, outdir, metafile: true })),
   );
   writeGradingFiles(outdir);
   for (const simulation of original.simulations.values()) await writeSimulation(simulation, outdir);

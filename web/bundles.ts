@@ -27,10 +27,10 @@ const shared = {
 } satisfies BuildOptions;
 
 /** Returns the build options for a page's script and stylesheet. */
-function pageBundle(name: string, script: string, style: string): BuildOptions {
+export function pageBundle(name: string, ...files: readonly string[]): BuildOptions {
   return {
     ...shared,
-    entryPoints: [script, style].map((file) => ({ in: file, out: name })),
+    entryPoints: files.map((file) => ({ in: file, out: name })),
     format: 'esm',
     minifyIdentifiers: true,
     keepNames: true,
@@ -56,12 +56,12 @@ function workerBundle(name: string, script: string): BuildOptions {
   };
 }
 
-/** Lists all of the site's bundles. Tests can substitute another entry point for the workbench. */
-export function listBundles(workbench = 'web/workbench/main.ts'): BuildOptions[] {
+/** Lists all of the site's bundles. */
+export function listBundles(): BuildOptions[] {
   return [
     pageBundle('front', 'web/front/main.ts', 'web/front/front.css'),
     { ...workerBundle('playground', 'web/front/playground/main.ts'), minifyIdentifiers: true },
-    pageBundle('workbench', workbench, 'web/workbench/workbench.css'),
+    pageBundle('workbench', 'web/workbench/main.ts', 'web/workbench/workbench.css'),
     readingBundle('reading', 'web/reading/main.ts'),
     readingBundle('search', 'web/reading/search/main.ts'),
     { ...workerBundle('simulation', 'web/simulation/worker/main.ts'), minifyIdentifiers: true },

@@ -12,7 +12,8 @@ import { nightly } from '../../support/nightly.ts';
 import { listSeeds } from '../../support/seeds.ts';
 import { findBrowserBinary } from '../site/browsers/browser.ts';
 import { chromium } from '../site/browsers/chromium.ts';
-import { buildProbeSite, openProbe, type Probe } from '../site/probe.ts';
+import { buildSite } from '../site/build-site.ts';
+import { openProbe, type Probe } from '../site/probe.ts';
 import { createWorkspace, gradeInClass, gradeInTerminal, type Records } from './commands.ts';
 import { layouts } from './layouts.ts';
 import { formats, limitations, mistakes, styles, topLevelOutput } from './styles.ts';
@@ -49,7 +50,7 @@ let browser: Probe;
 
 beforeAll(async () => {
   if (!browserBinary) return;
-  buildProbeSite(join(scratch, 'site'));
+  buildSite(join(scratch, 'site'));
   browser = await openProbe(
     join(scratch, 'site'),
     chromium,

@@ -7,12 +7,11 @@ import { createInterface } from 'node:readline';
 import { vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { reportSkipped } from '../../support/report-skipped.ts';
-
-const browserBinaries = ['chromium', 'chromium-browser', 'google-chrome'];
+import { chromium, headlessFlags } from '../site/browsers/chromium.ts';
 
 /** Returns the name of the Chromium binary. Warns and returns undefined if it isn't installed. */
 export function findBrowser(): string | undefined {
-  const found = browserBinaries.find((name) => spawnSync(name, ['--version']).status === 0);
+  const found = chromium.binaries.find((name) => spawnSync(name, ['--version']).status === 0);
   if (!found) reportSkipped('pages in a real browser, because Chromium is not installed');
   return found;
 }
@@ -49,13 +48,8 @@ export class BrowserPage {
 
   static async open(binary: string, address: string): Promise<BrowserPage> {
     const folder = mkdtempSync(join(tmpdir(), 'course-browser-'));
-    const flags = ['--headless=new', '--no-sandbox', '--disable-gpu', '--no-first-run'];
-    const instanceFlags = [
-      `--user-data-dir=${folder}`,
-      '--remote-debugging-port=0',
-      '--window-size=1280,800',
-    ];
-    const browser = spawn(binary, [...flags, ...instanceFlags, 'about:blank'], {
+    const instanceFlags = [`--user-data-dir=${folder}`, '--window-size=1280,800'];
+    const browser = spawn(binary, [...headlessFlags, ...instanceFlags, 'about:blank'], {
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     const port = await readPort(browser);

@@ -10,6 +10,7 @@ async function pressKeys({ tab }: Visitor, ...keys: string[]): Promise<void> {
 
 describeInBrowsers((context) => {
   async function open(path: string): Promise<Visitor> {
+    context.enableTypeChecker();
     const visitor = await context.visit(path, 'workbench.html');
     await visitor.openWarmUp();
     return visitor;
@@ -38,7 +39,8 @@ describeInBrowsers((context) => {
   });
 
   it('a language trap is explained in the verdict', async () => {
-    const visitor = await open('trap');
+    const visitor = await context.visit('trap', 'workbench.html');
+    await visitor.openWarmUp();
     await visitor.writeBeforeReturn('nodes[-1].name;');
     await visitor.waitFor("A negative index doesn't count from the end");
     await visitor.expectText('.failure a[href$="course/typescript/"]').toContain('TypeScript');

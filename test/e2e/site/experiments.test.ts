@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { readLessons } from '../../../content/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { splitCases } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { pollOptions, type Visitor } from './visitor.ts';
 
@@ -35,15 +36,16 @@ function waitUntilReady({ tab }: Visitor): Promise<void> {
 }
 
 describeInBrowsers((context) => {
-  it.each(addresses)('%s fits on a laptop and on a phone at every stop', async (address) => {
-    const visitor = await context.visit('experiments', address);
-    for (const [width, height] of viewports) {
-      await visitor.tab.resize(width, height);
-      await visitor.reload();
-      await waitUntilReady(visitor);
-      expect(await visitor.tab.evaluate(listOverflows), `at ${width} px`).toEqual([]);
-    }
-  });
+  for (const [address, options] of splitCases(addresses, 4))
+    it(`${address} fits on a laptop and on a phone at every stop`, options, async () => {
+      const visitor = await context.visit('experiments', address);
+      for (const [width, height] of viewports) {
+        await visitor.tab.resize(width, height);
+        await visitor.reload();
+        await waitUntilReady(visitor);
+        expect(await visitor.tab.evaluate(listOverflows), `at ${width} px`).toEqual([]);
+      }
+    });
 
   it('asks before it shows, works by keyboard, and leads to free play and back', async () => {
     const visitor = await context.visit('experiments', 'lessons/controllers/replicasets/');

@@ -67,6 +67,7 @@ const findEnglishProse = `(() => {
 
 describeInBrowsers((context) => {
   async function walk(texts: typeof english, width: number): Promise<void> {
+    context.enableTypeChecker();
     const name = `${texts.language}-${width}`;
     const visitor = await context.visit(
       `milestone-${name}`,
@@ -101,7 +102,8 @@ describeInBrowsers((context) => {
     await visitor.waitFor(texts.replicas);
     await visitor.click('button', texts.firstNode);
     await visitor.click('.cm-line', 'const index');
-    for (const key of ['End', ...'ready.sort((a,b)=>a.pods-b.pods);']) await tab.press(key);
+    await tab.press('End');
+    await visitor.insert('ready.sort((a,b)=>a.pods-b.pods);');
     await visitor.waitFor(texts.praise);
     await inspect('1-front');
 
@@ -146,7 +148,9 @@ describeInBrowsers((context) => {
 
   // A walk checks every screen with axe, which takes WebKit minutes on a busy machine.
   describe.each([english, chinese])('in $language', { timeout: 900_000 }, (texts) => {
-    it('Next leads through the first milestone on a laptop', () => walk(texts, 1366));
+    // The walk in Chinese checks the most, because it also looks for untranslated text.
+    const tier = texts === chinese ? {} : nightly;
+    it('Next leads through the first milestone on a laptop', tier, () => walk(texts, 1366));
     it('Next leads through the first milestone on a phone', nightly, () => walk(texts, 390));
   });
 });

@@ -37,8 +37,8 @@ describeInBrowsers((context) => {
     await visitor.waitFor(/6 replicas.*Can you spread/s);
     await visitor.click('button', 'the first');
     await visitor.click('.cm-line', 'const index');
-    for (const key of ['End', ...'ready.sort((a, b) => a.pods - b.pods);'])
-      await visitor.tab.press(key);
+    await visitor.tab.press('End');
+    await visitor.insert('ready.sort((a, b) => a.pods - b.pods);');
     await visitor.waitFor('Well done!');
     await visitor.tab.evaluate("document.querySelector('#code').scrollIntoView()");
     const [nodesTop, gap] = (await visitor.tab.evaluate(`(() => {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, inject } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
 import { type Browser, findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
@@ -9,6 +9,12 @@ import { firefox } from './browsers/firefox.ts';
 import { webkit } from './browsers/webkit.ts';
 import { SiteServer } from './site-server.ts';
 import { Visitor } from './visitor.ts';
+
+/**
+ * A type checker that has no answers. The real one takes longer to load than most tests take to
+ * run.
+ */
+const idleTypeChecker = "postMessage('ready'); onmessage = () => postMessage(undefined);";
 
 /** The built site served on loopback, and a browser with an empty profile. */
 export interface SiteTestContext {
@@ -18,6 +24,8 @@ export interface SiteTestContext {
   /** The download directory. */
   readonly folder: string;
   readonly host: SiteServer;
+  /** Serves the editor's real type checker for the rest of the test. */
+  enableTypeChecker(): void;
   /**
    * Opens a tab that closes when the test ends. Each `path` serves its own copy of the site, with
    * separate storage.
@@ -54,6 +62,9 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
           isDark: !!process.env.DARK,
         });
       });
+      beforeEach(() => {
+        host.replacements.set('types.js', idleTypeChecker);
+      });
       afterEach(async () => {
         for (const visitor of visitors.splice(0)) await visitor.close();
         host.transform = (content) => content;
@@ -72,6 +83,7 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
         get host() {
           return host;
         },
+        enableTypeChecker: () => void host.replacements.delete('types.js'),
         async visit(path, address = '') {
           visitors.push(await Visitor.open(browser, host.urlOf(path) + address));
           return visitors.at(-1)!;

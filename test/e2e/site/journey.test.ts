@@ -38,6 +38,7 @@ describeInBrowsers((context) => {
       `${context.name} loaded ${context.host.gzipBytes} bytes (gzip) before the first verdict`,
     );
     expect(context.host.gzipBytes).toBeLessThan(1_400_000);
+    expect([...context.host.loaded.keys()].join()).not.toContain('/messages/');
     await first.writeBeforeReturn(warmUpSolution);
     await first.waitFor(passedPattern);
     await first.reload();
@@ -112,7 +113,7 @@ describeInBrowsers((context) => {
     await visitor.expectText('.stale-note').toContain('an earlier version of your code');
     await visitor.click('#run');
     await visitor.expectText('#headline').toMatch(/can’t run yet.*attempt 1 /);
-    await visitor.typeBeforeReturn(warmUpSolution);
+    await visitor.insertBeforeReturn(warmUpSolution);
     await visitor.expectText('#headline').toMatch(/Passed.*attempt 2 /);
     await visitor.expectText('.stale-note').toBe('');
   });
@@ -122,13 +123,13 @@ describeInBrowsers((context) => {
     await visitor.openWarmUp();
     await visitor.click('#run');
     await visitor.expectText('.failure[open]').toContain('Rule 1');
-    await visitor.typeBeforeReturn('return nodes.toSorted((a,b)=>a.pods-b.pods)[0].name;');
+    await visitor.insertBeforeReturn('return nodes.toSorted((a,b)=>a.pods-b.pods)[0].name;');
     await visitor.expectText('#headline').toContain('1 of 3 steps done');
     await visitor.click('.next-step button');
     await visitor.expectText('.cm-activeLine').toContain('TODO step 2');
     await visitor.expectText('.failure[open]').toBe('');
     // The step is a task until the learner starts on it.
-    await visitor.typeBeforeReturn('nodes = nodes.slice();');
+    await visitor.insertBeforeReturn('nodes = nodes.slice();');
     await visitor.click('#run');
     await visitor.expectText('.failure[open]').toContain('Rule 2');
     await visitor.expectText('#headline .fail').toContain('Not passing yet');
@@ -140,7 +141,7 @@ describeInBrowsers((context) => {
     const second = await visit('handover');
     await second.waitFor('open in another tab');
     expect(await second.listA11yViolations()).toEqual([]);
-    await first.tab.evaluate("document.execCommand('insertText', false, '/*mine*/')");
+    await first.insert('/*mine*/');
     await first.expectText('.cm-content').toContain('/*mine*/');
     await second.click('#notice button', 'Use it here');
     await second.expectText('.cm-content').toContain('/*mine*/');

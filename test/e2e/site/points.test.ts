@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { finaleId, loadScene, type SceneEvent } from '../../../cluster/index.ts';
 import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-scene.ts';
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
@@ -28,12 +28,12 @@ import { findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
 import { webkit } from './browsers/webkit.ts';
-import { buildProbeSite, openProbe, type Probe } from './probe.ts';
+import { openProbe, type Probe } from './probe.ts';
 
 type Files = Readonly<Record<string, string>>;
 
 const scratch = mkdtempSync(join(tmpdir(), 'course-points-'));
-const site = join(scratch, 'site');
+const site = inject('site');
 const catalog = readCatalog(courseRoot);
 const findExercise = (id: string) => catalog.find((each) => each.id === id)!;
 const story = getStoryOwner(courseRoot);
@@ -45,8 +45,6 @@ const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
 /** Short, but well above what the browser grader charges for a single pause on a busy machine. */
 const shortLimitMs = 1200;
 const grader = await openGrader();
-
-beforeAll(() => buildProbeSite(site));
 
 afterAll(async () => {
   await grader.close();
@@ -101,8 +99,8 @@ for (const [kind, options, ids] of [
     const call: Probe['call'] = (...args) => probe.call(...args);
     const grade = (...args: [id: string, files: Files, timeLimitMs?: number]) =>
       call('grade', ...args) as Promise<ResultRecord>;
-    const play = (id: string, files: Files) =>
-      call('play', id, files, steps) as Promise<SimulationFrame[]>;
+    const play = (id: string, files: Files, timeLimitMs?: number) =>
+      call('play', id, files, steps, timeLimitMs) as Promise<SimulationFrame[]>;
 
     async function gradeInBoth(id: string, files: Files): Promise<ResultRecord> {
       const record = await grade(id, files);
@@ -291,7 +289,9 @@ for (const [kind, options, ids] of [
       'do { try { for (;;); } catch {} } while (true);',
       'again: for (;;) if (nodes) continue again; else break;',
     ])('stops the loop %s and reports its test, line and output', async (loop) => {
-      const record = await grade(warmUp.id, warmUpWith("console.log('here');", loop), shortLimitMs);
+      // Each test that loops uses up a time limit, so only the first one's input gets that far.
+      const start = "console.log('here'); if (nodes[0]?.pods !== 6) return null;";
+      const record = await grade(warmUp.id, warmUpWith(start, loop), shortLimitMs);
       expect(record.status).toBe('timed-out');
       const expected = { status: 'timed-out', at: { line: 3 }, output: 'here\n' };
       expect(record.tests[0]).toMatchObject(expected);
@@ -313,7 +313,7 @@ for (const [kind, options, ids] of [
     it('stops a simulation whose file throws or loops', async () => {
       const thrown = await simulateInBoth(warmUp.id, warmUpWith("} throw new Error('no'); {"));
       expect(thrown.at(-1)!.sentences.at(-1)).toBe(`This happened in ${warmUp.file}, line 2.`);
-      const looped = await play(warmUp.id, warmUpWith('for (;;);'));
+      const looped = await play(warmUp.id, warmUpWith('for (;;);'), shortLimitMs);
       expect(looped.at(-1)!.sentences.join()).toContain('your code timed out');
     });
   });

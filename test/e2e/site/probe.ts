@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
+import { build } from 'esbuild';
 import { vi } from 'vitest';
-import { courseRoot } from '../../../grader/index.ts';
+import { pageBundle } from '../../../web/bundles.ts';
 import type { Browser, BrowserType } from './browsers/browser.ts';
 import { SiteServer } from './site-server.ts';
 
@@ -11,20 +11,19 @@ export interface Probe {
   close(): Promise<void>;
 }
 
-/** Builds the site into a directory, with the probe in place of the workbench. */
-export function buildProbeSite(site: string): void {
-  const args = ['scripts/site.mjs', site, 'web/grading/testing/main.ts'];
-  execFileSync(process.execPath, args, { cwd: courseRoot });
-}
-
-/** Serves that site and opens it in a new browser, which keeps its profile in `folder`. */
+/**
+ * Serves a built site with the probe in place of the workbench, and opens it in a new browser, which
+ * keeps its profile in `folder`.
+ */
 export async function openProbe(
   site: string,
   kind: BrowserType,
   binary: string,
   folder: string,
 ): Promise<Probe> {
+  const script = await bundleProbe();
   const host = await SiteServer.start(site);
+  host.replacements.set('workbench.js', script);
   let browser: Browser | undefined;
   const close = async () => {
     await browser?.close();
@@ -43,4 +42,10 @@ export async function openProbe(
     await close();
     throw error;
   }
+}
+
+async function bundleProbe(): Promise<string> {
+  const options = pageBundle('probe', 'web/grading/testing/main.ts');
+  const { outputFiles } = await build({ ...options, write: false });
+  return outputFiles[0]!.text;
 }

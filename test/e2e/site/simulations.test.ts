@@ -11,6 +11,8 @@ const lessons = course.lessons.flatMap(({ id, blocks }) =>
   blocks.flatMap((block) => (block.type === 'simulation' ? [{ id, simulation: block.name }] : [])),
 );
 const [revisions, store] = ['lessons/etcd/revisions/', 'etcd/mvcc-store'];
+/** One lesson for each kind of picture: panels, the Raft ring and a cluster. The rest run nightly. */
+const sampleLessonIds = ['etcd/revisions', 'etcd/raft-elections', 'controllers/replicasets'];
 /** More than any lesson asks for. Only the story ends by itself, before the length limit. */
 const lessonSteps = 40;
 const maxSteps = 2000;
@@ -93,11 +95,14 @@ describeInBrowsers((context) => {
     return visitor;
   }
 
-  it.each(lessons)('$id plays $simulation as Node does', async ({ id, simulation }) => {
-    const visitor = await openSimulation(`lessons/${id}/`);
-    await stepThrough(visitor, lessonSteps);
-    expect(await readNarration(visitor)).toEqual(narrate(simulation, lessonSteps));
-  });
+  for (const { id, simulation } of lessons) {
+    const tier = sampleLessonIds.includes(id) ? {} : nightly;
+    it(`${id} plays ${simulation} as Node does`, tier, async () => {
+      const visitor = await openSimulation(`lessons/${id}/`);
+      await stepThrough(visitor, lessonSteps);
+      expect(await readNarration(visitor)).toEqual(narrate(simulation, lessonSteps));
+    });
+  }
 
   for (const [id, simulation, options] of [
     ['course/the-whole', 'course/story', {}],

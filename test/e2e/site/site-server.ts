@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join } from 'node:path';
+import { basename, extname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 
@@ -23,6 +23,12 @@ const contentSecurityPolicy =
   "default-src 'self' 'unsafe-inline' 'unsafe-eval' blob: data:; report-uri /report";
 
 /**
+ * Stops the site's two endless animations. They make a browser without a GPU draw 60 frames a second
+ * while a test waits.
+ */
+const stillStyle = '.cm-cursorLayer, .placeholder { animation: none !important }';
+
+/**
  * Serves a built site on loopback under any first path segment. It also acts as the browser's
  * proxy, and rejects all proxied requests.
  */
@@ -31,6 +37,8 @@ export class SiteServer {
   readonly unexpectedRequests: string[] = [];
   /** The files served so far, keyed by their path in the site. */
   readonly loaded = new Map<string, Buffer>();
+  /** Scripts to serve in place of the site's own, keyed by file name. */
+  readonly replacements = new Map<string, string>();
   /** Transforms a file before it's served, for example to simulate a newer version of the site. */
   transform: (content: Buffer) => Buffer | string = (content) => content;
   readonly #server = createServer((request, response) => this.#handleRequest(request, response));
@@ -80,10 +88,12 @@ export class SiteServer {
       this.unexpectedRequests.push(url);
       return void response.writeHead(404).end();
     }
-    const content = readFileSync(path);
+    const replacement = this.replacements.get(basename(name));
+    const content = replacement ? Buffer.from(replacement) : readFileSync(path);
     this.loaded.set(name, content);
     response.setHeader('content-type', contentTypes[extname(name)] ?? 'application/octet-stream');
     response.setHeader('content-security-policy-report-only', contentSecurityPolicy);
-    response.end(this.transform(content));
+    response.write(this.transform(content));
+    response.end(extname(name) === '.css' ? stillStyle : '');
   }
 }

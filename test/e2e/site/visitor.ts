@@ -94,13 +94,16 @@ export class Visitor {
    * Returns the serious and critical accessibility violations that axe finds on the current page.
    */
   async listA11yViolations(): Promise<string[]> {
-    await this.tab.evaluate(`(() => { ${axe.source}; return null })()`);
+    if (await this.tab.evaluate("!('axe' in window)"))
+      await this.tab.evaluate(`(() => { ${axe.source}; return null })()`);
+    // The region rule is slow, and its violations are only moderate.
+    const options = { resultTypes: ['violations'], rules: { region: { enabled: false } } };
     // Suspend animations, because text that's fading in has too little contrast.
     const { violations } = (await this.tab.evaluate(`(() => {
       const { animate } = Element.prototype;
       Element.prototype.animate = () => {};
       for (const animation of document.getAnimations()) animation.cancel();
-      return axe.run({ resultTypes: ['violations'] }).finally(() => { Element.prototype.animate = animate; });
+      return axe.run(${JSON.stringify(options)}).finally(() => { Element.prototype.animate = animate; });
     })()`)) as axe.AxeResults;
     return violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
@@ -113,23 +116,37 @@ export class Visitor {
     await this.expectText('#cluster').toContain('overloaded');
   }
 
-  /** Types at the start of the warm-up's last statement, then saves. */
+  /** Inserts code at the start of the warm-up's last statement, then saves. */
   async writeBeforeReturn(code: string): Promise<void> {
-    await this.typeBeforeReturn(code);
+    await this.insertBeforeReturn(code);
     await this.tab.press('s', 'Control');
   }
 
-  /**
-   * Types at the start of the warm-up's last statement, and leaves saving to the editor's autosave.
-   */
+  /** Like `writeBeforeReturn`, but leaves saving to the editor's autosave. */
+  async insertBeforeReturn(code: string): Promise<void> {
+    await this.#moveBeforeReturn();
+    await this.insert(code);
+  }
+
+  /** Like `insertBeforeReturn`, but presses a key for each character. */
   async typeBeforeReturn(code: string): Promise<void> {
+    await this.#moveBeforeReturn();
+    for (const key of code) await this.tab.press(key);
+  }
+
+  /** Inserts text at the cursor all at once, which is much faster than typing it. */
+  async insert(text: string): Promise<void> {
+    await this.tab.evaluate(`document.execCommand('insertText', false, ${JSON.stringify(text)})`);
+  }
+
+  async #moveBeforeReturn(): Promise<void> {
     if (await this.tab.evaluate("!document.activeElement.matches('.cm-content')"))
       await this.tab.press('F2');
     await expect
       .poll(() => this.tab.evaluate('document.activeElement.className'))
       .toMatch('cm-content');
     await this.tab.press('End', 'Control');
-    for (const key of ['ArrowUp', 'ArrowUp', 'Home', ...code]) await this.tab.press(key);
+    for (const key of ['ArrowUp', 'ArrowUp', 'Home']) await this.tab.press(key);
   }
 
   /** Waits until the scene has been computed, then jumps to its end. */

@@ -22,12 +22,17 @@ export function grade(id: string, files: Files, timeLimitMs?: number) {
   return grader.grade({ exercise, root: writeWorkspace(files) });
 }
 
-export async function play(id: string, files: Files, inputs: readonly SimulationInput[]) {
+export async function play(
+  id: string,
+  files: Files,
+  inputs: readonly SimulationInput[],
+  timeLimitMs?: number,
+) {
   const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
   const own = { root: writeWorkspace(files), exercises };
   const simulator = await openSimulation({
     owner: find(id) ?? getStoryOwner(courseRoot),
-    catalog,
+    catalog: timeLimitMs ? catalog.map((each) => ({ ...each, timeLimitMs })) : catalog,
     own,
   });
   try {

@@ -19,15 +19,40 @@ const keyCodes: Readonly<Record<string, number>> = {
 
 const modifierBits: Readonly<Record<Modifier, number>> = { Control: 2, Shift: 8 };
 
+/**
+ * Even a headless Chromium loads parts of its window as web pages, and runs background services.
+ * Together they can cost more than the page under test.
+ */
+const disabledFeatures = [
+  'InitialWebUI',
+  'MediaRouter',
+  'OptimizationHints',
+  'PreloadTopChromeWebUI',
+  'SpareRendererForSitePerProcess',
+  'Translate',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxPopup',
+  'WebUIReloadButton',
+];
+
+/** The flags that every test starts Chromium with. */
+export const headlessFlags: readonly string[] = [
+  ...['--headless=new', '--no-sandbox', '--disable-gpu', '--no-first-run'],
+  '--disable-background-networking',
+  '--disable-component-extensions-with-background-pages',
+  '--disable-component-update',
+  `--disable-features=${disabledFeatures}`,
+  '--remote-debugging-port=0',
+];
+
 export const chromium: BrowserType = {
   name: 'Chromium',
   binaries: ['chromium', 'chromium-browser', 'google-chrome'],
   async start(binary, { folder, proxyPort, isDark }) {
     const flags = [
-      ...['--headless=new', '--no-sandbox', '--disable-gpu', '--no-first-run'],
+      ...headlessFlags,
       `--user-data-dir=${join(folder, 'profile')}`,
       `--proxy-server=127.0.0.1:${proxyPort}`,
-      '--remote-debugging-port=0',
       ...(isDark ? ['--force-dark-mode'] : []),
     ];
     const remote = await BrowserConnection.start(binary, [...flags, 'about:blank'], folder);
