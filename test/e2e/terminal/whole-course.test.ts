@@ -37,41 +37,55 @@ async function passExercise({ id, file, answerKey }: Exercise): Promise<void> {
   await terminal.waitFor(/✓ 100 of 100/);
 }
 
-/** Passes the exercises in order, opens each summary on the way, and quits on the final screen. */
-async function passAll(exercises: readonly Exercise[], ending: string): Promise<void> {
+/** Passes the exercises in order, opens each summary on the way, and stays on the last verdict. */
+async function passAll(exercises: readonly Exercise[]): Promise<void> {
   await goHomeAtFirstStart(terminal);
-  for (const [index, exercise] of exercises.entries()) {
+  for (const exercise of exercises) {
     await terminal.waitFor(/my-cluster .* \d+ of \d+ (done|built)/);
     await passExercise(exercise);
-    if (index === exercises.length - 1) await terminal.waitFor('Press ] to continue.');
+    if (exercise === exercises.at(-1)) return;
     if (terminal.screen().includes('is complete. Press ]')) {
       const isEnd = /(The core path|Your cluster) is complete/.test(terminal.screen());
       terminal.send(']');
-      if (isEnd) {
-        await terminal.waitFor('r replay');
-        terminal.send('Enter');
-      }
+      if (isEnd) await skipFinale();
       await terminal.waitFor(/is complete\n/);
     }
-    if (index === exercises.length - 1) break;
     terminal.send('Escape');
     const after = await terminal.waitFor(/\d+ of \d+ (done|built) {2}|x exercise/);
     if (!after.includes('my-cluster  ')) terminal.send('Escape');
   }
-  expect(terminal.screen()).toContain(ending);
+}
+
+async function skipFinale(): Promise<void> {
+  await terminal.waitFor('r replay');
+  terminal.send('Enter');
+}
+
+/** Continues through the finale to the final screen, checks its title, and quits. */
+async function expectEnding(title: string): Promise<void> {
+  terminal.send(']');
+  await skipFinale();
+  expect(await terminal.waitFor(/is complete\n/)).toContain(title);
   terminal.send('q');
   await terminal.waitFor('ended with 0');
 }
 
 describe.runIf(hasTmux())('in one session', { timeout: 600_000 }, () => {
-  it('passes the core path, and ends on its final screen', async () => {
-    const corePath = catalog.filter(({ heart }) => heart);
-    await passAll(corePath, 'The core path is complete');
+  it('passes the core path, skips the last checkpoint, and ends on the final screen', async () => {
+    await passAll(catalog.filter(({ heart }) => heart));
+    await terminal.waitFor('Press ] for a ten-minute checkpoint');
+    terminal.send(']');
+    await terminal.waitFor('] skip checkpoint');
+    await expectEnding('The core path is complete');
   });
 
   it(
     'passes every exercise, shows a summary for each completed section, and ends on the final screen',
     nightly,
-    () => passAll(catalog, 'Your cluster is complete'),
+    async () => {
+      await passAll(catalog);
+      await terminal.waitFor('Press ] to continue.');
+      await expectEnding('Your cluster is complete');
+    },
   );
 });
