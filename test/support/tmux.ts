@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { createCleanEnvironment } from './clean-environment.ts';
 import { reportSkipped } from './report-skipped.ts';
 
 /** A real terminal of a fixed size, backed by tmux, that runs one command line. */
@@ -112,8 +113,7 @@ function startSession(server: readonly string[], options: readonly string[]): Te
 
 /** Omits CI, which would stop Ink from rendering, and sets EDITOR to a no-op. */
 function cleanEnvironment(): NodeJS.ProcessEnv {
-  const { PATH, HOME } = process.env;
-  return { PATH, HOME, TERM: 'xterm-256color', LANG: 'C.UTF-8', EDITOR: 'true' };
+  return createCleanEnvironment({ TERM: 'xterm-256color', LANG: 'C.UTF-8', EDITOR: 'true' });
 }
 
 function sleep(ms: number): Promise<void> {

@@ -3,7 +3,16 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Assertion, afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest';
+import {
+  type Assertion,
+  afterAll,
+  beforeAll,
+  describe,
+  expect,
+  inject,
+  it,
+  onTestFailed,
+} from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { runPlainVitest } from '../../../grader/engine/testing/plain-vitest.ts';
 import { courseRoot, type ResultRecord } from '../../../grader/index.ts';
@@ -12,7 +21,6 @@ import { nightly } from '../../support/nightly.ts';
 import { listSeeds } from '../../support/seeds.ts';
 import { findBrowserBinary } from '../site/browsers/browser.ts';
 import { chromium } from '../site/browsers/chromium.ts';
-import { buildSite } from '../site/build-site.ts';
 import { openProbe, type Probe } from '../site/probe.ts';
 import { createWorkspace, gradeInClass, gradeInTerminal, type Records } from './commands.ts';
 import { layouts } from './layouts.ts';
@@ -50,13 +58,7 @@ let browser: Probe;
 
 beforeAll(async () => {
   if (!browserBinary) return;
-  buildSite(join(scratch, 'site'));
-  browser = await openProbe(
-    join(scratch, 'site'),
-    chromium,
-    browserBinary,
-    join(scratch, 'browser'),
-  );
+  browser = await openProbe(inject('site'), chromium, browserBinary, join(scratch, 'browser'));
 });
 
 afterAll(async () => {

@@ -11,17 +11,11 @@ declare module 'vitest' {
   }
 }
 
-/** Builds the site into a directory. */
-export function buildSite(site: string): void {
-  const cwd = join(import.meta.dirname, '../../..');
-  for (const args of [['scripts/build-when-old.mjs'], ['scripts/site.mjs', site]])
-    execFileSync(process.execPath, args, { cwd });
-}
-
-/** Builds the site once for all site tests. */
-export default function setUp(project: TestProject): () => void {
+/** Builds the site once for all the tests that need it. */
+export default function buildSite(project: TestProject): () => void {
   const site = mkdtempSync(join(tmpdir(), 'course-site-'));
-  buildSite(site);
+  for (const args of [['scripts/build-when-old.mjs'], ['scripts/site.mjs', site]])
+    execFileSync(process.execPath, args, { cwd: project.config.root });
   project.provide('site', site);
   return () => rmSync(site, { recursive: true, force: true });
 }
