@@ -72,7 +72,6 @@ exit 1`,
     sandbox: 'process',
     has: allExcept(...linuxOnlyBinaries, 'wget', 'etcdctl'),
     isMac: true,
-    alwaysRuns: true,
   },
   {
     name: 'a minimal machine with Node and kubectl',

@@ -1,9 +1,13 @@
 import { afterAll, describe, expect, it } from 'vitest';
+import { nightlyUnless } from '../../support/nightly.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { canTry, kubectl, lessonsToTry } from './lessons-to-try.ts';
 
 /** Each group of chapters has its own test file, so that the groups can run in parallel. */
 type ChapterGroup = 'control plane' | 'nodes' | 'add-ons';
+
+/** This lesson keeps the processor busy for a minute, so that the autoscaler reacts. */
+const busyLesson = 'addons/autoscaling';
 
 /** Defines a test for each lesson in a group. The lessons share one cluster, as a reader's do. */
 export function tryOnSharedCluster(group: ChapterGroup): void {
@@ -16,13 +20,17 @@ export function tryOnSharedCluster(group: ChapterGroup): void {
     afterAll(closeCluster);
 
     for (const lesson of lessonsToTry.filter(({ id }) => getGroup(id) === group))
-      it.runIf(canTry(lesson))(lesson.id, async ({ onTestFailed }) => {
-        // A lesson that stops halfway may leave the cluster broken.
-        onTestFailed(closeCluster);
-        cluster ??= new LessonCluster(kubectl);
-        for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
-        expect(await cluster.reset()).toBeNull();
-      });
+      it.runIf(canTry(lesson))(
+        lesson.id,
+        nightlyUnless(lesson.id !== busyLesson),
+        async ({ onTestFailed }) => {
+          // A lesson that stops halfway may leave the cluster broken.
+          onTestFailed(closeCluster);
+          cluster ??= new LessonCluster(kubectl);
+          for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
+          expect(await cluster.reset()).toBeNull();
+        },
+      );
   });
 }
 

@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
+import { nightly } from '../../support/nightly.ts';
 import { parseNpmPackOutput } from '../../support/npm-pack.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -27,31 +28,33 @@ function run(cwd: string, program: string, ...args: string[]): string {
   return stdout;
 }
 
-it("under Yarn Plug'n'Play, grades an exercise, grades from the workspace, and grades a class", ({
-  skip,
-}) => {
-  const modules = installFromNpm(join(folder, 'yarn'), '@yarnpkg/cli-dist', '4.19.0');
-  if (!modules) return skip();
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
-  const [{ filename }] = parseNpmPackOutput(run(root, 'npm', ...pack));
-  const home = join(folder, 'home');
-  mkdirSync(home);
-  writeFileSync(join(home, 'package.json'), '{ "private": true }');
-  writeFileSync(join(home, 'yarn.lock'), '');
-  const yarn = (...args: string[]) =>
-    run(home, process.execPath, join(modules, '@yarnpkg/cli-dist/bin/yarn.js'), ...args);
-  yarn('add', join(folder, filename));
-  yarn('course', 'init');
+it(
+  "under Yarn Plug'n'Play, grades an exercise, grades from the workspace, and grades a class",
+  nightly,
+  ({ skip }) => {
+    const modules = installFromNpm(join(folder, 'yarn'), '@yarnpkg/cli-dist', '4.19.0');
+    if (!modules) return skip();
+    const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
+    const [{ filename }] = parseNpmPackOutput(run(root, 'npm', ...pack));
+    const home = join(folder, 'home');
+    mkdirSync(home);
+    writeFileSync(join(home, 'package.json'), '{ "private": true }');
+    writeFileSync(join(home, 'yarn.lock'), '');
+    const yarn = (...args: string[]) =>
+      run(home, process.execPath, join(modules, '@yarnpkg/cli-dist/bin/yarn.js'), ...args);
+    yarn('add', join(folder, filename));
+    yarn('course', 'init');
 
-  const workspace = join(home, 'my-cluster');
-  copyFileSync(solution, join(workspace, 'start', 'warm-up.ts'));
-  expect(yarn('course', 'grade', 'start/warm-up')).toContain('100 of 100 points');
-  const launcher = join(workspace, '.course', 'run.mjs');
-  const graded = run(workspace, process.execPath, launcher, 'grade', 'start/warm-up');
-  expect(graded).toContain('100 of 100 points');
+    const workspace = join(home, 'my-cluster');
+    copyFileSync(solution, join(workspace, 'start', 'warm-up.ts'));
+    expect(yarn('course', 'grade', 'start/warm-up')).toContain('100 of 100 points');
+    const launcher = join(workspace, '.course', 'run.mjs');
+    const graded = run(workspace, process.execPath, launcher, 'grade', 'start/warm-up');
+    expect(graded).toContain('100 of 100 points');
 
-  mkdirSync(join(home, 'class', 'ada', 'start'), { recursive: true });
-  copyFileSync(solution, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
-  const classGrade = ['class', 'grade', 'class', '--out', 'results', '--sandbox', 'auto'];
-  expect(yarn('course', ...classGrade)).toContain('passed 1,');
-});
+    mkdirSync(join(home, 'class', 'ada', 'start'), { recursive: true });
+    copyFileSync(solution, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
+    const classGrade = ['class', 'grade', 'class', '--out', 'results', '--sandbox', 'auto'];
+    expect(yarn('course', ...classGrade)).toContain('passed 1,');
+  },
+);
