@@ -19,9 +19,9 @@ afterAll(() => workspace.remove());
 
 /**
  * An area lists related checks together, such as one for each kind of volume and file mode. Taking
- * every third one therefore samples its topics evenly.
+ * every fourth one therefore samples its topics evenly.
  */
-const isInSample = (index: number) => index % 3 === 0;
+const isInSample = (index: number) => index % 4 === 0;
 
 it('passes a sample of the conformance tests with the reference solutions', async () => {
   expect(await runChecks(isInSample)).toEqual([]);

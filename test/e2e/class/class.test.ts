@@ -14,6 +14,7 @@ import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { applyMutant, readKillableMutants } from '../../../grader/engine/testing/exercises.ts';
 import { getSandboxReport, openGrader, type ResultRecord } from '../../../grader/index.ts';
+import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { killRandomProcess, startCourse, waitForExit } from './course-process.ts';
 import { gradeWithWorkers } from './grade-with-workers.ts';
@@ -77,6 +78,7 @@ describe.skipIf(!hasBubblewrap)(
 
     it.skipIf(!hasPostgres)(
       `gets the same grades from three workers despite ${kills} kills and database restarts`,
+      nightly,
       async () => {
         const server = await TestPostgres.start();
         try {

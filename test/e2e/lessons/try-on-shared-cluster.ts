@@ -9,7 +9,10 @@ type ChapterGroup = 'control plane' | 'nodes' | 'add-ons';
 /** This lesson keeps the processor busy for a minute, so that the autoscaler reacts. */
 const busyLesson = 'addons/autoscaling';
 
-/** Defines a test for each lesson in a group. The lessons share one cluster, as a reader's do. */
+/**
+ * Defines a test for each lesson in a group. The lessons share one cluster, as a reader's do. Every
+ * other one runs nightly.
+ */
 export function tryOnSharedCluster(group: ChapterGroup): void {
   describe('commands print what the lesson says', () => {
     let cluster: LessonCluster | undefined;
@@ -19,10 +22,11 @@ export function tryOnSharedCluster(group: ChapterGroup): void {
     };
     afterAll(closeCluster);
 
-    for (const lesson of lessonsToTry.filter(({ id }) => getGroup(id) === group))
+    const lessons = lessonsToTry.filter(({ id }) => getGroup(id) === group);
+    for (const [index, lesson] of lessons.entries())
       it.runIf(canTry(lesson))(
         lesson.id,
-        nightlyUnless(lesson.id !== busyLesson),
+        nightlyUnless(index % 2 === 0 && lesson.id !== busyLesson),
         async ({ onTestFailed }) => {
           // A lesson that stops halfway may leave the cluster broken.
           onTestFailed(closeCluster);

@@ -105,7 +105,7 @@ describeInBrowsers((context) => {
   }
 
   for (const [id, simulation, options] of [
-    ['course/the-whole', 'course/story', {}],
+    ['course/the-whole', 'course/story', nightly],
     ['apiserver/requests', 'apiserver/request-info', { ...nightly, timeout: 1_200_000 }],
   ] as const) {
     it(`steps ${simulation} to its end`, options, async () => {

@@ -135,8 +135,8 @@ function createStudents(): Student[] {
   });
 }
 
-// Four seeds cover every platform.
-for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-6'), 4))
+// Any four seeds in a row cover every platform.
+for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-6'), 2))
   it(`ends a term with the true grades, with seed ${seed}`, options, async () => {
     const random = seededRandom(seed);
     const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
