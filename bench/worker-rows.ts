@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openOrCreateClass, readAssignment } from '../classroom/index.ts';
 import type { Database } from '../classroom/store/database.ts';
-import { withFileTables } from '../classroom/store/file-store.ts';
+import { openFileCopy } from '../classroom/store/file-store.ts';
 import { Connection } from '../classroom/store/postgres/connection.ts';
 import { PostgresDatabase } from '../classroom/store/postgres/postgres-database.ts';
 import { findPostgres, TestPostgres } from '../classroom/store/postgres/testing/start-postgres.ts';
@@ -89,11 +89,8 @@ async function gradeInOneProcess(
 ): Promise<number> {
   const flags = ['--out', out, '--assignment', assignment, '--jobs', '2'];
   await runCourse(program, 'class', 'grade', submissions, ...flags);
-  let rate = 0;
-  await withFileTables(out, async (tables) => {
-    rate = await readRate(tables);
-  });
-  return rate;
+  const { tables, close } = openFileCopy(out);
+  return readRate(tables).finally(close);
 }
 
 /** Grades the most recently created class with two workers and returns the gradings per second. */

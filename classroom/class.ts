@@ -34,7 +34,6 @@ import type { EnrolledAdditions } from './enroll-additions.ts';
 import type { ExportOptions } from './export/export.ts';
 import type { ExportResult } from './export/export-result.ts';
 import type { ExportFormat } from './export/formats.ts';
-import { serializeKnownNames } from './export/lms-table/known-names.ts';
 import { type GradeChange, listChangedJobs, listGradeChanges } from './gradebook/changes.ts';
 import type { GradedJob } from './gradebook/describe-job-change.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
@@ -45,16 +44,23 @@ import { gradeJobs } from './grading/grade-jobs.ts';
 import { graderVersion } from './grading/grader-version.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { pollProgress } from './grading/poll-progress.ts';
+import { linkTrees } from './intake/link-trees.ts';
 import { packTree } from './intake/pack-tree.ts';
 import { OpenedClass } from './opened-class.ts';
+import { listKnownNames } from './people/known-names.ts';
 import type { ClassSetup } from './setup/class-setup.ts';
-import { readGroupMeaning } from './setup/graded-inputs.ts';
 import type { CompareFiles } from './similarity/comparison.ts';
 import { describeCopies, findCopies, updateFingerprints } from './similarity/copies.ts';
 import type { Similarities } from './similarity/find-similarities.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
-import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
+import {
+  hasClass,
+  openStore,
+  openStoreCopy,
+  openStoreToRead,
+  type StoreOptions,
+} from './store/open-store.ts';
 import type { ClassRequirements } from './workers/compatibility.ts';
 
 /** Options for grading a class. */
@@ -88,12 +94,12 @@ export class CourseClass extends OpenedClass {
     catalog: readonly Exercise[],
     options?: StoreOptions,
   ): Promise<CourseClass> {
-    return CourseClass.read(out, await openStore(out, options), catalog);
+    return CourseClass.fromStore(out, await openStore(out, options), catalog);
   }
 
   /**
-   * Opens a copy of a class for previewing a regrade. Its grades have no effect until `class grade`
-   * runs without preview. Throws ClassInputError if there is no class.
+   * Opens a temporary copy of a class for previewing a regrade. Throws ClassInputError if there is
+   * no class.
    */
   static async preview(
     out: string,
@@ -101,29 +107,54 @@ export class CourseClass extends OpenedClass {
     options?: StoreOptions,
   ): Promise<CourseClass> {
     if (!hasClass(out)) throw new NoClassError(out);
-    return CourseClass.read(out, await openStoreCopy(out, options), catalog);
+    const store = await openStoreCopy(out, options);
+    const trees = linkTrees(join(out, 'submissions'));
+    const close = () =>
+      store.close().finally(() => rmSync(trees, { recursive: true, force: true }));
+    return CourseClass.fromStore(out, { ...store, close }, catalog, trees);
   }
 
-  /** Opens a previously graded class. Throws NoClassError if there is none. */
-  static async open(
+  /** Opens a previously graded class to change it. Throws NoClassError if there is none. */
+  static open(
     out: string,
     catalog: readonly Exercise[],
     options?: StoreOptions,
   ): Promise<CourseClass> {
+    return CourseClass.openGraded(out, catalog, () => openStore(out, options));
+  }
+
+  /**
+   * Like `open`, but leaves the stored class as it is, so that the version which wrote it can still
+   * open it.
+   */
+  static read(
+    out: string,
+    catalog: readonly Exercise[],
+    options?: StoreOptions,
+  ): Promise<CourseClass> {
+    return CourseClass.openGraded(out, catalog, () => openStoreToRead(out, options));
+  }
+
+  private static async openGraded(
+    out: string,
+    catalog: readonly Exercise[],
+    open: () => Promise<ClassStore>,
+  ): Promise<CourseClass> {
     if (!hasClass(out)) throw new NoClassError(out);
-    const course = await CourseClass.openOrCreate(out, catalog, options);
+    const course = await CourseClass.fromStore(out, await open(), catalog);
     if (course.cachedRules) return course;
     // The store exists, but its first run was rejected.
     await course.close();
     throw new NoClassError(out);
   }
 
-  private static async read(
+  private static async fromStore(
     out: string,
     store: ClassStore,
     catalog: readonly Exercise[],
+    trees: string = join(out, 'submissions'),
   ): Promise<CourseClass> {
-    return new CourseClass(out, store, catalog, await store.data.getJson<GradingRules>('rules'));
+    return new CourseClass(out, store, catalog, await store.data.facts.get('rules'), trees);
   }
 
   /**
@@ -147,15 +178,15 @@ export class CourseClass extends OpenedClass {
       const excused = listExcused(assignment, input.learners, roster);
       await this.saveBaselineGrades();
       this.cachedRules = toGradingRules({ ...assignment, excused });
-      await data.setJson('rules', this.cachedRules);
-      await data.setMetadata('names', serializeKnownNames(roster ?? []));
-      if (groups) await data.setMetadata('groups', groups);
-      if (setup) await data.setJson('set-up', setup);
+      await data.facts.set('rules', this.cachedRules);
+      await data.facts.set('names', listKnownNames(roster ?? []));
+      if (groups) await data.facts.set('groups', groups);
+      if (setup) await data.facts.set('set-up', setup);
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {
       ...{ dir, excludedPaths, roster, answers, assignment, catalog, trees, accept },
-      groups: groups ?? (await readGroupMeaning(data)),
+      groups: groups ?? (await data.facts.get('groups')),
       timeZone: assignment.clockZone,
       relation,
     });
@@ -223,9 +254,9 @@ export class CourseClass extends OpenedClass {
    */
   async takeChanges(): Promise<GradeChange[] | null> {
     const { data } = this.store;
-    const before = await data.getJson<Gradebook>('grades before');
-    const changes = before && (await this.compareWith(before));
-    await data.setMetadata('grades before', '');
+    const before = await data.facts.get('grades before');
+    const changes = before ? await this.compareWith(before) : null;
+    await data.facts.set('grades before', undefined);
     return changes;
   }
 
@@ -369,9 +400,9 @@ export class CourseClass extends OpenedClass {
    */
   private async saveBaselineGrades(grades?: Gradebook): Promise<void> {
     const { data } = this.store;
-    if (await data.getMetadata('grades before')) return;
+    if ((await data.facts.get('grades before')) !== undefined) return;
     const before = grades ?? (this.cachedRules && (await this.gradebook()));
-    await data.setJson('grades before', before);
+    await data.facts.set('grades before', before);
   }
 
   /**
@@ -380,7 +411,7 @@ export class CourseClass extends OpenedClass {
    */
   private async publishRequirements(sandbox: SandboxPolicy): Promise<void> {
     const requirements: ClassRequirements = { course: graderVersion, sandbox };
-    await this.store.data.setJson('demand', requirements);
+    await this.store.data.facts.set('demand', requirements);
   }
 
   /** Uploads the submissions to the store, where workers on other hosts fetch them. */
@@ -400,9 +431,9 @@ export class CourseClass extends OpenedClass {
   }
 }
 
-function toGradingRules({ exercises, ...rules }: Assignment): GradingRules {
+function toGradingRules({ exercises, goals = [], ...rules }: Assignment): GradingRules {
   const columns = exercises.map(({ exercise, points }) => {
     return { id: exercise.id, title: exercise.title, points };
   });
-  return { ...rules, exercises: columns };
+  return { ...rules, goals, exercises: columns };
 }

@@ -6,7 +6,7 @@ import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/r
 import { rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
-import { collectEvidence, readEvidence } from './gradebook/evidence.ts';
+import { collectEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
 import { olderClassError } from './setup/saved-inputs.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -49,11 +49,11 @@ export async function enrollAdditions(
     learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
     [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
   );
-  const evidence = await readEvidence(data);
+  const evidence = new Map(await data.facts.get('evidence'));
   for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
-  await data.setJson('evidence', [...evidence]);
+  await data.facts.set('evidence', [...evidence]);
   await saveUploadHistory(data, changed, stored.uploads);
-  const asked = (await data.getJson<Question[]>('questions')) ?? [];
+  const asked = (await data.facts.get('questions')) ?? [];
   await saveQuestions(data, replaceQuestions(asked, findings.questions, changed));
   const notes = [
     ...changed.flatMap(describeOlderAddition),

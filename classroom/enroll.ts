@@ -16,9 +16,8 @@ import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/r
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
-import { collectEvidence, findSubmissionTime, readEvidence } from './gradebook/evidence.ts';
-import type { GradingRules } from './gradebook/grading-rules.ts';
-import { type Question, type StoredQuestion, toStoredQuestions } from './gradebook/questions.ts';
+import { collectEvidence, findSubmissionTime } from './gradebook/evidence.ts';
+import { type Question, toStoredQuestions } from './gradebook/questions.ts';
 import { graderVersion } from './grading/grader-version.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { ClassData } from './store/class-data.ts';
@@ -69,18 +68,17 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await store.queue.put(jobs);
   await change.save(store.data);
   await store.data.enroll(learners, works);
-  const evidence = submitted.learners.map((learner) => [
-    learner.person.id,
-    collectEvidence(learner, assignment),
-  ]);
-  await store.data.setJson('evidence', evidence);
-  await store.data.setJson('entries', submitted.learners.map(listEntries));
+  const evidence = submitted.learners.map(
+    (learner) => [learner.person.id, collectEvidence(learner, assignment)] as const,
+  );
+  await store.data.facts.set('evidence', evidence);
+  await store.data.facts.set('entries', submitted.learners.map(listEntries));
   await saveUploadHistory(store.data, submitted.learners, history);
   await saveQuestions(store.data, findings.questions);
-  await store.data.setJson('not matched', findings.notMatched);
+  await store.data.facts.set('not matched', findings.notMatched);
   const overrides = await store.data.adjustments.overrides();
   const notes = [...findings.notes, ...describeOutdatedOverrides(overrides, previousWorks, works)];
-  await store.data.setJson('notes', notes);
+  await store.data.facts.set('notes', notes);
   return { learners: learners.length, ...findings, notes };
 }
 
@@ -126,9 +124,9 @@ export async function saveQuestions(
   data: ClassData,
   questions: readonly Question[],
 ): Promise<void> {
-  const before = await data.getJson<StoredQuestion[]>('questions');
+  const before = await data.facts.get('questions');
   const decisions = (await data.adjustments.decisions()).length;
-  await data.setJson('questions', toStoredQuestions(questions, before, decisions));
+  await data.facts.set('questions', toStoredQuestions(questions, before, decisions));
 }
 
 /**
@@ -139,13 +137,13 @@ export async function readStoredTimes(
   data: ClassData,
   assignment: Assignment,
 ): Promise<StoredTimeLookup> {
-  const rules = await data.getJson<GradingRules>('rules');
+  const rules = await data.facts.get('rules');
   const hasNewZone = !isSameZone(rules?.clockZone, assignment.clockZone, assignment.dueMs ?? 0);
   const learners = new Map((await data.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
     (await data.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
   );
-  const evidence = await readEvidence(data);
+  const evidence = new Map(await data.facts.get('evidence'));
   return ({ history }, attempt) => {
     const id = history?.owner?.id ?? '';
     // Uploads that are kept or added change the other attempts' numbers.

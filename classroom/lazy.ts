@@ -48,7 +48,10 @@ export const saveEarlyRequest = lazy(
   async () => (await import('./adjustments/early-requests.ts')).saveEarlyRequest,
 );
 
-/** Opens a previously graded class. Throws NoClassError if there is none. */
+/** Opens a graded class without changing anything. Throws NoClassError if there is none. */
+export const openClassToRead = lazy(async () => (await import('./class.ts')).CourseClass.read);
+
+/** Opens a previously graded class to change it. Throws NoClassError if there is none. */
 export const openClass = lazy(async () => (await import('./class.ts')).CourseClass.open);
 
 /**

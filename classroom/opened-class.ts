@@ -15,14 +15,11 @@ import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { getShareByTests } from './gradebook/cell.ts';
 import type { GradedJob } from './gradebook/describe-job-change.ts';
-import { readEvidence } from './gradebook/evidence.ts';
 import { getActiveExtensions } from './gradebook/extensions.ts';
 import { computeGradebook, type Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
-import type { StoredQuestion } from './gradebook/questions.ts';
 import { listRunFailures, type RunFailure } from './gradebook/run-failures.ts';
-import type { UncertainTimes } from './gradebook/time-doubts.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import { describeUncertainGrades } from './pages/uncertain-times.ts';
 import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
@@ -43,6 +40,8 @@ export class OpenedClass {
     readonly store: ClassStore,
     protected readonly catalog: readonly Exercise[],
     protected cachedRules: GradingRules | null,
+    /** The directory with the submissions' files. */
+    protected readonly trees: string,
   ) {}
 
   close(): Promise<void> {
@@ -54,19 +53,18 @@ export class OpenedClass {
     const { data } = this.store;
     // Reload the rules, since `class grade` may change them while the class is open, for example
     // during marking.
-    this.cachedRules = (await data.getJson<GradingRules>('rules')) ?? this.cachedRules;
+    this.cachedRules = (await data.facts.get('rules')) ?? this.cachedRules;
     const works = await data.works();
     const overrides = await data.adjustments.overrides();
     const records = await this.loadRecordsForScoring(works, overrides);
-    const { count = 'tests' } = this.rules();
-    const unsureTimes = await data.getJson<UncertainTimes>('unsure times');
+    const { count } = this.rules();
     const grades = computeGradebook(this.rules(), {
       works,
       overrides,
       uploads: await readCorrectedUploads(data),
-      ...(unsureTimes && { unsureTimes }),
-      questions: (await data.getJson<StoredQuestion[]>('questions')) ?? [],
-      evidence: await readEvidence(data),
+      unsureTimes: await data.facts.get('unsure times'),
+      questions: (await data.facts.get('questions')) ?? [],
+      evidence: new Map(await data.facts.get('evidence')),
       learners: await data.learners(),
       jobs: await data.jobs(),
       decisions: await data.adjustments.decisions(),
@@ -185,10 +183,6 @@ export class OpenedClass {
     return path;
   }
 
-  protected get trees(): string {
-    return join(this.out, 'submissions');
-  }
-
   /**
    * Loads the test results of jobs whose points aren't enough to compute a grade, because a group
    * is overridden or a step may have only partly passed.
@@ -199,7 +193,7 @@ export class OpenedClass {
   ): Promise<ReadonlyMap<string, ScorableRecord | null>> {
     const key = ({ learner, exercise }: StoredWork | Override) => `${learner}\n${exercise}`;
     const overriddenKeys = new Set(overrides.filter(({ group }) => group).map(key));
-    const { count = 'tests' } = this.rules();
+    const { count } = this.rules();
     const partial = count === 'tests' ? [] : await this.store.data.partlyPassed();
     const records = new Map<string, ScorableRecord | null>(partial);
     for (const work of works)

@@ -11,7 +11,7 @@ import type { JobSummary } from './store/parse-rows.ts';
  * teacher's class page. `ClassPages` compares the hashes of two snapshots to skip pages that
  * haven't changed, so each hash must cover everything that its page shows. Objects are hashed
  * whole, so new fields are covered automatically, but if a page starts to show another database
- * table, add that table in `readPageSources`.
+ * table or fact, add it in `readPageSources`.
  */
 export interface PageSources {
   readonly grades: Gradebook;
@@ -59,10 +59,10 @@ export async function readPageSources(openedClass: OpenedClass): Promise<PageSou
   const movedComments = rows.flatMap(({ learner, cells }) =>
     cells.flatMap((cell) => comments.listMoved(learner.id, cell)),
   );
-  // 'grades before' is a temporary copy of the gradebook, which `class grade` uses to report what
-  // changed. No page shows it, so it mustn't affect the hash.
-  const metadata = await data.listMetadataExcept('grades before');
-  const classPageHash = hash([assignmentHash, grades, jobs, metadata, movedComments]);
+  const facts = [];
+  for (const name of ['uploads', 'not matched', 'notes'] as const)
+    facts.push(await data.facts.get(name));
+  const classPageHash = hash([assignmentHash, grades, jobs, facts, movedComments]);
   const revision = hash([classPageHash, [...feedbackHashes]]);
   return { grades, jobs, comments, names, feedbackHashes, classPageHash, revision };
 }

@@ -35,8 +35,8 @@ export async function buildClassPage(
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
     goals: await readReportedGoals(course.store.data, grades),
-    notMatched: (await course.store.data.getJson<string[]>('not matched')) ?? [],
-    notes: (await course.store.data.getJson<string[]>('notes')) ?? [],
+    notMatched: await course.store.data.facts.get('not matched'),
+    notes: await course.store.data.facts.get('notes'),
     stopped: await course.listRunFailures(grades),
     shortfalls: await listShortfalls(course, grades),
     links: new Map(

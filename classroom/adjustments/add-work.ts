@@ -107,7 +107,7 @@ async function resetTime(
   learner: string,
   key: string,
 ): Promise<void> {
-  const upload = (await readCorrectedUploads(data))?.get(learner)?.find((one) => one.key === key);
+  const upload = (await readCorrectedUploads(data)).get(learner)?.find((one) => one.key === key);
   if (upload?.correctedMs === undefined) return;
   await data.adjustments.correctTime({
     learner,

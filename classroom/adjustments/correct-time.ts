@@ -6,7 +6,8 @@ import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
-import { type CorrectedUpload, readCorrectedUploads } from '../times/corrections.ts';
+import { readCorrectedUploads } from '../times/corrections.ts';
+import type { CorrectedUpload } from '../times/decide-time.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { identifyUpload } from '../times/upload-record.ts';
 import { getDeadline, isPlausible } from '../times/upload-time.ts';
@@ -87,5 +88,5 @@ async function listUploads(
   { store }: OpenedClass,
   id: string,
 ): Promise<readonly CorrectedUpload[]> {
-  return (await readCorrectedUploads(store.data))?.get(id) ?? [];
+  return (await readCorrectedUploads(store.data)).get(id) ?? [];
 }

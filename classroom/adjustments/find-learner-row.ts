@@ -1,11 +1,11 @@
 import { listMatchingIds } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { resolveLearner } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { createNameLookup } from '../people/known-names.ts';
 
 /**
  * Finds a student's gradebook row by id, name, email address or login. Throws ClassInputError
@@ -17,7 +17,7 @@ export async function findLearnerRow(
   candidates?: readonly GradebookRow[],
 ): Promise<GradebookRow> {
   const rows = candidates ?? (await course.gradebook()).rows;
-  const getNames = parseKnownNames(await course.store.data.getMetadata('names'));
+  const getNames = createNameLookup(await course.store.data.facts.get('names'));
   return resolveLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
 }
 

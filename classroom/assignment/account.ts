@@ -2,8 +2,9 @@ import { isCanvasGradebook } from '../tables/canvas-gradebook.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { parseParticipantNumber } from './roster-cells.ts';
 
-/** A platform that assigns its own ids to students. */
-export type Platform = 'Canvas' | 'Moodle' | 'Brightspace' | 'Gradescope' | 'GitHub';
+/** The platforms that assign their own ids to students. */
+export const platforms = ['Canvas', 'Moodle', 'Brightspace', 'Gradescope', 'GitHub'] as const;
+export type Platform = (typeof platforms)[number];
 
 /**
  * A student's id on one platform. It may coincide with a student number or with an id on another

@@ -15,7 +15,7 @@ export const defaultTitle = 'course';
 const percentageSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 const nonNegativeSchema = v.pipe(v.number(), v.minValue(0));
 
-const lateSchema = v.strictObject({
+export const lateSchema = v.strictObject({
   /** The percentage deducted for each day, or part of a day, after the deadline. */
   percentPerDay: percentageSchema,
   /** Submissions up to this many minutes late count as on time. */

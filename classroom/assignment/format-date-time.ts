@@ -1,6 +1,6 @@
 import { getSystemTimeZone, parseOffsetMs } from './time-zone.ts';
 
-/** An assignment's time zones. Both are missing in classes saved by older versions. */
+/** An assignment's time zones. */
 export interface AssignmentTimeZones {
   readonly timeZone?: string | null;
   readonly clockZone?: string | null;

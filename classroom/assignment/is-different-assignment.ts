@@ -7,7 +7,7 @@ import { type Assignment, defaultTitle } from './assignment.ts';
  * a correction, unless the numbers in it changed.
  */
 export function isDifferentAssignment(
-  previous: GradingRules,
+  previous: Pick<GradingRules, 'title' | 'dueMs' | 'exercises'>,
   current: Pick<Assignment, 'title' | 'dueMs'> & {
     readonly exercises: readonly { readonly exercise: { readonly id: string } }[];
   },

@@ -1,11 +1,15 @@
+import * as v from 'valibot';
 import type { LateRule } from './assignment.ts';
 import { addDays } from './time-zone.ts';
 
+export const ExtensionSchema = v.union([
+  v.object({ hours: v.number() }),
+  v.object({ days: v.number() }),
+  v.object({ untilMs: v.number() }),
+]);
+
 /** A student's deadline extension. `days` are calendar days, which can have 23 or 25 hours. */
-export type Extension =
-  | { readonly hours: number }
-  | { readonly days: number }
-  | { readonly untilMs: number };
+export type Extension = Readonly<v.InferOutput<typeof ExtensionSchema>>;
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

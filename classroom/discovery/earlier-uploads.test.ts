@@ -26,7 +26,11 @@ it.each<[string, Partial<UploadRecord>, boolean]>([
     attempts: [{ contents, evidence: {} }],
   } as unknown as LearnerSubmissions;
   const learners = [
-    { id: 'ada', uploads: [{ ...stored, key, name: 'ada.zip', evidence: {} } as UploadRecord] },
+    {
+      version: 1 as const,
+      id: 'ada',
+      uploads: [{ ...stored, key, name: 'ada.zip', evidence: {} } as UploadRecord],
+    },
   ];
   const history = { learners, additions: [], additionLog: [], trees: '' };
   const [merged] = await mergeEarlierUploads(

@@ -5,7 +5,6 @@ import { openSourceTree } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { readEvidence } from '../gradebook/evidence.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes, hashTree } from '../intake/hash-tree.ts';
@@ -18,9 +17,7 @@ import {
   findUpload,
   identifyUpload,
   type LearnerHistory,
-  readUploadRecords,
   type UploadRecord,
-  writeUploadRecords,
 } from '../times/upload-record.ts';
 import type {
   KnownUploads,
@@ -54,12 +51,10 @@ export async function loadUploadHistory(
   trees: string,
 ): Promise<UploadHistory> {
   const choices = await readChoices(data);
-  const learners = ((await readUploadRecords(data)) ?? (await listLegacyClaims(data))).map(
-    (one) => ({
-      ...one,
-      chosen: one.uploads.find(({ number }) => number === choices.get(one.id)?.value),
-    }),
-  );
+  const learners = (await data.facts.get('uploads')).map((one) => ({
+    ...one,
+    chosen: one.uploads.find(({ number }) => number === choices.get(one.id)?.value),
+  }));
   const additionLog = await data.adjustments.additions();
   const additions = listActiveAdditions(additionLog);
   const isMissing = (tree: string) => !existsSync(join(trees, tree));
@@ -88,15 +83,6 @@ export function listActiveAdditions(log: readonly Addition[]): Addition[] {
   }, []);
 }
 
-async function listLegacyClaims(data: ClassData): Promise<LearnerHistory[]> {
-  const evidence = await readEvidence(data);
-  return (await data.learners()).map(({ id, tree, submittedMs: ms }) => {
-    const source = evidence.get(id)?.attempts.at(-1)?.time.source ?? 'teacher';
-    const claim = tree && ms !== null && source === 'teacher' ? { ms, upload: tree } : undefined;
-    return { id, uploads: [], claim };
-  });
-}
-
 async function readChoices({ adjustments }: ClassData): Promise<ReadonlyMap<string, Decision>> {
   const choices = (await adjustments.decisions()).filter(({ about }) => about === 'attempt');
   return new Map(choices.map((choice) => [choice.learner, choice]));
@@ -110,14 +96,14 @@ export async function saveUploadHistory(
 ): Promise<void> {
   await followRenumbering(data, learners);
   const stored = learners.map(({ person: { id }, attempts, claim }): LearnerHistory => {
-    return { id, claim, uploads: attempts.map(toRecord) };
+    return { version: 1, id, claim, uploads: attempts.map(toRecord) };
   });
   // A student who was removed from the roster by mistake gets their uploads back.
   const ids = new Set(stored.map(({ id }) => id));
   const absent = earlier.learners.filter(
     ({ id, uploads, claim }) => !ids.has(id) && (uploads.length > 0 || claim),
   );
-  await writeUploadRecords(data, [...stored, ...absent]);
+  await data.facts.set('uploads', [...stored, ...absent]);
 }
 
 /** A teacher chooses and marks an attempt by its number, so both follow the upload if that changes. */

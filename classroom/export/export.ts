@@ -9,6 +9,7 @@ import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { words } from '../pages/wording.ts';
+import { createNameLookup } from '../people/known-names.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { gatherFeedback } from '../report.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
@@ -20,7 +21,6 @@ import { exportGradescope } from './gradescope.ts';
 import { listExerciseResults } from './list-exercise-results.ts';
 import { fillCanvas } from './lms-table/canvas.ts';
 import { fillTable } from './lms-table/fill-table.ts';
-import { parseKnownNames } from './lms-table/known-names.ts';
 import { exportMoodleCsv, fillMoodle } from './lms-table/moodle.ts';
 import type { FillOptions, TableFile } from './lms-table/table-file.ts';
 import { readLineNotes } from './notes.ts';
@@ -125,7 +125,7 @@ async function toTableFile(
   course: OpenedClass,
   { into, ...options }: ExportOptions,
 ): Promise<TableFile> {
-  const getNames = parseKnownNames(await course.store.data.getMetadata('names'));
+  const getNames = createNameLookup(await course.store.data.facts.get('names'));
   return { ...options, ...into!, getNames };
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredWork } from '../store/parse-rows.ts';
-import { createFakeJob, createFakeLearner } from '../testing/fake-rows.ts';
+import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
 const rules: GradingRules = {
-  title: 'Week 1',
+  ...fakeRules,
   exercises: [
     { id: 'etcd/watch', title: 'Watch', points: 10 },
     { id: 'etcd/lease', title: 'Lease', points: 10 },

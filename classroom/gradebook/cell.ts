@@ -108,7 +108,7 @@ export function computeCell(
   input: CellInput,
 ): GradebookCell {
   const { learner, jobs, works, chosen, getShare, evidence, uploads = [] } = input;
-  const { count = 'tests' } = rules;
+  const { count } = rules;
   const attempts = dateWorks(works, learner, uploads, evidence).map(
     (work): ScoredAttempt<DatedWork> => {
       const job = work.job ? (jobs.get(work.job) ?? null) : null;
@@ -121,7 +121,7 @@ export function computeCell(
       };
     },
   );
-  const selected = selectAttempt(attempts, rules.attempts ?? 'last', chosen);
+  const selected = selectAttempt(attempts, rules.attempts, chosen);
   const job = selected?.job ?? null;
   const { lateMs, percentOff } = selected ?? { lateMs: 0, percentOff: 0 };
   const groups = listGroupOverrides(input.overrides);

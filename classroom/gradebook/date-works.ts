@@ -1,5 +1,5 @@
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import type { CorrectedUpload } from '../times/corrections.ts';
+import type { CorrectedUpload } from '../times/decide-time.ts';
 import type { UploadTime } from '../times/upload-time.ts';
 import { describeTime, type SubmissionTime } from '../times/wording.ts';
 import { getAttemptNumber } from './attempts.ts';
@@ -15,7 +15,7 @@ export interface DatedWork extends StoredWork {
   readonly time: SubmissionTime;
   /** The earlier attempt whose time counts, because it already had this code. */
   readonly unchangedSince?: number;
-  /** Missing in classes saved by older versions. */
+  /** Absent if the upload has no record. */
   readonly upload?: TimedUpload | undefined;
 }
 

@@ -1,25 +1,22 @@
+import * as v from 'valibot';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { listUploadTimes } from '../discovery/class-submissions.ts';
-import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import { describeTime, type SubmissionTime } from '../times/wording.ts';
+import { listOf } from '../store/stored-json.ts';
+import { describeTime, type SubmissionTime, SubmissionTimeSchema } from '../times/wording.ts';
 import { getAttemptNumber } from './attempts.ts';
 
-/**
- * The details that are stored as JSON to explain a student's grade. They never affect the grade
- * itself.
- */
-export interface Evidence {
+export const EvidenceSchema = v.object({
   /** Oldest first. */
-  readonly attempts: readonly {
-    readonly time: SubmissionTime;
-    readonly stubs: readonly string[];
-  }[];
+  attempts: listOf(v.object({ time: SubmissionTimeSchema, stubs: listOf(v.string()) })),
   /** Descriptions of where the extension and the excuse came from. */
-  readonly extension: string;
-  readonly excused: string;
-}
+  extension: v.string(),
+  excused: v.string(),
+});
+
+/** The details that are stored to explain a student's grade. They never affect the grade itself. */
+export type Evidence = Readonly<v.InferOutput<typeof EvidenceSchema>>;
 
 /** Collects the evidence for a student. Call it after resolving the submission times. */
 export function collectEvidence(
@@ -38,11 +35,6 @@ export function collectEvidence(
   };
 }
 
-/** Reads a class's stored evidence, by student id. Older versions didn't store any. */
-export async function readEvidence(data: ClassData): Promise<Map<string, Evidence>> {
-  return new Map(await data.getJson<[string, Evidence][]>('evidence'));
-}
-
 /** Returns an attempt's stored submission time, with its source if that was recorded. */
 export function findSubmissionTime(
   work: Pick<StoredWork, 'attempt' | 'submittedMs'>,
@@ -51,6 +43,6 @@ export function findSubmissionTime(
 ): SubmissionTime {
   const ms = work.submittedMs ?? learner.submittedMs;
   const recorded = evidence?.attempts[getAttemptNumber(work) - 1]?.time;
-  // The evidence may be stale if an older version has regraded the class since.
+  // Evidence only explains the time that it was recorded with.
   return recorded?.ms === ms ? recorded : { ms };
 }

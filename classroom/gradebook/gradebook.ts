@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Decision, Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import type { CorrectedUpload } from '../times/corrections.ts';
+import type { CorrectedUpload } from '../times/decide-time.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { getAttemptLateness, getDeadline } from '../times/upload-time.ts';
 import {
@@ -68,8 +68,7 @@ export interface Gradebook {
   readonly of: number;
   /** The questions that the teacher hasn't answered yet. */
   readonly questions: readonly Question[];
-  /** Missing in classes saved by older versions. */
-  readonly unsureTimes?: UncertainTimes;
+  readonly unsureTimes: UncertainTimes;
 }
 
 export interface GradebookInput {
@@ -82,8 +81,9 @@ export interface GradebookInput {
   readonly decisions?: readonly Decision[];
   readonly extensions?: ManualExtensions;
   readonly questions?: readonly StoredQuestion[];
-  /** By student id. A class from before uploads were recorded has `unsureTimes` instead. */
-  readonly uploads?: ReadonlyMap<string, readonly CorrectedUpload[]> | undefined;
+  /** By student id. */
+  readonly uploads?: ReadonlyMap<string, readonly CorrectedUpload[]>;
+  /** The doubts that can't be derived from `uploads`. */
   readonly unsureTimes?: UncertainTimes;
   /** By student id. */
   readonly evidence?: ReadonlyMap<string, Evidence>;
@@ -153,10 +153,8 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
   const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
-  const unsureTimes = input.uploads
-    ? listUncertainTimes({ rows, rules, questions }, uploads)
-    : input.unsureTimes;
-  return { rules, rows, of, questions, ...(unsureTimes && { unsureTimes }) };
+  const unsureTimes = listUncertainTimes({ rows, rules, questions }, uploads, input.unsureTimes);
+  return { rules, rows, of, questions, unsureTimes };
 }
 
 function formatAuthor({ author }: Pick<Decision, 'author'>): string {
@@ -204,7 +202,7 @@ export function hasGrade({ excused, undecided }: GradebookRow): boolean {
 
 function isExcused({ id, excused }: StoredLearner, rules: GradingRules): boolean {
   return Boolean(
-    excused || rules.excused?.some((excusedId) => normalizeId(excusedId) === normalizeId(id)),
+    excused || rules.excused.some((excusedId) => normalizeId(excusedId) === normalizeId(id)),
   );
 }
 

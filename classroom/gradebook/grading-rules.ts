@@ -1,32 +1,31 @@
-import type { ScoringMode } from '../../grader/index.ts';
-import type { LateRule } from '../assignment/assignment.ts';
-import type { AttemptRule } from './attempts.ts';
+import * as v from 'valibot';
+import { scoringModes } from '../../grader/index.ts';
+import { lateSchema } from '../assignment/assignment.ts';
+import { listOf } from '../store/stored-json.ts';
+
+const GradebookColumnSchema = v.object({ id: v.string(), title: v.string(), points: v.number() });
+
+export const GradingRulesSchema = v.object({
+  title: v.string(),
+  exercises: listOf(GradebookColumnSchema),
+  /** The names of the assigned goals, which earn no points. */
+  goals: listOf(v.string()),
+  dueMs: v.nullable(v.number()),
+  timeZone: v.nullable(v.string()),
+  /** See `Assignment`. It's absent if the deadline's offset isn't known. */
+  clockZone: v.exactOptional(v.nullable(v.string())),
+  late: v.nullable(lateSchema),
+  feedback: v.picklist(['class', 'practice']),
+  attempts: v.picklist(['last', 'best']),
+  count: v.picklist(scoringModes),
+  /** The assignment's weight in the term total. */
+  weight: v.number(),
+  /** The ids of the students that the assignment excuses. */
+  excused: listOf(v.string()),
+});
 
 /** An exercise's column in the gradebook. */
-export interface GradebookColumn {
-  readonly id: string;
-  readonly title: string;
-  readonly points: number;
-}
+export type GradebookColumn = Readonly<v.InferOutput<typeof GradebookColumnSchema>>;
 
-/**
- * A class's grading rules, as stored in its database. The optional fields are missing in classes
- * saved by older versions.
- */
-export interface GradingRules {
-  readonly title: string;
-  readonly exercises: readonly GradebookColumn[];
-  /** The names of the assigned goals, which earn no points. */
-  readonly goals?: readonly string[];
-  readonly dueMs: number | null;
-  readonly timeZone?: string | null;
-  readonly clockZone?: string | null;
-  readonly late: LateRule | null;
-  readonly feedback: 'class' | 'practice';
-  readonly attempts?: AttemptRule;
-  readonly count?: ScoringMode;
-  /** The assignment's weight in the term total. */
-  readonly weight?: number;
-  /** The ids of the students that the assignment excuses. */
-  readonly excused?: readonly string[];
-}
+/** A class's grading rules, as stored in its database. */
+export type GradingRules = Readonly<v.InferOutput<typeof GradingRulesSchema>>;

@@ -124,12 +124,12 @@ it('shows the lists on the class page', async () => {
 
 it("keeps the same grades without stored evidence, and notes that the source wasn't recorded", async () => {
   const { data: classData } = course.store;
-  const evidence = (await classData.getMetadata('evidence'))!;
+  const evidence = await classData.facts.get('evidence');
   const { data } = await course.exportAs('json', {});
-  await classData.setMetadata('evidence', '[]');
+  await classData.facts.set('evidence', []);
   const { late } = await summarizePenalties();
   const withoutEvidence = await course.exportAs('json', {});
-  await classData.setMetadata('evidence', evidence);
+  await classData.facts.set('evidence', evidence);
   expect(withoutEvidence.data).toBe(data);
   expect(late[1]).toMatch(/^commit \| 3 of 10 .* 3 d late, source not recorded/);
 });

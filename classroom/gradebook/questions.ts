@@ -1,38 +1,44 @@
+import * as v from 'valibot';
 import type { Decision } from '../store/adjustments.ts';
+import { listOf, pairOf } from '../store/stored-json.ts';
 import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
 
-/**
- * A question that only the teacher can answer, and without which a grade would be a guess. Stored
- * as JSON.
- */
-export interface Question {
-  readonly about: 'groups' | 'owner' | 'attempt' | 'time' | 'unread' | 'person';
-  /** The subject to use with `--answer`, if the question is answered that way. */
-  readonly subject?: string;
-  /** The ids of the students whose grades depend on it. */
-  readonly learners: readonly string[];
-  /** The exercises that stay ungraded until it's answered. */
-  readonly exercises: readonly string[];
-  /** Overrides `exercises` for individual students. */
-  readonly held?: readonly (readonly [learner: string, exercises: readonly string[]])[];
-  /** For a `time` question, the numbers of the affected attempts. */
-  readonly attempts?: readonly number[];
-  /** The uploads whose times answer it, if the teacher sets them. */
-  readonly settledBy?: readonly (readonly [learner: string, attempt: number])[];
-  readonly text: string;
-  /** Instructions for answering. */
-  readonly remedy: string;
-}
+const strings = listOf(v.string());
 
-/** A question as stored with the class. */
-export interface StoredQuestion extends Question {
+const QuestionSchema = v.object({
+  about: v.picklist(['groups', 'owner', 'attempt', 'time', 'unread', 'person']),
+  /** The subject to use with `--answer`, if the question is answered that way. */
+  subject: v.optional(v.string()),
+  /** The ids of the students whose grades depend on it. */
+  learners: strings,
+  /** The exercises that stay ungraded until it's answered. */
+  exercises: strings,
+  /** Overrides `exercises` for individual students. */
+  held: v.optional(listOf(pairOf(strings))),
+  /** For a `time` question, the numbers of the affected attempts. */
+  attempts: v.optional(listOf(v.number())),
+  /** The uploads whose times answer it if the teacher sets them, by student and attempt. */
+  settledBy: v.optional(listOf(pairOf(v.number()))),
+  text: v.string(),
+  /** Instructions for answering. */
+  remedy: v.string(),
+});
+
+export const StoredQuestionSchema = v.object({
+  ...QuestionSchema.entries,
   /**
    * The number of decisions when it was first asked. Earlier choices were made among different
    * attempts.
    */
-  readonly since: number;
-}
+  since: v.number(),
+});
+
+/** A question that only the teacher can answer, and without which a grade would be a guess. */
+export type Question = Readonly<v.InferOutput<typeof QuestionSchema>>;
+
+/** A question as stored with the class. */
+export type StoredQuestion = Readonly<v.InferOutput<typeof StoredQuestionSchema>>;
 
 /**
  * Prepares a new run's questions for storage. `previous` is null if the class has never stored any,
@@ -68,21 +74,13 @@ export function filterUnanswered(
 }
 
 function isSettled(
-  { about, attempts = [], settledBy }: Question,
+  { settledBy = [] }: Question,
   learner: string,
   uploads: readonly TimedUpload[],
 ): boolean {
-  // Older versions didn't say which upload they meant, but it was the newest of those affected.
-  const asked = settledBy
-    ? uploads.filter(({ number }) =>
-        settledBy.some(([id, one]) => id === learner && one === number),
-      )
-    : uploads
-        .filter(
-          ({ number, origin }) =>
-            about === 'time' && origin !== 'added' && attempts.includes(number),
-        )
-        .slice(-1);
+  const asked = uploads.filter(({ number }) =>
+    settledBy.some(([id, one]) => id === learner && one === number),
+  );
   return asked.length > 0 && asked.every(({ time }) => time.reason.kind === 'correction');
 }
 

@@ -3,7 +3,7 @@ import type { GoalReport } from '../intake/goal-report.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { type LearnerHistory, readUploadRecords } from '../times/upload-record.ts';
+import type { LearnerHistory } from '../times/upload-record.ts';
 import type { Gradebook } from './gradebook.ts';
 
 export type GoalStatus = 'reached' | 'not reached' | 'not reported';
@@ -17,10 +17,10 @@ export type ReportedGoals = ReadonlyMap<string, ReadonlyMap<string, GoalStatus>>
  */
 export async function readReportedGoals(
   data: ClassData,
-  { rules: { goals = [] }, rows }: Gradebook,
+  { rules: { goals }, rows }: Gradebook,
 ): Promise<ReportedGoals | undefined> {
   if (goals.length === 0) return undefined;
-  const histories = (await readUploadRecords(data)) ?? [];
+  const histories = await data.facts.get('uploads');
   const learners = rows.map(({ learner }) => learner);
   const reports = groupBy(listOwnReports(learners, histories), ({ id }) => id);
   return new Map(

@@ -5,7 +5,6 @@ import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity } from '../people/identity.ts';
 import type { StoredWork } from '../store/parse-rows.ts';
-import { readUploadRecords } from '../times/upload-record.ts';
 import { getAttemptNumber } from './attempts.ts';
 import type { GradebookCell } from './cell.ts';
 import { type GradedJob, listInputChanges } from './describe-job-change.ts';
@@ -27,7 +26,7 @@ export async function listShortfalls(
   { rows, rules }: Pick<Gradebook, 'rows' | 'rules'>,
 ): Promise<Shortfall[]> {
   const { data } = course.store;
-  const history = (await readUploadRecords(data)) ?? [];
+  const history = await data.facts.get('uploads');
   const uploads = new Map(history.map((each) => [each.id, each.uploads]));
   const shortfalls: Shortfall[] = [];
   let works: ReadonlyMap<string, readonly StoredWork[]> | undefined;

@@ -1,4 +1,6 @@
+import * as v from 'valibot';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import { listOf } from '../store/stored-json.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { type Deadline, getDeadline, getPenalty, isTrusted } from '../times/upload-time.ts';
 import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
@@ -6,21 +8,25 @@ import type { TimedUpload } from './date-works.ts';
 import type { GradingRules } from './grading-rules.ts';
 import type { Question } from './questions.ts';
 
-/** The ids of students whose grade rests on a doubtful time. Older versions stored it as JSON. */
-export interface UncertainTimes {
+const ids = v.exactOptional(listOf(v.string()));
+
+export const UncertainTimesSchema = v.object({
   /** No submission time is known, so they count as on time. */
-  readonly unknown: readonly string[];
+  unknown: ids,
   /** Late based only on file times. */
-  readonly byFiles: readonly string[];
+  byFiles: ids,
   /** On time based on a timestamp that the student controls. */
-  readonly byLearner?: readonly string[];
+  byLearner: ids,
   /** Marked late by the platform, which doesn't say how late. */
-  readonly marked?: readonly string[];
+  marked: ids,
   /** On time according to the platform or the roster, but packed late by the student's clock. */
-  readonly packedLate?: readonly string[];
+  packedLate: ids,
   /** The penalty depends on the time zone, which neither the platform nor the assignment names. */
-  readonly zoneless?: readonly string[];
-}
+  zoneless: ids,
+});
+
+/** The ids of students whose grade rests on a doubtful time. */
+export type UncertainTimes = Readonly<v.InferOutput<typeof UncertainTimesSchema>>;
 
 type Doubt = keyof UncertainTimes;
 
@@ -30,20 +36,14 @@ interface Grades {
   readonly questions: readonly Question[];
 }
 
-/** Lists the doubts that could change a grade. `uploads` is keyed by student id. */
+/** Adds the doubts that could change a grade to the `known` ones. `uploads` is keyed by student id. */
 export function listUncertainTimes(
   { rows, rules, questions }: Grades,
   uploads: ReadonlyMap<string, readonly TimedUpload[]>,
+  known: UncertainTimes = {},
 ): UncertainTimes {
-  const ids: Record<Doubt, string[]> = {
-    unknown: [],
-    byFiles: [],
-    byLearner: [],
-    marked: [],
-    packedLate: [],
-    zoneless: [],
-  };
-  if (rules.dueMs === null || rules.late === null) return ids;
+  if (rules.dueMs === null || rules.late === null) return known;
+  const found = { ...known };
   const asked = new Set(
     questions.flatMap(({ about, learners }) => (about === 'time' ? learners : [])),
   );
@@ -58,9 +58,10 @@ export function listUncertainTimes(
       .map((one) =>
         !rules.clockZone && dependsOnZone(one, deadline) ? 'zoneless' : findDoubt(one, deadline),
       );
-    for (const doubt of new Set(doubts)) if (doubt) ids[doubt].push(learner.id);
+    for (const doubt of new Set(doubts))
+      if (doubt) found[doubt] = [...(found[doubt] ?? []), learner.id];
   }
-  return ids;
+  return found;
 }
 
 /** Lists the attempts whose time matters to a cell. A penalty can't lower a zero. */

@@ -5,12 +5,12 @@ import * as v from 'valibot';
  * the student's archive, and the files in the submissions directory. The last ones get new times
  * whenever someone copies or unpacks them.
  */
-const sources = ['platform', 'commit', 'archive', 'files'] as const;
-export type TimeSource = (typeof sources)[number];
+export const timeSources = ['platform', 'commit', 'archive', 'files'] as const;
+export type TimeSource = (typeof timeSources)[number];
 
 const entries = {
   ms: v.number(),
-  source: v.picklist(sources),
+  source: v.picklist(timeSources),
   /** A description for display: `commit 1cb5461, which changed start/warm-up.ts`. */
   detail: v.optional(v.string()),
   /** The abbreviated id of the commit. */
@@ -47,7 +47,7 @@ export function toArchiveTime(ms: number): SourcedTime | null {
 /** Returns the latest time from the most reliable source, or null if there is none. */
 export function chooseTime(times: readonly (SourcedTime | null)[]): SourcedTime | null {
   const known = times.filter((time) => time !== null);
-  const best = sources.find((source) => known.some((time) => time.source === source));
+  const best = timeSources.find((source) => known.some((time) => time.source === source));
   const ms = known.filter(({ source }) => source === best).map((time) => time.ms);
   return best === undefined ? null : { ms: Math.max(...ms), source: best };
 }

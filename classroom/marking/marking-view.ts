@@ -14,7 +14,6 @@ import { formatDeadline } from '../adjustments/extend-learner.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
-import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
@@ -22,6 +21,7 @@ import { listNameVariants } from '../matching/normalize.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
+import { createNameLookup } from '../people/known-names.ts';
 import type { LineComment } from '../store/adjustments.ts';
 import { describeCauses } from './describe-causes.ts';
 
@@ -138,7 +138,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
         `${learner.id}\n${cell.exercise}`,
         (await comments.place(learner.id, cell)).length,
       );
-  const knownNamesOf = parseKnownNames(await course.store.data.getMetadata('names'));
+  const knownNamesOf = createNameLookup(await course.store.data.facts.get('names'));
   const stopped = await course.listRunFailures(grades);
   const namesakes = groupBy(rows, getNameKey);
   return {

@@ -73,7 +73,7 @@ export class ClassMerge {
     // A leftover baseline means that a run was interrupted, perhaps right after it added work.
     const needsEnrollment =
       changed.some(({ table }) => adjustmentKinds[table]!.needsEnrollment) ||
-      Boolean(await data.getMetadata('grades before'));
+      (await data.facts.get('grades before')) !== undefined;
     return { isEmpty: changed.length === 0, needsEnrollment };
   }
 
@@ -82,12 +82,12 @@ export class ClassMerge {
     const { course, copy } = this;
     const rows = this.#plans.flatMap((plan) => plan.rows);
     const jobs = await importCommentedFiles(rows, course, copy);
-    const baseline = JSON.stringify(await course.gradebook());
+    const baseline = await course.gradebook();
     try {
       await course.store.data.transaction(async (data) => {
         if ((await data.adjustments.count()) !== this.#version) throw new ConcurrentChangeError();
-        if (!(await data.getMetadata('grades before')))
-          await data.setMetadata('grades before', baseline);
+        if ((await data.facts.get('grades before')) === undefined)
+          await data.facts.set('grades before', baseline);
         await data.raw.addJobs(jobs);
         for (const plan of this.#plans) await data.raw.append(plan.table, plan.rows);
       });

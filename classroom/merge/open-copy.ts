@@ -1,29 +1,18 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  realpathSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import { isArchive } from '../setup/archive-entries.ts';
-import { readInputBytes } from '../setup/input-files.ts';
 import { unpack } from '../setup/unpack.ts';
-import { hasClass, storeFiles } from '../store/open-store.ts';
+import { hasClass } from '../store/open-store.ts';
 
 const howToMerge = "Pass your colleague's copy of the week's folder, or a zip file of it.";
 
 /**
- * Opens a colleague's copy of the class in `out` for the duration of `use`. Opening a class writes
- * to it, so this works on a temporary duplicate. Throws ClassInputError.
+ * Opens a colleague's copy of the class in `out` for the duration of `use`. Throws
+ * ClassInputError.
  */
 export async function withCopy<T>(
   { path, out }: { readonly path: string; readonly out: string },
@@ -33,15 +22,15 @@ export async function withCopy<T>(
   if (!existsSync(path))
     throw new ClassInputError(`There is no file or folder ${path}.`, howToMerge);
   const temp = mkdtempSync(join(tmpdir(), 'course-merge-'));
+  const unpacked = join(temp, 'unpacked');
   try {
-    const folder = await findClassFolder(path, basename(resolve(out)), join(temp, 'unpacked'));
+    const folder = await findClassFolder(path, basename(resolve(out)), unpacked);
     if (realpathSync(folder) === realpathSync(out))
       throw new ClassInputError(`${path} is the folder that you're merging into.`, howToMerge);
-    duplicateClass(folder, temp);
-    const copy = await CourseClass.open(temp, catalog).catch((error: Error) => {
+    const copy = await CourseClass.read(resolve(folder), catalog).catch((error: Error) => {
       const fix = error instanceof ClassInputError ? error.fix : 'Ask for the whole folder again.';
       const message = `Can't read the class in ${path}: ${error.message}`;
-      throw new ClassInputError(message.replaceAll(temp, path), fix.replaceAll(temp, path));
+      throw new ClassInputError(message.replaceAll(unpacked, path), fix.replaceAll(unpacked, path));
     });
     return await use(copy).finally(() => copy.close());
   } finally {
@@ -65,15 +54,6 @@ async function findClassFolder(path: string, week: string, unpackTo: string): Pr
     folder = join(folder, inner[0]!);
   }
   return folder;
-}
-
-/** Copies the store, and links to the submissions, which never change. */
-function duplicateClass(from: string, to: string): void {
-  for (const name of storeFiles.filter((file) => existsSync(join(from, file))))
-    writeFileSync(join(to, name), readInputBytes(join(from, name), 'file'));
-  mkdirSync(join(to, 'submissions'));
-  for (const tree of listFolders(join(from, 'submissions')))
-    symlinkSync(resolve(from, 'submissions', tree), join(to, 'submissions', tree), 'junction');
 }
 
 function listFolders(path: string): string[] {

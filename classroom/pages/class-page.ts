@@ -46,7 +46,7 @@ export interface ClassPageData extends AttentionData {
  */
 export function renderClassPage(data: ClassPageData): string {
   const { gradebook, exercises, slowest, generatedAtMs, copies = [], stopped = [], links } = data;
-  const { title, count = 'tests' } = gradebook.rules;
+  const { title, count } = gradebook.rules;
   const goalTable = data.goals ? renderGoalTable(gradebook, data.goals, links) : null;
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${formatDates(gradebook.rules, generatedAtMs)}</p>

@@ -7,13 +7,13 @@ import { summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
 import { computeGradebook, type GradebookInput } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { createFakeJob, createFakeLearner } from '../testing/fake-rows.ts';
+import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
 import { renderFeedbackPage } from './feedback-page.ts';
 
 const rules: GradingRules = {
-  title: 'Week 1',
+  ...fakeRules,
   exercises: [{ id: exercise.id, title: exercise.title, points: 10 }],
   dueMs: 1000,
   feedback: 'class',

@@ -22,5 +22,5 @@ export function renderGoalTable(
   });
   return markup`<h2 id="goals">Goals (self-reported)</h2>
 <p>This is what <code>hand-in</code> found on each student's computer. It isn't verified and earns no points. "Not reported" means that the student's uploads say nothing about the goal, so they may still have reached it.</p>
-${renderTable(['Student', ...(rules.goals ?? [])], body)}`;
+${renderTable(['Student', ...rules.goals], body)}`;
 }

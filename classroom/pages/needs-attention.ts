@@ -8,7 +8,7 @@ import type { Shortfall } from '../gradebook/shortfalls.ts';
 import { renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';
-import { describeUncertainGrades, isStoredTimeWarning } from './uncertain-times.ts';
+import { describeUncertainGrades } from './uncertain-times.ts';
 import { describeManualPenalty, words } from './wording.ts';
 
 /** The input for the top sections of the class report page. */
@@ -32,14 +32,13 @@ export interface AttentionData {
  * that no longer match the code. An entry is a file or folder in the submissions directory.
  */
 export function renderNeedsAttention(data: AttentionData): Markup {
-  const { gradebook, notMatched = [] } = data;
+  const { gradebook, notMatched = [], notes = [] } = data;
   const questions = [
     ...gradebook.questions,
     ...notMatched.map((text) => ({ text: `${text}.`, remedy: words.matchEntry })),
   ];
   const times = describeUncertainGrades(gradebook);
   const issueRows = renderIssueRows(data);
-  const notes = (data.notes ?? []).filter((note) => !isStoredTimeWarning(note));
   const isAllClear = questions.length + times.length + issueRows.length === 0;
   return markup`${
     questions.length > 0 &&

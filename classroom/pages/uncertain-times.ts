@@ -24,7 +24,7 @@ export function describeUncertainGrades({ rows, unsureTimes }: Gradebook): strin
       !excused && cells.some((cell) => cell.attempt !== null && takesPenalty(cell)),
   );
   return causes.flatMap(([doubt, cause]) => {
-    const ids = new Set(unsureTimes?.[doubt]);
+    const ids = new Set(unsureTimes[doubt]);
     const affected = graded.filter(({ learner }) => ids.has(learner.id));
     if (affected.length === 0) return [];
     const names = affected.map(({ learner }) => formatLearnerName(learner));
@@ -34,9 +34,4 @@ export function describeUncertainGrades({ rows, unsureTimes }: Gradebook): strin
         : `To correct a time, run ${formatTimeCommand(affected.length === 1 ? affected[0]!.learner.id : undefined)}`;
     return `${cause}: ${formatNameList(names)}. ${fix}.`;
   });
-}
-
-/** Older versions stored these warnings among a class's notes, where they can't be kept up to date. */
-export function isStoredTimeWarning(note: string): boolean {
-  return note.endsWith('time in the roster\'s "submitted" column.');
 }

@@ -164,7 +164,7 @@ it('keeps and reports a link by row number that an older version made', async ()
   await enroll([ada, fang], { 4: 3 });
   await enroll([ada, lei]);
   const course = await CourseClass.open(at('week-1'), catalog);
-  await course.store.data.setMetadata('rosters version', '').finally(() => course.close());
+  await course.store.data.facts.set('rosters version', undefined).finally(() => course.close());
   const kept = {
     totals: { 4: 3 },
     notes: expect.stringContaining('Wang Fang (4) is now Wang Lei (4)'),

@@ -2,20 +2,13 @@ import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts
 import type { KnownUploads, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
-import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import type { ClassData } from '../store/class-data.ts';
 import { findOwner } from './find-owner.ts';
-import { formatIdentity, type Identity, type Owner } from './identity.ts';
+import { formatIdentity, type Identity, type Owner, type Rosters } from './identity.ts';
 import type { WeakLink } from './link-people.ts';
-import {
-  getSubject,
-  RosterHistory,
-  type Rosters,
-  readRosters,
-  saveRosters,
-} from './roster-history.ts';
+import { getSubject, RosterHistory } from './roster-history.ts';
 import { describeDoubt, describeWeakLinks, listChoices } from './wording.ts';
 
 /** Who each adjustment was made for, by table and position. The log is append-only. */
@@ -31,12 +24,12 @@ export interface StoredPeople {
 }
 
 export async function readStoredPeople(data: ClassData): Promise<StoredPeople> {
-  const rosters = await readRosters(data);
-  const entries = new Map(await data.getJson<[string, string[]][]>('entries'));
+  const rosters = await data.facts.get('rosters');
+  const entries = new Map(await data.facts.get('entries'));
   const previous = new Map<string, Owner>();
   for (const { id, name } of await data.learners())
     previous.set(id, { id, name, roster: rosters.length - 1, entries: entries.get(id) ?? [] });
-  const owners = (await data.getJson<Owners>('owners')) ?? {};
+  const owners = await data.facts.get('owners');
   return { rosters, previous, owners, adjustedIds: await data.adjustments.listLearners() };
 }
 
@@ -143,14 +136,15 @@ export class RosterChange {
           owners[table].map((owner) => this.#getId(owner)),
         );
       }
-      await data.setJson('owners', owners);
-      await saveRosters(data, this.history.rosters);
+      await data.facts.set('owners', owners);
+      await data.facts.set('rosters', this.history.rosters);
+      await data.facts.set('rosters version', 2);
       await this.#updateBaseline(data);
       await this.#updateQuestions(data);
     });
   }
 
-  /** Lists this run's weak links, and those that an older version made without saying so. */
+  /** Lists this run's weak links, and the renames that the teacher hasn't been told about. */
   #listUnreportedLinks(): WeakLink[] {
     const newRows = this.history.rosters[this.#stored.rosters.length] ?? [];
     return this.history.people.weakLinks.filter(
@@ -197,7 +191,7 @@ export class RosterChange {
   /** Makes the list of changed grades compare each person with themselves. */
   async #updateBaseline(data: ClassData): Promise<void> {
     if ([...this.#stored.previous.keys()].every((id) => this.getCurrentId(id) === id)) return;
-    const before = await data.getJson<Gradebook>('grades before');
+    const before = await data.facts.get('grades before');
     if (!before) return;
     const rows = before.rows.map((row) => {
       const id = this.getCurrentId(row.learner.id);
@@ -205,12 +199,12 @@ export class RosterChange {
       const isAbsorbed = !row.learner.inRoster && this.#stored.previous.has(id);
       return isAbsorbed ? row : { ...row, learner: { ...row.learner, id } };
     });
-    await data.setJson('grades before', { ...before, rows });
+    await data.facts.set('grades before', { ...before, rows });
   }
 
   /** Questions are recognized by their text, so a new name would reopen an answered one. */
   async #updateQuestions(data: ClassData): Promise<void> {
-    const before = await data.getJson<Question[]>('questions');
+    const before = await data.facts.get('questions');
     const questions = before?.map((question) => {
       const owner = this.#getPrevious(question.learners[0] ?? '');
       const now = this.#learners.find(({ person }) => person.id === this.#find(owner));
@@ -218,7 +212,7 @@ export class RosterChange {
       const label = formatLearner({ ...now, person: { ...now.person, ...owner } });
       return { ...question, text: question.text.replace(label, () => formatLearner(now)) };
     });
-    if (questions) await data.setJson('questions', questions);
+    if (questions) await data.facts.set('questions', questions);
   }
 
   /** Adjustments without a recorded owner were made since the last run. */

@@ -1,52 +1,15 @@
-import { Answers, isSameSubject, type StoredAnswers } from '../assignment/answers.ts';
+import { Answers, isSameSubject } from '../assignment/answers.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { ClassData } from '../store/class-data.ts';
-import { createProfiles, RosterComparison } from './compare-rosters.ts';
-import { formatIdentity, type Identity } from './identity.ts';
+import { formatIdentity, type Identity, type Rosters, toIdentity } from './identity.ts';
 import { People } from './link-people.ts';
 import { invalidAnswerError } from './wording.ts';
 
-/** Every roster that a class was graded with, oldest first. It's empty for a run without one. */
-export type Rosters = readonly (readonly Identity[])[];
-
-/** Reads a class's rosters. Older versions only kept the last one. */
-export async function readRosters(data: ClassData): Promise<Rosters> {
-  const stored = await data.getJson<Rosters>('rosters');
-  if (stored) return (await data.getMetadata('rosters version')) ? stored : keepRowLinks(stored);
-  const getNames = parseKnownNames(await data.getMetadata('names'));
-  const enrolled = (await data.learners()).filter(({ inRoster }) => inRoster);
-  return [enrolled.map((learner) => toIdentity({ ...learner, ...getNames(learner) }))];
-}
-
 /** Links a class's rosters as its last run did. */
-export async function readRosterHistory(data: ClassData): Promise<RosterHistory> {
-  const rosters = await readRosters(data);
-  const setup = await data.getJson<{ answers: StoredAnswers }>('set-up');
+export async function readRosterHistory({ facts }: ClassData): Promise<RosterHistory> {
+  const rosters = await facts.get('rosters');
+  const setup = await facts.get('set-up');
   return new RosterHistory(rosters, rosters.at(-1)!, new Answers(setup?.answers));
-}
-
-export async function saveRosters(data: ClassData, rosters: Rosters): Promise<void> {
-  await data.setJson('rosters', rosters);
-  await data.setMetadata('rosters version', '2');
-}
-
-/**
- * Older versions linked rows by their number and the first word of the name. Stored grades rest on
- * those links, so record them as renames, which the teacher is told about and can undo.
- */
-function keepRowLinks(rosters: Rosters): Rosters {
-  const profiles = createProfiles(rosters);
-  return profiles.map((rows, index) => {
-    const links = profiles
-      .slice(0, index)
-      .flatMap((earlier) => new RosterComparison(earlier, rows).matches)
-      .filter(({ reason }) => reason === 'same row');
-    return rows.map((row) => {
-      const former = links.flatMap(({ pair: [a, b] }) => (b === row ? toIdentity(a.identity) : []));
-      return former.length > 0 ? { ...row.identity, former } : row.identity;
-    });
-  });
 }
 
 /** Returns the `--answer` subject for saying who a student was on an earlier roster. */
@@ -115,14 +78,4 @@ function linkWithAnswers(rosters: Rosters, answers: Answers): People {
   for (const [row, matches] of people.misanswered)
     throw invalidAnswerError(getSubject(row), byRow.get(row)!, matches);
   return people;
-}
-
-function toIdentity({ id, name, email, logins = [], accounts = [] }: Identity): Identity {
-  return {
-    id,
-    name,
-    email,
-    logins: [...new Set([id, email, ...logins])].filter(Boolean),
-    accounts,
-  };
 }

@@ -1,38 +1,40 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import type { StoredAnswers } from '../assignment/answers.ts';
+import * as v from 'valibot';
+import { listOf } from '../store/stored-json.ts';
 
-/** A file that a class was graded with. */
-export interface RememberedFile {
-  readonly path: string;
+const RememberedFileSchema = v.object({
+  path: v.string(),
   /** The hash of a later version that's for another week. The class ignores that version. */
-  readonly declined?: string | undefined;
-}
+  declined: v.optional(v.string()),
+});
 
-/** Such a file, with the class's own copy. */
-export interface SavedFile extends RememberedFile {
-  readonly base64: string;
-}
+const SavedFileSchema = v.object({ ...RememberedFileSchema.entries, base64: v.string() });
 
-/**
- * The inputs of a class's last run, stored as JSON so that the next run can reuse them. Paths are
- * absolute.
- */
-export interface ClassSetup {
+export const ClassSetupSchema = v.object({
   /** The output folder's location at the time. */
-  readonly out: string;
+  out: v.string(),
   /** The folder or archive that the teacher passed. */
-  readonly submissions: string;
+  submissions: v.string(),
   /** The archive that was unpacked. `hash` names its folder under `downloads`. */
-  readonly download?: (RememberedFile & { readonly hash: string }) | undefined;
-  readonly roster: (SavedFile & { readonly sheet?: string | undefined }) | null;
+  download: v.optional(v.object({ ...RememberedFileSchema.entries, hash: v.string() })),
+  roster: v.nullable(v.object({ ...SavedFileSchema.entries, sheet: v.optional(v.string()) })),
   /**
    * Null means the whole course. `isNamed` is true if the teacher passed the file, and false if it
    * was found next to the submissions.
    */
-  readonly assignment: (SavedFile & { readonly isNamed: boolean }) | null;
-  readonly answers: StoredAnswers;
-}
+  assignment: v.nullable(v.object({ ...SavedFileSchema.entries, isNamed: v.boolean() })),
+  answers: v.record(v.string(), v.union([v.string(), listOf(v.string())])),
+});
+
+/** A file that a class was graded with. */
+export type RememberedFile = Readonly<v.InferOutput<typeof RememberedFileSchema>>;
+
+/** Such a file, with the class's own copy. */
+export type SavedFile = Readonly<v.InferOutput<typeof SavedFileSchema>>;
+
+/** The inputs of a class's last run, stored so that the next run can reuse them. Paths are absolute. */
+export type ClassSetup = Readonly<v.InferOutput<typeof ClassSetupSchema>>;
 
 /**
  * Adjusts a setup's paths for a class that's now in `out`, so that files moved or copied along with

@@ -1,5 +1,4 @@
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
-import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
@@ -49,11 +48,11 @@ export interface GradeUse {
 
 /** Returns null if the class has no saved setup. `out` defaults to where it was graded. */
 export async function readWeekInputs(data: ClassData, out?: string): Promise<WeekInputs | null> {
-  const setup = await data.getJson<ClassSetup>('set-up');
+  const setup = await data.facts.get('set-up');
   if (!setup) return null;
   return {
     setup: relocateSetup(setup, out ?? setup.out),
-    rules: (await data.getJson<GradingRules>('rules'))!,
+    rules: (await data.facts.get('rules'))!,
     createdMs: await data.raw.getCreatedMs(),
   };
 }
@@ -72,9 +71,4 @@ export async function readGradedInputs(
     works: await data.works(),
     suites: await data.listSuites(),
   };
-}
-
-/** Returns the class's `--groups` option, if the teacher has ever passed it. */
-export async function readGroupMeaning(data: ClassData): Promise<GroupMeaning | undefined> {
-  return ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined;
 }

@@ -40,6 +40,7 @@ const firstRelease = [
 function createLegacyRun(ids: readonly string[]): PreviousRun {
   const rules: PreviousRun['rules'] = {
     ...wholeCourse,
+    goals: [],
     exercises: ids.map((id) => ({ id, title: id, points: 100 })),
   };
   return { inputs: null, hasRoster: false, rules } as PreviousRun;

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { StoreOptions } from '../store/open-store.ts';
-import { peekClass } from '../store/peek-class.ts';
+import { hasClass, openStoreToRead, readLocation, type StoreOptions } from '../store/open-store.ts';
 import { isCopy, readWeekInputs, type WeekInputs } from './graded-inputs.ts';
 
 /**
@@ -22,12 +21,22 @@ export async function listOtherWeeks(
   const weeks: WeekInputs[] = [];
   for (const folder of listNearbyFolders(out)) {
     // Another folder's damage or permissions must not get in this week's way.
-    const other = await peekClass(folder, { out, database }, (data) =>
-      readWeekInputs(data, folder),
-    ).catch(() => null);
+    const other = await readOtherWeek(folder, out, { database }).catch(() => null);
     if (other && !isCopy(other, week)) weeks.push(other);
   }
   return weeks;
+}
+
+/** The teacher didn't name the folder, so no database is contacted except the one that `out` uses. */
+async function readOtherWeek(
+  folder: string,
+  out: string,
+  options: StoreOptions,
+): Promise<WeekInputs | null> {
+  const address = readLocation(folder)?.database;
+  if (!hasClass(folder) || (address && address !== readLocation(out)?.database)) return null;
+  const store = await openStoreToRead(folder, options);
+  return readWeekInputs(store.data, folder).finally(store.close);
 }
 
 /** Compares two weeks by their deadlines, or else by their folders' names. */

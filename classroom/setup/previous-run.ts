@@ -2,12 +2,12 @@ import { resolve } from 'node:path';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import { loadStoredClass, type StoredClass } from '../discovery/read-class.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
-import { type GradedInputs, readGradedInputs, readGroupMeaning } from './graded-inputs.ts';
+import { hasClass, openStoreToRead, type StoreOptions } from '../store/open-store.ts';
+import { type GradedInputs, readGradedInputs } from './graded-inputs.ts';
 
 /** The state that a graded class carries over to its next run. */
 export interface PreviousRun extends StoredClass {
-  /** Null for classes graded by older versions. */
+  /** Null if they weren't saved. */
   readonly inputs: GradedInputs | null;
   readonly rules: GradingRules;
   readonly hasRoster: boolean;
@@ -22,16 +22,16 @@ export async function loadPreviousRun(
   options: StoreOptions,
 ): Promise<PreviousRun | null> {
   if (!hasClass(out)) return null;
-  const store = await openStoreInPlace(out, options);
+  const store = await openStoreToRead(out, options);
   try {
     const { data } = store;
-    const rules = await data.getJson<GradingRules>('rules');
+    const rules = await data.facts.get('rules');
     if (rules === null) return null;
     return {
       inputs: await readGradedInputs(data, out),
       rules,
       hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
-      groups: await readGroupMeaning(data),
+      groups: await data.facts.get('groups'),
       ...(await loadStoredClass(store, resolve(out, 'submissions'))),
     };
   } finally {

@@ -117,7 +117,7 @@ function parse({ setup, rules }: WeekInputs, bytes?: Uint8Array): Promise<Roster
     sheet: setup.roster!.sheet,
     ...(bytes && { bytes }),
   };
-  return readRoster(file, { timeZone: null, ...rules }, new Answers(setup.answers));
+  return readRoster(file, rules, new Answers(setup.answers));
 }
 
 /** Finds a student in another version of the roster, by the first identifier that's unique there. */
@@ -162,7 +162,7 @@ function createComparer(
   const listFacts = (id: string, row: RosterLearner): Record<string, unknown> => {
     const email = usesEmail && row.email;
     // Our own Canvas export writes EX for those whom the teacher has already excused.
-    if (excuses.get(id) ?? (row.excused || rules.excused?.includes(id)))
+    if (excuses.get(id) ?? (row.excused || rules.excused.includes(id)))
       return { email, excused: true, group: !areSections && row.group };
     const own = worksByLearner.get(id) ?? [];
     const isLate = own.some(

@@ -54,8 +54,8 @@ function isDefaultAssignment(rules: GradingRules, catalog: readonly Exercise[]):
     defaults.exercises.map(({ exercise, points }) => [exercise.id, points]),
   );
   return (
-    fields.every((field) => (rules[field] ?? defaults[field]) === defaults[field]) &&
-    !rules.excused?.length &&
+    fields.every((field) => rules[field] === defaults[field]) &&
+    !rules.excused.length &&
     (coversEarlyRelease(rules) || catalog.every(({ id }) => ids.has(id))) &&
     rules.exercises.every(({ id, points }) => (defaultPoints.get(id) ?? points) === points)
   );

@@ -7,7 +7,7 @@ import { readRoster } from '../assignment/read-roster.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
-import { readGroupMeaning, readWeekInputs } from './graded-inputs.ts';
+import { readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy, shortenPath } from './input-files.ts';
 import { findGradedFolder } from './submissions.ts';
 
@@ -36,7 +36,7 @@ export async function readSavedInputs(
     dir: findGradedFolder(setup),
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
     roster: roster && (await readRoster(roster, assignment, answers)),
-    groups: await readGroupMeaning(data),
+    groups: await data.facts.get('groups'),
     timeZone: assignment.clockZone,
     trees: join(out, 'submissions'),
     assignment,

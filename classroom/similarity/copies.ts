@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { courseVersion } from '../../grader/index.ts';
 import { addToGroup } from '../../platform/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
@@ -54,9 +55,8 @@ export function countTeams(learners: readonly Pick<StoredLearner, 'id' | 'group'
 
 /** Returns the fingerprints of all attempts, reading only the files of new jobs. */
 export async function updateFingerprints(course: OpenedClass): Promise<Fingerprints> {
-  const { data } = course.store;
-  const before = await data.getMetadata('fingerprints');
-  const cached: Fingerprints = JSON.parse(before ?? '{}')[courseVersion] ?? {};
+  const { data, isReadOnly } = course.store;
+  const cached = (await data.facts.get('fingerprints'))[courseVersion] ?? {};
   const current: Fingerprints = {};
   const fingerprinters: Record<string, (text: string) => Fingerprint> = {};
   for (const { id, exercise } of await data.jobs())
@@ -67,8 +67,8 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
       fingerprinters[exercise] ??= createFingerprinter(course.exercise(exercise));
       if (text !== null) current[id] = fingerprinters[exercise](text);
     }
-  const after = JSON.stringify({ [courseVersion]: current });
-  if (after !== before) await data.setMetadata('fingerprints', after);
+  if (!isReadOnly && !isDeepStrictEqual(current, cached))
+    await data.facts.set('fingerprints', { [courseVersion]: current });
   return current;
 }
 

@@ -4,7 +4,7 @@ import type { GoalReport } from '../intake/goal-report.ts';
 import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { UploadId } from '../times/upload-record.ts';
 
-/** When an adjustment was made, and by whom. Older versions didn't record the author. */
+/** When an adjustment was made, and by whom. The author may be unknown. */
 export interface Attribution {
   readonly atMs: number;
   readonly author?: string | null;

@@ -2,6 +2,7 @@ import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
+import { Facts } from './facts.ts';
 import type { ClassProgress } from './job-queue.ts';
 import { countProgress, hasUnfinishedJobs, listPendingTrees } from './jobs.ts';
 import {
@@ -53,6 +54,7 @@ const formerColumns = ['learner', 'exercise', 'job', 'missing', 'since_ms', 'unt
 export class ClassData {
   /** The teacher's manual adjustments. */
   readonly adjustments: AdjustmentLog;
+  readonly facts: Facts;
   readonly raw: RawTables;
   readonly #database: Database;
   readonly #now: () => number;
@@ -61,6 +63,7 @@ export class ClassData {
     this.#database = database;
     this.#now = now;
     this.adjustments = new AdjustmentLog(database, now);
+    this.facts = new Facts(database);
     this.raw = new RawTables(database);
   }
 
@@ -69,32 +72,6 @@ export class ClassData {
     return this.#database.exclusiveTransaction((database) =>
       callback(new ClassData(database, this.#now)),
     );
-  }
-
-  /** Returns a class-wide value, such as the assignment as JSON. */
-  async getMetadata(name: string): Promise<string | null> {
-    const row = await this.#database.get('select value from facts where name = ?', name);
-    return (row?.value as string | undefined) ?? null;
-  }
-
-  /** Returns a class-wide value that's stored as JSON, or null if it's missing or empty. */
-  async getJson<T>(name: string): Promise<T | null> {
-    return JSON.parse((await this.getMetadata(name)) || 'null');
-  }
-
-  /** Returns all metadata except the given key, ordered by name. */
-  listMetadataExcept(name: string): Promise<readonly unknown[]> {
-    return this.#database.all('select name, value from facts where name <> ? order by name', name);
-  }
-
-  async setMetadata(name: string, value: string): Promise<void> {
-    const sql =
-      'insert into facts values (?, ?) on conflict (name) do update set value = excluded.value';
-    await this.#database.run(sql, name, value);
-  }
-
-  setJson(name: string, value: unknown): Promise<void> {
-    return this.setMetadata(name, JSON.stringify(value));
   }
 
   /**

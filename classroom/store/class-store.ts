@@ -18,9 +18,8 @@ export interface ClassStore {
   readonly submissions?: SharedSubmissions;
   /** The database URL without its password. Absent if the class is graded on a single machine. */
   readonly database?: string;
-  /**
-   * Closes the store. For a preview copy, grading results are merged into the real store and all
-   * other changes are discarded.
-   */
+  /** True if nothing may be written, not even to a cache. */
+  readonly isReadOnly?: boolean;
+  /** Closes the store. A copy's changes are discarded. */
   close(): Promise<void>;
 }

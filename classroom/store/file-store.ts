@@ -1,89 +1,115 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ClassInputError } from '../assignment/class-input-error.ts';
 import { ClassData } from './class-data.ts';
 import type { ClassStore } from './class-store.ts';
 import type { Database } from './database.ts';
 import { FileQueue } from './file-queue.ts';
+import { copyWithLog, hasLog, hasStaleLog } from './migration/write-ahead-log.ts';
 import { SqliteDatabase } from './sqlite-database.ts';
 import { StoreFile } from './store-file.ts';
+
+/** A store in a SQLite file. */
+export interface FileStore extends ClassStore {
+  readonly tables: Database;
+}
 
 /** Returns the path of the SQLite file in a class's output folder. */
 export function getClassDbPath(out: string): string {
   return join(out, 'class.db');
 }
 
-/** Opens or creates the store in a class's output folder, as a single SQLite file. */
-export function openFileStore(out: string, now: () => number = Date.now): ClassStore {
+/** Opens or creates the store in a class's output folder. Throws ClassInputError. */
+export function openFileStore(out: string, now: () => number = Date.now): FileStore {
   mkdirSync(out, { recursive: true });
-  const file = new StoreFile(getClassDbPath(out));
-  return { ...createStoreParts(file, now), close: async () => file.close() };
+  const path = getClassDbPath(out);
+  if (hasStaleLog(path)) renameSync(`${path}-wal`, `${path}-wal.stale`);
+  return explainErrors(path, () => openFile(path, path, now));
 }
 
-/** Opens a temporary copy of the store, for a preview that doesn't affect any grades. */
-export function openFileCopy(out: string, now: () => number = Date.now): ClassStore {
-  const path = join(out, 'preview.db');
-  removeDatabase(path);
-  const original = new StoreFile(getClassDbPath(out));
-  original.run('vacuum into ?', path);
-  original.close();
-  const file = new StoreFile(path);
-  return {
-    ...createStoreParts(file, now),
-    async close() {
-      mergeResults(file, getClassDbPath(out));
-      file.close();
-      removeDatabase(path);
-    },
-  };
+/**
+ * Opens a temporary copy of the store, which leaves the folder exactly as it is. Throws
+ * ClassInputError.
+ */
+export function openFileCopy(out: string, now: () => number = Date.now): FileStore {
+  const path = getClassDbPath(out);
+  return explainErrors(path, () => openTemporaryStore(now, (copy) => copyFile(path, copy), path));
+}
+
+/** Opens a store that's deleted when it's closed. It's empty, unless `create` writes its file. */
+export function openTemporaryStore(
+  now: () => number = Date.now,
+  create?: (path: string) => void,
+  name?: string,
+): FileStore {
+  const folder = mkdtempSync(join(tmpdir(), 'course-class-'));
+  const remove = () => rmSync(folder, { recursive: true, force: true });
+  try {
+    const path = getClassDbPath(folder);
+    create?.(path);
+    const store = openFile(path, name ?? path, now);
+    return { ...store, close: () => store.close().finally(remove) };
+  } catch (error) {
+    remove();
+    throw error;
+  }
 }
 
 /**
  * Moves a class's file to a self-contained backup once the class lives in PostgreSQL. Returns the
  * backup's path.
  */
-export function archiveClassFile(out: string): string {
+export async function archiveClassFile(out: string): Promise<string> {
   const path = join(out, 'class-before-database.db');
   removeDatabase(path);
-  const file = new StoreFile(getClassDbPath(out));
-  file.run('vacuum into ?', path);
-  file.close();
+  const copy = openFileCopy(out);
+  await copy.tables.run('vacuum into ?', path).finally(copy.close);
   removeDatabase(getClassDbPath(out));
   return path;
 }
 
-/** Opens a class's file for the duration of `read`. */
-export async function withFileTables(
-  out: string,
-  read: (tables: Database) => Promise<void>,
-): Promise<void> {
-  const file = new StoreFile(getClassDbPath(out));
+function openFile(path: string, name: string, now: () => number): FileStore {
+  const file = new StoreFile(path, name);
   try {
-    await read(new SqliteDatabase(file));
-  } finally {
+    file.migrate();
+  } catch (error) {
     file.close();
+    throw error;
+  }
+  const tables = new SqliteDatabase(file);
+  const [data, queue] = [new ClassData(tables, now), new FileQueue(tables, now)];
+  return { tables, data, queue, close: async () => file.close() };
+}
+
+function copyFile(path: string, copy: string): void {
+  if (hasLog(path)) {
+    copyWithLog(path, copy);
+    return;
+  }
+  const original = new StoreFile(path);
+  try {
+    original.run('vacuum into ?', copy);
+  } finally {
+    original.close();
   }
 }
 
-function createStoreParts(file: StoreFile, now: () => number): Pick<ClassStore, 'data' | 'queue'> {
-  const database = new SqliteDatabase(file);
-  return { data: new ClassData(database, now), queue: new FileQueue(database, now) };
+function explainErrors(path: string, open: () => FileStore): FileStore {
+  try {
+    return open();
+  } catch (error) {
+    const { code = '', message } = error as NodeJS.ErrnoException;
+    if (!['SQLITE_CORRUPT', 'SQLITE_NOTADB'].includes(code)) throw error;
+    throw new ClassInputError(
+      `${path} is damaged: ${message}.`,
+      'If this folder is a copy, make a new one. Otherwise, restore the file from a backup, or grade into a new --out folder.',
+    );
+  }
 }
 
-/**
- * Saves a preview's grading results to the real store. That's safe, because a result doesn't count
- * until a student's work points to its job.
- */
-function mergeResults(copy: StoreFile, originalPath: string): void {
-  copy.run('attach ? as counting', originalPath);
-  copy.run(`insert or replace into counting.jobs select * from main.jobs
-    where state = 'done' and aside is null
-      and not exists (select 1 from counting.works where job = main.jobs.id)`);
-  copy.exec('detach counting');
-}
-
-/**
- * Deletes a database file along with the two files that SQLite keeps next to it while it's open.
- */
+/** Deletes a database file along with the files that SQLite keeps next to it. */
 function removeDatabase(path: string): void {
-  for (const suffix of ['', '-wal', '-shm']) rmSync(`${path}${suffix}`, { force: true });
+  for (const suffix of ['', '-journal', '-wal', '-shm'])
+    rmSync(`${path}${suffix}`, { force: true });
 }

@@ -2,16 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import * as v from 'valibot';
 import writeFileAtomic from 'write-file-atomic';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
-import {
-  archiveClassFile,
-  getClassDbPath,
-  openFileCopy,
-  openFileStore,
-  withFileTables,
-} from './file-store.ts';
+import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
 import type { ClassDatabase } from './postgres/class-database.ts';
 
 const format = 'course/class-place/v1';
@@ -20,11 +15,9 @@ const format = 'course/class-place/v1';
  * The content of `database.json` in a class's output folder, which records the database that holds
  * the class. It never includes a password.
  */
-interface ClassLocation {
-  readonly format: typeof format;
-  readonly database: string;
-  readonly class: string;
-}
+const LocationSchema = v.object({ format: v.string(), database: v.string(), class: v.string() });
+
+type ClassLocation = Readonly<v.InferOutput<typeof LocationSchema>>;
 
 /** Options for opening a store, or for moving it to a database. */
 export interface StoreOptions {
@@ -38,9 +31,6 @@ export interface StoreOptions {
    */
   readonly log?: (line: string) => void;
 }
-
-/** The names of the files that a store may have. SQLite keeps recent changes in the `-wal` file. */
-export const storeFiles = [getClassDbPath(''), `${getClassDbPath('')}-wal`, getLocationPath('')];
 
 /** Checks whether two output folders use the same class in a database. */
 export function shareStore(a: string, b: string): boolean {
@@ -59,7 +49,7 @@ export function hasClass(out: string): boolean {
  */
 export async function openStore(out: string, options: StoreOptions = {}): Promise<ClassStore> {
   const location = readLocation(out);
-  if (!location && !options.database) return openFileStore(out);
+  if (!location && !options.database) return validate(openFileStore(out));
   const database = await connect(location, options);
   return openWithConnection(database, async () => {
     if (location) await requireClass(database, out, location);
@@ -69,7 +59,7 @@ export async function openStore(out: string, options: StoreOptions = {}): Promis
       options.log?.(`The class is stored as "${id}" in the database ${database.address}.`);
     // Archive the file last, so that the class is still in it if the process exits earlier.
     if (existsSync(getClassDbPath(out))) {
-      const backupPath = archiveClassFile(out);
+      const backupPath = await archiveClassFile(out);
       options.log?.(`It will stay there from now on. Its old file was kept: ${backupPath}`);
     }
     await database.migrate(id);
@@ -77,21 +67,40 @@ export async function openStore(out: string, options: StoreOptions = {}): Promis
   });
 }
 
-/** Like `openStore`, but never moves a class from its file to a database. */
-export function openStoreInPlace(out: string, options: StoreOptions = {}): Promise<ClassStore> {
-  return openStore(out, readLocation(out) ? options : {});
+/** Opens a class's store for reading, without migrating or changing what's stored. */
+export function openStoreToRead(out: string, options: StoreOptions = {}): Promise<ClassStore> {
+  return openUnchanged(out, options, (database, id) => database.openToRead(id));
 }
 
 /** Opens a temporary copy of a class's store, for a preview that doesn't affect any grades. */
-export async function openStoreCopy(out: string, options: StoreOptions = {}): Promise<ClassStore> {
+export function openStoreCopy(out: string, options: StoreOptions = {}): Promise<ClassStore> {
+  return openUnchanged(out, options, (database, id) => database.openCopy(id));
+}
+
+async function openUnchanged(
+  out: string,
+  options: StoreOptions,
+  open: (database: ClassDatabase, id: string) => Promise<ClassStore>,
+): Promise<ClassStore> {
   const location = readLocation(out);
-  if (!location) return openFileCopy(out);
+  if (!location) return validate(openFileCopy(out));
   const database = await connect(location, options);
   return openWithConnection(database, async () => {
     await requireClass(database, out, location);
-    await database.migrate(location.class);
-    return database.openCopy(location.class);
+    return open(database, location.class);
   });
+}
+
+/** Throws ClassInputError, and closes the store, if its data can't be read. */
+async function validate(store: ClassStore): Promise<ClassStore> {
+  try {
+    await store.data.facts.validate();
+    await store.data.learners();
+    return store;
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
 }
 
 /**
@@ -114,7 +123,7 @@ async function requireClass(
 }
 
 /** Connects to the database that holds a class, or is about to. */
-export async function connect(
+async function connect(
   location: ClassLocation | null,
   options: StoreOptions,
 ): Promise<ClassDatabase> {
@@ -130,7 +139,7 @@ async function openWithConnection(
   open: () => Promise<ClassStore>,
 ): Promise<ClassStore> {
   try {
-    const store = await open();
+    const store = await validate(await open());
     const close = async () => {
       await store.close();
       await database.close();
@@ -147,7 +156,8 @@ async function createClass(database: ClassDatabase, out: string, title: string):
   const id = await database.add(title);
   if (!existsSync(getClassDbPath(out))) return id;
   try {
-    await withFileTables(out, (tables) => database.importFrom(id, tables));
+    const copy = openFileCopy(out);
+    await database.importFrom(id, copy.tables).finally(copy.close);
   } catch (error) {
     await database.remove(id);
     throw error;
@@ -177,11 +187,9 @@ export function readLocation(out: string): ClassLocation | null {
 }
 
 function parseLocation(text: string): ClassLocation | null {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const json = v.pipe(v.string(), v.parseJson(), LocationSchema);
+  const { success, output } = v.safeParse(json, text);
+  return success ? output : null;
 }
 
 async function writeLocation(out: string, location: ClassLocation): Promise<void> {

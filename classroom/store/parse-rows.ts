@@ -1,8 +1,10 @@
+import * as v from 'valibot';
 import type { ScorableRecord } from '../../grader/index.ts';
 import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
-import type { Extension } from '../assignment/late-policy.ts';
+import { type Extension, ExtensionSchema } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { Row } from './database.ts';
+import { listOf, parseStored } from './stored-json.ts';
 
 /** A student and what was imported from their submission. */
 export interface StoredLearner {
@@ -59,13 +61,13 @@ export function parseLearnerRow(row: Row): StoredLearner {
     name: row.name as string,
     email: row.email as string,
     group: row.team as string,
-    extension: row.extension === null ? null : JSON.parse(row.extension as string),
+    extension: parseStored(v.nullable(ExtensionSchema), row.extension, 'extensions'),
     entry: row.entry as string | null,
     kind: row.kind as EntryKind | null,
     tree: row.tree as string | null,
     submittedMs: row.submitted_ms as number | null,
     problem: row.problem as string | null,
-    remarks: JSON.parse(row.remarks as string),
+    remarks: parseStored(listOf(v.string()), row.remarks, 'remarks'),
     inRoster: row.in_roster === 1,
     excused: row.excused === 1,
   };

@@ -2,11 +2,14 @@ import type Database from 'libsql';
 import { requirePackage } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Row } from './database.ts';
-import { initialSchema, migrations } from './schema.ts';
+import { initialSchema, migrations } from './migration/sqlite-tables.ts';
+
+/** A write waits for every reader, and rendering a large class's report reads for a while. */
+const lockTimeoutMs = 60_000;
 
 /**
- * The SQLite file behind a class's store, migrated to the current schema. Every change is on disk
- * by the time its call returns.
+ * The SQLite file behind a class's store. Every change is in that one file by the time its call
+ * returns.
  */
 export class StoreFile {
   private readonly db: Database.Database;
@@ -16,19 +19,22 @@ export class StoreFile {
    */
   private lastRun: { readonly sql: string; readonly statement: Database.Statement } | undefined;
 
-  /** `asIs` leaves the file's schema and settings alone, for reading only. */
+  /** `name` is how errors refer to the file. */
   constructor(
-    readonly path: string,
-    { asIs = false }: { readonly asIs?: boolean } = {},
+    path: string,
+    private readonly name: string = path,
   ) {
     // Loaded lazily, and only here, because it's a native module that only classes need.
     const Sqlite = requirePackage('libsql') as typeof Database;
-    this.db = new Sqlite(path, { timeout: 10_000 });
-    if (asIs) return;
-    this.db.exec(
-      'pragma journal_mode = wal; pragma synchronous = full; pragma busy_timeout = 10000;',
-    );
-    migrate(this);
+    this.db = new Sqlite(path, { timeout: lockTimeoutMs });
+  }
+
+  /** Migrates the file to the current schema without losing data, or creates the tables. */
+  migrate(): void {
+    this.exec('pragma synchronous = full');
+    if (this.getSchemaVersion() !== migrations.length)
+      this.transaction(() => this.applyMigrations());
+    this.switchToRollbackJournal();
   }
 
   close(): void {
@@ -41,7 +47,7 @@ export class StoreFile {
   }
 
   /** Runs `callback` in a transaction. */
-  transaction<T>(callback: () => T): T {
+  private transaction<T>(callback: () => T): T {
     return this.db.transaction(callback).immediate();
   }
 
@@ -63,27 +69,34 @@ export class StoreFile {
   iterate(sql: string, ...values: unknown[]): Iterable<Row> {
     return this.db.prepare(sql).iterate(...values) as Iterable<Row>;
   }
-}
 
-/**
- * Migrates a store to the current schema without losing data, or creates the tables in a new one.
- */
-function migrate(file: StoreFile): void {
-  if (getSchemaVersion(file) === migrations.length) return;
-  // Check again inside the transaction, since another command may have just migrated the store.
-  file.transaction(() => {
-    const version = getSchemaVersion(file);
+  private applyMigrations(): void {
+    // Check again inside the transaction, since another command may have just migrated the store.
+    const version = this.getSchemaVersion();
     if (version > migrations.length)
       throw new ClassInputError(
-        `${file.path} was created by a newer version of the course.`,
+        `${this.name} was created by a newer version of the course.`,
         'Use that version or a newer one.',
       );
-    if (version === 0) file.exec(initialSchema);
-    for (const migration of migrations.slice(version)) file.exec(migration);
-    file.exec(`pragma user_version = ${migrations.length}`);
-  });
-}
+    if (version === 0) this.exec(initialSchema);
+    for (const migration of migrations.slice(version)) this.exec(migration);
+    this.exec(`pragma user_version = ${migrations.length}`);
+  }
 
-function getSchemaVersion(file: StoreFile): number {
-  return Number(file.get('pragma user_version')!.user_version);
+  private getSchemaVersion(): number {
+    return Number(this.get('pragma user_version')!.user_version);
+  }
+
+  /**
+   * People copy, zip and sync a week's folder while it's open. Unlike a write-ahead log, a rollback
+   * journal only exists during a write.
+   */
+  private switchToRollbackJournal(): void {
+    try {
+      this.exec('pragma journal_mode = delete');
+    } catch (error) {
+      // The mode can't change while another command has the file open. The next one will do it.
+      if ((error as NodeJS.ErrnoException).code !== 'SQLITE_BUSY') throw error;
+    }
+  }
 }

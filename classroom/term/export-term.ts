@@ -1,4 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
+import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
@@ -145,8 +146,8 @@ function asGradebook({ rules: { title }, rows, questions }: Term): Gradebook {
       'No one has a term grade yet.',
       "Run the same command without --format to see what's still open.",
     );
-  const rules = { title, exercises: [], dueMs: null, late: null, feedback: 'class' } as const;
-  return { rules, rows: finalRows.map(asRow), of: 100, questions: [] };
+  const rules = { ...createDefaultAssignment([]), title, exercises: [], goals: [] };
+  return { rules, rows: finalRows.map(asRow), of: 100, questions: [], unsureTimes: {} };
 }
 
 function isFinal({ status }: TermRow): boolean {

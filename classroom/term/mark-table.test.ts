@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import { createFakeGradebook } from '../export/lms-table/testing/fake-gradebook.ts';
+import { createNameLookup } from '../people/known-names.ts';
 import { buildWorkbook, style, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
@@ -21,7 +21,7 @@ const path = join(dir, 'oral.csv');
 // Everyone scores 100% and then 60%. The last student leaves after week 1.
 const names = ['Ada Abel', 'Ben Berg', 'Wei Li', 'Wei Li', 'Min Kim'];
 const weeks = [100, 60].map((percent, index) => ({
-  ...{ folder: `week-${index}`, title: `Week ${index}`, weight: 1, namesOf: parseKnownNames(null) },
+  ...{ folder: `week-${index}`, title: `Week ${index}`, weight: 1, namesOf: createNameLookup([]) },
   grades: createFakeGradebook(
     names.slice(0, 5 - index).map((name, n) => ({ id: `10${n + 1}`, name, percent })),
   ),

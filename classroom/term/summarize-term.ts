@@ -1,13 +1,12 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
-import { hasEarlyRequests } from '../adjustments/early-requests.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/table-file.ts';
 import { checkTermStaleness } from '../setup/staleness.ts';
-import { hasClass, type StoreOptions } from '../store/open-store.ts';
+import type { StoreOptions } from '../store/open-store.ts';
 import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
 import type { TermFormat } from './formats.ts';
@@ -47,10 +46,7 @@ export async function summarizeTerm(
   const sources = request.folders.filter(isMarkTable);
   const folders = request.folders.filter((path) => !sources.includes(path));
   validateParts(folders, sources, weights);
-  // `results/week-*` also matches a folder that only exists because of an early extension.
-  const waiting = folders.filter((folder) => hasEarlyRequests(folder) && !hasClass(folder));
-  const started = folders.filter((folder) => !waiting.includes(folder));
-  const weeks = await readWeeks(started.length > 0 ? started : folders, weights, catalog, options);
+  const { weeks, waiting } = await readWeeks(folders, weights, catalog, options);
   validateWeights(weeks, request.drop);
   const linked = linkLearners(weeks, request.answer);
   const homework = computeTerm(request, weeks, linked);
@@ -62,7 +58,10 @@ export async function summarizeTerm(
     : { data: formatSummary(term, atRisk.length), remarks: [], complete: true };
   for (const [week, links] of linked.answered)
     await saveLinks({ ...week, links }, catalog, options);
-  const page = out === undefined ? [] : [`Term report: ${writeTermPage(term, atRisk, out)}`];
+  const page =
+    out === undefined
+      ? []
+      : [`Term report: ${writeTermPage(term, atRisk, out)}`, ...describeOutdatedPages(weeks)];
   const unresolved = [
     ...listUnresolved(term),
     ...term.questions.flatMap(({ text, remedy }) => [text, ...remedy.split('\n')]),
@@ -81,6 +80,14 @@ export async function summarizeTerm(
     remarks: allRemarks,
     complete: complete && unresolved.length === 0 && !staleness.isStale,
   };
+}
+
+function describeOutdatedPages(weeks: readonly Week[]): string[] {
+  const folders = weeks.filter((week) => week.hasOutdatedPages).map(({ folder }) => folder);
+  if (folders.length === 0) return [];
+  return [
+    `It links to pages in ${folders.join(', ')} that may be out of date. To update them, run \`class report --out FOLDER\`.`,
+  ];
 }
 
 function validateWeights(weeks: readonly Week[], drop: number): void {

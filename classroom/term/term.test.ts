@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
-import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import {
   createFakeGradebook,
   type FakeLearner,
 } from '../export/lms-table/testing/fake-gradebook.ts';
+import { createNameLookup } from '../people/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
@@ -26,7 +26,7 @@ function week(number: number, learners: readonly TestLearner[] | null, weight = 
       return { ...row, learner: { ...row.learner, email, inRoster } };
     }),
   };
-  const namesOf = parseKnownNames(null);
+  const namesOf = createNameLookup([]);
   return { folder: `week-${number}`, title: `Week ${number}`, weight, grades, namesOf };
 }
 

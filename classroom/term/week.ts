@@ -1,16 +1,17 @@
 import { realpathSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { hasEarlyRequests } from '../adjustments/early-requests.ts';
 import { defaultTitle } from '../assignment/assignment.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError, NoClassError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
-import { type KnownNames, parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { Identity } from '../people/identity.ts';
+import { createNameLookup, type KnownNames } from '../people/known-names.ts';
 import { readRosterHistory } from '../people/roster-history.ts';
 import { type GradedInputs, isCopy, readGradedInputs } from '../setup/graded-inputs.ts';
 import type { ClassData } from '../store/class-data.ts';
-import { hasClass, type StoreOptions } from '../store/open-store.ts';
+import type { StoreOptions } from '../store/open-store.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 
 /** One assignment of a term. */
@@ -31,6 +32,7 @@ export interface Week {
   readonly copies?: readonly string[];
   /** One line for each exercise that earns less than `hand-in` recorded. */
   readonly shortfalls?: readonly string[];
+  readonly hasOutdatedPages?: boolean;
 }
 
 /** A `--weight` option, which overrides the assignment's own weight. */
@@ -45,7 +47,8 @@ export function findWeight(weights: readonly WeightOverride[], path: string): nu
 }
 
 /**
- * Reads the classes in these output folders and returns them earliest first. Throws
+ * Reads the classes in these output folders and returns them earliest first. `waiting` are the
+ * folders that only exist because of an early extension, which `results/week-*` also matches. Throws
  * ClassInputError.
  */
 export async function readWeeks(
@@ -53,15 +56,18 @@ export async function readWeeks(
   weights: readonly WeightOverride[],
   catalog: readonly Exercise[],
   options: StoreOptions = {},
-): Promise<Week[]> {
+): Promise<{ weeks: Week[]; waiting: string[] }> {
   const weeks: Week[] = [];
+  const waiting: string[] = [];
   for (const folder of folders) {
     const week = await readWeek(folder.replace(/(?<=.)[/\\]+$/, ''), catalog, options);
     rejectCopy(week, weeks);
     const weight = findWeight(weights, folder) ?? week.weight;
-    weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : weight });
+    if (!week.grades && hasEarlyRequests(folder)) waiting.push(folder);
+    else weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : weight });
   }
-  if (weeks.some(({ grades }) => grades)) return orderWeeks(withUniqueTitles(weeks));
+  if (weeks.some(({ grades }) => grades))
+    return { weeks: orderWeeks(withUniqueTitles(weeks)), waiting };
   throw new ClassInputError(
     `None of these folders contains a graded class: ${folders.join(', ')}.`,
     'Pass the folders that you used as --out for class grade.',
@@ -83,14 +89,17 @@ async function readWeek(
   catalog: readonly Exercise[],
   options: StoreOptions,
 ): Promise<Week> {
-  if (!hasClass(folder))
-    return { folder, title: folder, weight: 1, grades: null, namesOf: parseKnownNames(null) };
-  const course = await CourseClass.open(resolve(folder), catalog, options);
+  const course = await CourseClass.read(resolve(folder), catalog, options).catch(
+    (error: unknown) => {
+      if (!(error instanceof NoClassError)) throw error;
+    },
+  );
+  if (!course)
+    return { folder, title: folder, weight: 1, grades: null, namesOf: createNameLookup([]) };
   try {
-    await (await course.snapshotPages()).catchUp(options?.log);
     const grades = await course.gradebook();
-    const { title, weight = 1 } = grades.rules;
-    const namesOf = parseKnownNames(await course.store.data.getMetadata('names'));
+    const { title, weight } = grades.rules;
+    const namesOf = createNameLookup(await course.store.data.facts.get('names'));
     const inputs = await readGradedInputs(course.store.data, course.out);
     return {
       folder,
@@ -102,6 +111,7 @@ async function readWeek(
       copies: await course.listCopies(grades),
       shortfalls: await course.listShortfalls(grades),
       inputs,
+      hasOutdatedPages: !(await course.snapshotPages()).isCurrent(),
     };
   } finally {
     await course.close();
@@ -110,7 +120,7 @@ async function readWeek(
 
 async function readLinks(data: ClassData): Promise<Pick<Week, 'formerOf' | 'links'>> {
   const history = await readRosterHistory(data);
-  const links = new Map(await data.getJson<[string, string][]>('links'));
+  const links = new Map(await data.facts.get('links'));
   return { formerOf: ({ id }) => history.listFormer(id), links };
 }
 
@@ -121,7 +131,7 @@ export async function saveLinks(
   options?: StoreOptions,
 ): Promise<void> {
   const course = await CourseClass.open(resolve(folder), catalog, options);
-  await course.store.data.setJson('links', [...links]).finally(() => course.close());
+  await course.store.data.facts.set('links', [...links]).finally(() => course.close());
 }
 
 /** Checks the folders and tables that make up a term. Throws ClassInputError. */

@@ -8,6 +8,12 @@ export const fakeRules: GradingRules = {
   dueMs: null,
   late: null,
   feedback: 'class',
+  goals: [],
+  timeZone: null,
+  attempts: 'last',
+  count: 'tests',
+  weight: 1,
+  excused: [],
 };
 
 /** Creates a student who is on the roster and has submitted a zip file. */

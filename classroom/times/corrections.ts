@@ -1,18 +1,15 @@
 import type { ClassData } from '../store/class-data.ts';
-import type { DatedUpload } from './decide-time.ts';
-import { findUpload, readUploadRecords, type UploadRecord } from './upload-record.ts';
-
-export type CorrectedUpload = UploadRecord & DatedUpload;
+import type { CorrectedUpload } from './decide-time.ts';
+import { findUpload, type UploadRecord } from './upload-record.ts';
 
 /**
  * Returns each student's uploads with the times that the teacher has set, by student id. A team
- * shares its uploads, and therefore their times. Returns undefined if the class has no records.
+ * shares its uploads, and therefore their times.
  */
 export async function readCorrectedUploads(
   data: ClassData,
-): Promise<ReadonlyMap<string, readonly CorrectedUpload[]> | undefined> {
-  const learners = await readUploadRecords(data);
-  if (!learners) return undefined;
+): Promise<ReadonlyMap<string, readonly CorrectedUpload[]>> {
+  const learners = await data.facts.get('uploads');
   const corrections = await data.adjustments.timeCorrections();
   const uploadsById = new Map(learners.map(({ id, uploads }) => [id, uploads]));
   if (corrections.length === 0) return uploadsById;

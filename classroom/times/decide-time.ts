@@ -23,6 +23,8 @@ export type DatedUpload = Pick<UploadRecord, 'evidence' | 'origin'> & {
   readonly correctedMs?: number | undefined;
 };
 
+export type CorrectedUpload = UploadRecord & DatedUpload;
+
 /**
  * Decides when an upload was submitted, from the most trusted evidence that it has. `newer` are the
  * student's later uploads. It only asks a question if the answer could change the grade.

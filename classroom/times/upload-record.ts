@@ -1,16 +1,16 @@
 // What a class stores about each upload. A platform's download only has a student's current upload,
 // and a roster only has one time per student, so neither can tell on its own which time belongs to
 // which work.
+
 import * as v from 'valibot';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { entryKinds } from '../intake/entry.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
 import { SourcedTimeSchema } from '../intake/sourced-time.ts';
-import { migrateUploads } from './migrate-uploads.ts';
+import { OwnerSchema } from '../people/identity.ts';
+import { listOf, pairOf } from '../store/stored-json.ts';
 import { TimeEvidenceSchema } from './time-evidence.ts';
 
-const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
-const names = list(v.string());
+const names = listOf(v.string());
 
 const UploadRecordSchema = v.object({
   /** See `getUploadKey`. */
@@ -26,7 +26,7 @@ const UploadRecordSchema = v.object({
   origin: v.optional(v.picklist(['kept', 'added', 'commit'])),
   tree: v.string(),
   /** The path and the hash of each file. */
-  files: list(v.pipe(v.tuple([v.string(), v.string()]), v.readonly())),
+  files: listOf(pairOf(v.string())),
   evidence: TimeEvidenceSchema,
   serial: v.nullish(v.number()),
   orderingTime: v.nullable(SourcedTimeSchema),
@@ -35,29 +35,27 @@ const UploadRecordSchema = v.object({
       subject: v.string(),
       statedZone: v.string(),
       likely: names,
-      othersMs: list(v.number()),
+      othersMs: listOf(v.number()),
     }),
   ),
   /** For each exercise that has no new work, the number of the attempt that first had its code. */
   unchangedSince: v.optional(v.record(v.string(), v.number())),
   goalReports: v.optional(
-    list(v.object({ reached: names, notReached: names, from: v.optional(v.string()) })),
+    listOf(v.object({ reached: names, notReached: names, from: v.optional(v.string()) })),
   ),
-  recordedScores: v.optional(list(RecordedScoreSchema)),
+  recordedScores: v.optional(listOf(RecordedScoreSchema)),
 });
 
-const LearnerHistorySchema = v.object({
+export const LearnerHistorySchema = v.object({
   /** To change the meaning of a field, raise this and extend `migrateUploads`. */
   version: v.literal(1),
   id: v.string(),
   /** Who they were when they were last in the class. Only stored for someone who has left. */
-  owner: v.optional(
-    v.object({ id: v.string(), name: v.string(), roster: v.number(), entries: names }),
-  ),
-  uploads: list(UploadRecordSchema),
+  owner: v.optional(OwnerSchema),
+  uploads: listOf(UploadRecordSchema),
   /**
-   * The roster's time, and the key of the upload that it belongs to, which may be gone. For a class
-   * from an older version, it's the upload's tree.
+   * The roster's time, and the key of the upload that it belongs to, which may be gone. If the
+   * uploads have no records, it's the upload's tree.
    */
   claim: v.optional(v.object({ ms: v.number(), upload: v.string() })),
 });
@@ -65,54 +63,18 @@ const LearnerHistorySchema = v.object({
 export type UploadRecord = Readonly<v.InferOutput<typeof UploadRecordSchema>>;
 
 /** One student's uploads in the previous run, oldest first. */
-export type LearnerHistory = Readonly<Omit<v.InferOutput<typeof LearnerHistorySchema>, 'version'>>;
+export type LearnerHistory = Readonly<v.InferOutput<typeof LearnerHistorySchema>>;
 
-/** The part of a class's store that holds the records. */
-interface Metadata {
-  getMetadata(name: string): Promise<string | null>;
-  setMetadata(name: string, value: string): Promise<void>;
-}
-
-/** Every gradebook needs the records, and they only change when the class is graded. */
-const cache = new WeakMap<Metadata, { text: string; learners: readonly LearnerHistory[] }>();
-
-/** Returns null for a class from before uploads were recorded. Throws ClassInputError. */
-export async function readUploadRecords(data: Metadata): Promise<readonly LearnerHistory[] | null> {
-  const text = await data.getMetadata('uploads');
-  if (!text) return null;
-  if (cache.get(data)?.text !== text) cache.set(data, { text, learners: parseRecords(text) });
-  return cache.get(data)!.learners;
-}
-
-/** Stores the fields that the schema names, and no others. */
-export function writeUploadRecords(
-  data: Metadata,
-  learners: readonly LearnerHistory[],
-): Promise<void> {
-  const records = learners.map((one) => v.parse(LearnerHistorySchema, { ...one, version: 1 }));
-  return data.setMetadata('uploads', JSON.stringify(records));
-}
-
-function parseRecords(text: string): LearnerHistory[] {
-  try {
-    return v.parse(v.array(LearnerHistorySchema), JSON.parse(text).map(migrateUploads));
-  } catch (error) {
-    const place = v.isValiError(error) ? ` at ${v.getDotPath(error.issues[0])}` : '';
-    throw new ClassInputError(
-      `The class's record of uploads can't be read${place}: ${(error as Error).message}.`,
-      'If a newer version of the course graded this class, upgrade. Otherwise, restore the class from a backup, or grade into a new --out folder.',
-    );
-  }
-}
-
-/** Identifies a student's upload from one run to the next. Stored as JSON. */
-export interface UploadId {
-  readonly key: string;
+export const UploadIdSchema = v.object({
+  key: v.string(),
   /** Tells apart uploads that have the same files. */
-  readonly name: string;
+  name: v.string(),
   /** A repository's key changes with every file in it, but the commit of the graded work doesn't. */
-  readonly commit?: string | undefined;
-}
+  commit: v.optional(v.string()),
+});
+
+/** Identifies a student's upload from one run to the next. */
+export type UploadId = Readonly<v.InferOutput<typeof UploadIdSchema>>;
 
 type Identified = Pick<UploadRecord, 'name' | 'upload' | 'evidence'> & { readonly key?: string };
 

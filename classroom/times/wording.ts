@@ -1,21 +1,21 @@
+import * as v from 'valibot';
 import { quoteShellArg } from '../../platform/index.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
-import type { TimeSource } from '../intake/sourced-time.ts';
+import { timeSources } from '../intake/sourced-time.ts';
 import type { LateMark } from './time-evidence.ts';
 import type { TimeQuestion, UploadTime } from './upload-time.ts';
 
-/** The time that determines whether work is late, and its source. */
-export interface SubmissionTime {
+export const SubmissionTimeSchema = v.object({
   /** Epoch ms, or null if unknown. */
-  readonly ms: number | null;
-  /**
-   * `mark` means that only a late mark or a file name says that the work is late. Missing in
-   * classes graded by older versions.
-   */
-  readonly source?: TimeSource | 'teacher' | 'mark';
+  ms: v.nullable(v.number()),
+  /** `mark` means that only a late mark or a file name says that the work is late. */
+  source: v.exactOptional(v.picklist([...timeSources, 'teacher', 'mark'])),
   /** A description of the source. */
-  readonly detail?: string;
-}
+  detail: v.optional(v.string()),
+});
+
+/** The time that determines whether work is late, and its source if that's known. */
+export type SubmissionTime = Readonly<v.InferOutput<typeof SubmissionTimeSchema>>;
 
 const defaultDetails = {
   commit: 'the last commit',

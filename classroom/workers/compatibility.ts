@@ -1,15 +1,18 @@
+import * as v from 'valibot';
 import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxStrength } from '../../grader/hosting.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
 import { graderVersion } from '../grading/grader-version.ts';
 import type { Job } from '../store/job-queue.ts';
 
-/** What a class requires of every worker, so that they all reach the same verdicts. */
-export interface ClassRequirements {
+export const ClassRequirementsSchema = v.object({
   /** See `graderVersion`. */
-  readonly course: string;
-  readonly sandbox: 'required' | 'auto' | 'none';
-}
+  course: v.string(),
+  sandbox: v.picklist(['required', 'auto', 'none']),
+});
+
+/** What a class requires of every worker, so that they all reach the same verdicts. */
+export type ClassRequirements = Readonly<v.InferOutput<typeof ClassRequirementsSchema>>;
 
 /**
  * Thrown when this machine must not grade a class because its verdicts might differ. The message

@@ -10,7 +10,6 @@ import type { ClassStore } from '../store/class-store.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
 import { ClassDatabase, type ClassInfo } from '../store/postgres/class-database.ts';
 import {
-  type ClassRequirements,
   checkJobSuite,
   checkRequirements,
   IncompatibleWorkerError,
@@ -132,7 +131,7 @@ class Worker {
     isOnlyClass: boolean,
   ): Promise<void> {
     const { concurrency, sandbox, signal, log, onProgress } = this.#options;
-    const requirements = await data.getJson<ClassRequirements>('demand');
+    const requirements = await data.facts.get('demand');
     // The class is still being set up, so its requirements (stored as `demand`) are missing.
     if (!requirements) return;
     checkRequirements(requirements, getSandboxReport().strength);

@@ -1,10 +1,19 @@
 import { resolve } from 'node:path';
-import { type CourseClass, openClass } from '../../../classroom/index.ts';
+import { type CourseClass, openClass, openClassToRead } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { logStatus } from './log-status.ts';
 
 type ClassPages = Awaited<ReturnType<CourseClass['snapshotPages']>>;
+
+/** Calls `use` with the graded class in the directory `out`, and leaves the stored class as it is. */
+export async function readClass<T>(
+  out: string,
+  use: (course: CourseClass) => Promise<T>,
+): Promise<T> {
+  const course = await openClassToRead(resolve(out), readCatalog(courseRoot), { log: logStatus });
+  return use(course).finally(() => course.close());
+}
 
 /**
  * Opens the graded class in the directory `out`, brings its pages up to date, calls `use` and closes

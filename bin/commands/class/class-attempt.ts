@@ -1,7 +1,7 @@
 import { ClassInputError } from '../../../classroom/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
-import { changeClass, describeTotal, withClass } from './change-class.ts';
+import { changeClass, describeTotal, readClass } from './change-class.ts';
 import { describeLearner } from './describe-learner.ts';
 
 /** The options of `course class attempt`. */
@@ -23,7 +23,7 @@ export async function classAttempt(
   const { out, reason, submitted } = options;
   if (submitted !== undefined) return setTime(learner, number, { ...options, submitted });
   if (number === undefined) {
-    const lines = await withClass(out, (course) => course.describeAttempts(learner));
+    const lines = await readClass(out, (course) => course.describeAttempts(learner));
     if (lines.length === 0) return printText(`No uploads are recorded for ${learner}.\n`);
     const advice = 'To choose one, add its number. To correct its time, also add --submitted.';
     return printText(`${[...lines.map((line) => escapeControlChars(line)), advice].join('\n')}\n`);

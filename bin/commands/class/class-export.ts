@@ -3,7 +3,7 @@ import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { withClass } from './change-class.ts';
+import { readClass } from './change-class.ts';
 import {
   type OutputOptions,
   prepareOutput,
@@ -31,7 +31,7 @@ export async function classExport(options: ClassExportOptions): Promise<ExitCode
     );
   rejectUnusedOptions(options, exportFormats);
   const into = prepareOutput(options);
-  return withClass(options.out, async (course) => {
+  return readClass(options.out, async (course) => {
     const exported = await course.exportAs(format, { ...options, into });
     writeOutput(options, exported.data);
     for (const remark of exported.remarks)

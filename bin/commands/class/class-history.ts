@@ -1,5 +1,5 @@
 import { printText } from '../../terminal.ts';
-import { withClass } from './change-class.ts';
+import { readClass } from './change-class.ts';
 import { describeLearner } from './describe-learner.ts';
 import { logStatus } from './log-status.ts';
 
@@ -8,7 +8,7 @@ export async function classHistory(
   learner: string | undefined,
   { out }: { readonly out: string },
 ): Promise<void> {
-  const entries = await withClass(out, async (course) => {
+  const entries = await readClass(out, async (course) => {
     if (learner) logStatus(`Changes for ${await describeLearner(course, learner)}:`);
     return course.history(learner);
   });

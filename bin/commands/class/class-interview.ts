@@ -6,7 +6,7 @@ import { findCourseStub } from '../../../learner/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { withClass } from './change-class.ts';
+import { readClass } from './change-class.ts';
 import { printWrapped } from './print-wrapped.ts';
 import { requireGrader } from './require-grader.ts';
 import { listenForStop } from './stop-signal.ts';
@@ -32,7 +32,7 @@ export async function classInterview(
       'Name a student or use --sample, but not both.',
       `For example: npx course class interview --sample 3 --out ${out}`,
     );
-  return withClass(out, async (course) => {
+  return readClass(out, async (course) => {
     const interviews = await openInterviews(course, readCatalog(courseRoot), seed);
     const rows = sample ? interviews.sample(sample) : [await interviews.find(student!)];
     await requireGrader(sandbox);

@@ -1,5 +1,5 @@
 import { printText } from '../../terminal.ts';
-import { withClass } from './change-class.ts';
+import { readClass } from './change-class.ts';
 
 /** The options of `course class similar`. */
 export interface ClassSimilarOptions {
@@ -10,7 +10,7 @@ export interface ClassSimilarOptions {
 
 /** Lists identical and similar submissions, and writes a page that shows the matching code. */
 export async function classSimilar({ out, least: minPercent }: ClassSimilarOptions): Promise<void> {
-  return withClass(out, async (course) => {
+  return readClass(out, async (course) => {
     const { page, equal, references, pairs } = await course.similar(minPercent / 100);
     const lines = [
       ...references.map(

@@ -45,8 +45,8 @@ const noFile = {
 };
 
 /** Plans the feedback archive for Canvas's "Re-Upload Submissions". */
-export function planCanvasFeedback({ rows, entriesJson }: PlannerInput): DeliveryPlan {
-  const { mailboxes, misnamed } = findMailboxes('Canvas', rows, entriesJson);
+export function planCanvasFeedback({ rows, entryNames }: PlannerInput): DeliveryPlan {
+  const { mailboxes, misnamed } = findMailboxes('Canvas', rows, entryNames);
   return {
     deliveries: mailboxes.flatMap(createDelivery),
     getObstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : noFile),

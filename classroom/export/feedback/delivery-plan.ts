@@ -7,8 +7,8 @@ import type { ArchiveFile } from './pack.ts';
 /** The class data needed to plan feedback delivery. */
 export interface PlannerInput {
   readonly rows: readonly GradebookRow[];
-  /** The stored JSON with the names of each student's entries in the download. */
-  readonly entriesJson: string | null;
+  /** The names of each student's entries in the download, by id. */
+  readonly entryNames: ReadonlyMap<string, readonly string[]>;
   readonly lineNotes: LineNotes;
   /** The platform's own table, if the teacher passed one with `--into`. */
   readonly into: TableFile | undefined;

@@ -12,6 +12,7 @@ import { courseRoot } from '../../../grader/course-root.ts';
 import { parseAssignment } from '../../assignment/assignment.ts';
 import { parseRoster } from '../../assignment/roster.ts';
 import { CourseClass } from '../../class.ts';
+import { openFileStore } from '../../store/file-store.ts';
 import { writeFiles, writeTarGz, writeZip } from '../../testing/write-archives.ts';
 import type { ExportOptions } from '../export.ts';
 import type { ArchiveFormat } from '../formats.ts';
@@ -178,7 +179,8 @@ describe('the Moodle feedback archive', () => {
 
   it('works for a class that has no stored entry names', async () => {
     await enroll(people, [moodle('Ada Abel_7'), moodle('Ben Brandt_8')]);
-    await course.store.data.setMetadata('entries', '[]');
+    const { tables, close } = openFileStore(course.out);
+    await tables.run("delete from facts where name = 'entries'").finally(close);
     expect((await sendToMoodle()).received).toEqual([ada, ben]);
   });
 });

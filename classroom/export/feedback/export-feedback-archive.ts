@@ -45,9 +45,9 @@ export async function exportFeedbackArchive(
   grades: Gradebook,
   { format, chosen, into }: FeedbackExportOptions,
 ): Promise<ExportResult> {
-  const entriesJson = await course.store.data.getMetadata('entries');
+  const entryNames = new Map(await course.store.data.facts.get('entries'));
   const lineNotes = await readLineNotes(course, format === 'mail' ? chosen : []);
-  const plan = planners[format]({ rows: grades.rows, entriesJson, lineNotes, into });
+  const plan = planners[format]({ rows: grades.rows, entryNames, lineNotes, into });
   const { files, sent, reached } = await renderFiles(course, grades, plan, new Set(chosen));
   const unreached = chosen.filter((row) => !reached.has(row));
   const remarks = describeUnreached(unreached, plan);

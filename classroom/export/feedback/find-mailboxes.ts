@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { addToGroup } from '../../../platform/index.ts';
 import type { Platform } from '../../assignment/account.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
@@ -33,17 +32,16 @@ export interface Mailboxes {
 
 /**
  * Works out which Moodle or Canvas account each student's feedback should go to. The account ids
- * are in the names of the entries (the files and folders in the platform's download). `entriesJson`
- * is the stored list of those names. Classes saved by older versions don't have it, and only know
- * each student's last entry.
+ * are in the names of the entries (the files and folders in the platform's download), which
+ * `entryNames` lists by student id.
  */
 export function findMailboxes(
   platform: Platform,
   rows: readonly GradebookRow[],
-  entriesJson: string | null,
+  entryNames: ReadonlyMap<string, readonly string[]>,
 ): Mailboxes {
   const accounts = new Map<string, { uploads: Upload[]; rows: Set<GradebookRow> }>();
-  const entries = groupRowsByEntry(rows, entriesJson);
+  const entries = groupRowsByEntry(rows, entryNames);
   for (const [name, upload] of readUploads(platform, [...entries.keys()])) {
     const existing = accounts.get(upload.account) ?? { uploads: [], rows: new Set() };
     existing.uploads.push(upload);
@@ -60,14 +58,13 @@ export function findMailboxes(
 }
 
 /** Maps each entry name to the students it counts for. */
-function groupRowsByEntry(rows: readonly GradebookRow[], entriesJson: string | null) {
-  const namesByLearner = new Map<string, string[]>(JSON.parse(entriesJson ?? '[]'));
+function groupRowsByEntry(
+  rows: readonly GradebookRow[],
+  entryNames: ReadonlyMap<string, readonly string[]>,
+) {
   const entries = new Map<string, GradebookRow[]>();
-  for (const row of rows) {
-    const { id, entry } = row.learner;
-    for (const name of namesByLearner.get(id) ?? (entry === null ? [] : [basename(entry)]))
-      addToGroup(entries, name, row);
-  }
+  for (const row of rows)
+    for (const name of entryNames.get(row.learner.id) ?? []) addToGroup(entries, name, row);
   return entries;
 }
 

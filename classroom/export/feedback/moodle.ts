@@ -32,8 +32,8 @@ const noTeamUpload = {
 };
 
 /** Plans the feedback archive for Moodle's "Upload multiple feedback files in a zip". */
-export function planMoodleFeedback({ rows, entriesJson, into }: PlannerInput): DeliveryPlan {
-  const { mailboxes, misnamed } = findMailboxes('Moodle', rows, entriesJson);
+export function planMoodleFeedback({ rows, entryNames, into }: PlannerInput): DeliveryPlan {
+  const { mailboxes, misnamed } = findMailboxes('Moodle', rows, entryNames);
   // In a team assignment, Moodle treats every number as a group id, so a participant's number could
   // point to another team.
   const hasTeams = mailboxes.some(isTeamMailbox);

@@ -2,11 +2,11 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { couldBeSamePerson } from '../../matching/name-words.ts';
+import type { KnownNames } from '../../people/known-names.ts';
 import { type ColumnKind, getColumnKind, identityKinds } from '../../tables/column-kinds.ts';
 import { createNameFinder, isSameName } from '../../tables/name-finder.ts';
 import type { Table } from '../../tables/table.ts';
 import type { Obstacle } from './grade-problems.ts';
-import type { KnownNames } from './known-names.ts';
 import type { TableFile } from './table-file.ts';
 
 /** A gradebook row with the student's identifiers from the roster. */

@@ -1,5 +1,5 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import type { KnownNames } from './known-names.ts';
+import type { KnownNames } from '../../people/known-names.ts';
 
 /** The teacher's options for filling grades into an existing table. */
 export interface FillOptions {

@@ -6,11 +6,12 @@ import { ClassData } from '../class-data.ts';
 import type { ClassStore } from '../class-store.ts';
 import { copyTables } from '../copy-tables.ts';
 import type { Database } from '../database.ts';
+import { openTemporaryStore } from '../file-store.ts';
 import { BossQueue } from './boss-queue.ts';
 import { type ClassStatus, readStatus } from './class-status.ts';
 import { Connection, type ConnectionSettings } from './connection.ts';
+import { copyClass, exportClass, releaseClaimedJobs } from './copy-class.ts';
 import { PostgresDatabase, type Transaction } from './postgres-database.ts';
-import { copyClass, mergePreviewResults, releaseClaimedJobs } from './preview.ts';
 import { DatabaseSubmissions } from './submissions.ts';
 import { classMigrations, queueSchema, schemaVersion, sharedTables } from './tables.ts';
 
@@ -157,6 +158,22 @@ export class ClassDatabase {
     return { ...this.#createStoreParts(id, connection), close };
   }
 
+  /** Like `open`, but for reading only. A class with older tables is read from a migrated copy. */
+  async openToRead(id: string): Promise<ClassStore> {
+    const { tables } = await this.#require(id);
+    const store = { ...(await this.open(id)), isReadOnly: true };
+    if (tables === schemaVersion) return store;
+    const copy = openTemporaryStore();
+    const close = () => copy.close().finally(store.close);
+    try {
+      await this.#shared.transaction((from) => exportClass(from, schemaOf(id), copy.tables));
+      return { ...store, data: copy.data, close };
+    } catch (error) {
+      await close();
+      throw error;
+    }
+  }
+
   /**
    * Opens a temporary copy of a class, for a preview that doesn't affect any grades. Workers help
    * grade it.
@@ -173,7 +190,6 @@ export class ClassDatabase {
       ...this.#createStoreParts(copy, connection),
       close: async () => {
         await connection.close();
-        await mergePreviewResults(this.#shared, schemaOf(copy), schemaOf(id));
         await this.#delete(copy);
       },
     };

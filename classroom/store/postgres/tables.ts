@@ -19,7 +19,7 @@ create table if not exists classes (
 
 /**
  * The original tables of a class, created in the class's own schema. They match the SQLite tables
- * (`../schema.ts`), plus `submissions` and an explicit version of SQLite's implicit `rowid`. Never
+ * (`../migration/sqlite-tables.ts`), plus `submissions` and an explicit version of SQLite's implicit `rowid`. Never
  * edit them: add a migration below.
  */
 const initialSchema = `
@@ -93,7 +93,7 @@ create table submissions (tree text primary key, files bytea not null);
 
 /**
  * A class's migrations, in order. The `tables` column of `classes` is the number that have been
- * applied.
+ * applied. Only add tables and append columns, because `copy-class.ts` relies on that.
  */
 export const classMigrations: readonly string[] = [
   initialSchema,

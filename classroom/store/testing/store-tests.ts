@@ -243,7 +243,7 @@ export function testClassStore(createFixture: () => Promise<StoreFixture>): void
   });
 
   describe('a preview copy', () => {
-    it('discards its changes but keeps its grading results', async () => {
+    it('discards its changes and its grading results', async () => {
       const copy = await fixture.openCopy();
       await copy.queue.put([job('new')]);
       await copy.data.enroll([learner('ada')], [work('ada', 'new')]);
@@ -260,7 +260,7 @@ export function testClassStore(createFixture: () => Promise<StoreFixture>): void
       expect(await store.data.learners()).toHaveLength(2);
       expect((await store.data.works()).map((one) => one.job)).toEqual(['a', 'b']);
       expect(await store.data.adjustments.overrides()).toEqual([]);
-      expect(await store.data.summary('new')).toMatchObject({ done: true, points: 60 });
+      expect(await store.data.summary('new')).toBeNull();
     });
 
     it("doesn't overwrite jobs that the real class uses", async () => {

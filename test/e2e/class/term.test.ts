@@ -39,6 +39,10 @@ it('keeps each week in its own directory and sums the weeks into a term grade', 
   const early = await run(...term);
   expect([early.code, early.out]).toEqual([1, expect.stringContaining('ungraded,,100,100')]);
 
+  // A first run that's rejected leaves a store without a class.
+  expect((await grade(2, 'week-2', '--answer', 'nothing=ignore')).code).toBe(2);
+  expect(await run(...term)).toEqual(early);
+
   await grade(2, 'week-2');
   const done = await run(...term);
   expect([done.code, done.out]).toEqual([0, expect.stringContaining(',graded,75,100,75')]);

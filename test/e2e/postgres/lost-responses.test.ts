@@ -76,7 +76,7 @@ describe.skipIf(!hasPostgres)('over an unreliable network', () => {
 
   it('applies a change exactly once when its response is lost', async () => {
     const id = await withLostResponse(() => database.add('Week 1'));
-    const metadataRow = { name: 'rules', value: '{}' };
+    const metadataRow = { name: 'notes', value: '["A note"]' };
     const file = {
       async *iterate(sql: string) {
         if (sql.includes(' facts ')) yield metadataRow;
@@ -84,7 +84,7 @@ describe.skipIf(!hasPostgres)('over an unreliable network', () => {
     } as unknown as Database;
     await withLostResponse(() => database.importFrom(id, file));
     const { data, queue, close } = await database.open(id);
-    expect(await data.getMetadata('rules')).toBe('{}');
+    expect(await data.facts.get('notes')).toEqual(['A note']);
 
     const [exercise, tree] = ['etcd/watch', 't'];
     await withLostResponse(() =>

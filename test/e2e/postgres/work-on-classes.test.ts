@@ -28,7 +28,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     const [exercise, tree] = ['etcd/watch', 't'];
     await queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]);
     await data.enroll([], [{ learner: 'ada', exercise, job: 'a', missing: null }]);
-    await data.setMetadata('demand', JSON.stringify({ course: graderVersion, sandbox: 'none' }));
+    await data.facts.set('demand', { course: graderVersion, sandbox: 'none' });
     await queue.startRun(() => true);
     await queue.claim('somebody else', 1e9);
     await close();

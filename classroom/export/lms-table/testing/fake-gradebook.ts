@@ -1,8 +1,8 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
 import { computeGradebook, type Gradebook } from '../../../gradebook/gradebook.ts';
+import { createNameLookup, listKnownNames } from '../../../people/known-names.ts';
 import type { JobSummary, StoredLearner } from '../../../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../../../testing/fake-rows.ts';
-import { parseKnownNames, serializeKnownNames } from '../known-names.ts';
 import type { TableFile } from '../table-file.ts';
 
 /**
@@ -35,9 +35,9 @@ export function createFakeTableFile(
   text: string | Uint8Array,
   options: Partial<TableFile> = {},
 ): TableFile {
-  const namesJson = serializeKnownNames(learners as unknown as readonly RosterLearner[]);
+  const names = listKnownNames(learners as unknown as readonly RosterLearner[]);
   const bytes = typeof text === 'string' ? Buffer.from(text) : text;
-  return { bytes, path: 'g.csv', getNames: parseKnownNames(namesJson), ...options };
+  return { bytes, path: 'g.csv', getNames: createNameLookup(names), ...options };
 }
 
 function toStoredLearner({ id, name, excused }: FakeLearner): StoredLearner {

@@ -1,7 +1,7 @@
 // Before records had a version, they mixed evidence with conclusions, and some facts were only
 // stored as display text. This file's strings are what those versions wrote, so they never change.
-import type { SourcedTime } from '../intake/sourced-time.ts';
-import type { LateMark, RosterTime, TimeEvidence } from './time-evidence.ts';
+import type { SourcedTime } from '../../intake/sourced-time.ts';
+import type { LateMark, RosterTime, TimeEvidence } from '../../times/time-evidence.ts';
 
 interface UnversionedUpload extends Pick<TimeEvidence, 'handInMs' | 'downloadedMs' | 'firstSeen'> {
   readonly origin?: string;
@@ -14,14 +14,20 @@ interface UnversionedUpload extends Pick<TimeEvidence, 'handInMs' | 'downloadedM
   readonly lateMarkSource?: string;
 }
 
-/** Brings one student's stored uploads up to the current version. The result isn't validated yet. */
-export function migrateUploads(stored: {
-  version?: unknown;
-  uploads: UnversionedUpload[];
-}): unknown {
-  if (stored.version !== undefined) return stored;
-  const uploads = stored.uploads.map((upload) => ({ ...upload, evidence: toEvidence(upload) }));
-  return { ...stored, version: 1, uploads };
+/** One student's uploads, as any release stored them. */
+export interface StoredHistory {
+  readonly version?: unknown;
+  readonly uploads: readonly UnversionedUpload[];
+}
+
+/** Brings a class's uploads up to the current version. The result isn't validated yet. */
+export function migrateUploads(stored: readonly StoredHistory[]): readonly unknown[] {
+  if (stored.every(({ version }) => version !== undefined)) return stored;
+  return stored.map((history) => ({
+    ...history,
+    version: 1,
+    uploads: history.uploads.map((upload) => ({ ...upload, evidence: toEvidence(upload) })),
+  }));
 }
 
 function toEvidence(upload: UnversionedUpload): TimeEvidence {

@@ -1,0 +1,82 @@
+import * as v from 'valibot';
+import type { Database } from './database.ts';
+import { type Fact, type FactName, factSchemas } from './fact-schemas.ts';
+import { type FactSource, factMigrations } from './migration/migrate-facts.ts';
+import { parseLearnerRow } from './parse-rows.ts';
+import { unreadableDataError } from './stored-json.ts';
+
+/** The one fact that's stored as plain text instead of JSON. */
+const plainTextFact = 'groups';
+
+/**
+ * Reads and writes a class's class-wide values, in either database. Whichever version of the course
+ * stored a value, `get` returns it validated and in today's form.
+ *
+ * Values are migrated as they're read, and never written back for that reason alone. A migration
+ * therefore can't be interrupted, and a colleague's older version can keep using the class.
+ */
+export class Facts {
+  readonly #database: Database;
+  /** Every gradebook needs several facts, and they only change when the class is graded. */
+  readonly #parsed = new Map<FactName, { readonly text: string; readonly value: unknown }>();
+  readonly #validated = new WeakMap<object, unknown>();
+
+  constructor(database: Database) {
+    this.#database = database;
+  }
+
+  /** Throws ClassInputError if the value is damaged, or from a newer version of the course. */
+  async get<Name extends FactName>(name: Name): Promise<Fact<Name>> {
+    const stored = await this.#read(name);
+    try {
+      const migrate = factMigrations[name];
+      return this.#validate(name, migrate ? await migrate(stored as never, this.#source) : stored);
+    } catch (error) {
+      // A migration throws TypeError for a value whose shape it doesn't expect.
+      const isInvalid = v.isValiError(error) || error instanceof TypeError;
+      throw isInvalid ? unreadableDataError(name, error) : error;
+    }
+  }
+
+  /** Stores the fields that the fact's schema names, and no others. */
+  async set<Name extends FactName>(name: Name, value: Fact<Name>): Promise<void> {
+    const valid = v.parse(factSchemas[name], value);
+    const text = name === plainTextFact ? valid : JSON.stringify(valid);
+    const sql =
+      'insert into facts values (?, ?) on conflict (name) do update set value = excluded.value';
+    await this.#database.run(sql, name, text ?? '');
+  }
+
+  /** Reads every fact, so that a command fails before it changes anything. Throws ClassInputError. */
+  async validate(): Promise<void> {
+    for (const name of Object.keys(factSchemas)) await this.get(name as FactName);
+  }
+
+  get #source(): FactSource {
+    return {
+      get: (name) => this.get(name),
+      learners: async () =>
+        (await this.#database.all('select * from learners order by place')).map(parseLearnerRow),
+    };
+  }
+
+  /** Returns the value as it's stored, or undefined if there is none. */
+  async #read(name: FactName): Promise<unknown> {
+    const row = await this.#database.get('select value from facts where name = ?', name);
+    const text = row?.value as string | undefined;
+    if (!text || name === plainTextFact) return text || undefined;
+    try {
+      if (this.#parsed.get(name)?.text !== text)
+        this.#parsed.set(name, { text, value: JSON.parse(text) });
+      return this.#parsed.get(name)!.value;
+    } catch (error) {
+      throw unreadableDataError(name, error as Error);
+    }
+  }
+
+  #validate<Name extends FactName>(name: Name, value: unknown): Fact<Name> {
+    if (typeof value !== 'object' || value === null) return v.parse(factSchemas[name], value);
+    if (!this.#validated.has(value)) this.#validated.set(value, v.parse(factSchemas[name], value));
+    return this.#validated.get(value) as Fact<Name>;
+  }
+}

@@ -1,0 +1,133 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import pg from 'pg';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
+import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
+import { nightlyUnless } from '../../../test/support/nightly.ts';
+import { reportSkipped } from '../../../test/support/report-skipped.ts';
+import { hashBytes } from '../../intake/hash-tree.ts';
+import { unpack } from '../../setup/unpack.ts';
+import { openStore } from '../open-store.ts';
+import { findPostgres, TestPostgres } from '../postgres/testing/start-postgres.ts';
+import { StoreFile } from '../store-file.ts';
+
+reuseGradings();
+
+// Each release graded the same week in each database that it had, and then made every kind of
+// adjustment that it offered. Its folder has the inputs, the week, that release's JSON export as
+// grades.json and, for PostgreSQL, the output of `pg_dump --no-owner --inserts`.
+const archive = join(import.meta.dirname, '../testing/released-classes.tar.gz');
+const releases = 'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(' ');
+const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
+
+const hasPostgres = findPostgres() !== undefined;
+if (!hasPostgres) reportSkipped('released classes in a database, because PostgreSQL is not installed');
+
+let server: TestPostgres;
+let databaseCount = 0;
+beforeAll(async () => {
+  if (hasPostgres) server = await TestPostgres.start();
+});
+afterAll(() => server?.destroy());
+
+async function query(address: string, sql: string) {
+  const client = new pg.Client(address);
+  await client.connect();
+  return client.query(sql).finally(() => client.end());
+}
+
+function listGrades(json: string) {
+  return JSON.parse(json).learners.map(({ id, total, excused = false, exercises }: never) => {
+    const points = (exercises as { points: number }[]).map((one) => one.points);
+    return excused ? { id, excused } : { id, total, points };
+  });
+}
+
+async function restoreWeek(release: string, kind: string) {
+  const root = createTempDir('released class ');
+  await unpack(archive, join(root, 'all'));
+  const dir = join(root, 'all', `${release}-${kind}`);
+  const read = (path: string) => readFileSync(join(dir, path), 'utf8');
+  const address = kind === 'postgres' && server.address.replace(/\w+$/, `week${++databaseCount}`);
+  const location = address && { ...JSON.parse(read('week/database.json')), database: address };
+  if (address) {
+    await query(server.address, `create database week${databaseCount}`);
+    await query(address, read('database.sql'));
+    writeFileSync(join(dir, 'week/database.json'), JSON.stringify(location));
+  }
+  const run = async (command: string) => {
+    const result = await runCourseInProcess(dir, ['class', ...command.split(' ')]);
+    expect(result.code, `${command}: ${result.err}`).toBeLessThan(2);
+    return result.out;
+  };
+  return {
+    out: join(dir, 'week'),
+    run,
+    released: listGrades(read('grades.json')),
+    exportGrades: async () => listGrades(await run('export --format json --out week')),
+    async execute(sql: string) {
+      if (address) return query(address, `set search_path to "class_${location.class}"; ${sql}`);
+      const file = new StoreFile(join(dir, 'week/class.db'));
+      file.exec(sql);
+      return file.close();
+    },
+    /** Returns a hash of each file in the week's folder, and the contents of its tables. */
+    async snapshot() {
+      const files = readdirSync(join(dir, 'week'), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile() && entry.name !== 'changes-preview.txt')
+        .map((entry) => join(entry.parentPath, entry.name))
+        .map((path) => [path, hashBytes(readFileSync(path))]);
+      if (!address) return { files };
+      const schemas = ['course', `class_${location.class}`];
+      const sql = schemas.map((name) => `schema_to_xml('"${name}"', true, false, '') as "${name}"`);
+      return { files, tables: (await query(address, `select ${sql}`)).rows };
+    },
+  };
+}
+
+describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
+  const isMissing = kind === 'postgres' && !hasPostgres;
+  const stored = kind === 'postgres' ? releases.slice(1) : releases;
+
+  describe.skipIf(isMissing).each(stored)('from release %s', (release) => {
+    it('has the same grades, and is unchanged by commands that only read', async () => {
+      const week = await restoreWeek(release, kind);
+      const before = await week.snapshot();
+      expect(await week.exportGrades()).toEqual(week.released);
+      expect(await week.run('history --out week')).toContain('Explained in person');
+      await week.run('attempt ada --out week');
+      await week.run('term week --out term');
+      await week.run(`${regrade} --dry-run`);
+      expect(await week.snapshot()).toEqual(before);
+    });
+
+    it('keeps its grades and adjustments when a command changes it', async () => {
+      const week = await restoreWeek(release, kind);
+      const history = await week.run('history --out week');
+      await week.run('comment dan Hello --out week');
+      expect(await week.exportGrades()).toEqual(week.released);
+      expect(await week.run('history --out week')).toContain(history);
+    });
+
+    it('can be previewed without a change, and then regraded', nightlyUnless(release === stored[0]), async () => {
+      const week = await restoreWeek(release, kind);
+      const before = await week.snapshot();
+      expect(await week.run(`${regrade} --preview`)).toContain('would change');
+      expect(await week.snapshot()).toEqual(before);
+      await week.run(regrade);
+      // The others have partial points, which depend on the tests of the day.
+      expect((await week.exportGrades()).slice(0, 2)).toEqual(week.released.slice(0, 2));
+    });
+  });
+
+  it.skipIf(isMissing)('loses nothing if its migration stops at the last step', async () => {
+    const week = await restoreWeek(stored[0]!, kind);
+    await week.execute('create table time_corrections (obstacle text)');
+    await expect(openStore(week.out)).rejects.toThrow(/time_corrections"? already exists/);
+    await week.execute('drop table time_corrections');
+    await (await openStore(week.out)).close();
+    expect(await week.exportGrades()).toEqual(week.released);
+  });
+});
