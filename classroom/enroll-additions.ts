@@ -8,7 +8,7 @@ import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
 import { collectEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
-import { olderClassError } from './setup/saved-inputs.ts';
+import { olderClassError } from './store/migration/unsaved-setup.ts';
 import type { ClassStore } from './store/class-store.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */

@@ -36,7 +36,8 @@ import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
 import { assertNotRefilled, omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
-import { checkGroups, requireLegacyInputs } from './run-checks.ts';
+import { checkGroups } from './run-checks.ts';
+import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
 import type { RunRequest } from './run-request.ts';
 import {
   downloadFolder,

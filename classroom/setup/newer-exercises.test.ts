@@ -4,7 +4,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import type { PreviousRun } from './previous-run.ts';
-import { requireLegacyInputs } from './run-checks.ts';
+import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
 
 const catalog = readCatalog(courseRoot);
 const wholeCourse = createDefaultAssignment(catalog);

@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { checkSuites } from '../assignment/check-suites.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { olderClassError } from '../store/migration/unsaved-setup.ts';
 import { readRoster } from '../assignment/read-roster.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import { readWeekInputs } from './graded-inputs.ts';
-import { readSavedCopy, shortenPath } from './input-files.ts';
+import { readSavedCopy } from './input-files.ts';
 import { findGradedFolder } from './submissions.ts';
 
 /**
@@ -43,12 +43,4 @@ export async function readSavedInputs(
     answers,
     catalog,
   };
-}
-
-/** The error for a class that has too little stored to regrade just one student. */
-export function olderClassError(out: string): ClassInputError {
-  return new ClassInputError(
-    `${shortenPath(out)} was graded by an older version, which didn't save all of its inputs.`,
-    `Grade it once more, and then try again: npx course class grade SUBMISSIONS --out ${shortenPath(out)}`,
-  );
 }

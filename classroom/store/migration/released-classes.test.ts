@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -16,8 +17,8 @@ import { StoreFile } from '../store-file.ts';
 reuseGradings();
 
 // Each release graded the same week in each database that it had, and then made every kind of
-// adjustment that it offered. Its folder has the inputs, the week, that release's JSON export as
-// grades.json and, for PostgreSQL, the output of `pg_dump --no-owner --inserts`.
+// adjustment that it offered. Its folder has the inputs, the week without its pages, that release's
+// JSON export as grades.json and, for PostgreSQL, the output of `pg_dump --no-owner --inserts`.
 const archive = join(import.meta.dirname, '../testing/released-classes.tar.gz');
 const releases = 'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(' ');
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
@@ -25,12 +26,17 @@ const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox a
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) reportSkipped('released classes in a database, because PostgreSQL is not installed');
 
+const root = mkdtempSync(join(tmpdir(), 'released classes '));
 let server: TestPostgres;
 let databaseCount = 0;
 beforeAll(async () => {
+  await unpack(archive, join(root, 'weeks'));
   if (hasPostgres) server = await TestPostgres.start();
 });
-afterAll(() => server?.destroy());
+afterAll(async () => {
+  await server?.destroy();
+  rmSync(root, { recursive: true });
+});
 
 async function query(address: string, sql: string) {
   const client = new pg.Client(address);
@@ -46,9 +52,8 @@ function listGrades(json: string) {
 }
 
 async function restoreWeek(release: string, kind: string) {
-  const root = createTempDir('released class ');
-  await unpack(archive, join(root, 'all'));
-  const dir = join(root, 'all', `${release}-${kind}`);
+  const dir = createTempDir('released class ');
+  cpSync(join(root, 'weeks', `${release}-${kind}`), dir, { recursive: true, preserveTimestamps: true });
   const read = (path: string) => readFileSync(join(dir, path), 'utf8');
   const address = kind === 'postgres' && server.address.replace(/\w+$/, `week${++databaseCount}`);
   const location = address && { ...JSON.parse(read('week/database.json')), database: address };
@@ -81,7 +86,7 @@ async function restoreWeek(release: string, kind: string) {
         .map((path) => [path, hashBytes(readFileSync(path))]);
       if (!address) return { files };
       const schemas = ['course', `class_${location.class}`];
-      const sql = schemas.map((name) => `schema_to_xml('"${name}"', true, false, '') as "${name}"`);
+      const sql = schemas.map((name) => `schema_to_xml('${name}', true, false, '') as "${name}"`);
       return { files, tables: (await query(address, `select ${sql}`)).rows };
     },
   };
