@@ -157,15 +157,6 @@ const bundles = await Promise.all([
   }),
   build({
     ...sharedOptions,
-    entryPoints: { 'interview-tracer': 'grader/interview/tracer/main.ts' },
-    // The sandbox provides the kit.
-    alias: {},
-    external: ['course/kit'],
-    format: 'esm',
-    outdir: 'dist',
-  }),
-  build({
-    ...sharedOptions,
     entryPoints: { pod: 'cluster/runtime/shim/main.ts' },
     format: 'cjs',
     outdir: 'dist',

@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
-import { writePlanWeek } from '../test/support/plan-week.ts';
 import { findCpuMeters } from './cpu-time.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
 import { parallelVitestArgs, plainVitestArgs, submissionEnv } from './plain-vitest.ts';
@@ -11,9 +10,6 @@ import { writeSolutions } from './write-solutions.ts';
 
 const workspaceRounds = 3;
 const exerciseRounds = 7;
-/** The week of the plan whose interview sheet takes longest. */
-const slowestWeek = 12;
-const maxSheetSeconds = 30;
 const cpuMeterRequirement = 'a cgroup (Linux, as root) or perf';
 
 /** Compares grading all exercises in a workspace with one vitest run of the same suites. */
@@ -77,17 +73,6 @@ export async function benchClassGrading(
   const ours = measureCpu(process.execPath, [course, ...gradeArgs, '--assignment', assignment]);
   const theirs = (learners * (before + measureVitest())) / 2;
   return [createCpuRow(`class grade, ${learners} learners`, ours, 'npx vitest run each', theirs)];
-}
-
-/** Compares preparing one student's interview sheet with grading their work. */
-export async function benchInterview(course: string, folder: string): Promise<Row[]> {
-  const [measureCpu] = findCpuMeters();
-  if (!measureCpu) return skipRow('interview', cpuMeterRequirement);
-  const { grade, interview } = writePlanWeek(folder, slowestWeek);
-  const theirs = measureCpu(process.execPath, [course, ...grade]);
-  const ours = measureCpu(process.execPath, [course, ...interview]);
-  const row = createCpuRow(`class interview, week ${slowestWeek}`, ours, 'class grade', theirs);
-  return [{ ...row, target: `<= ${maxSheetSeconds} s`, met: ours <= maxSheetSeconds }];
 }
 
 /** Creates a workspace with these exercises solved and returns its path. */

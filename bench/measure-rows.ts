@@ -8,12 +8,7 @@ import { courseRoot, openGrader } from '../grader/index.ts';
 import { benchIncrementalChanges } from './change-rows.ts';
 import { benchCluster } from './cluster-rows.ts';
 import { benchFlood } from './flood-rows.ts';
-import {
-  benchClassGrading,
-  benchColdGrading,
-  benchInterview,
-  benchWorkspaceGrading,
-} from './grading-rows.ts';
+import { benchClassGrading, benchColdGrading, benchWorkspaceGrading } from './grading-rows.ts';
 import { benchInstall } from './install-rows.ts';
 import { copyWithoutTypeScript, installCourse } from './installed-course.ts';
 import { median, runSync, timeInterleaved, timeRuns } from './measure.ts';
@@ -42,7 +37,6 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   class: () => benchClassGrading(programWithoutTypeScript(), folder, catalog, learners),
   workers: () => benchWorkers(installed.program, folder, catalog, learners),
   changes: () => benchIncrementalChanges(installed.program, folder, catalog.slice(0, 3)),
-  interview: () => benchInterview(installed.program, folder),
   cold: () => benchColdGrading(programWithoutTypeScript(), folder, exercise),
   warm: () => benchWarmGrading(programWithoutTypeScript(), folder, exercise),
   saves: () => benchSaves(programWithoutTypeScript(), folder, catalog),

@@ -7,7 +7,6 @@ export const rowGroups = {
   class: 'grading a class on all exercises vs. npx vitest run for each learner',
   workers: 'grading a class with two database workers vs. locally with --jobs 2',
   changes: 'a comment and a new file in classes of 120 and 1,200 vs. a full report',
-  interview: "one student's interview sheet for the plan's slowest week vs. grading their work",
   cold: 'grading one exercise from a cold start vs. npx vitest run on its suite',
   warm: "one exercise from save to verdict vs. vitest's warm re-run",
   saves: "the slowest save and its first failure vs. the median exercise's save",

@@ -49,6 +49,8 @@ export const secretFiles = {
   suite: 'suite.test.ts',
   reference: 'reference.ts',
   mutants: 'mutants.ts',
+  /** Required for every exercise but the warm-up. */
+  interview: 'interview.yaml',
   score: 'score.json',
   /** Optional. Lists mutations of accepted solutions that the tests don't have to catch. */
   judged: 'judged.json',

@@ -9,7 +9,7 @@ export { courseVersion, graderRevision } from './course-version.ts';
 export type { DebugPort } from './debugging/debug-port.ts';
 export type { GradeRequest, Grader } from './engine/grader.ts';
 export { wasCancelled } from './engine/was-cancelled.ts';
-export type { InterviewQuestion, PassingFile, SearchOptions } from './interview/question.ts';
+export type { InterviewQuestion, InterviewQuestions } from './interview-questions.ts';
 export { kitModule, kitTypes } from './kit-types.ts';
 export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';

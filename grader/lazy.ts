@@ -47,9 +47,9 @@ export const findOrphanedAnswerKeys = lazy(
 /** Grades every generated mutant of an exercise's reference solution and records the score. */
 export const mutateExercise = lazy(async () => (await import('./author/mutate.ts')).mutateExercise);
 
-/** Finds interview questions about a student's passing files, each with a verified answer. */
-export const findQuestions = lazy(
-  async () => (await import('./interview/find-questions.ts')).findQuestions,
+/** Reads the interview questions in an answer key, or returns null if it has none. */
+export const readInterviewQuestions = lazy(
+  async () => (await import('./interview-questions.ts')).readInterviewQuestions,
 );
 
 /**

@@ -169,7 +169,6 @@ export {
 export { findProjectProblems } from './project-problems.ts';
 export {
   countOwnLines,
-  findCourseStub,
   hasNewerStub,
   isStarted,
   isUntouched,

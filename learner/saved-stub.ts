@@ -90,11 +90,6 @@ export function listKnownStubs(workspace: Workspace, exercise: ExerciseFile): st
   return [...new Set(stubs)].filter((stub) => stub !== null);
 }
 
-/** Returns the stub that a file without a workspace came from, such as one that was handed in. */
-export function findCourseStub(exercise: Required<ExerciseFile>, text: string): string {
-  return findOrigin(text, [readCurrentStub(exercise)!, ...listReleasedStubs(exercise)]);
-}
-
 function listReleasedStubs({ dir, file }: ExerciseFile): string[] {
   return dir ? listStubVersions(readStubHistory(join(dir, '..', '..', stubHistoryFile)), file) : [];
 }

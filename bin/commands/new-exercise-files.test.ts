@@ -1,7 +1,11 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { transformSync } from 'esbuild';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { parseExerciseMetadata } from '../../exercises/exercise-metadata.ts';
 import { parseHints } from '../../exercises/hints.ts';
+import { readInterviewQuestions } from '../../grader/interview-questions.ts';
 import { newExerciseFiles } from './new-exercise-files.ts';
 
 const files = newExerciseFiles({
@@ -21,6 +25,7 @@ it("generates exactly the exercise's files and its answer key", () => {
     'grader/answer-keys/etcd/lease/suite.test.ts',
     'grader/answer-keys/etcd/lease/reference.ts',
     'grader/answer-keys/etcd/lease/mutants.ts',
+    'grader/answer-keys/etcd/lease/interview.yaml',
   ]);
 });
 
@@ -38,4 +43,12 @@ it('generates valid metadata and hints that name the same group', () => {
 it('generates syntactically valid TypeScript', () => {
   for (const { path, text } of files.filter((file) => file.path.endsWith('.ts')))
     expect(() => transformSync(text, { loader: 'ts' }), path).not.toThrow();
+});
+
+it('generates valid interview questions', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'course-new-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const text = textOf('grader/answer-keys/etcd/lease/interview.yaml');
+  writeFileSync(join(folder, 'interview.yaml'), text);
+  expect(readInterviewQuestions(folder)?.design.question).toContain('Ask why');
 });

@@ -47,6 +47,7 @@ export function newExerciseFiles({ id, lesson, title, order }: NewExercise): New
     secretFile(secretFiles.suite, suite(id)),
     secretFile(secretFiles.reference, reference),
     secretFile(secretFiles.mutants, mutants),
+    secretFile(secretFiles.interview, interview),
   ];
 }
 
@@ -109,3 +110,20 @@ export const mutants: Mutant[] = [
     fails: ['Greeting > uses the name exactly as written'],
   },
 ];`;
+
+const question = (key: string, prompt: string) => `${key}:
+  question: ${prompt}
+  answer: Write a model answer of two to four sentences.
+  guide:
+    full: Say what earns 2 points.
+    partial: Say what earns 1 point.
+    none: Describe the typical wrong answer.
+  followUp:
+    question: Change the situation, so that reciting the model answer doesn't help.
+    answer: Give its one definite answer.`;
+
+const interview = [
+  question('design', 'Ask why the real component works this way.'),
+  question('failure', 'Ask what would go wrong in a cluster without some part of their code.'),
+  question('change', "Ask how they'd change their code for a small new requirement."),
+].join('\n');

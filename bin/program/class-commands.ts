@@ -148,11 +148,12 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
   classCommand
     .command('interview [student]')
     .helpGroup(classGroups.reports)
-    .description("prepare questions about a student's own code, with verified answers")
+    .description("write a sheet with questions, model answers and a student's code")
     .addOption(outOption())
     .option('--sample <n>', 'pick this many students at random', parsePositiveInt)
     .option('--seed <n>', "repeat an earlier run's students and questions", parseNonNegativeInt)
-    .addOption(sandboxOption())
+    // No code runs, but teachers' scripts may pass this option.
+    .addOption(sandboxOption().hideHelp())
     .addHelpText(
       'after',
       '\nExamples:\n  npx course class interview ada --out results\n  npx course class interview --sample 3 --out results',

@@ -164,6 +164,12 @@ export function parseAssignment(
   };
 }
 
+/** Returns the folder that an assignment's `answerKeys` points to, which may be missing. */
+export function parseAnswerKeysDir(text: string, path: string): string | undefined {
+  const { answerKeys } = parseValidatedJson(AssignmentSchema, text, path);
+  return answerKeys && resolveAnswerKeysDir(answerKeys, path, true);
+}
+
 /** Recognizes an assignment file by its content, since students save it under any name. */
 export function isAssignmentText(text: string): boolean {
   try {

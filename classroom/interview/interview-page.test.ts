@@ -1,32 +1,44 @@
 import { expect, it } from 'vitest';
 import type { InterviewQuestion } from '../../grader/index.ts';
-import { markup } from '../../text/index.ts';
-import { renderInterviewPage } from './interview-page.ts';
+import { renderInterviewPage, type Sheet } from './interview-page.ts';
 
-type Source = InterviewQuestion['source'];
+const createQuestion = (name: string): InterviewQuestion => ({
+  question: `ask-${name} about \`a<b\``,
+  answer: `secret-${name}`,
+  guide: { full: 'secret-full', partial: 'secret-partial', none: 'secret-none' },
+  followUp: { question: 'secret-next', answer: 'secret-last' },
+});
+const sheet: Sheet = {
+  title: 'Week 1',
+  learner: { id: 'ada', name: '' },
+  seed: 1,
+  exercise: 'etcd/watch',
+  hasPassed: true,
+  questions: {
+    design: createQuestion('design'),
+    failure: createQuestion('failure'),
+    change: createQuestion('change'),
+  },
+  files: [{ path: 'watch.ts', text: 'first\r\n\r\nthird\n' }],
+};
 
-const createSource = (file: string) => ({ exercise: { title: '' }, file }) as Source;
-const createQuestion = (source: Source, name: string): InterviewQuestion => ({
-  source,
-  kind: 'symptom',
-  lines: [1],
-  listing: [{ number: 1, text: `code-${source.file}`, isProvided: false }],
-  closed: { prompt: markup`recall-${name}`, answer: markup`design-${name}`, criterion: 'knows it' },
-  open: { prompt: markup`ask-${name}`, answer: markup`answer-${name}`, criterion: 'finds it' },
+it('asks the general questions and the design question before it shows the code', () => {
+  expect(renderInterviewPage(sheet)).toMatch(
+    /10 points.*Before.*1\. Take me.*2\. What does.*3\. ask-design about <code>a&lt;b<\/code>.*code in view.*4\. ask-failure.*5\. ask-change/s,
+  );
 });
 
-it('asks everything from memory before it shows a file, and keeps the answers closed or at the end', () => {
-  const [a, b] = [createSource('a'), createSource('b')];
-  const questions = [createQuestion(a, 'x'), createQuestion(b, 'y'), createQuestion(a, 'z')];
-  const page = renderInterviewPage({
-    title: '',
-    learner: { id: 'ada', name: '' },
-    seed: 1,
-    questions,
-  });
-  const visible = page.replace(/<details>.*?<\/details>/gs, '');
-  expect(visible.match(/(recall|design|ask|code|answer)-\w/g)?.join(' ')).toBe(
-    'recall-x recall-z recall-y ask-x ask-z code-a ask-y code-b design-x answer-x design-z answer-z design-y answer-y',
-  );
-  expect(page).toMatch(/2 points<.*From memory, knows it.*With the code open, finds it/);
+it('puts every answer behind a toggle, and none on the pages with the code', () => {
+  const [questions, code] = renderInterviewPage(sheet).split('<aside>') as [string, string];
+  expect(questions.match(/secret-\w+/g)).toHaveLength(18);
+  expect(questions.replace(/<\/label>\n<dl>.*?<\/dl>/g, '')).not.toContain('secret');
+  expect(code).not.toMatch(/secret|ask-/);
+  expect(code.match(/(?<=<span>).*/g)).toEqual(['   1  first', '   2  ', '   3  third']);
+});
+
+it('has only the general questions if none are written', () => {
+  const page = renderInterviewPage({ ...sheet, questions: null });
+  expect(page.match(/<article>/g)).toHaveLength(2);
+  expect(page).toContain('· 4 points');
+  expect(page).not.toContain('code in view');
 });

@@ -1,89 +1,91 @@
-import type { InterviewQuestion } from '../../grader/index.ts';
-import { groupBy } from '../../platform/index.ts';
+import type { InterviewQuestion, InterviewQuestions } from '../../grader/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
+import { splitLines } from '../adjustments/find-line.ts';
 import { renderPage } from '../pages/page.ts';
+import { renderInlineCode } from '../pages/question-item.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import { generalQuestions } from './general-questions.ts';
 
-interface Sheet {
+/** What a teacher needs to interview one student about one exercise. */
+export interface Sheet {
   /** The assignment's title. */
   readonly title: string;
   readonly learner: Pick<StoredLearner, 'id' | 'name'>;
   readonly seed: number;
-  readonly questions: readonly InterviewQuestion[];
+  readonly exercise: string;
+  readonly hasPassed: boolean;
+  /** Null if nobody has written questions for the exercise. */
+  readonly questions: InterviewQuestions | null;
+  /** The exercise's file, and then the files that it imports. */
+  readonly files: readonly { readonly path: string; readonly text: string }[];
 }
 
+const pointsPerQuestion = 2;
+
 /**
- * Renders a sheet whose code and answers are closed on screen, and printed on pages of their own.
- * Everything that's asked from memory comes first, since one look at the code would spoil the rest.
+ * Renders a sheet. On screen, the code and each answer are hidden until the teacher shows them. On
+ * paper, the code starts a new page, so that the student can have it without the answers.
  */
-export function renderInterviewPage({ title, learner, seed, questions }: Sheet): string {
+export function renderInterviewPage(sheet: Sheet): string {
+  const { title, learner, seed, exercise, hasPassed, questions, files } = sheet;
   const name = learner.name || learner.id;
-  const files = [...groupBy(questions, ({ source }) => source).values()];
-  const ordered = files.flat();
-  const body = markup`<h1>Interview with ${name}</h1>
-<p class="quiet">${title} · ${learner.id} · seed ${seed} · ${2 * questions.length} points</p>
-<h2>Part 1: code closed</h2>
-<p class="quiet">Read the answers in private first. Then show these questions one at a time (on paper, cover the later ones), before the student sees any code, and note what they say. They don't need to remember names. If they skip the step that the answer is about, or only repeat the exercise's rules, say what that step achieves and ask: “How does your code do that?” The inputs are cut down, so a field that isn't shown is absent.</p>
-${ordered.map(({ source, closed }, index) => markup`${index > 0 && renderToggle(`question ${index + 1}`)}<section class="question"><h3>Question ${index + 1}: ${source.exercise.title}</h3>${closed.prompt}</section>`)}
-${renderToggle('part 2 and the code')}
-<section class="open">
-<h2>Part 2: code open</h2>
-<p class="quiet">The code has no comments or imports, and functions that came with the exercise are gray.</p>
-${files.map((group) => renderFile(group, ordered.indexOf(group[0]!) + 1))}
-</section>
-<section class="answers">
-<h1>Answers for the interview with ${name}</h1>
-${ordered.map((question, index) => markup`<h2>Answer ${index + 1} (${question.source.file})</h2>${renderAnswer(question)}`)}
-</section>`;
+  const closed = questions ? [...generalQuestions, questions.design] : generalQuestions;
+  const open = questions ? [questions.failure, questions.change] : [];
+  const points = pointsPerQuestion * (closed.length + open.length);
+  const body = markup`<main>
+<h1>Interview with ${name}</h1>
+<p class="quiet">${title} · ${exercise} · ${learner.id} · seed ${seed} · ${points} points</p>
+<p>Read the answers and the code in private first. Accept any sound answer, in the student's own words. Ask the follow-up if an answer sounds memorized, and give at most 1 point if they can't answer it. Print this sheet single-sided, and hand over only the pages with the code.</p>
+${!hasPassed && markup`<p class="warn">This code hasn't passed all its tests. If a question is about a part that's missing or wrong, ask how they would write it.</p>`}
+<h2>Before the student sees the code</h2>
+${closed.map((question, index) => renderQuestion(question, index + 1))}
+${open.length > 0 && markup`<h2>With the code in view</h2>`}
+${open.map((question, index) => renderQuestion(question, closed.length + index + 1))}
+</main>
+<aside>
+${renderToggle('the code')}
+<section tabindex="0">${files.map(({ path, text }) => markup`<h2>${path} <span class="quiet">· ${name}</span></h2>${renderCode(text)}`)}</section>
+</aside>`;
   return renderPage(`Interview with ${name}`, body, { style });
 }
 
-/** Hides the next section on screen. Unlike a closed `details` element, it's still printed. */
+function renderQuestion(
+  { question, answer, guide, followUp }: InterviewQuestion,
+  number: number,
+): Markup {
+  const rows = [
+    ['Answer', answer],
+    ['2 points', guide.full],
+    ['1 point', guide.partial],
+    ['0 points', guide.none],
+    ['Follow-up', followUp.question],
+    ['Its answer', followUp.answer],
+  ] as const;
+  return markup`<article>
+<h3>${number}. ${renderInlineCode(question)}</h3>
+${renderToggle(`answer ${number}`)}
+<dl>${rows.map(([term, text]) => markup`<dt>${term}</dt><dd>${renderInlineCode(text)}</dd>`)}</dl>
+</article>
+`;
+}
+
+/** Hides the next element on screen. Unlike a closed `details` element, it's still printed. */
 function renderToggle(name: string): Markup {
   return markup`<label><input type="checkbox" autocomplete="off"> Show ${name}</label>`;
 }
 
-/** Shows the whole file, because an excerpt would tell the student where to look. */
-function renderFile(questions: readonly InterviewQuestion[], firstNumber: number): Markup {
-  const { source, listing } = questions[0]!;
-  const lines = listing.map(
-    ({ number, text, isProvided }) =>
-      markup`<span${isProvided && markup` class="provided"`}>${String(number).padStart(4)}  ${text}\n</span>`,
-  );
-  return markup`<h3>${source.exercise.title} (${source.file})</h3>
-<section class="file">
-<div>${questions.map((question, index) => renderQuestion(question, firstNumber + index))}</div>
-<pre class="code" tabindex="0">${lines}</pre>
-</section>
-`;
-}
-
-function renderQuestion(question: InterviewQuestion, number: number): Markup {
-  return markup`<section class="question">
-<h3>Question ${number}, continued</h3>
-${question.open.prompt}
-<details><summary>Show the answer</summary>${renderAnswer(question)}</details>
-</section>
-`;
-}
-
-function renderAnswer({ closed, open }: InterviewQuestion): Markup {
-  return markup`<h4>Code closed</h4>${closed.answer}
-<h4>Code open</h4>${open.answer}
-<dl><dt>2 points</dt><dd>From memory, ${closed.criterion}. Names and exact code don't matter. With the code open, ${open.criterion}.</dd>
-<dt>1 point</dt><dd>Does only one of the two. Repeating the exercise's rules doesn't count as remembering.</dd>
-<dt>0 points</dt><dd>Does neither.</dd></dl>`;
+function renderCode(text: string): Markup {
+  const lines = splitLines(text.trimEnd());
+  return markup`<pre>${lines.map((line, index) => markup`<span>${String(index + 1).padStart(4)}  ${line}\n</span>`)}</pre>`;
 }
 
 const style = `
-body { max-width: 96rem; overflow-wrap: anywhere; } pre { white-space: pre-wrap; }
-pre > span { display: block; padding-left: 2ch; text-indent: -2ch; } .code > span { padding-left: 10ch; text-indent: -10ch; }
-.provided { color: var(--quiet); font-style: italic; } .question { margin-bottom: 2rem; }
+body { max-width: 110rem; overflow-wrap: anywhere; } article { max-width: 46rem; }
+pre { white-space: pre-wrap; tab-size: 2; } pre > span { display: block; padding-left: 10ch; text-indent: -10ch; }
 code { padding: 0 .2rem; background: var(--soft); border: 1px solid var(--line); border-radius: 4px; }
-dl { display: grid; grid-template-columns: max-content 1fr; gap: .2rem 1rem; font-size: .9em; } dt { font-weight: 600; } dd { margin: 0; }
-h4 { margin: .8rem 0 0; } label { display: block; margin: .5rem 0; cursor: pointer; font-weight: 600; } .question { max-width: 60rem; }
-.marked { font-weight: 700; outline: 1px solid var(--warn); }
-@media screen { .answers, label:has(:not(:checked)) + section { display: none; } }
-@media screen and (min-width: 64rem) { .file { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 2rem; align-items: start; } .file > .code { position: sticky; top: 1rem; max-height: calc(100vh - 2rem); } }
-@media print { :root { color-scheme: light; --quiet: #666; --soft: #fff; --line: #bbb; } body { max-width: none; } pre { font-size: 10px; } details, label { display: none; } h3, h4 { break-after: avoid; } .question, .answers pre, dl { break-inside: avoid; } .open, .answers { break-before: page; } }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: .2rem 1rem; margin: .3rem 0; } dt { color: var(--quiet); } dd { margin: 0; }
+label { display: block; width: fit-content; margin: .3rem 0; cursor: pointer; color: var(--quiet); } aside h2 { margin-top: 1rem; }
+@media screen { label:has(:not(:checked)) + * { display: none; } }
+@media screen and (min-width: 64rem) { body { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); gap: 2rem; align-items: start; } aside { position: sticky; top: 1rem; } aside > section { max-height: calc(100vh - 4rem); overflow-y: auto; } }
+@media print { :root { color-scheme: light; --quiet: #555; --warn: #000; --soft: #fff; --line: #bbb; } body { max-width: none; } h2 { margin-top: 1rem; } h3 { font-size: 12px; } pre { padding: 0; border: 0; font-size: 10px; } label { display: none; } article { break-inside: avoid; } aside { break-before: page; } }
 `;

@@ -1,60 +1,53 @@
-import type { Exercise } from '../../exercises/index.ts';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { AuthorError, type Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
-import { findQuestions, type PassingFile, type SearchOptions } from '../../grader/index.ts';
+import { type InterviewQuestions, readInterviewQuestions } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { findLearnerRow } from '../adjustments/find-learner-row.ts';
-import { type AssignedExercise, parseAssignment } from '../assignment/assignment.ts';
+import { parseAnswerKeysDir } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { CellStatus, GradebookCell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { assignFileNames } from '../pages/file-names.ts';
-import { readGradedInputs } from '../setup/graded-inputs.ts';
+import { readWeekInputs } from '../setup/graded-inputs.ts';
+import { readSavedCopy } from '../setup/input-files.ts';
 import { decodeFile } from '../tables/encoding.ts';
-import { renderInterviewPage } from './interview-page.ts';
+import { renderInterviewPage, type Sheet } from './interview-page.ts';
 
-/** A summary of one student's sheet. It reveals no answers. */
+/** What became of one student's sheet. It reveals no answers. */
 export interface SheetSummary {
-  readonly questionCount: number;
-  /** The sheet's path, or null if there is nothing to ask. */
-  readonly path: string | null;
-  /** Why exercises weren't used, or why there are few questions. */
+  /** Null if the student has no code to talk about. */
+  readonly sheet: { readonly exercise: string; readonly path: string } | null;
+  /** Why there is no sheet, or why it lacks some questions. */
   readonly notes: readonly string[];
 }
 
 /** As many as a week of the plan has. A class without an assignment has the whole course. */
 const maxNamedExercises = 4;
 
-const skipReasons: Record<Exclude<CellStatus, 'passed'>, string> = {
-  'not-submitted': 'nothing was submitted',
-  waiting: "the file hasn't been graded yet; run class grade first",
-  failed: "the file doesn't pass all its tests",
-  'timed-out': 'the file timed out, so it may loop forever',
-  error: "the file couldn't be graded; see the class report",
-  'not-gradable': "the file couldn't be graded; see the class report",
-};
-
 /** Prepares interviews about the code in a graded class. It only reads the class's store. */
 export class Interviews {
   private constructor(
     private readonly course: OpenedClass,
     private readonly rows: readonly GradebookRow[],
-    private readonly assigned: readonly AssignedExercise[],
+    private readonly questions: ReadonlyMap<string, InterviewQuestions>,
+    private readonly answerKeysDir: string | undefined,
     private readonly seed: number,
   ) {}
 
-  /** Throws ClassInputError if the class's custom suites are missing. */
-  static async open(
-    course: OpenedClass,
-    catalog: readonly Exercise[],
-    seed: number,
-  ): Promise<Interviews> {
-    // The saved copy is what the class was graded with, whatever the file holds now.
-    const saved = (await readGradedInputs(course.store.data, course.out))?.setup.assignment;
-    const text = saved && decodeFile(Buffer.from(saved.base64, 'base64'), saved.path);
-    const assigned = text ? parseAssignment(text, saved.path, catalog).exercises : [];
-    return new Interviews(course, (await course.gradebook()).rows, assigned, seed);
+  /** Throws ClassInputError if an exercise's questions are invalid. */
+  static async open(course: OpenedClass, seed: number): Promise<Interviews> {
+    const { rows } = await course.gradebook();
+    const answerKeysDir = await findAnswerKeysDir(course);
+    const questions = new Map<string, InterviewQuestions>();
+    for (const { id } of course.rules().exercises) {
+      const written = await readQuestions(course.exercise(id), answerKeysDir);
+      if (written) questions.set(id, written);
+    }
+    return new Interviews(course, rows, questions, answerKeysDir, seed);
   }
 
   /** Throws ClassInputError unless exactly one student matches. */
@@ -63,81 +56,116 @@ export class Interviews {
   }
 
   /**
-   * Picks students at random from those who passed an exercise and aren't excused. Throws
+   * Picks students at random from those who handed in code and aren't excused. Throws
    * ClassInputError if there are too few.
    */
   sample(size: number): GradebookRow[] {
-    const eligible = this.rows.filter(
-      ({ excused, cells }) => !excused && cells.some((cell) => !findSkipReason(cell)),
-    );
+    const eligible = this.rows.filter(({ excused, cells }) => !excused && cells.some(hasOwnCode));
     if (size > eligible.length)
       throw new ClassInputError(
-        `Can't sample ${pluralize(size, 'student')}: only ${eligible.length} of ${this.rows.length} passed an exercise and can be interviewed.`,
+        `Can't sample ${pluralize(size, 'student')}: only ${eligible.length} of ${this.rows.length} handed in code and can be interviewed.`,
         eligible.length > 0
           ? `Use --sample ${eligible.length} or less.`
           : "Check the class report, or name a student to see what's missing.",
       );
-    return eligible
-      .map((row) => ({ row, lot: hashText(`${this.seed} ${row.learner.id}`) }))
-      .sort((a, b) => (a.lot < b.lot ? -1 : 1))
-      .slice(0, size)
-      .map(({ row }) => row);
+    return this.shuffle(eligible, ({ learner }) => learner.id).slice(0, size);
   }
 
-  /** Searches a student's passing files for questions, and writes a sheet if there are any. */
-  async writeSheet(
-    { learner, cells }: GradebookRow,
-    options: Omit<SearchOptions, 'seed'>,
-  ): Promise<SheetSummary> {
+  /** Writes a sheet about one of a student's exercises. Throws ClassInputError. */
+  async writeSheet(row: GradebookRow): Promise<SheetSummary> {
     const { course, seed } = this;
-    const notes: string[] = [];
-    const jobs = new Map<PassingFile, string>();
-    for (const [reason, group] of groupBy(cells, findSkipReason)) {
-      if (reason) notes.push(`Skipped ${nameExercises(group)}: ${reason}.`);
-      else for (const cell of group) jobs.set(await this.readFile(cell), cell.job!);
-    }
-    const { questions, originals, unsupported } = await findQuestions([...jobs.keys()], {
-      ...options,
-      seed: `${seed} ${learner.id}`,
+    const { learner } = row;
+    const cell = this.chooseCell(row);
+    if (!cell) return { sheet: null, notes: describeSkipped(row.cells) };
+    const { exercise } = cell;
+    const page = renderInterviewPage({
+      title: course.rules().title,
+      learner,
+      seed,
+      exercise,
+      hasPassed: cell.status === 'passed',
+      questions: this.questions.get(exercise) ?? null,
+      files: await this.readFiles(cell),
     });
-    for (const [{ exercise }, message] of unsupported)
-      notes.push(`Skipped ${exercise.id}: interviews don't support the file's syntax: ${message}.`);
-    for (const [source, record] of originals) {
-      const { id } = source.exercise;
-      if (record?.status !== 'passed')
-        notes.push(
-          `Skipped ${id}: the unchanged file no longer passes (${record?.problem?.message ?? record?.status ?? 'timed-out'}). Run class grade again.`,
-        );
-      else if (record.suite.hash !== (await course.store.data.getSuiteHash(jobs.get(source)!)))
-        notes.push(`The tests for ${id} have changed since grading. The answers use the new ones.`);
-    }
-    if (questions.length === 0) {
-      if (jobs.size > 0)
-        notes.push(
-          'Nothing in the passing code made a good question. Try another seed, or pick a line yourself in class mark.',
-        );
-      return { questionCount: 0, path: null, notes };
-    }
-    const name = assignFileNames(this.rows.map((row) => row.learner.id)).get(learner.id);
-    const page = renderInterviewPage({ title: course.rules().title, learner, seed, questions });
+    const name = assignFileNames(this.rows.map((each) => each.learner.id)).get(learner.id);
     const path = course.write(`interviews/${name}-${seed}.html`, page);
-    return { questionCount: questions.length, path, notes };
+    return { sheet: { exercise, path }, notes: this.describeMissingQuestions(exercise) };
   }
 
-  private async readFile({ exercise: id, job }: GradebookCell): Promise<PassingFile> {
+  /** Ignores the grades, since a student who struggled has as much to explain as one who passed. */
+  private chooseCell({ learner, cells }: GradebookRow): GradebookCell | undefined {
+    const own = this.shuffle(cells.filter(hasOwnCode), (cell) => `${learner.id} ${cell.exercise}`);
+    return own.find(({ exercise }) => this.questions.has(exercise)) ?? own[0];
+  }
+
+  /** An item's place depends only on the seed and its key, so adding another doesn't reshuffle. */
+  private shuffle<T>(items: readonly T[], getKey: (item: T) => string): T[] {
+    return items
+      .map((item) => ({ item, lot: hashText(`${this.seed} ${getKey(item)}`) }))
+      .sort((a, b) => (a.lot < b.lot ? -1 : 1))
+      .map(({ item }) => item);
+  }
+
+  private async readFiles({ job }: GradebookCell): Promise<Sheet['files']> {
     const { course } = this;
-    const { exercise = course.exercise(id) } =
-      this.assigned.find((each) => each.exercise.id === id) ?? {};
-    const location = await course.locateSubmittedFile(job!);
-    return { exercise, ...location, text: await course.readSubmittedFile(job!) };
+    const { root, file } = await course.locateSubmittedFile(job!);
+    if (!existsSync(join(root, file)))
+      throw new ClassInputError(
+        `The class's copy of a submitted file is missing: ${join(root, file)}`,
+        `Copy the whole folder, or grade it again: npx course class grade --out ${course.out}`,
+      );
+    const text = await course.readSubmittedFile(job!);
+    return [{ path: file, text }, ...(await course.readHelpers(job!))];
+  }
+
+  private describeMissingQuestions(exercise: string): string[] {
+    const notes: string[] = [];
+    if (this.answerKeysDir && !existsSync(this.answerKeysDir))
+      notes.push(`${this.answerKeysDir} is missing, so any questions in it weren't used.`);
+    if (!this.questions.has(exercise))
+      notes.push(`${exercise} has no written questions, so the sheet only has the general ones.`);
+    return notes;
   }
 }
 
+/** Reads the saved assignment, which is what the class was graded with. */
+async function findAnswerKeysDir({ store, out }: OpenedClass): Promise<string | undefined> {
+  const saved = (await readWeekInputs(store.data, out))?.setup.assignment;
+  if (!saved) return undefined;
+  const { path, bytes } = readSavedCopy(saved);
+  return parseAnswerKeysDir(decodeFile(bytes, path), path);
+}
+
+/** Prefers the teacher's own questions. The course's still apply if only the suite is custom. */
+async function readQuestions(
+  { id, answerKey }: Exercise,
+  answerKeysDir: string | undefined,
+): Promise<InterviewQuestions | null> {
+  try {
+    const custom = answerKeysDir && (await readInterviewQuestions(join(answerKeysDir, id)));
+    return custom || (await readInterviewQuestions(answerKey));
+  } catch (error) {
+    if (!(error instanceof AuthorError)) throw error;
+    throw new ClassInputError(error.message, 'No sheets were written.');
+  }
+}
+
+function hasOwnCode(cell: GradebookCell): boolean {
+  return findSkipReason(cell) === null;
+}
+
 /** Returns why a student can't be asked about an exercise, or null if they can. */
-function findSkipReason({ status, isStub, held, open }: GradebookCell): string | null {
+function findSkipReason({ status, job, isStub, held, open }: GradebookCell): string | null {
   if (held || open) return "it isn't settled which work counts; see the class report";
-  if (isStub) return 'the file is the unchanged stub';
-  return status === 'passed' ? null : skipReasons[status];
+  if (status === 'not-submitted') return 'nothing was submitted';
+  if (job === null) return "the file couldn't be read; see the class report";
+  return isStub ? 'the file is the unchanged stub' : null;
+}
+
+function describeSkipped(cells: readonly GradebookCell[]): string[] {
+  return [...groupBy(cells, findSkipReason)].map(
+    ([reason, group]) => `Skipped ${nameExercises(group)}: ${reason}.`,
+  );
 }
 
 function nameExercises(cells: readonly GradebookCell[]): string {

@@ -8,11 +8,12 @@ import {
   readHints,
   secretFiles,
 } from '../../exercises/index.ts';
+import { readInterviewQuestions } from '../interview-questions.ts';
 import { checkSourceLinks } from './source-links.ts';
 
 /**
  * Checks an exercise's files without running anything. Reports missing, empty and stray files, and
- * malformed hints or guides.
+ * malformed hints, guides or interview questions.
  */
 export function checkExerciseFiles({ dir, answerKey, ...exercise }: Exercise): AuthorError[] {
   const { metadata, brief, hints, stub, simulation, scene, guide } = publicFiles;
@@ -33,6 +34,7 @@ export function checkExerciseFiles({ dir, answerKey, ...exercise }: Exercise): A
     ]),
     ...checkHints({ dir, answerKey, ...exercise }),
     ...checkGuide(join(dir, guide), exercise.heart),
+    ...checkInterviewQuestions(answerKey, exercise.component),
   ];
 }
 
@@ -85,8 +87,18 @@ function findStray(dir: string, allowedNames: readonly string[]): AuthorError[] 
 
 function checkHints(exercise: Exercise): AuthorError[] {
   if (!existsSync(join(exercise.dir, publicFiles.hints))) return [];
+  return catchAuthorError(() => readHints(exercise));
+}
+
+function checkInterviewQuestions(answerKey: string, component: string): AuthorError[] {
+  // The warm-up only introduces the course's tools, so there's nothing to ask about it.
+  const missing = component === 'start' ? [] : findMissing(answerKey, secretFiles.interview);
+  return missing.length > 0 ? missing : catchAuthorError(() => readInterviewQuestions(answerKey));
+}
+
+function catchAuthorError(read: () => unknown): AuthorError[] {
   try {
-    readHints(exercise);
+    read();
     return [];
   } catch (error) {
     if (error instanceof AuthorError) return [error];

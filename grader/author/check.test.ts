@@ -332,6 +332,22 @@ ${text}`,
   });
 });
 
+describe("an exercise's interview questions", () => {
+  const found = (component = copy.component) =>
+    checkExerciseFiles({ ...copy, component }).map(({ message }) => message);
+
+  it('are required, except for the warm-up', () => {
+    rmSync(secretPath('interview.yaml'));
+    expect(found()).toEqual([expect.stringContaining('interview.yaml: is missing')]);
+    expect(found('start')).toEqual([]);
+  });
+
+  it('must be valid', () => {
+    edit(secretPath('interview.yaml'), (text) => text.replace('partial:', 'half:'));
+    expect(found()).toEqual([expect.stringContaining('design.guide.half is not a known key')]);
+  });
+});
+
 describe("an exercise's guide", () => {
   const completeGuide = `Welcome.\n\n${guideSections.map((heading) => `${heading}\n\nText.\n`).join('\n')}`;
   const found = (text?: string, isCorePath = true) => {

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
@@ -20,22 +20,17 @@ export class VariantGrader {
   private readonly grader: Grader;
   private readonly folder = mkdtempSync(join(tmpdir(), 'course-variant-'));
 
-  /**
-   * Pass `sharedGrader` to reuse a warm grader. `close` leaves it open. Variants can import the
-   * files in `submission`, a directory that's copied first.
-   */
+  /** Pass `sharedGrader` to reuse a warm grader. `close` leaves it open. */
   constructor(
     private readonly exercise: Exercise,
     private readonly sharedGrader?: Grader,
-    submission?: string,
   ) {
-    if (submission) cpSync(submission, this.folder, { recursive: true });
     this.grader = sharedGrader ?? Grader.open();
   }
 
   grade(
     text: string,
-    options: Omit<GradeRequest, 'exercise' | 'root' | 'file'> = {},
+    options: Pick<GradeRequest, 'untilFailed' | 'pointsOnly'> = {},
   ): Promise<ResultRecord> {
     const { exercise, folder: root } = this;
     this.write(exercise.file, text);
@@ -76,8 +71,7 @@ export class VariantGrader {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** Writes a file that variants can import, and returns its name. */
-  write(file: string, text: string): string {
+  private write(file: string, text: string): string {
     const path = join(this.folder, file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);

@@ -36,8 +36,6 @@ export interface GradeRequest {
   readonly untilFailed?: readonly string[] | undefined;
   /** Skips tests that can't change the points: the rest of a group whose basic case has failed. */
   readonly pointsOnly?: boolean | undefined;
-  /** Stops grading once this many tests have failed, like vitest's option of the same name. */
-  readonly bail?: number | undefined;
   /** Runs only the test with this id. */
   readonly only?: string | undefined;
   /**
@@ -173,14 +171,14 @@ export class Grader {
     request: GradeRequest & { signal: AbortSignal },
     { suite, seed, file, inBatch, reportEarly }: RunContext,
   ): Promise<GradingOutcome | 'cancelled'> {
-    const { root, exercise, trace = false, untilFailed, pointsOnly, bail, owner, signal } = request;
+    const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
       const submission = new Submission(root, file, { providedLines: readProvidedLines(exercise) });
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
       const only = request.only && { only: { id: request.only, replay: null } };
-      const scope = { untilFailed, pointsOnly, bail, slow: exercise.slow, ...only };
+      const scope = { untilFailed, pointsOnly, slow: exercise.slow, ...only };
       const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
@@ -264,6 +262,6 @@ interface RunContext {
 /**
  * Returns whether anyone will read the first failure's message, which makes it worth diagnosing.
  */
-function needsDiagnosis({ pointsOnly, bail, untilFailed, trace }: GradeRequest): boolean {
-  return !pointsOnly && !bail && !trace && untilFailed?.length !== 0;
+function needsDiagnosis({ pointsOnly, untilFailed, trace }: GradeRequest): boolean {
+  return !pointsOnly && !trace && untilFailed?.length !== 0;
 }

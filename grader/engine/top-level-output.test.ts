@@ -29,7 +29,7 @@ it.each([
   const root = createTempDir();
   write(join(root, 'helper.ts'), `console.log('hello', 'helper');`);
   write(join(root, 'file.ts'), `import './helper.ts';\nconsole.log('hello', 'file');\n${code}`);
-  const record = await grader.grade({ exercise, root, file: 'file.ts', owner: 'author', bail: 2 });
+  const record = await grader.grade({ exercise, root, file: 'file.ts', owner: 'author' });
   expect(record.status).toBe(status);
   for (const view of [
     JSON.stringify(parseResultRecord(record)),

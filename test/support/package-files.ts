@@ -8,7 +8,7 @@ const patterns: readonly RegExp[] = [
   /^locales\/[^/]+\/[^/]+\.json$/,
   /^exercises\/stub-history\.json$/,
   /^exercises\/[^/]+\/[^/]+\/(exercise\.json|(brief|hints|guide)(\.[\w-]+)?\.md|(stub|simulation|scene)\.ts)$/,
-  /^grader\/answer-keys\/[^/]+\/[^/]+\/reference\.ts$/,
+  /^grader\/answer-keys\/[^/]+\/[^/]+\/(reference\.ts|interview\.yaml)$/,
   /^cluster\/charts\/[^/]+\/.+\.(yaml|tpl|txt)$/,
   /^cluster\/goals\/[^/]+\/(goal\.json|goal(\.[\w-]+)?\.md|objects\.yaml)$/,
   /^(grader\/)?classroom\/pipelines\/(github-workflow\.yml|(gradescope|workers)\/[^/]+(?<!\.ts))$/,

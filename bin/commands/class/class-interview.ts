@@ -1,22 +1,18 @@
 import { randomInt } from 'node:crypto';
-import { ClassInputError, openInterviews } from '../../../classroom/index.ts';
+import { resolve } from 'node:path';
+import { ClassInputError, openClass, openInterviews } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { findCourseStub } from '../../../learner/index.ts';
-import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { withClass } from './change-class.ts';
+import { logStatus } from './log-status.ts';
 import { printWrapped } from './print-wrapped.ts';
-import { requireGrader } from './require-grader.ts';
-import { listenForStop } from './stop-signal.ts';
 
 /** The options of `course class interview`. */
 export interface ClassInterviewOptions {
   readonly out: string;
   readonly sample?: number;
   readonly seed?: number;
-  readonly sandbox: 'required' | 'auto';
 }
 
 /**
@@ -25,46 +21,35 @@ export interface ClassInterviewOptions {
  */
 export async function classInterview(
   student: string | undefined,
-  { out, sample, sandbox, seed = randomInt(100_000) }: ClassInterviewOptions,
+  { out, sample, seed = randomInt(100_000) }: ClassInterviewOptions,
 ): Promise<ExitCode> {
   if ((student === undefined) === (sample === undefined))
     throw new ClassInputError(
       'Name a student or use --sample, but not both.',
       `For example: npx course class interview --sample 3 --out ${out}`,
     );
-  return withClass(out, async (course) => {
-    const interviews = await openInterviews(course, readCatalog(courseRoot), seed);
+  const course = await openClass(resolve(out), readCatalog(courseRoot), { log: logStatus });
+  try {
+    const interviews = await openInterviews(course, seed);
     const rows = sample ? interviews.sample(sample) : [await interviews.find(student!)];
-    await requireGrader(sandbox);
     printText(
       `To get the same ${sample ? 'students and ' : ''}questions again, use --seed ${seed}.\n`,
     );
-    const { signal, release } = listenForStop();
     let hasAllSheets = true;
-    try {
-      for (const row of rows) {
-        const { id, name } = row.learner;
-        printText(`\n${name && name !== id ? `${name} (${id})` : id}\n`);
-        const { path, questionCount, notes } = await interviews.writeSheet(row, {
-          sandbox,
-          signal,
-          findStub: findCourseStub,
-        });
-        for (const note of notes) printWrapped(`  ${note}\n`);
-        printText(
-          path
-            ? `  ${pluralize(questionCount, 'question')}: ${path}\n`
-            : '  No questions, so no sheet was written.\n',
-        );
-        hasAllSheets &&= path !== null;
-      }
-    } catch (error) {
-      if (!signal.aborted) throw error;
-      printText(`Stopped. To start over with the same choices, add --seed ${seed}.\n`);
-      return exitCode.notPassed;
-    } finally {
-      release();
+    for (const row of rows) {
+      const { id, name } = row.learner;
+      const { sheet, notes } = await interviews.writeSheet(row);
+      printText(`\n${name && name !== id ? `${name} (${id})` : id}\n`);
+      for (const note of notes) printWrapped(`  ${note}\n`);
+      printText(
+        sheet
+          ? `  ${sheet.exercise}: ${sheet.path}\n`
+          : '  There is no code to talk about, so no sheet was written.\n',
+      );
+      hasAllSheets &&= sheet !== null;
     }
     return hasAllSheets ? exitCode.success : exitCode.notPassed;
-  });
+  } finally {
+    await course.close();
+  }
 }

@@ -33,8 +33,6 @@ export interface GradeCommand {
   readonly untilFailed: readonly string[] | undefined;
   /** See GradeRequest. */
   readonly pointsOnly?: boolean | undefined;
-  /** See GradeRequest. */
-  readonly bail?: number | undefined;
   /** Report early on the first failure, not just on the first timeout. */
   readonly slow?: boolean | undefined;
   /** Run only this test, and only the random input that `replay` identifies. */

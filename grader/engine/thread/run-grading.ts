@@ -47,7 +47,6 @@ export async function runGrading(
     trace,
     untilFailed,
     pointsOnly,
-    bail: command.bail,
     slow: command.slow,
     only: only?.id,
     ...listener,

@@ -23,12 +23,7 @@ function createFakeSession(): Session {
  * Runs a suite and returns each test's status. The suite can call `failToStart` to simulate an
  * unavailable sandbox.
  */
-async function run(
-  source: string,
-  untilFailed?: readonly string[],
-  pointsOnly?: boolean,
-  bail?: number,
-) {
+async function run(source: string, untilFailed?: readonly string[], pointsOnly?: boolean) {
   const failToStart = () => {
     throw new SandboxUnavailableError('no box is left', 'no-box');
   };
@@ -43,7 +38,6 @@ async function run(
     trace: false,
     untilFailed,
     pointsOnly,
-    bail,
     onTestStart: () => {},
     require: await createSuiteRequire({ failToStart }, suite, 1),
   });
@@ -114,10 +108,4 @@ it('skips the rest of a group after its first test fails when pointsOnly is set'
     'begun > b': 'failed',
     'begun > c': 'passed',
   });
-});
-
-it('stops after as many failed tests as bail allows', async () => {
-  const tests = `describe('g', () => { it('a', fail); it('b', () => {}); it('c', fail); it('d', fail); });`;
-  const { statuses } = await run(tests, undefined, false, 2);
-  expect(Object.values(statuses)).toEqual(['failed', 'passed', 'failed', 'not-run']);
 });

@@ -16,8 +16,8 @@ const maxLostSandboxes = 3;
 /**
  * Runs a compiled test suite against the learner's code, which `options.session` reaches in a
  * sandbox. It loads the file, collects the tests and runs them in order. It stops early if the file
- * doesn't load, too many sandboxes are lost, or the failures satisfy `untilFailed` or `bail`.
- * Throws if the suite itself is broken.
+ * doesn't load, too many sandboxes are lost, or all the tests in `untilFailed` have failed. Throws
+ * if the suite itself is broken.
  */
 export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
   const run = new SuiteRun(options);
@@ -32,7 +32,6 @@ class SuiteRun implements RunListener {
   private tests: readonly Test[] = [];
   private hasReportedEarly = false;
   private finished = false;
-  private failureCount = 0;
   private readonly results = new Map<Test, RawTest>();
   private readonly awaitedFailures: Set<string> | undefined;
 
@@ -121,9 +120,7 @@ class SuiteRun implements RunListener {
       this.results.set(test, { ...describeNotRun(test), ...failure });
       this.awaitedFailures?.delete(test.id);
     }
-    this.failureCount += tests.length;
-    this.finished ||=
-      this.awaitedFailures?.size === 0 || this.failureCount >= (this.options.bail ?? Infinity);
+    this.finished ||= this.awaitedFailures?.size === 0;
     const isUrgent = this.options.slow ? isFailure(failure) : failure.status === 'timed-out';
     if (!isUrgent || this.hasReportedEarly) return;
     this.hasReportedEarly = true;

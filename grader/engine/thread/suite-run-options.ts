@@ -15,8 +15,6 @@ export interface SuiteRunOptions {
   readonly untilFailed: readonly string[] | undefined;
   /** Skip the rest of a group if its first test fails. */
   readonly pointsOnly?: boolean | undefined;
-  /** Stop once this many tests have failed. */
-  readonly bail?: number | undefined;
   /** Run only the test with this id. */
   readonly only?: string | undefined;
   /** See GradeCommand. */
