@@ -1,0 +1,65 @@
+# Upstream: pkg/proxy/iptables/proxier.go (syncProxyRules, writeServiceToEndpointRules) and
+# pkg/proxy/topology.go (CategorizeEndpoints), Kubernetes v1.32
+design:
+  question: >-
+    Users would like their Pods to see an external client's real address. Why can kube-proxy keep
+    that address when `externalTrafficPolicy` is `Local`, but not when it's `Cluster`?
+  answer: >-
+    The reply has to pass back through the node that rewrote the destination, because only that
+    node's conntrack can undo the change. With `Cluster`, the Pod may be on another node. Unless the
+    source is rewritten too (SNAT), it replies straight to the client, which discards a reply from
+    an address it never contacted. With `Local`, the Pod is on the same node, so replies pass
+    through it anyway.
+  guide:
+    full: >-
+      They say that this node must translate the reply, and that only `Local` ensures that without
+      SNAT.
+    partial: They say that replies must return through the node, but not what it does to them.
+    none: They only say that `Cluster` masquerades, or that it hides addresses for security.
+  followUp:
+    question: >-
+      A Pod on node 1 connects to the cluster IP, and the rules pick a Pod on node 3. Does that
+      connection need SNAT?
+    answer: >-
+      No. The reply is addressed to a Pod on node 1, so it passes through the node that did the DNAT
+      anyway.
+failure:
+  question: >-
+    Show me where your code works out the probability for each endpoint. If a Service had three
+    endpoints, and all three rules used a probability of one third, what would its clients see?
+  answer: >-
+    Look in `balancingRules` for one divided by the number of endpoints left, with a last rule that
+    always matches. Each rule only sees what the earlier ones passed over, so the Pods would get
+    about 33%, 22% and 15%. The other 30% of connection attempts would match no rule and keep the
+    cluster IP, which no machine has. Clients would see random delays or failures, although every
+    Pod is healthy.
+  guide:
+    full: They find the formula, and see both the uneven load and the attempts that reach no Pod.
+    partial: They find the formula, and see only one of the two problems.
+    none: They say that each Pod would get a third, or only that a test fails.
+  followUp:
+    question: >-
+      Now there are four endpoints. The first three rules each use one half and the last always
+      matches, so what share does each Pod get?
+    answer: >-
+      They get a half, a quarter, an eighth and an eighth. No connections are lost this time.
+change:
+  question: >-
+    Add an internal traffic policy called `PreferLocal`. It uses a ready Pod on this node if there
+    is one, and otherwise behaves like `Cluster`. What would you change?
+  answer: >-
+    In `clusterIPRules`, jump to the `SVL` chain if `usable.local` has a ready endpoint. Otherwise,
+    take the `Cluster` path, so a node without a Pod never drops the packet. The choice is made
+    while generating the rules, so balancing and DNAT don't change. The trap is testing only whether
+    `usable.local` is empty: it may hold a terminating Pod while ready ones exist elsewhere.
+  guide:
+    full: They choose between `SVL` and `SVC` in `clusterIPRules`, based on a local Pod being ready.
+    partial: They choose between the chains, but only test whether `usable.local` is empty.
+    none: They reuse `Local` as it is, or can't say where the chain is chosen.
+  followUp:
+    question: >-
+      The Service's only Pod is on another node, and it's terminating but still serving. What does
+      `PreferLocal` do with a new connection?
+    answer: >-
+      It sends the connection to that Pod through `SVC`. With no ready Pod anywhere,
+      `usable.cluster` falls back to the ones that are still serving.
