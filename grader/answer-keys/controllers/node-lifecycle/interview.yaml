@@ -1,0 +1,70 @@
+# Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (tryUpdateNodeHealth,
+# handleDisruption), Kubernetes v1.32
+design:
+  question: >-
+    When most of a zone's nodes go silent, the controller evicts Pods more slowly or not at all.
+    That looks like the moment to hurry. Why is holding back safer?
+  answer: >-
+    Machines rarely die together, so many silent nodes suggest a network problem, and their Pods are
+    probably still running. Evicting them would start second copies and crowd them onto the few
+    nodes that still respond. When the network came back, the kubelets would also kill the healthy
+    originals. Acting on a wrong guess could turn a loss of contact into a real outage.
+  guide:
+    full: >-
+      Says that the Pods are probably still running, and names a harm that mass eviction would do.
+    partial: >-
+      Mentions a network problem or overload, but doesn't connect a wrong guess to its harm.
+    none: >-
+      Recites the thresholds, or says that it saves requests to the apiserver.
+  followUp:
+    question: >-
+      In one of three zones, nine of the ten nodes have gone silent together. What happens to that
+      zone's eviction rate when the tenth goes silent too?
+    answer: >-
+      It rises from zero to one node every ten seconds. The other zones still respond, so the
+      controller concludes that this zone is really down.
+failure:
+  question: >-
+    Show me where your code records when it last heard from a node. Suppose it stored the Lease's
+    own timestamp there, and a node whose clock is an hour fast loses power. What would users see?
+  answer: >-
+    Look in `observe` for `at` being set to `now` when a timestamp has changed. With the node's
+    timestamp, the last heartbeat would be an hour in the future, so `isSilent` would stay false for
+    about an hour. The node and its Pods would still look ready. Services would keep sending
+    requests to the dead Pods, and nothing would replace them.
+  guide:
+    full: >-
+      Finds the code, and traces the bug to a dead node that looks ready for an hour, so its Pods
+      aren't replaced.
+    partial: >-
+      Finds the code and mentions clock skew, but not what happens to the Pods.
+    none: >-
+      Says that the node would be evicted too early, or can't say which clock their code uses.
+  followUp:
+    question: >-
+      In your code as it is, a ready node dies, and 40 seconds later the controller restarts. How
+      long after the restart does the node count as silent?
+    answer: >-
+      After just over 50 seconds, because the first observation counts as a heartbeat.
+change:
+  question: >-
+    Operators want a zone to save up three unused turns, so that after a quiet hour, three lost
+    nodes are tainted in the same pass. Where and how would your code change?
+  answer: >-
+    `TaintQueue` needs a balance of turns that grows with elapsed time at the current rate, is
+    capped at three, and drops by one for each name released. `#updateEvictionTaints` must then call
+    `next` until it returns nothing, rather than once per zone. The trap is a rate of zero: saved
+    turns mustn't be spent then, or nodes would be tainted just when evictions should stop.
+  guide:
+    full: >-
+      Keeps a capped balance, releases several nodes per pass, and releases none at rate zero.
+    partial: >-
+      Keeps a capped balance, but misses the single call to `next` or the rate of zero.
+    none: >-
+      Triples the rate, or calls `next` three times without changing the queue.
+  followUp:
+    question: >-
+      With your change, a zone of 100 nodes has just spent all its turns, at the normal rate. If
+      four more nodes join the queue 25 seconds later, how many are tainted in that pass?
+    answer: >-
+      Two. At one turn every ten seconds, only two whole turns have built up.

@@ -1,0 +1,75 @@
+# Upstream: sample-controller v0.32, controller.go (syncHandler)
+design:
+  question: >-
+    An operator's informer already tells it when an object is deleted, and it could clean up then.
+    Why does Kubernetes offer finalizers as well?
+  answer: >-
+    A deletion event only reaches an operator that's running, and a restarted one lists only the
+    objects that still exist. If it's down or crashes during cleanup, things that the garbage
+    collector can't remove, such as a directory entry or a cloud database, are left behind. A
+    finalizer keeps the object, marked as deleted, so the unfinished work is stored until the
+    operator has done it.
+  guide:
+    full: >-
+      Explains that an event can be missed, while a finalizer keeps the object until the cleanup is
+      done.
+    partial: >-
+      Says that finalizers delay deletion for cleanup, but not why the event isn't enough.
+    none: >-
+      Says that a finalizer is code that the apiserver runs, or that it's needed to delete children.
+  followUp:
+    question: >-
+      Someone uninstalls an operator that uses a finalizer, and then deletes a namespace that still
+      holds one of its Websites. What happens to the namespace?
+    answer: >-
+      It stays `Terminating`, because nothing removes the Website's finalizer. Someone has to bring
+      the operator back or remove the finalizer by hand.
+failure:
+  question: >-
+    Your request to create a Deployment times out, but it was applied, and your cache doesn't show
+    it yet. Show me what keeps the retry from creating a second one. Without that, what would the
+    user see?
+  answer: >-
+    Usually, the name is derived from the Website, so the apiserver rejects the second create and a
+    later sync finds the child. Code that uses random names must ask the apiserver for existing
+    children first. Without either, the Website gets two Deployments and twice the Pods. If the
+    operator only maintains one, the Service could keep sending some visitors to the old image after
+    an update.
+  guide:
+    full: >-
+      Shows a repeatable name or a direct read, says why the cache can't help, and describes the
+      duplicate Pods.
+    partial: >-
+      Shows the right code, but can't say how it stops the duplicate or what the user would see.
+    none: >-
+      Points only to a check of the cache, or to a flag kept in memory.
+  followUp:
+    question: >-
+      This time, a Deployment with the name that you want does exist, but a user created it long
+      ago. How does your code tell, and what does it do?
+    answer: >-
+      It sees that the Deployment lacks the Website's label or owner reference, and leaves it
+      untouched. It then uses another name or reports `Ready` as `False`.
+change:
+  question: >-
+    The web server now reads its page only at startup, so the Pods must be replaced whenever a
+    Website's `html` changes. Where and how would your code change?
+  answer: >-
+    Put something derived from the page into the Deployment's Pod template, such as a hash in an
+    annotation or in the ConfigMap's name. The Deployment controller then rolls out new Pods. Write
+    the ConfigMap first, and include the new value when comparing the Deployment. The trap is using
+    the current time or a random value, which differs on every sync and causes endless rollouts.
+  guide:
+    full: >-
+      Changes the Pod template with a value that only changes when the page does, and says why it
+      must be stable.
+    partial: >-
+      Changes the Pod template, but with a value that also changes at other times.
+    none: >-
+      Deletes the Deployment from an event handler, or expects a ConfigMap update to restart Pods.
+  followUp:
+    question: >-
+      With your change, a user edits `html` while your operator is down, and changes it back before
+      the operator returns. Are the Pods replaced?
+    answer: >-
+      No. The value derived from the page is the same as before, so the Pod template doesn't change.
