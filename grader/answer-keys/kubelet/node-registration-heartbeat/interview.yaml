@@ -1,0 +1,74 @@
+# Upstream: pkg/kubelet/kubelet_node_status.go (registerWithAPIServer, updateNodeStatus) and
+# pkg/kubelet/eviction/helpers.go, Kubernetes v1.32
+design:
+  question: >-
+    The kubelet could send its heartbeat as a tiny patch that changes one timestamp in the Node. Why
+    is a separate Lease object still much cheaper for the cluster?
+  answer: >-
+    A small request isn't a small write. For every change, the apiserver stores the whole Node in
+    etcd, which keeps old versions for a while, and sends it to everything that watches Nodes. With
+    thousands of large Nodes changing every ten seconds, that fills etcd and keeps the watchers
+    busy. A Lease is tiny, and few components need to watch it.
+  guide:
+    full: >-
+      Explains that any change stores the whole Node again, or sends it to every watcher.
+    partial: >-
+      Says that the Node is large and the Lease is small, but not why that matters for a patch.
+    none: >-
+      Says that the Lease is the heartbeat, or that it expires by itself.
+  followUp:
+    question: >-
+      During a short outage, the controller set the Node's `Ready` to `Unknown`. If the machine
+      hasn't changed and your last write was three minutes ago, does your next `syncStatus` write?
+    answer: >-
+      Yes. It compares with the Node that it has just read, and `True` differs from `Unknown`.
+failure:
+  question: >-
+    Show me what your code does when the Node already exists. Suppose it treated that like any other
+    rejection, and the kubelet restarted. If the disk later filled up, what would an operator see?
+  answer: >-
+    Look in `register` or a helper for the `AlreadyExists` case, which reads and reconciles the Node
+    and counts as success. Without it, registration fails forever, so `syncStatus` never writes.
+    `renewLease` doesn't need registration, so the heartbeat continues and the node keeps its old,
+    healthy status. `DiskPressure` never appears, and the scheduler keeps sending Pods there.
+  guide:
+    full: >-
+      Finds the code, and explains that the status freezes while the Lease keeps the node looking
+      healthy.
+    partial: >-
+      Finds the code and sees that the status isn't written, but misses that the Lease is still
+      renewed.
+    none: >-
+      Says that there would be two Nodes, or only that `register` returns `false`.
+  followUp:
+    question: >-
+      In your code as it is, an administrator deletes the Node while the kubelet is running. What
+      does the next `syncStatus` do?
+    answer: >-
+      It tries to read the Node five times and returns `false`. It doesn't recreate the Node,
+      because it has already registered.
+change:
+  question: >-
+    Short memory spikes keep closing nodes to new Pods. Now a pressure should only be reported once
+    it has lasted a minute without a break, and still clear five minutes late. Where and how would
+    your code change?
+  answer: >-
+    In `observePressures`, the memory also needs the time when each pressure's current run began,
+    which is forgotten as soon as a call doesn't see it. Only a run that has lasted a minute gets
+    reported. The trap is the existing last-seen time. If a short spike still set it, the
+    five-minute delay would report that spike anyway, so only a confirmed pressure may start the
+    delay.
+  guide:
+    full: >-
+      Tracks when the unbroken run began, and keeps a short spike from starting the five-minute
+      delay.
+    partial: >-
+      Adds a start time, but doesn't reset it, or lets a spike start the delay.
+    none: >-
+      Changes `pressureTransitionMs`, or calls `syncStatus` less often.
+  followUp:
+    question: >-
+      With your change, a healthy node is low on memory for 40 seconds, fine for 20, and low for
+      another 40. When is `MemoryPressure` reported?
+    answer: >-
+      Never. The break resets the start time, so neither run lasts a minute.
