@@ -11,9 +11,9 @@ export const generalQuestions: readonly InterviewQuestion[] = [
     answer:
       "Compare what they say with the functions in their code. Names don't matter. If it's all one function, listen for its steps and their order.",
     guide: {
-      full: "Describes the parts that their code really has, with a detail that the exercise doesn't dictate, such as a helper or the order of two steps.",
-      partial: 'Gets the outline right, but adds a detail of their own only when prompted.',
-      none: "Only repeats the exercise's rules, or describes code that isn't there.",
+      full: "They describe the parts that their code really has, with a detail that the exercise doesn't dictate, such as a helper or the order of two steps.",
+      partial: 'They get the outline right, but add a detail of their own only when prompted.',
+      none: "They only repeat the exercise's rules, or describe code that isn't there.",
     },
     followUp: {
       question: 'Take one of the parts that you just named. What goes in, and what comes out?',
@@ -26,9 +26,9 @@ export const generalQuestions: readonly InterviewQuestion[] = [
     answer:
       'Compare what they say with the fields of their class. If there is no class, look at the collections and counters that their functions build up.',
     guide: {
-      full: 'Says what the main ones hold and in what form, such as a map from each key to its versions.',
-      partial: "Knows what's tracked, but not in what form.",
-      none: "Only names the inputs and the result, or describes data that the code doesn't keep.",
+      full: 'They say what the main ones hold and in what form, such as a map from each key to its versions.',
+      partial: "They know what's tracked, but not in what form.",
+      none: "They only name the inputs and the result, or describe data that the code doesn't keep.",
     },
     followUp: {
       question: 'Take one of them. When does your code set or change it, and what reads it later?',
