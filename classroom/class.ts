@@ -67,11 +67,12 @@ export interface GradeClassOptions {
 
 /** Extra options that `class grade` passes when enrolling. */
 export interface EnrollOptions {
-  /** Saved with the class for later runs. */
-  readonly setup?: ClassSetup;
   readonly relation?: DownloadRelation;
-  /** Inspects the input before anything is stored, and throws to reject it. */
-  readonly check?: (found: EnrollmentData) => Promise<void>;
+  /**
+   * Inspects the input before anything is stored, and throws to reject it. Returns the setup to save
+   * for later runs.
+   */
+  readonly check?: (found: EnrollmentData) => Promise<ClassSetup>;
 }
 
 /**
@@ -137,13 +138,13 @@ export class CourseClass extends OpenedClass {
     excludedPaths: readonly string[] = [],
     groups?: GroupMeaning,
     answers?: Answers,
-    { setup, check, relation }: EnrollOptions = {},
+    { check, relation }: EnrollOptions = {},
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
     const { data } = this.store;
     this.clearUnfinished();
     const accept = async (input: EnrollmentData) => {
-      await check?.(input);
+      const setup = await check?.(input);
       const excused = listExcused(assignment, input.learners, roster);
       await this.saveBaselineGrades();
       this.cachedRules = toGradingRules({ ...assignment, excused });

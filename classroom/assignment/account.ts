@@ -19,14 +19,20 @@ export interface Account {
  * be identified.
  */
 export function listAccounts(header: readonly string[], cells: readonly string[]): Account[] {
-  const isCanvas = isCanvasGradebook(header);
-  return cells.flatMap((text, index) => {
-    const participant = parseParticipantNumber(text);
-    if (participant !== undefined) return [{ platform: 'Moodle', name: participant }];
-    const name = header[index]!;
-    const platform = isCanvas && name === 'ID' ? 'Canvas' : getColumnPlatform(name);
-    return platform && text ? [{ platform, name: text }] : [];
-  });
+  return cells.flatMap((text, column) => parseAccount(header, column, text) ?? []);
+}
+
+/** Returns the account in one cell of a roster row, if it has one. */
+export function parseAccount(
+  header: readonly string[],
+  column: number,
+  text: string,
+): Account | undefined {
+  const participant = parseParticipantNumber(text);
+  if (participant !== undefined) return { platform: 'Moodle', name: participant };
+  const name = header[column]!;
+  const platform = name === 'ID' && isCanvasGradebook(header) ? 'Canvas' : getColumnPlatform(name);
+  return platform && text ? { platform, name: text } : undefined;
 }
 
 /**

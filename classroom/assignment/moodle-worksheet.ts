@@ -13,6 +13,8 @@ export const worksheetSource = "Moodle's grading worksheet";
 export interface WorksheetRow {
   readonly submittedMs: number | null;
   readonly extension: Extension | null;
+  /** The columns that these two are read from. */
+  readonly columns: readonly number[];
   /**
    * Returns whether the cell in a column was parsed, or is a Moodle field that can't affect a
    * grade.
@@ -45,6 +47,7 @@ export function createWorksheetParser(
     return () => ({
       submittedMs: null,
       extension: null,
+      columns: [],
       isHandled: () => false,
       lacksDeadline: () => false,
     });
@@ -84,6 +87,7 @@ export function createWorksheetParser(
     return {
       submittedMs: parseTime(cells[submittedColumn]),
       extension: untilMs === null ? null : { untilMs },
+      columns: [submittedColumn, dueColumn, statusColumn],
       isHandled,
       lacksDeadline: (column) =>
         column === dueColumn && untilMs === null && isBlankValue(cells[column]!),

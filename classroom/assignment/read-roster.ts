@@ -18,7 +18,7 @@ export async function readRoster(
   }: Pick<Assignment, 'timeZone' | 'title' | 'clockZone' | 'dueMs'>,
   answers?: Answers,
 ): Promise<RosterLearner[]> {
-  const { text, path, sheets, prose, annotations } = await findRosterSheet(file);
-  const options = { answers, dueMs, sheets, prose, annotations };
+  const { text, path, sheets, prose, annotations, saved } = await findRosterSheet(file);
+  const options = { answers, dueMs, sheets, prose, annotations, saved };
   return parseRoster(text, path, timeZone, title, clockZone, options);
 }

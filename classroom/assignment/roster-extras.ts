@@ -14,6 +14,16 @@ export interface RosterExtras {
   /** The lines of text around the table. */
   readonly prose?: readonly string[];
   readonly annotations?: readonly CellAnnotation[] | undefined;
+  /** In a class's trimmed copy, what's left of all these. */
+  readonly saved?: readonly LearnerExtras[];
+}
+
+/** What the rest of a roster file says about one student. */
+export interface LearnerExtras {
+  readonly id: string;
+  /** The student's cells on other sheets. */
+  readonly cells: readonly (readonly [column: string, text: string])[];
+  readonly notes: readonly RosterNote[];
 }
 
 /**
@@ -26,7 +36,7 @@ export interface RosterExtras {
 export function attachRosterExtras(
   learners: readonly RosterLearner[],
   roster: { readonly header: readonly string[]; readonly rows: readonly TableRow[] },
-  { sheets = [], prose = [], annotations = [] }: RosterExtras,
+  { sheets = [], prose = [], annotations = [], saved = [] }: RosterExtras,
   answers: Answers,
 ): RosterLearner[] {
   const search = new NameSearch(learners.map((person) => ({ person })));
@@ -51,6 +61,10 @@ export function attachRosterExtras(
     }
   };
 
+  for (const { id, cells, notes } of saved) {
+    for (const [column, text] of cells) addToGroup(columns, id, [column, text]);
+    for (const note of notes) addToGroup(notesByLearner, id, note);
+  }
   for (const line of prose) addText('text', line);
   const idsByLine = new Map(roster.rows.map(({ line }, index) => [line, [learners[index]!.id]]));
   addAnnotations(annotations, roster.header, idsByLine);

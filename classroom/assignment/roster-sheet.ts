@@ -1,15 +1,24 @@
 import { countColumnNames, findColumn, identityKinds } from '../tables/column-kinds.ts';
+import { decodeFile } from '../tables/encoding.ts';
 import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
 import { ClassInputError } from './class-input-error.ts';
-import type { RosterExtras } from './roster-extras.ts';
+import type { LearnerExtras, RosterExtras } from './roster-extras.ts';
 
 /** A roster file: either a text file, or a workbook with an optional sheet name. */
 export interface RosterFile {
   readonly bytes: Uint8Array;
   readonly path: string;
   readonly sheet?: string;
+  readonly trimmed?: Trimmed | undefined;
+}
+
+/** Marks a class's copy of a roster, whose bytes are a CSV table of only the cells that it needs. */
+export interface Trimmed {
+  /** The SHA-256 hash of the teacher's file. */
+  readonly hash: string;
+  readonly extras: readonly LearnerExtras[];
 }
 
 /**
@@ -17,7 +26,9 @@ export interface RosterFile {
  * ClassInputError.
  */
 export async function findRosterSheet(file: RosterFile): Promise<Sheet & RosterExtras> {
-  const sheets = await readSheets(file.bytes, file.path);
+  const { bytes, path, trimmed } = file;
+  if (trimmed) return { name: '', path, text: decodeFile(bytes, path), saved: trimmed.extras };
+  const sheets = await readSheets(bytes, path);
   const chosen = chooseSheet(sheets, file);
   const { table, prose } = unwrapMarkdown(chosen.text);
   return { ...chosen, text: table, prose, sheets: sheets.filter((sheet) => sheet !== chosen) };

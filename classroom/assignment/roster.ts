@@ -6,6 +6,7 @@ import { distance } from 'fastest-levenshtein';
 import {
   findScoreColumns,
   isCanvasMetadataRow,
+  isExcusedScore,
   isTestStudent,
 } from '../tables/canvas-gradebook.ts';
 import {
@@ -99,7 +100,7 @@ export function parseRoster(
         'Keep only one of the two rows.',
       );
     lineById.set(id, line);
-    const excused = scores.some((index) => /^ex$/i.test(cells[index]!));
+    const excused = scores.some((index) => isExcusedScore(cells[index]!));
     const row = new RosterRow(header, cells, where);
     const moodle = parseWorksheetRow(cells);
     return { ...toRosterLearner(id, row, { excused, rules, moodle }), ...parseGroup(cells) };
@@ -115,7 +116,10 @@ export function parseRoster(
  * Separates student rows from the extra rows in gradebooks and printed lists: remarks, totals,
  * repeated headers and captions.
  */
-function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; captions: string[] } {
+export function listLearnerRows({ header, rows }: RosterTable): {
+  rows: TableRow[];
+  captions: string[];
+} {
   const getIdentityCells = ({ cells }: TableRow) =>
     cells.filter((_, index) => isIdOrNameColumn(header[index]!));
   const candidates = rows.filter(

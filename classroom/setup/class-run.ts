@@ -28,7 +28,7 @@ import { findDownload } from './find-download.ts';
 import {
   chooseRoster,
   describeInputFile,
-  type InputFile,
+  type RosterInput,
   shortenPath,
   toSavedFile,
 } from './input-files.ts';
@@ -36,7 +36,8 @@ import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
 import { assertNotRefilled, omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
-import { checkGroups, requireLegacyInputs } from './run-checks.ts';
+import { emptyRosterCopies, findRosterCopies, isSavedWhole } from './roster-copies.ts';
+import { checkGroups, checkRosterPath, requireLegacyInputs } from './run-checks.ts';
 import type { RunRequest } from './run-request.ts';
 import {
   downloadFolder,
@@ -45,6 +46,7 @@ import {
   openDownload,
   type SubmissionsLocation,
 } from './submissions.ts';
+import { trimRoster } from './trim-roster.ts';
 
 type ReadRoster = (
   file: RosterFile,
@@ -63,9 +65,11 @@ export class ClassRun {
   #submissions!: SubmissionsLocation;
   #assignmentFile: AssignmentFile | undefined;
   #roster: RosterLearner[] | null = null;
+  /** The unpacked files that repeat the roster. They're emptied once the input is accepted. */
+  #rosterCopies: readonly string[] = [];
   #omittedCount = 0;
   #tempFolder: string | undefined;
-  readonly #rosterFile: (InputFile & { readonly sheet?: string | undefined }) | undefined;
+  readonly #rosterFile: RosterInput | undefined;
   readonly #answers: Answers;
   readonly #savedSetup: ClassSetup | undefined;
 
@@ -161,9 +165,11 @@ export class ClassRun {
     const check = async (found: EnrollmentData) => {
       this.#checkOptions(found.findings);
       const learners = this.#roster ?? found.learners;
-      if (preview) return;
-      requests = resolveEarlyRequests(out, learners, this.assignment);
-      await this.#checkEarlierWork(found);
+      if (!preview) {
+        requests = resolveEarlyRequests(out, learners, this.assignment);
+        await this.#checkEarlierWork(found);
+      }
+      return this.#toSetup(found);
     };
     const enrolled = await course.enroll(
       this.#submissions.dir,
@@ -172,10 +178,11 @@ export class ClassRun {
       this.#excludedPaths,
       this.request.groups,
       this.#answers,
-      { setup: this.#toSetup(), check, relation: this.#relation },
+      { check, relation: this.#relation },
     );
     for (const { apply } of requests) await apply(course.store.data.adjustments);
     if (!preview) clearEarlyRequests(out);
+    if (!preview) emptyRosterCopies(this.#rosterCopies);
     if (requests.length === 0)
       return addNotes(this.#checkOptions(enrolled), describeMisplacedRequests(out));
     // Read the class again, because an extension can settle a question.
@@ -211,8 +218,11 @@ export class ClassRun {
       if (this.#submissions.download) await readAssignmentAndRoster();
     }
     const { download } = this.#submissions;
-    const folder = download && downloadFolder(this.#tempFolder ?? this.request.out, download.hash);
+    const unpackRoot = this.#tempFolder ?? this.request.out;
+    const folder = download && downloadFolder(unpackRoot, download.hash);
     if (folder) applyTimeZone(folder, this.assignment.clockZone ?? 'UTC');
+    if (this.#rosterFile && !isSavedWhole(this.#rosterFile, this.#savedSetup))
+      this.#rosterCopies = findRosterCopies(this.#rosterFile, this.#roster!, unpackRoot);
     if (this.previous && !this.#savedSetup)
       requireLegacyInputs(this.previous, this.catalog, this.request.out, {
         roster: this.request.roster !== undefined,
@@ -248,7 +258,8 @@ export class ClassRun {
   /** Paths in the submissions folder that aren't submissions. */
   get #excludedPaths(): string[] {
     const { out, assignment = this.#savedSetup?.assignment?.path } = this.request;
-    return [out, this.#rosterFile?.path ?? out, assignment ?? out].map((path) => resolve(path));
+    const roster = this.#rosterFile?.path ?? out;
+    return [out, roster, ...this.#rosterCopies, assignment ?? out].map((path) => resolve(path));
   }
 
   /** Rejects `--answer` options that had no effect, and checks `--groups` against the roster. */
@@ -256,7 +267,7 @@ export class ClassRun {
     this.#answers.rejectUnused(new Answers(this.#savedSetup?.answers));
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
-    return addNotes(findings, notes);
+    return addNotes(findings, [...notes, ...checkRosterPath(this.#rosterFile, this.request.out)]);
   }
 
   #hasNewLocation(): boolean {
@@ -286,8 +297,12 @@ export class ClassRun {
     return isNewDownload || isNewFolder ? 'another' : 'same';
   }
 
-  #toSetup(): ClassSetup {
-    const [roster, assignment] = [this.#rosterFile, this.#assignmentFile];
+  async #toSetup(found: EnrollmentData): Promise<ClassSetup> {
+    const [file, assignment] = [this.#rosterFile, this.#assignmentFile];
+    const roster =
+      !file || file.trimmed || isSavedWhole(file, this.#savedSetup)
+        ? file
+        : await trimRoster(file, this.#roster!, found, this.assignment, this.#answers);
     return {
       out: this.request.out,
       submissions: this.#submissions.path,

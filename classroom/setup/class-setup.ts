@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { StoredAnswers } from '../assignment/answers.ts';
+import type { Trimmed } from '../assignment/roster-sheet.ts';
 
 /** A file that a class was graded with. */
 export interface RememberedFile {
@@ -12,6 +13,8 @@ export interface RememberedFile {
 /** Such a file, with the class's own copy. */
 export interface SavedFile extends RememberedFile {
   readonly base64: string;
+  /** Only a roster is trimmed. Without this, the copy is the whole file. */
+  readonly trimmed?: Trimmed | undefined;
 }
 
 /**

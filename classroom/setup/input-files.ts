@@ -7,8 +7,14 @@ import type { ClassSetup, RememberedFile, SavedFile } from './class-setup.ts';
 /** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */
 export interface InputFile extends RememberedFile {
   readonly bytes: Uint8Array;
+  readonly trimmed?: SavedFile['trimmed'];
   /** What happened to a remembered file since the last run. */
   readonly change?: 'changed' | 'gone' | undefined;
+}
+
+/** A roster file, and the sheet that the teacher chose. */
+export interface RosterInput extends InputFile {
+  readonly sheet?: string | undefined;
 }
 
 /**
@@ -46,8 +52,8 @@ export function findAssignmentFile(
 }
 
 /** Returns a file as it was when the class was graded. */
-export function readSavedCopy({ path, base64 }: SavedFile): InputFile {
-  return { path: shortenPath(path), bytes: Buffer.from(base64, 'base64') };
+export function readSavedCopy({ path, base64, trimmed }: SavedFile): InputFile {
+  return { path: shortenPath(path), bytes: Buffer.from(base64, 'base64'), trimmed };
 }
 
 /** Reads a remembered file from disk, or falls back to the saved copy. */
@@ -56,20 +62,25 @@ export function readSavedFile(saved: SavedFile, label: string): InputFile {
   // A script may have passed it through a pipe.
   if (!existsSync(saved.path) || !statSync(saved.path).isFile()) return { ...copy, change: 'gone' };
   const file = readInputFile(copy.path, label, saved);
-  return Buffer.compare(copy.bytes, file.bytes) === 0 ? file : { ...file, change: 'changed' };
+  return hashOriginal(copy) === hashOriginal(file) ? file : { ...file, change: 'changed' };
+}
+
+/** Returns the hash of the teacher's file, even if this is a trimmed copy of it. */
+export function hashOriginal({ bytes, trimmed }: InputFile): string {
+  return trimmed?.hash ?? hashBytes(bytes);
 }
 
 /** Picks the roster file. A saved sheet name only applies to the saved file. */
 export function chooseRoster(
   { roster: path, sheet }: { readonly roster?: string | false; readonly sheet?: string },
   savedSetup: ClassSetup | undefined,
-): (InputFile & { readonly sheet?: string | undefined }) | undefined {
+): RosterInput | undefined {
   const saved = path === false ? undefined : savedSetup?.roster;
   if (path) {
     const savedSheet = saved?.path === resolve(path) ? saved.sheet : undefined;
-    return { ...readInputFile(path, 'roster', saved), sheet: sheet ?? savedSheet };
+    return withSheet(readInputFile(path, 'roster', saved), sheet, savedSheet);
   }
-  if (saved) return { ...readSavedFile(saved, 'roster'), sheet: sheet ?? saved.sheet };
+  if (saved) return withSheet(readSavedFile(saved, 'roster'), sheet, saved.sheet);
   if (sheet === undefined) return undefined;
   throw new ClassInputError(
     '--sheet has no effect without a roster.',
@@ -77,8 +88,21 @@ export function chooseRoster(
   );
 }
 
-export function toSavedFile({ path, bytes, declined }: InputFile): SavedFile {
-  return { path: resolve(path), base64: Buffer.from(bytes).toString('base64'), declined };
+function withSheet(
+  file: InputFile,
+  sheet: string | undefined,
+  savedSheet: string | undefined,
+): RosterInput {
+  if (file.trimmed && sheet !== undefined && sheet !== savedSheet)
+    throw new ClassInputError(
+      `Can't switch to the sheet "${sheet}": the class's copy of ${file.path} only has the sheet that it was graded with.`,
+      'Pass the workbook with --roster, or remove --sheet.',
+    );
+  return { ...file, sheet: sheet ?? savedSheet };
+}
+
+export function toSavedFile({ path, bytes, declined, trimmed }: InputFile): SavedFile {
+  return { path: resolve(path), base64: Buffer.from(bytes).toString('base64'), declined, trimmed };
 }
 
 /** Returns a relative path if it's inside the working directory, and otherwise an absolute one. */

@@ -11,6 +11,7 @@ import { normalizeId } from '../matching/normalize.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { parseNumber } from '../tables/numbers.ts';
+import { listNeededColumns } from '../unparsed/needed-columns.ts';
 import type { GradedInputs, GradeUse, InputChange, WeekInputs } from './graded-inputs.ts';
 import { readSavedCopy, readSavedFile } from './input-files.ts';
 import { isLaterWeek, listOtherWeeks } from './other-weeks.ts';
@@ -47,7 +48,7 @@ export async function listRosterEdits(
   );
   // Whoever had joined or left by an earlier week had also done so by this one.
   const later = others.filter(({ week }) => isLaterWeek(week, inputs));
-  const listDifferences = createComparer(inputs, before, use);
+  const listDifferences = createComparer(inputs, before, now.filter(findBefore), use);
   const edits = before.flatMap((old): RosterEdit[] => {
     const [{ id }, current] = [old, findNow(old)];
     if (!current) {
@@ -115,7 +116,7 @@ function parse({ setup, rules }: WeekInputs, bytes?: Uint8Array): Promise<Roster
   const file = {
     ...readSavedCopy(setup.roster!),
     sheet: setup.roster!.sheet,
-    ...(bytes && { bytes }),
+    ...(bytes && { bytes, trimmed: undefined }),
   };
   return readRoster(file, { timeZone: null, ...rules }, new Answers(setup.answers));
 }
@@ -146,6 +147,7 @@ function hasUnmatchedWork({ learners }: GradedInputs): boolean {
 function createComparer(
   inputs: GradedInputs,
   roster: readonly RosterLearner[],
+  edited: readonly RosterLearner[],
   { usesEmail }: GradeUse,
 ): (id: string, a: RosterLearner, b: RosterLearner) => string[] {
   const { rules, setup, learners, works, decisions } = inputs;
@@ -158,6 +160,11 @@ function createComparer(
     decisions.filter(({ about }) => about === 'excused').map((one) => [one.learner, one.value]),
   );
   const areSections = roster.some(({ group }) => group) && !learners.some(({ group }) => group);
+  // The class's copy lacks the columns that it didn't need, so those only count if it needs them now.
+  const columns = new Set([
+    ...roster.flatMap(({ unparsedCells = {} }) => Object.keys(unparsedCells)),
+    ...listNeededColumns(edited, learners, rules, answers),
+  ]);
   const needsClues = hasUnmatchedWork(inputs);
   const listFacts = (id: string, row: RosterLearner): Record<string, unknown> => {
     const email = usesEmail && row.email;
@@ -171,7 +178,9 @@ function createComparer(
     const notes = (row.rosterNotes ?? []).filter(({ kind }) => kind !== 'uncalculated');
     const matters = (label: string, text: string) =>
       couldAffectGrade(label, text, answers, isLate || own.length === 0);
-    const cells = Object.entries(row.unparsedCells ?? {}).filter((cell) => matters(...cell));
+    const cells = Object.entries(row.unparsedCells ?? {}).filter(
+      ([label, text]) => columns.has(label) && matters(label, text),
+    );
     return {
       email,
       group: !areSections && row.group,

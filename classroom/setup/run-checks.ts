@@ -1,3 +1,4 @@
+import { resolve, sep } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -5,7 +6,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { shortenPath } from './input-files.ts';
+import { type InputFile, shortenPath } from './input-files.ts';
 import { coversEarlyRelease } from './newer-exercises.ts';
 import type { PreviousRun } from './previous-run.ts';
 
@@ -23,6 +24,15 @@ export function checkGroups(
   const problem = `--groups ${groups} has no effect, because ${roster ? 'the roster has no groups' : 'there is no roster'}.`;
   if (groups === 'sections' || (roster && noSubmission.length === 0)) return [problem];
   throw new ClassInputError(problem, 'Use a roster with a "group" column, or remove --groups.');
+}
+
+/** Returns a note if the teacher's own file is in the folder that they may send to a colleague. */
+export function checkRosterPath(roster: InputFile | undefined, out: string): string[] {
+  if (!roster || roster.change === 'gone' || !resolve(roster.path).startsWith(resolve(out) + sep))
+    return [];
+  return [
+    `${roster.path} is inside the week's folder, with all its columns. Move it elsewhere before you share the folder.`,
+  ];
 }
 
 /**

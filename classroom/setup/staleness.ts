@@ -17,6 +17,7 @@ import { listOtherWeeks } from './other-weeks.ts';
 import { findWeekOfDownload } from './reused-files.ts';
 import { findRosterChanges } from './roster-changes.ts';
 import { downloadFolder, hashChangedDownload } from './submissions.ts';
+import { hashStream } from './unpack.ts';
 
 /** Whether a class needs regrading, and the lines that tell the teacher what changed. */
 export interface Staleness {
@@ -181,12 +182,13 @@ async function findDownloadChanges(
   inputs: GradedInputs,
   { laterWeeks = [] }: GradeUse,
 ): Promise<InputChange[]> {
-  const { download, out } = inputs.setup;
+  const { download, out, roster } = inputs.setup;
   const hash = await hashChangedDownload(inputs.setup);
   if (!download || !hash) return [];
   if (findWeekOfDownload(hash, [...laterWeeks, ...(await listOtherWeeks(inputs))])) return [];
   const unpacked = downloadFolder(out, download.hash);
-  if (!(await hasNewFiles(download.path, unpacked).catch(() => true))) return [];
+  const rosterHash = roster?.trimmed?.hash;
+  if (!(await hasNewFiles(download.path, unpacked, rosterHash).catch(() => true))) return [];
   return [
     {
       isStale: true,
@@ -197,15 +199,21 @@ async function findDownloadChanges(
 }
 
 /** Platforms pack every download afresh, so the same work rarely has the same hash. */
-async function hasNewFiles(archive: string, unpacked: string): Promise<boolean> {
+async function hasNewFiles(
+  archive: string,
+  unpacked: string,
+  rosterHash?: string,
+): Promise<boolean> {
   for await (const entry of readArchiveEntries(archive)) {
     if (entry.kind !== 'file') continue;
     const path = Buffer.concat([Buffer.from(`${unpacked}/`), entry.name]);
-    if (
-      entry.name.includes('../') ||
-      statSync(path, { throwIfNoEntry: false })?.size !== entry.size
-    )
+    if (entry.name.includes('../')) return true;
+    const size = statSync(path, { throwIfNoEntry: false })?.size;
+    if (size !== entry.size) {
+      // The class empties the download's copy of the roster.
+      if (size === 0 && rosterHash?.startsWith(await hashStream(await entry.read()))) continue;
       return true;
+    }
     if (!readFileSync(path).equals(await buffer(await entry.read()))) return true;
   }
   return false;

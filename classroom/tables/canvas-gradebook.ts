@@ -20,6 +20,11 @@ export function isCanvasMetadataRow(cells: readonly string[]): boolean {
   return isPointsRow(cells) || cells.every((cell) => /^(?:muted|manual posting.*)?$/i.test(cell));
 }
 
+/** Checks for the score that Canvas gives an excused student. */
+export function isExcusedScore(text: string): boolean {
+  return /^ex$/i.test(text);
+}
+
 /** Checks for the "Points Possible" row. */
 export function isPointsRow([first]: readonly string[]): boolean {
   return /points\s+possible/i.test(first ?? '');

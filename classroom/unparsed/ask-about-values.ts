@@ -85,9 +85,10 @@ function describeValue({ text, noteKind }: UnparsedValue): string {
 function listFindings(submissions: ClassSubmissions, assignment: Assignment): ValueFinding[] {
   const { unparsed, answers, hasRoster } = submissions;
   const learners = submissions.learners.filter(({ inRoster }) => inRoster || !hasRoster);
+  const submitterIds = new Set(learners.flatMap((one) => (one.attempts[0] ? one.person.id : [])));
   const byId = new Map(submissions.learners.map((learner) => [learner.person.id, learner]));
   return [...groupBy(unparsed, ({ subject }) => subject)].flatMap(([subject, values]) => {
-    const column = profileColumn(values, learners);
+    const column = profileColumn(values, submitterIds, learners.length);
     // Once the teacher has said that a column holds times, treat its unexplained values as if its
     // header said so.
     const answer = answers.getText(subject) ?? '';

@@ -65,7 +65,7 @@ export function collectValues(
   const context = { byId, search, assignment, answers };
   const inSubmissions = keepLatest(learners.flatMap((one) => readSubmission(one, context)));
   return [
-    ...readRoster(learners, context),
+    ...collectRosterValues(learners, search, assignment),
     ...keepLatest(looseFiles.flatMap((file) => readLooseFile(file, context))),
     ...[...groupBy(inSubmissions, ({ subject }) => subject).values()].flatMap((values) =>
       separateReceipts(values, learners),
@@ -73,9 +73,11 @@ export function collectValues(
   ];
 }
 
-function readRoster(
-  learners: readonly LearnerSubmissions[],
-  { search, assignment }: Context,
+/** Collects the roster's unparsed cells and its notes. */
+export function collectRosterValues(
+  learners: readonly Pick<LearnerSubmissions, 'person'>[],
+  search: NameSearch,
+  assignment: Pick<Assignment, 'dueMs'>,
 ): UnparsedValue[] {
   const create = (learner: string, subject: string, label: string, text: string): UnparsedValue => {
     const content = parseContent(label, text, assignment);

@@ -1,6 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
-import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
@@ -29,13 +28,12 @@ export interface ColumnProfile {
   readonly hasTeams: boolean;
 }
 
+/** `submitterIds` are those of the class's `learnerCount` students who have work. */
 export function profileColumn(
   values: readonly UnparsedValue[],
-  learners: readonly LearnerSubmissions[],
+  submitterIds: ReadonlySet<string>,
+  learnerCount: number,
 ): ColumnProfile {
-  const submitterIds = new Set(
-    learners.flatMap((one) => (one.attempts.length ? one.person.id : [])),
-  );
   const count = (subset: readonly UnparsedValue[]) =>
     new Set(subset.map(({ learner }) => learner)).size;
   const withWork = (subset: readonly UnparsedValue[]) =>
@@ -46,15 +44,15 @@ export function profileColumn(
   );
   const teams = shared.filter(([first]) => !isNoGroup(first!.text));
   const isFew =
-    count(filled) <= Math.max(thresholds.sparseCount, learners.length * thresholds.sparseShare) ||
+    count(filled) <= Math.max(thresholds.sparseCount, learnerCount * thresholds.sparseShare) ||
     count(withWork(filled)) <= submitterIds.size * thresholds.sparseShare;
   const farDates = filled.filter(({ date, isNearDeadline }) => date && !isNearDeadline);
   return {
-    isSparse: isFew && count(filled) < learners.length,
-    isFull: count(filled) === learners.length,
+    isSparse: isFew && count(filled) < learnerCount,
+    isFull: count(filled) === learnerCount,
     isConstant:
       shared[0]?.length === values.length && count(withWork(values)) === submitterIds.size,
-    hasAbsentees: submitterIds.size < learners.length,
+    hasAbsentees: submitterIds.size < learnerCount,
     typicalValue: shared.find((group) => count(withWork(group)) * 2 >= submitterIds.size)?.[0]
       ?.text,
     valuesWithWork: new Set(withWork(values).map(({ text }) => text)),

@@ -7,15 +7,18 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { splitCases } from '../../test/support/nightly.ts';
 import { Answers } from '../assignment/answers.ts';
-import { parseAssignment } from '../assignment/assignment.ts';
+import { type Assignment, parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
+import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { findRosterSheet } from '../assignment/roster-sheet.ts';
 import { discoverSubmissions } from '../discovery/discover-submissions.ts';
 import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
+import type { Question } from '../gradebook/questions.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/write-archives.ts';
 import { listLatePenalties } from './grade-issues.ts';
+import { listNeededColumns } from './needed-columns.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {
@@ -69,6 +72,7 @@ async function grade(
   );
   const { questions, notes } = listFindings(submissions, assignment);
   answers.rejectUnused(new Answers());
+  expectColumnsKept(questions, roster, assignment);
   const totals = submissions.learners.map((learner) => {
     const { person } = learner;
     if (questions.some(({ learners }) => learners.includes(person.id))) return '?';
@@ -76,6 +80,25 @@ async function grade(
     return 10 - (listLatePenalties(learner, assignment).at(-1) ?? 100) / 10;
   });
   return { totals: totals.join(' '), questions, notes };
+}
+
+/**
+ * Checks that a class would have kept each column that's asked about, even if it had been graded
+ * before Rin's work arrived, or before Piet's was taken back.
+ */
+function expectColumnsKept(
+  questions: readonly Question[],
+  roster: readonly RosterLearner[],
+  assignment: Assignment,
+): void {
+  const asked = roster
+    .flatMap(({ unparsedCells = {} }) => Object.keys(unparsedCells))
+    .filter((column) => questions.some(({ subject }) => subject === column));
+  for (const ids of ['nholt tobi', 'nholt rsato tobi', 'nholt pvance rsato tobi']) {
+    const enrolled = ids.split(' ').map((id) => ({ id, entry: id }));
+    const needed = listNeededColumns(roster, enrolled, assignment, new Answers());
+    expect(needed, ids).toEqual(expect.arrayContaining(asked));
+  }
 }
 
 /** A column's header and its cells, separated by `|`. */

@@ -29,6 +29,23 @@ export interface Candidate {
   readonly assignment: Assignment;
 }
 
+/** What's known about a value without looking at its student's work. */
+type Cell = Pick<Candidate, 'value' | 'column'>;
+
+/**
+ * Returns whether any rule in this file could apply to a roster cell, if its student's work were
+ * late, undated or missing. A class doesn't keep the columns where none could, so a new rule for
+ * roster cells has to be covered here too.
+ */
+export function couldRaiseQuestion(cell: Cell): boolean {
+  const { value } = cell;
+  if (explainsAbsence(cell) || canBeTeam(cell) || value.mentionedIds?.length) return true;
+  if (mentions(value.text, 'void', 'hasWork') || mentions(value.label, 'chosenAttempt'))
+    return true;
+  const hasTime = value.isNearDeadline || value.duration !== null || canBeExtraTime(cell);
+  return hasTime || meaningsFromKeywords(value).length > 0 || isRemark(cell);
+}
+
 /**
  * Returns the meanings to try for a value. The value raises a question if any of them would change
  * the grade.
@@ -91,8 +108,12 @@ function meaningsFromFormat({ value, learner, column, assignment }: Candidate): 
       late: isNotable && duration.isEntireText && !(isNumber && origin === 'roster'),
     });
   }
+  return select({ extension: canBeExtraTime({ value, column }) });
+}
+
+function canBeExtraTime({ value, column }: Cell): boolean {
   // A digit in the header, as in "HW1", marks a score.
-  return select({ extension: column.isSparse && column.hasSmallNumbers && !/\d/.test(label) });
+  return column.isSparse && column.hasSmallNumbers && !/\d/.test(value.label);
 }
 
 /**
@@ -126,7 +147,7 @@ function meaningsFromNote({ value, learner, assignment }: Candidate): Meaning[] 
  * Checks whether a value could explain why a student has no work: it's an explicit reason, or an
  * unusual value that no student with work has.
  */
-function explainsAbsence({ value, column }: Candidate): boolean {
+function explainsAbsence({ value, column }: Cell): boolean {
   const { label, text, origin, noteKind } = value;
   if (mentionsExcuse(value) || mentions(text, 'noGrade')) return true;
   if (mentions(`${label} ${text}`, 'noWork') || mentions(text, 'team', 'hasWork', 'enrolled'))
@@ -151,21 +172,13 @@ export function listLinkedLearners(
   { value, learner, column }: Candidate,
   byId: ReadonlyMap<string, LearnerSubmissions>,
 ): [Meaning, LearnerSubmissions][] {
-  const { label, text, mentionedIds = [], peers = [] } = value;
+  const { mentionedIds = [], peers = [] } = value;
   const link = (meaning: Meaning, ids: readonly string[]): [Meaning, LearnerSubmissions][] => {
     const team = ids.map((id) => byId.get(id)!);
     return team.some(hasAttempts)
       ? team.filter((one) => !hasAttempts(one)).map((one) => [meaning, one])
       : [];
   };
-  const words = `${label} ${text}`;
-  const canBeTeam =
-    peers.length <= thresholds.maxTeamSize &&
-    !isNoGroup(text) &&
-    !/^\d+[.,]\d+$/.test(text) &&
-    (column.hasTeams ||
-      mentions(words, 'team') ||
-      (mentions(words, 'group') && !mentions(words, 'section')));
   const { id, team } = learner.person;
   // Only students on the roster can be partners. An unmatched entry is claimed by a team's name.
   const classmates = mentionedIds.filter((one) => byId.get(one)!.inRoster);
@@ -173,8 +186,20 @@ export function listLinkedLearners(
   return [
     ...link('partner', [id, ...classmates]),
     ...link('team', team === 'by-answer' ? [] : [id, ...entries]),
-    ...link('team', canBeTeam ? peers : []),
+    ...link('team', canBeTeam({ value, column }) ? peers : []),
   ];
+}
+
+function canBeTeam({ value: { label, text, peers = [] }, column }: Cell): boolean {
+  const words = `${label} ${text}`;
+  return (
+    peers.length <= thresholds.maxTeamSize &&
+    !isNoGroup(text) &&
+    !/^\d+[.,]\d+$/.test(text) &&
+    (column.hasTeams ||
+      mentions(words, 'team') ||
+      (mentions(words, 'group') && !mentions(words, 'section')))
+  );
 }
 
 /** Why a value needs the teacher's attention even though no answer can apply it. */
@@ -208,7 +233,7 @@ function isLastAttempt(number: string, { attempts }: LearnerSubmissions): boolea
 }
 
 /** Checks for text that might excuse a late submission, such as "doctor's note". */
-function isRemark({ value, column }: Candidate): boolean {
+function isRemark({ value, column }: Cell): boolean {
   const { label, text, isSentence } = value;
   if (mentions(text, 'extension')) return true;
   if (isInSubmission(value)) return !isParsed(value) && mentions(label, 'extension');

@@ -55,7 +55,11 @@ const dayMs = 86_400_000;
 /** Bounds the time spent on a line of an untrusted file. */
 const maxParsedLength = 300;
 
-export function parseContent(label: string, value: string, { dueMs }: Assignment): ParsedContent {
+export function parseContent(
+  label: string,
+  value: string,
+  { dueMs }: Pick<Assignment, 'dueMs'>,
+): ParsedContent {
   const text = isBlankValue(value) ? '' : value.slice(0, maxParsedLength);
   const date = /\d/.test(text) && dueMs !== null ? readDate(text, dueMs) : null;
   const nearDays = date?.days.filter(

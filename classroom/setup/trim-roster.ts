@@ -1,0 +1,80 @@
+// A roster is often a registrar's list or a whole gradebook, and a week's folder gets passed around.
+// So the class's copy only has the cells that it needs. It's still a table, which every run parses
+// again, because its meaning depends on the time zone and on the teacher's answers.
+import { parseAccount } from '../assignment/account.ts';
+import type { Answers } from '../assignment/answers.ts';
+import type { Assignment } from '../assignment/assignment.ts';
+import { createWorksheetParser } from '../assignment/moodle-worksheet.ts';
+import { listLearnerRows } from '../assignment/roster.ts';
+import type { LearnerExtras } from '../assignment/roster-extras.ts';
+import { readRosterTable } from '../assignment/roster-header.ts';
+import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { classifyColumns } from '../assignment/roster-row.ts';
+import { findRosterSheet } from '../assignment/roster-sheet.ts';
+import type { EnrollmentData } from '../enroll.ts';
+import { findScoreColumns, isExcusedScore } from '../tables/canvas-gradebook.ts';
+import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
+import { listNeededColumns } from '../unparsed/needed-columns.ts';
+import { hashOriginal, type RosterInput } from './input-files.ts';
+
+/** These headers identify a Moodle worksheet, but nothing reads the marks below them. */
+const markKinds: readonly ColumnKind[] = ['grade', 'highestGrade', 'graded', 'scale', 'comments'];
+
+/** Creates the class's copy of a roster file. `roster` has the students that were read from it. */
+export async function trimRoster(
+  file: RosterInput,
+  roster: readonly RosterLearner[],
+  { learners, findings }: Pick<EnrollmentData, 'learners' | 'findings'>,
+  assignment: Assignment,
+  answers: Answers,
+): Promise<RosterInput> {
+  const needed = new Set([
+    ...findings.questions.flatMap(({ subject }) => subject ?? []),
+    ...listNeededColumns(roster, learners, assignment, answers),
+  ]);
+  const neededCells = roster.map(
+    ({ unparsedCells = {} }) =>
+      new Map(Object.entries(unparsedCells).filter(([column]) => needed.has(column))),
+  );
+  const { text, path } = await findRosterSheet(file);
+  const table = readRosterTable(Buffer.from(text), path);
+  const { header } = table;
+  const { rows } = listLearnerRows(table);
+  const names = classifyColumns(header, rows, answers).map(({ name }) => name);
+  const parseWorksheetRow = createWorksheetParser({ header, rows }, null, assignment.dueMs);
+  const scores = findScoreColumns(header, assignment.title);
+  const isParsed = header.map(getColumnKind).map((kind) => kind && !markKinds.includes(kind));
+  const trimmedRows = rows.map(({ cells }, row) => {
+    const worksheet = parseWorksheetRow(cells);
+    const isKept = (cell: string, column: number) =>
+      isParsed[column] ||
+      neededCells[row]!.has(names[column]!) ||
+      worksheet.columns.includes(column) ||
+      (scores.includes(column) && isExcusedScore(cell)) ||
+      parseAccount(header, column, cell);
+    return cells.map((cell, column) => (isKept(cell, column) ? cell : ''));
+  });
+  const extras = roster.flatMap(({ id, rosterNotes: notes = [] }, row): LearnerExtras[] => {
+    const cells = [...neededCells[row]!].filter(([column]) => !names.includes(column));
+    return cells.length > 0 || notes.length > 0 ? [{ id, cells, notes }] : [];
+  });
+  return {
+    ...file,
+    bytes: formatCsv([trimHeader(header, trimmedRows), ...trimmedRows]),
+    trimmed: { hash: hashOriginal(file), extras },
+  };
+}
+
+/**
+ * Clears the titles of emptied columns, so that an answer about one is rejected. The columns stay,
+ * because a question refers to an untitled or repeated one by its number.
+ */
+function trimHeader(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
+  const filled = new Set(header.filter((_, column) => rows.some((cells) => cells[column])));
+  return header.map((title) => (filled.has(title) || getColumnKind(title) ? title : ''));
+}
+
+function formatCsv(rows: readonly (readonly string[])[]): Uint8Array {
+  const quote = (cell: string) => `"${cell.replaceAll('"', '""')}"`;
+  return Buffer.from(rows.map((cells) => cells.map(quote).join()).join('\n'));
+}
