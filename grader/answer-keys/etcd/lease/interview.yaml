@@ -1,38 +1,39 @@
 # Upstream: lease/lessor.go (Renew, Promote), mvcc/kvstore.go (restore), etcd v3.4.23
 design:
   question: >-
-    Granting and revoking a lease go through etcd's replicated log, but a keep-alive only changes
-    the leader's memory. Why is that a good trade?
+    An expired lease and its keys still exist until `revoke`, yet your `keepAlive` already rejects
+    it. Why doesn't etcd let a late keep-alive rescue the lease?
   answer: >-
-    Every client sends keep-alives all the time, and logging each one would mean a disk write on a
-    majority of the members. Losing them is safe, because a new leader resets every lease to its
-    full TTL, so no live client loses its keys. The only cost is that a crashed client's keys stay a
-    little longer.
+    As soon as the leader sees that a lease has expired, it sends a revoke through the replicated
+    log, and every member will apply it. A keep-alive only changes the leader's memory, so it can't
+    call that revoke back. If it succeeded, the client would be promised a full TTL, and then lose
+    its keys a moment later while it believed that they were safe.
   guide:
     full: >-
-      They say that logging frequent keep-alives is expensive, and that a new leader makes up for
-      them by resetting every lease.
+      They say that a revoke may already be on its way, so the client would be told yes and still
+      lose its keys.
     partial: >-
-      They give only the cost of logging, or only the reset.
+      They mention a race with the revoke, but not what the client would wrongly believe.
     none: >-
-      They say that keep-alives don't matter, or that followers expire leases by their own clocks.
+      They say that expired means expired, or that clients could otherwise keep a lease forever.
   followUp:
     question: >-
-      A client with a 60-second lease crashes, and an unstable cluster elects a new leader every 40
-      seconds. When are the client's keys deleted?
+      A 10-second lease expires, but the leader crashes before it sends the revoke. What does your
+      `keepAlive` do when the client reaches the new leader, just after the election?
     answer: >-
-      Not until one leader lasts about 60 seconds, because by default each new leader starts the TTL
-      over.
+      It succeeds, with a TTL of 10. The lease still exists, and `promote` has reset it to its full
+      TTL.
 failure:
   question: >-
     Show me where your code takes a key off its previous lease when it's put with a new one. Suppose
     the key stayed on both. A worker restarts and registers its key again with a fresh lease. What
     would other clients see?
   answer: >-
-    Look for the put calling `attach`, which overwrites the key's entry in `#leaseOf`. Without that,
-    everything looks fine until the old lease, which nobody renews, expires. Revoking it deletes the
-    key, so other clients see a healthy worker disappear and stop sending it work. The worker gets
-    no warning, because its keep-alives for the new lease still succeed.
+    Look for the put calling `attach`, which overwrites the key's one entry in `#leaseOf`, or
+    removes the key from the old lease's own list. Without that, everything looks fine until the old
+    lease, which nobody renews, expires. Revoking it deletes the key, so other clients see a healthy
+    worker disappear. The worker gets no warning, because its keep-alives for the new lease still
+    succeed.
   guide:
     full: >-
       They find the place, and explain that the old lease's expiry deletes a live worker's key.

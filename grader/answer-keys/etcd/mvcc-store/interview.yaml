@@ -1,74 +1,74 @@
 # Upstream: mvcc/kvstore_txn.go (put, deleteRange), mvcc/key_index.go (compact), etcd v3.4.23
 design:
   question: >-
-    Every key already has a `version` that counts its puts. Why does etcd also number all changes
-    with one revision counter for the whole store?
+    After `compact(10)`, your history still holds some changes from before revision 5. Why does etcd
+    reject every read at revision 5, instead of answering from what it has left?
   answer: >-
-    Versions of different keys can't be compared, and a version starts over when its key is
-    recreated. One counter puts all changes in a single order, so one number identifies a state of
-    the whole store. A client can then ask for everything that it missed since that number, or read
-    every page of a long list as of the same moment.
+    Compaction only keeps what a read at revision 10 needs. If a key was put at 3 and again at 8,
+    the first put is gone, so a read at 5 would find nothing and report that the key didn't exist.
+    Keys that haven't changed would still show up. The client would get a believable list of a state
+    that never existed, with no sign that anything is missing.
   guide:
     full: >-
-      They say that one number orders changes across keys, and give a use, such as resuming a watch
-      or reading a consistent list.
+      They describe a key that changed after revision 5, and say that it would wrongly look as if it
+      didn't exist.
     partial: >-
-      They say that revisions order the changes or let you read the past, but not why per-key
-      versions can't do that.
+      They say that the result might be incomplete, but can't say which keys would be affected.
     none: >-
-      They only describe how the two numbers go up.
+      They say that everything before revision 10 is gone, or that the read would return newer
+      values.
   followUp:
     question: >-
-      You read a Pod twice, and its `modRevision` has gone from 100 to 160. From those two numbers,
-      how many times was it written in between?
+      You page through a long list at revision 10, and the store is compacted at 10 between two
+      pages. What does the next page show for a key that was put at 3 and deleted at 12?
     answer: >-
-      At least once, and you can't tell how many times more. The revisions in between may all belong
-      to other keys.
+      The value from revision 3. A read at the compacted revision still works, and the key existed
+      then.
 failure:
   question: >-
-    Show me where your code records that a key was deleted. Suppose it just removed that key's
-    changes from the history instead. What would go wrong in a cluster when a Pod is deleted?
+    Show me what makes your `compact` discard the last put of a key that was then deleted. Suppose
+    it discarded the tombstone but kept that put. What would an operator and the cluster's
+    controllers see?
   answer: >-
-    Look for `deleteRange` appending a `deletion(...)`, the tombstone, to `#history`. Without it, a
-    fresh read looks right, but `changes` has no deletion to report, so watchers never hear about
-    it. A controller keeps counting the Pod in its cache and doesn't replace it. Reads at older
-    revisions lose the Pod too.
+    Look for a test that keeps an old change only if it's the key's last one up to that revision,
+    counting tombstones. It may simply ask `#at`. Otherwise, the put becomes the key's latest change
+    again, so deleted Pods reappear in lists after a compaction. That creates no revision and no
+    event, so controllers that are watching don't hear about them until they list again.
   guide:
     full: >-
-      They find the tombstone, and explain that watchers miss the deletion and keep acting on a Pod
-      that's gone.
+      They show the test, and explain that deleted objects come back without any event for watchers.
     partial: >-
-      They find the tombstone and say that history is lost, but don't get to what a watcher or
-      controller does.
+      They see that deleted objects come back, but can't show the test or say what watchers get.
     none: >-
-      They can't find it, or say that the key wouldn't be deleted.
+      They say that it only wastes space, or that watchers would miss the original deletion.
   followUp:
     question: >-
-      In your actual code, a key is deleted at revision 8, and `compact(10)` discards its tombstone.
-      What does a watcher get when it comes back and asks for the changes from revision 7?
+      In your actual code, a key is put at revisions 3 and 6, deleted at 8, and put again at 12.
+      Which of its changes are left after `compact(7)`, and which after `compact(9)`?
     answer: >-
-      A `Compacted` error. It has to list all keys again, and that's how it finds out that the key
-      is gone.
+      First those at 6, 8 and 12, because the put at 6 is the key's value at revision 7. Then only
+      the one at 12.
 change:
   question: >-
-    Suppose scanning the whole history on every read has become too slow, and you want an index by
-    key, as etcd has. How would you change your code?
+    An operator wants `rollback(r)`, which gives every key the value that it had at revision `r`,
+    while the cluster keeps running. How would you add that to your store?
   answer: >-
-    Add a map from each key to its changes in revision order, which `put` and `deleteRange` append
-    to and `#at` searches. It has to hold older changes and tombstones, because an index of latest
-    values breaks reads of the past. `compact` must prune it just as it prunes the history, and
-    `write()` must give its copy a separate index and take it back at the end.
+    Compare a read at `r` with a current one. In a single `write()`, put the old value of each key
+    that differs, and delete the keys that didn't exist at `r`. The trap is cutting off the history
+    and setting the revision back. Watchers have already seen those revisions, so they'd never hear
+    of the rollback, and they'd skip new changes that reuse the numbers.
   guide:
     full: >-
-      They keep several changes per key, and update the index on puts, deletions and compaction.
+      They append new puts and deletions, and explain why the revision must never go backward.
     partial: >-
-      They keep several changes per key, but forget deletions or compaction.
+      They append new changes, but forget the keys created since `r` or can't say why appending
+      matters.
     none: >-
-      They map each key to its latest value, or can't say which methods would change.
+      They remove the changes after `r` from the history, or call `compact`.
   followUp:
     question: >-
-      A key was put at revisions 3 and 6, deleted at 8, and put again at 12. Which of its changes
-      must your index still hold after `compact(7)`?
+      A new store gets two puts to `a`, with different values, and then one to `b`. After your
+      `rollback(2)`, what are the `modRevision` and `version` of `a`?
     answer: >-
-      Those at 6, 8 and 12. The put at 6 is older than the compaction, but it's still the key's
-      value at revision 7.
+      They're 5 and 3. The three puts took revisions 2 to 4, and restoring the old value is one more
+      put.

@@ -68,7 +68,8 @@ change:
       They wait for a message with a newer term, or step down when any one follower is silent.
   followUp:
     question: >-
-      In a five-node cluster, the leader gets ten responses from B during one period, and none from
-      anyone else. Does it step down?
+      In a five-node cluster, the leader gets ten responses from B during one period, and one each
+      from C and D during the next. When does it step down?
     answer: >-
-      Yes. B and the leader are only two nodes, and it needs three, however many messages B sends.
+      At the end of the first period. B and the leader are only two nodes, and it needs three,
+      however many messages B sends.

@@ -30,10 +30,10 @@ failure:
     where a message's entries begin, and then appended them. How could a client lose a write that it
     was told had succeeded?
   answer: >-
-    Look for a check in `#take` that leaves the log alone when it already has all the entries. Say
-    one of three nodes acknowledges entries 5 and 6, so the leader commits 6. A delayed message with
-    only entry 5 then makes that follower drop 6. If the leader crashes now, the other two nodes
-    elect a leader that doesn't have the write.
+    Look for a check in `#take` that leaves the log alone when it already has all the entries. In a
+    three-node cluster, say one follower acknowledges entries 5 and 6, so the leader commits 6. A
+    delayed message with only entry 5 then makes that follower drop 6. If the leader crashes now,
+    neither of the other nodes has the write.
   guide:
     full: >-
       They find the check, and trace a delayed message removing an acknowledged entry, followed by a
@@ -52,24 +52,26 @@ failure:
       message didn't mention.
 change:
   question: >-
-    etcd can add a member as a learner, which receives the log but doesn't vote. Suppose your
-    constructor also got a list of learners. What would change in your replication code?
+    etcd limits the size of its messages. Suppose a `MsgApp` may carry at most 100 entries. What
+    would you change, and how would a follower that's 1,000 entries behind still get them all?
   answer: >-
-    `becomeLeader` adds the learners to `#peers`, so that they get entries and catch up like any
-    follower. The following side doesn't change. The trap is counting them toward a commit:
-    `committedIndex` must still get only the voters. Learners take no part in elections, so an entry
-    that relied on their copies could be missing from the next leader's log.
+    Only `#appendTo` changes: it sends the first 100 entries from `next`. The follower acknowledges
+    the last one, so `#accepted` moves `match` and `next` forward, sees that the follower is still
+    behind, and sends the next batch. If a message is lost, the next heartbeat response restarts the
+    exchange. The trap is moving `match` to the end of the log, which would count entries that were
+    never sent.
   guide:
     full: >-
-      They replicate to learners as peers, keep them out of the majority, and say why counting them
-      is unsafe.
+      They cut the entries in one place, and show how each acknowledgment already triggers the next
+      batch.
     partial: >-
-      They replicate to learners and keep them out of the majority, but can't say why.
+      They cut the entries in the right place, but can't show what sends the rest.
     none: >-
-      They add the learners to the voters, or can't say where the leader decides whom to send to.
+      They cut the entries on the follower, or say that the rest must wait for new client writes.
   followUp:
     question: >-
-      The leader and two learners have reached index 9, and the other two voters have reached 4 and
-      6. If all entries are from the leader's term, what's committed?
+      A follower has 150 entries and has committed none. It gets entries 1 to 100, which it already
+      has, with a `commit` of 900, so what are its last index and commit index afterward?
     answer: >-
-      Everything up to 6, the highest index that two of the three voters have.
+      They're 150 and 100. Nothing conflicts, so it keeps its log, but this message only verified
+      the first 100 entries.

@@ -1,29 +1,29 @@
-# Upstream: clientv3/concurrency (mutex.go, stm.go), etcd v3.4.23;
+# Upstream: clientv3/concurrency/mutex.go (Lock, IsOwner), etcd v3.4.23;
 # apiserver pkg/storage/etcd3/store.go (GuaranteedUpdate), Kubernetes v1.32
 design:
   question: >-
-    You built both a lock and an `update` that retries with compare-and-swap. The apiserver changes
-    objects the second way. Why does that suit it better than locking each object first?
+    A client that's waiting for a lock watches the key that your `waitFor` names. When that key is
+    deleted, why does etcd's lock look at the queue again, instead of going ahead?
   answer: >-
-    Two clients rarely write the same object at the same moment, so most updates succeed at once,
-    and only the loser of a race does extra work. A lock would add requests to every update, and a
-    holder that crashed would block everyone until its lease expired. A holder can also lose its
-    lock without noticing, so its write would still need a condition.
+    The key just ahead may belong to another waiter rather than the holder. That client can give up,
+    or crash and lose its lease, while the holder is still working, so going ahead would put two
+    clients inside the lock. The deletion only means that the queue has changed. Calling `acquire`
+    again keeps the client's place, and either grants the lock or names the next key to watch.
   guide:
     full: >-
-      They say that conflicts are rare and cheap to retry, and name a cost of locks, such as waiting
-      for a crashed holder.
+      They explain that a waiter in the middle can leave while an earlier client still holds the
+      lock.
     partial: >-
-      They give only one of those two reasons.
+      They say that someone else might hold the lock, but not how that client can be ahead.
     none: >-
-      They only say that it's faster, or describe how compare-and-swap works.
+      They say that a newcomer might grab the lock first, or that the watch could be wrong.
   followUp:
     question: >-
-      Ten clients read a key at the same `modRevision`, and each sends one compare-and-swap. If
-      nobody else is writing, how many succeed?
+      Anna holds a lock, and Ben and then Carl are waiting. Ben's lease expires, and he calls
+      `acquire` again with a new one, so which key does your code tell him to wait for?
     answer: >-
-      Exactly one. The first write changes the `modRevision`, so the other nine have to recompute
-      from the new value and try again.
+      Carl's. Ben's old key was deleted, so his new one has the highest `createRevision` and is last
+      in the queue.
 failure:
   question: >-
     Show me how your `whileHeld` decides that a claim is still valid. Suppose it only checked that
@@ -52,25 +52,25 @@ failure:
       and returns false.
 change:
   question: >-
-    Suppose you need a `transfer` that subtracts an amount from one counter and adds it to another,
-    while other clients are updating both. Nobody may ever see the total change. How would you adapt
-    your `update`?
+    Suppose a write in your `update` can time out, so you don't know whether etcd applied it. One
+    call must never increase a counter twice. How would you change your code?
   answer: >-
-    Read both keys and compute both new values. Send one transaction with a `modRevision` condition
-    for each key and both puts, so that the puts share a revision. If it fails, get both keys again,
-    recompute and retry. The trap is calling `update` twice, because a reader or a crash between the
-    two calls finds the amount missing.
+    Resending the same compare-and-swap is safe, because at most one copy can succeed. The trap is
+    what happens when it fails: your own first write looks just like another client's, so the loop
+    would call `change` again and count twice. Either stop there and report that the outcome is
+    unknown, or put a unique marker key in the same transaction and check for it before recomputing.
   guide:
     full: >-
-      They use one transaction with a condition on each key and both puts, and recompute when it
-      fails.
+      They explain that their own write can look like a lost race, and either stop or record a
+      marker with the write.
     partial: >-
-      They put both writes in one transaction, but guard only one key or retry with the old values.
+      They suggest a request ID or giving up, but can't say how their loop would count twice.
     none: >-
-      They call `update` or `compareAndSwap` once for each key.
+      They say that compare-and-swap makes any retry safe, or check whether the value is the one
+      that they sent.
   followUp:
     question: >-
-      You're moving 10 from `a`, which is 50, to `b`, which is 0, and another client sets `b` to 5
-      just after your read. What does each of your attempts write?
+      The counter is 7, and your write is applied but times out. Another client then adds one, so
+      where does the counter end up if you just resend and let today's loop carry on?
     answer: >-
-      The first attempt writes nothing, not even to `a`. The second stores 40 and 15.
+      At 10 instead of 9. The resent write fails and returns 9, and the loop adds one again.

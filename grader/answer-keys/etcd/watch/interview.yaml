@@ -1,54 +1,52 @@
 # Upstream: mvcc/watchable_store.go (syncWatchers), mvcc/watcher_group.go, etcd v3.4.23
 design:
   question: >-
-    When a watcher falls behind, etcd remembers which revision it needs next, instead of queuing up
-    every event that it misses. Why is that a good design?
+    Your `drain` cancels a watcher that has fallen behind a compaction. The store still has every
+    key's current value, so why doesn't etcd send those as events and let the watch carry on?
   answer: >-
-    The events are already in the store's history, so a queue would only duplicate them, and it
-    would grow without limit for a client that's stuck. A position costs the same however far behind
-    the client is, and writers never have to wait for it. The price is that a compaction can discard
-    what the watcher needs, and then its client has to list everything again.
+    Current values say nothing about keys that were deleted in the gap, and the compaction has
+    discarded their tombstones. A client that applies events to its own copy would keep those keys
+    forever, and believe that it was up to date. A controller would go on counting a Pod that's
+    gone. The cancellation tells the client to list again and replace its whole copy.
   guide:
     full: >-
-      They say that the history already holds the events, and that queues for slow clients would
-      grow or hold up writers.
+      They explain that the client would never learn of deletions, and would keep keys that no
+      longer exist.
     partial: >-
-      They say that it saves memory, but not where the missed events come from.
+      They say that the client would miss some changes, but only think of values that were
+      overwritten.
     none: >-
-      They only say that a watcher is a position, or that it's simpler.
+      They say that it would be too much data, or only that `changes` throws.
   followUp:
     question: >-
-      A client whose last event was at revision 40 reconnects to a different etcd member, which has
-      never heard of its watch. If nothing has been compacted, can it continue without a gap?
+      Two watchers last drained at revisions 49 and 50, and the store is then compacted at 50. Which
+      of them does your code cancel?
     answer: >-
-      Yes, by starting a new watch at revision 41. Every member has the same history, so that number
-      is all it needs.
+      Only the first, which still needs revision 50. The second needs 51, which is intact.
 failure:
   question: >-
-    Show me where your `drain` moves a watcher forward. Suppose it only moved past events that it
-    actually delivered. In a busy cluster, what would happen to a client that watches a key that
-    never changes?
+    Show me what keeps an early drain from moving a watcher backward. A client lists at revision
+    100, then watches from 101 on a member that's still at 95. Without that part, what would happen
+    to the client's copy of the keys?
   answer: >-
-    Look for the position being set just past the store's current revision, even when the drain
-    returns nothing. Without that, the position stays put while other keys change, until a
-    compaction passes it. The watch is then canceled, although it missed nothing, and the client has
-    to relist. That keeps happening to every quiet watch, so the cluster gets regular bursts of
-    needless lists.
+    Look for `drain` never lowering the position, for example by taking a maximum or returning
+    early. Otherwise, an empty drain at 95 sets the position to 96, and the client gets revisions 96
+    to 100, which its list already reflects. Applying them takes its copy back in time for a while:
+    old values return, and so can a deleted Pod. A controller may act on that.
   guide:
     full: >-
-      They find the line, and explain that a compaction overtakes the watcher and forces a needless
-      relist.
+      They find the guard, and explain that old events would overwrite newer data from the list.
     partial: >-
-      They find the line, but only say that later drains would scan more history.
+      They find the guard and expect extra events, but think that those are harmless duplicates.
     none: >-
-      They can't find it, or say that the client would get duplicate events.
+      They can't find it, or say that the client would miss events.
   followUp:
     question: >-
-      In your actual code, that watcher last drained at revision 50, and the store is then compacted
-      at 80. If its key still hasn't changed, what does its next drain return?
+      With your actual code, that client asked for `prevKv`, and its key is put at revisions 98 and
+      102. What does it receive?
     answer: >-
-      A cancellation, so its client has to relist. The hub can no longer tell whether revisions 51
-      to 80 had anything for it.
+      One event, for revision 102. Its `prevKv` is the value from 98, which comes from the history
+      even though that event wasn't delivered.
 change:
   question: >-
     A watcher that's far behind gets one huge response. Suppose each drain should return only about
