@@ -2,78 +2,75 @@
 # apiserver pkg/admission/plugin/webhook/mutating/dispatcher.go, Kubernetes v1.32
 design:
   question: >-
-    A mutating plugin can already add a memory limit to every container, and it can even ask to be
-    called again. Why does Kubernetes still need a separate validating phase to guarantee that rule?
+    A plugin fills in missing memory limits, and asks for reinvocation. Why does Kubernetes still
+    need a validating plugin to guarantee limits? Give me a sequence of calls in your `changeObject`
+    that leaves a container without one.
   answer: >-
-    A mutating plugin can't be sure that it sees the final object, because another plugin may change
-    it afterward, for example by adding a container. Reinvocation helps, but the same can happen in
-    the second round, and the rounds have to stop somewhere. Validating plugins run after all
-    mutation and can't change anything, so the object that they approve is the one that gets stored.
+    Another plugin can add a container in the second round, after the limits plugin has had its last
+    call. For example, a sidecar plugin may only act once a later plugin has added a label. There's
+    no third round, and any fixed number of rounds would have the same gap. Validating plugins run
+    after all mutation and can't change anything, so they see the object that gets stored.
   guide:
     full: >-
-      They explain that another plugin can still change the object after the last call, and that
-      only validation sees the final one.
+      They have a plugin add a container in the second round, after the limits plugin's last call.
     partial: >-
-      They say that validation runs last, but not why reinvocation isn't enough.
+      They say that only validation sees the final object, but reinvocation would fix their example.
     none: >-
       They only say that one phase changes objects and the other checks them.
   followUp:
     question: >-
-      One plugin fills in limits, a later one adds a container with no limit, and neither asks for
-      reinvocation. If a validating plugin requires limits, what happens to a Pod that the user
-      wrote correctly?
+      The limits plugin uses `Ignore` and doesn't respond in the first round, and the next plugin
+      adds a sidecar. If it's back a moment later, which containers get limits from your code?
     answer: >-
-      It's rejected, because the validating plugin sees the added container. Reinvoking the first
-      plugin, or swapping the two, would fix that.
+      All of them. An ignored failure still counts as a call, and the object has changed since, so
+      the plugin is reinvoked.
 failure:
   question: >-
-    Show me where your code tells a plugin that didn't respond from one that rejected the request.
-    Suppose `Ignore` covered both. What would an operator see, whose webhook bans privileged Pods
-    and uses `Ignore`?
+    Show me which version of the object your `changeObject` passes to `handles`. Suppose it always
+    passed the one that the client sent. Give me two plugins for which that would go wrong, and tell
+    me what the user would get.
   answer: >-
-    Look for a `catch` that applies the failure policy only to a `NoAnswerError`, and rethrows
-    everything else. A rejection is also a thrown error, so it would be swallowed too. The webhook
-    would be healthy and would deny every privileged Pod, yet those Pods would be created and users
-    would see no error. A setting meant for outages would turn the rule off permanently.
+    Look for `handles` getting the same updated request as `change`. Say the first plugin adds the
+    label `mesh=on`, and the second adds a sidecar to Pods with that label. Given the original
+    object, the second plugin would never match. The Pod would be stored with the label but no
+    sidecar, and the user would get no error, because a skipped plugin isn't a failure.
   guide:
     full: >-
-      They find the check on the error's type, and explain that banned Pods get in even while the
-      webhook is healthy.
+      They show the updated request, and give a case where one plugin's change decides whether
+      another is called.
     partial: >-
-      They find the check and say that errors would be ignored, but don't see that a rejection is
-      one of them.
+      They show the updated request and say that it could be stale, but have no working example.
     none: >-
-      They can't find it, or only describe what happens while the webhook is down.
+      They confuse `handles` with `change`, and say that earlier changes would be lost.
   followUp:
     question: >-
-      With your actual code, someone creates a privileged Pod while that webhook is down. What
-      happens to the Pod, then and after the webhook is back?
+      In your actual code, a sidecar plugin that only handles labeled Pods runs first, and the
+      plugin that adds the label runs second. If both ask for reinvocation, how often is each
+      called?
     answer: >-
-      It's admitted, and it keeps running. Admission only looks at requests, and never goes back
-      over stored objects.
+      The sidecar plugin is never called, and the other one once. Only plugins that were called in
+      the first round can be reinvoked.
 change:
   question: >-
-    Operators want to know who changed their Pods. Suppose `changeObject` also had to report each
-    call in which a plugin really changed the object, with its round. How would you add that?
+    Suppose reinvocation should go on until the plugins agree, and the request should be rejected if
+    they still don't after five rounds. How would your code tell that they agree?
   answer: >-
-    Wherever a plugin's `change` is called, in both rounds, compare the object that it received with
-    the one that it returned, and record the plugin and round if they differ. The trap is the
-    comparison: a plugin may return an equal copy, so it needs `deepEqual`, and comparing with the
-    original request would blame later plugins for earlier changes. An ignored failure records
-    nothing.
+    Repeat the second pass, still remembering the object as each plugin last returned it. They agree
+    once a whole round has no plugin to call, or no single call changes anything. The trap is
+    comparing the object before and after a round. If one plugin sets a label to `small` and the
+    next sets it back to `large`, every round ends the same way, although they never agree.
   guide:
     full: >-
-      They compare each call's input and output by content, in both rounds.
+      They check each plugin's call or last result, and can say why comparing whole rounds isn't
+      enough.
     partial: >-
-      They record at the right place, but compare by identity or with the original object, or forget
-      the second round.
+      They repeat the pass until the object is the same at the end of two rounds.
     none: >-
-      They list every plugin that was called, or compare only once at the end.
+      They always run five rounds, or can't say what their code remembers between calls.
   followUp:
     question: >-
-      The plugin `limits` fills in missing limits, then `sidecar` adds a container without one,
-      unless it's already there. If both ask for reinvocation, what do you report for a Pod that
-      arrives with limits but no sidecar?
+      With today's code, the first plugin sets a label to `small` and the second sets it to `large`.
+      If only the first asks for reinvocation, which value is stored?
     answer: >-
-      `sidecar` in the first round, and `limits` in the second. Both are called twice, but the other
-      two calls change nothing.
+      It's `small`. The first plugin is called again because the object changed, and the second
+      isn't.

@@ -2,42 +2,42 @@
 # pkg/serviceaccount/jwt.go (AuthenticateToken), claims.go (Validate), Kubernetes v1.32
 design:
   question: >-
-    Anonymous users can do almost nothing, so it seems harmless to treat a request with a bad
-    credential as anonymous. Why does the apiserver reject it with a 401 instead?
+    Your code acts on a token's issuer before it has checked the signature, although anyone can
+    forge a claim. Why is that safe? Follow both kinds of lie through your code.
   answer: >-
-    A client whose token has expired would otherwise continue as a different user without knowing
-    it. It would get a 403, which says that it lacks permission, and its owner would search the
-    roles for a problem that's really in the credential. A 401 tells the client to renew or fix its
-    credential. That's why an authenticator has to distinguish "invalid" from "nothing to check".
+    The issuer only decides which authenticator examines the token, and never lets anyone in. A
+    forger who names our issuer goes on to the signature check and fails it. One who names another
+    issuer gets `undefined`, so that other authenticators can try. If none recognizes the token,
+    `authenticateBearer` turns that into an error, so both lies end in a 401.
   guide:
     full: >-
-      They explain that the failure would look like missing permissions, and hide that the
-      credential needs fixing.
+      They trace both cases to a 401, and show where an unrecognized token becomes an error.
     partial: >-
-      They say that invalid and missing are different cases, but not who would be misled or how.
+      They say that the signature is checked later, but lose track of the token with an unknown
+      issuer.
     none: >-
-      They only say that it's more secure, or that the attacker would get the user's permissions.
+      They say that `readToken` has verified the token, or that an unknown issuer makes the request
+      anonymous.
   followUp:
     question: >-
-      A request's only credential is a token from an unknown issuer, so every token authenticator
-      returns `undefined` and none throws. Is the request anonymous?
+      Anonymous requests are allowed, and two requests arrive with the same expired certificate.
+      What does your code do with each, if only the second also has a valid token?
     answer: >-
-      No, it gets a 401. It did present a token, so `authenticateBearer` turns "nobody recognizes
-      it" into an error.
+      The first gets a 401, and the second is authenticated as the token's service account. An error
+      only counts if no other authenticator recognizes the user.
 failure:
   question: >-
-    Show me where your code checks a token's audience. A Pod logs in to an outside service with a
-    token that the cluster issued for that service. Without your check, what could go wrong in the
-    cluster?
+    Show me where your code checks a token's audience. A token that passes your signature check was
+    issued by our own cluster, so who could get in without the audience check, and as whom?
   answer: >-
-    Look for `authenticateServiceAccount` comparing the `aud` claim with `audiences`. The token is
-    properly signed and unexpired, and its Pod exists, so every other check passes. The outside
-    service, or anyone who steals the token from it, could send it to the apiserver and act as the
-    Pod's service account, with all of its permissions.
+    Look for `authenticateServiceAccount` comparing the `aud` claim with `audiences`. The cluster
+    also issues tokens for Pods to show to other services, such as a secret store. Those are
+    properly signed and unexpired, so every other check passes. That service, or anyone who steals
+    the token from it, could send it to the apiserver and act as the Pod's service account.
   guide:
     full: >-
-      They find the check, and explain that the outside service could reuse the token as the Pod's
-      service account.
+      They find the check, and explain that a service that was shown a token could reuse it as the
+      Pod's service account.
     partial: >-
       They find the check and say that a token for someone else would be accepted, but not who could
       exploit that.
@@ -45,10 +45,11 @@ failure:
       They can't find it, or say that the signature check would catch it.
   followUp:
     question: >-
-      With your actual code, the outside service edits the token's `aud` to name the apiserver, and
-      sends it. What happens?
+      A Pod shows an outside service a token whose `aud` lists both that service and the apiserver.
+      What does your actual code do when the service sends it to the apiserver?
     answer: >-
-      It gets a 401. The signature covers the claims, so the edited token fails the signature check.
+      It accepts the request as the Pod's service account. One matching audience is enough, and
+      nothing checks who sent the token.
 change:
   question: >-
     Verifying a token on every request is expensive, so the real apiserver caches successful

@@ -1,47 +1,48 @@
 # Upstream: apiserver pkg/util/flowcontrol/fairqueuing/queueset/queueset.go, Kubernetes v1.32
 design:
   question: >-
-    Node heartbeats matter more than most other requests. Why does the apiserver give each priority
-    level a share of the seats, instead of always serving the most important level first?
+    Your code already shares seats fairly between clients. Why does the apiserver need priority
+    levels on top of that, instead of treating each node as just one more client?
   answer: >-
-    Important clients can flood the apiserver too, through a bug or because thousands of nodes
-    reconnect at once. With strict priority, every lower level would then get nothing, so
-    controllers and ordinary users would stall. Shares guarantee each level some capacity, whoever
-    is flooding. Little is wasted, because a busy level can borrow seats that others aren't using.
+    Fairness between flows gives each one an equal part, but there's no limit on the number of
+    flows. A workload with a thousand service accounts would get a thousand parts, and a node's part
+    would shrink until its lease renewals came too late. A level's portion of the seats depends on
+    its shares, however many flows other levels have. Such a flood then only hurts its own level.
   guide:
     full: >-
-      They explain that a flood in a high level would starve all the others, while shares guarantee
-      each level some seats.
+      They explain that many flows can crowd out one, while a level's portion doesn't depend on the
+      number of flows.
     partial: >-
-      They say that lower levels need a turn too, but not when they'd be shut out.
+      They say that nodes are more important, but not how fairness between clients could fail them.
     none: >-
-      They only say that it's fairer, or that the level with the most shares goes first.
+      They say that higher levels always go first, or that a single flooding flow would starve the
+      nodes.
   followUp:
     question: >-
-      Two busy levels have equal shares, but one's requests take 100 ms and the other's take 10 ms.
-      How should their numbers of started requests compare?
+      There are 12 seats. A level with 100 shares has 50 busy flows, and a level with 20 shares has
+      just one, so about how many seats should that one flow hold?
     answer: >-
-      The level with the short requests starts about ten times as many, because shares divide seat
-      time rather than requests.
+      About two, because its level has a sixth of the shares. The 50 other flows divide the other
+      ten.
 failure:
   question: >-
-    Show me what keeps a level from saving up credit while it's idle. Suppose your code just served
-    the level with the least total seat time per share. What would other clients see when a level
-    that was idle for an hour starts flooding?
+    Show me how your code accounts for requests that hold their seats for a long time. Suppose it
+    only counted starts. If one busy level sends one-second lists, and another with equal shares
+    sends 10 ms lease renewals, what would happen?
   answer: >-
-    Look for usage that's reset, capped or raised to match the active levels, or for a choice that
-    ignores the distant past, such as by running requests or by weighted lottery. With plain totals,
-    the idle level is far behind, so it wins every free seat until it catches up. Meanwhile, the
-    other levels' queues fill, their clients get 429s, and nodes can miss their lease renewals.
+    Look for levels being compared by seat time, by the seats that they hold right now, or by their
+    requests' recent durations. With equal starts, each renewal is paired with a list that takes a
+    hundred times as long, so lists fill about 99% of the seats. Renewals then start only as fast as
+    lists finish. Their queue overflows, and healthy nodes can be considered dead.
   guide:
     full: >-
-      They show how their design forgets history, and explain that the returning level would take
-      every seat while others stall.
+      They show what measures seat use in their design, and explain that lists would hold nearly
+      every seat and delay renewals.
     partial: >-
-      They explain the starvation, but can't show what prevents it in their own code, or the other
-      way around.
+      They explain the effect but can't show what prevents it in their code, or the other way
+      around.
     none: >-
-      They say that the shares or the queue limits would prevent it.
+      They say that equal shares would still give each level half of the seats.
   followUp:
     question: >-
       One busy level has had every seat for an hour, because nobody else wanted one. How does your

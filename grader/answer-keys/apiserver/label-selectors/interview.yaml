@@ -2,46 +2,46 @@
 # apimachinery pkg/apis/meta/v1/helpers.go (LabelSelectorAsSelector), Kubernetes v1.32
 design:
   question: >-
-    An empty selector matches every object, but a missing selector matches none. Why does Kubernetes
-    treat the two so differently?
+    In your code, `tier!=test` matches a Pod with no `tier` label, which surprises many users. Why
+    is that the more useful definition, given what else a selector can say?
   answer: >-
-    Each requirement narrows the selection, so with no requirements, nothing is ruled out. That's
-    useful, for example for a policy that covers every Pod in a namespace, and the author has to
-    write it explicitly. A missing selector may just be a forgotten field. If that meant everything,
-    one omission could make a controller change or delete objects that it was never meant to touch.
+    It makes `!=` the exact opposite of `=`, so the two selectors cover every Pod between them.
+    Anyone who wants the stricter meaning can add a requirement, as in `tier,tier!=test`. The
+    reverse wouldn't work. If `!=` required the label, "everything except the test Pods" would mean
+    "another tier or no tier", and a selector has no "or" between requirements.
   guide:
     full: >-
-      They explain both sides: no requirements rule nothing out, and a forgotten field must not
-      select everything.
+      They show that adding `tier` gives the strict meaning, while the loose one would need an "or"
+      that selectors lack.
     partial: >-
-      They explain only one of the two sides.
+      They only say that `!=` should be the opposite of `=`.
     none: >-
-      They repeat the rule, or say that one is `undefined` and the other is `{}`.
+      They repeat the rule, or say that `undefined` isn't equal to `test`.
   followUp:
     question: >-
-      A bug in a template produces a selector that has `matchLabels`, but with no entries in it.
-      Which objects does it match?
+      One script handles the Pods that match `size>5`, and another those that match `size<6`. Which
+      Pods does neither of them handle?
     answer: >-
-      All of them, including objects with no labels. The selector exists, and it has no requirement
-      to fail.
+      Those with no `size` label, and those whose `size` isn't an integer. Unlike `=` and `!=`,
+      these two aren't opposites.
 failure:
   question: >-
-    Show me where your parser rejects a key that's followed by something other than an operator.
-    Suppose it kept the key and skipped the rest. What would `kubectl delete pods -l 'tier test'`
-    do?
+    Show me how your code tells a missing label from an empty one. Suppose it read every missing
+    label as the empty string. Give me a selector that would then make `kubectl delete pods` delete
+    the wrong Pods.
   answer: >-
-    Look for `readRequirement` refusing anything after the key except an operator, a comma or the
-    end. Without that, the typo is read as just `tier`, which means that the label exists with any
-    value. Instead of getting a parse error, the user deletes every Pod in the namespace that has a
-    `tier` label, including the live ones.
+    Look for a lookup that returns `undefined` for a missing label, or a separate `Object.hasOwn`
+    test. Without it, every Pod seems to have every label, with an empty value. A selector such as
+    `canary=`, or just `canary`, would then match all the Pods that don't have that label. Someone
+    who meant to remove a few marked Pods would delete the rest of the namespace too.
   guide:
     full: >-
-      They find the rejection, and see that the selector becomes an existence test that deletes the
-      Pods of every tier.
+      They find the distinction, and give a selector that would really match more Pods, saying which
+      ones.
     partial: >-
-      They find the rejection and say that the wrong Pods are deleted, but not which ones.
+      They find the distinction, but can't give a selector whose result would change.
     none: >-
-      They can't find it, or say that nothing would match.
+      They can't find it, or pick a selector such as `tier!=test`, whose result stays the same.
   followUp:
     question: >-
       With your actual code, a script runs `kubectl delete pods -l "tier!=$KEEP"`, and the variable
@@ -51,25 +51,26 @@ failure:
       with or without the label, except those whose `tier` is empty.
 change:
   question: >-
-    Suppose selectors should also support `size>=5`, and the provided code already accepts `>=` as
-    one token. What would you change in your code?
+    A tool needs the reverse of your `fromLabelSelector`: it takes the requirements parsed from a
+    `-l` string, and returns a selector object for a manifest. Which requirements need special care,
+    and what would you do with them?
   answer: >-
-    `readRequirement` maps the new symbol to a new operator with one value, just as it does for `>`.
-    `matches` gets a case that compares both sides as integers, using `integerOf`. The trap is
-    defining it as the opposite of `<`, the way `!=` is the opposite of `=`. That would also match
-    objects whose label is missing or isn't an integer.
+    The object form has only four operators. `=` and `==` can become `In` with one value, and `!=`
+    becomes `NotIn`, which also matches a missing label. `gt` and `lt` have no equivalent, so the
+    conversion must fail. The trap is skipping them: every requirement that's dropped widens the
+    selector, and with none left, it matches every object.
   guide:
     full: >-
-      They change both parsing and matching, compare integers, and make sure that a missing label
-      doesn't match.
+      They turn `!=` into `NotIn`, and reject `gt` and `lt` because dropping them would select more
+      objects.
     partial: >-
-      They change both places, but negate `<`, compare strings, or can't say what a missing label
-      does.
+      They notice the operators that the object form lacks, but skip them or can't convert `!=`.
     none: >-
-      They change only the parser, or can't find where operators are handled.
+      They reverse their table of operators, and assume that every requirement has an equivalent.
   followUp:
     question: >-
-      Could a user get the same result today, without your change, from `size>5,size=5`?
+      Suppose the conversion writes each `=` requirement into `matchLabels`, in order. What does
+      `app=web,app=db` select before and after it's converted?
     answer: >-
-      No, that matches nothing, because a comma means that both requirements must hold. `size>4`
-      would do it.
+      Before, it selects nothing, because both requirements must hold. Afterward, it selects the
+      `db` Pods, because the second entry overwrites the first.

@@ -1,56 +1,54 @@
 # Upstream: apimachinery pkg/util/strategicpatch/patch.go (mergeMap, mergeSlice), Kubernetes v1.32
 design:
   question: >-
-    A strategic merge patch identifies a container by its name. Why is that better than its position
-    in the list, or than sending the whole list?
+    Your code can merge lists of plain strings, and does so for finalizers. Why does Kubernetes
+    replace a container's arguments as a whole instead? Tell me what merging would do to a command
+    line.
   answer: >-
-    A patch is applied to the latest version of the object, which someone else may have changed
-    since you read it. If they inserted a container, a position would now point at the wrong one,
-    and sending your whole list would remove theirs. A name means the same container wherever it is,
-    so several clients can each change their own entry without knowing about the others.
+    Merging treats a list of strings as a set: it keeps every old value and drops duplicates. That
+    suits finalizers, where each controller adds its own name. An argument's meaning depends on its
+    position, and repeats matter. Patching `--port 80` with `--port 90` would leave one `--port` and
+    both numbers, so the old value would stay and the command line would be broken.
   guide:
     full: >-
-      They explain that others may have changed the list, and what then goes wrong with a position
-      or a whole list.
+      They show that merging keeps old values and drops repeats, and how that breaks a command line.
     partial: >-
-      They say that positions can shift or that other containers are kept, but don't bring in other
-      writers.
+      They say that order matters, but can't say what their merge would produce.
     none: >-
-      They say that names are easier to read, or only that the patch is smaller.
+      They say that the schema says so, or that a list without a merge key can't be merged.
   followUp:
     question: >-
-      Just before your patch for the image of `web` arrives, someone renames that container to
-      `shop`. What does your patch do?
+      An object has the finalizers `a` and `b`. To remove `a`, a controller sends a strategic merge
+      patch that lists only `b`, so what does your code return?
+    answer: >-
+      Both finalizers, because leaving a value out of a merged list doesn't remove it. A JSON merge
+      patch with the same content would have worked.
+failure:
+  question: >-
+    Show me where your `mergeEntries` passes the schema on when it merges two entries. Suppose it
+    passed none. Which patches to a Deployment's container would still work, and which would do
+    damage?
+  answer: >-
+    Look for the schema in the recursive call to `strategicMergePatch`. Without it, containers are
+    still matched by name, and plain fields and objects still merge, so changing an image works. But
+    the lists inside a container have no strategy anymore, so they're replaced. A patch that sets
+    one environment variable would silently remove all the others, and the Deployment would roll out
+    Pods without their configuration.
+  guide:
+    full: >-
+      They find the call, and explain that only lists inside the container, such as its variables,
+      lose their other entries.
+    partial: >-
+      They find the call and say that lists would be replaced, but can't say which ones.
+    none: >-
+      They say that the other containers would disappear, or that every patch would fail.
+  followUp:
+    question: >-
+      With your actual code, someone renames the container `web` to `shop` just before a patch for
+      the image of `web` arrives. What does the patch do?
     answer: >-
       It adds a new container named `web`, with just that image, and leaves `shop` unchanged. No
       entry has that key, so it counts as a new one.
-failure:
-  question: >-
-    Show me what your `mergeEntries` does when a patch entry matches an old one. Suppose it simply
-    put the patch entry in its place. What would a user see after patching only the image of a
-    Deployment's container?
-  answer: >-
-    Look for a recursive call to `strategicMergePatch` with the old entry, the patch entry and the
-    schema. Without it, the container keeps only its name and the new image, and loses its
-    environment variables, volume mounts, probes and limits. That's still a valid container, so the
-    patch succeeds. The Deployment then rolls out Pods that crash or run without their
-    configuration.
-  guide:
-    full: >-
-      They find the recursive merge, and explain that the container loses its other fields and
-      broken Pods are rolled out.
-    partial: >-
-      They find it and say that fields are lost, but not what happens to the running application.
-    none: >-
-      They can't find it, or say that the other containers would disappear.
-  followUp:
-    question: >-
-      A container has the environment variables A and B, and the arguments `x` and `y`. What does
-      your actual code make of a strategic merge patch that lists only the variable C and the
-      argument `z`?
-    answer: >-
-      The container gets the variables A, B and C, but only the argument `z`. The schema merges
-      variables by name, and replaces arguments as a whole.
 change:
   question: >-
     A DNS Service has port 53 twice, for TCP and for UDP, so `port` alone is a poor merge key.

@@ -2,28 +2,30 @@
 # pkg/registry/rbac/validation/rule.go (VisitRulesFor), Kubernetes v1.32
 design:
   question: >-
-    It would be handy to write "everything except Secrets" in a role. Why does RBAC have no deny
-    rules?
+    Your code lets a RoleBinding grant a ClusterRole, but never lets a ClusterRoleBinding grant a
+    Role. Even if the binding could name the Role's namespace, why would that be a bad idea?
   answer: >-
-    With deny rules, two rules could disagree, and you'd have to know all of a user's rules and
-    which one wins to predict a decision. Deleting a role by mistake could also give someone more
-    access. When rules only allow, any one match settles the request, order doesn't matter, and a
-    missing role can only take permissions away.
+    The binding decides where rules apply, but whoever can edit the role decides what they are. A
+    Role belongs to a namespace, so that namespace's administrators can change it. If it were bound
+    across the cluster, they could add a rule for Secrets, and it would apply in every other team's
+    namespace. The opposite direction is safe, because a RoleBinding confines a ClusterRole to one
+    namespace.
   guide:
     full: >-
-      They explain that denials would need a way to settle conflicts, and that losing a rule could
-      then grant access.
+      They explain that someone who only controls one namespace could then change permissions
+      everywhere.
     partial: >-
-      They give only one of those two reasons.
+      They say that the Role's rules would apply everywhere, but not who could exploit that.
     none: >-
-      They say that anything not allowed is denied anyway, or just that it's simpler.
+      They say that a ClusterRoleBinding has no namespace, or that the Role would still only apply
+      in its own.
   followUp:
     question: >-
-      Bob's group may delete Pods in `dev`, and you also bind Bob to a Role there that only allows
-      `get`. Can he delete Pods now, and can he after someone deletes that Role?
+      A RoleBinding in `prod` refers to the Role `reader`. There's a Role with that name in `dev`,
+      and a ClusterRole too, but no such Role in `prod`, so what does your code grant?
     answer: >-
-      Yes, both times. The narrower Role takes nothing away, and a binding to a missing Role doesn't
-      affect his other bindings.
+      Nothing from this binding, because a Role is only looked up in the binding's own namespace.
+      The user's other bindings still apply.
 failure:
   question: >-
     Show me how your code picks RoleBindings for a request that has no namespace. Suppose it used
@@ -52,26 +54,25 @@ failure:
       No. The request still has no namespace, so only a ClusterRoleBinding can allow it.
 change:
   question: >-
-    An auditor wants the reverse question answered: given a request, such as deleting Pods in `dev`,
-    who is allowed to make it? How would you build that from your code?
+    Suppose roles could also have deny rules, which must always win. What would you change, and
+    which shortcuts in your code are only safe because rules can't deny today?
   answer: >-
-    Go through the same bindings as `#grantsOf`: all ClusterRoleBindings, and the RoleBindings in
-    the request's namespace, but without filtering by user. Look up each binding's role, and if
-    `ruleAllows` accepts any of its rules, collect all of the binding's subjects. The trap is trying
-    `authorize` on every user. Kubernetes has no list of users or group members, so the result has
-    to name groups as groups.
+    `authorize` can no longer stop at the first rule that allows the request. It has to check every
+    grant for a matching deny rule first, which can reuse `ruleAllows`. The trap is a binding whose
+    role is missing. Today, skipping it can only take permissions away, but that role might have
+    held a denial, so the request would now have to be rejected.
   guide:
     full: >-
-      They start from both kinds of bindings, reuse `ruleAllows`, and collect the subjects of every
-      binding that matches.
+      They check all grants for denials first, and see that skipping a missing role could now grant
+      access.
     partial: >-
-      They start from the bindings, but leave out one kind or stop at the first match.
+      They check all grants for denials first, but leave missing roles as they are.
     none: >-
-      They call `authorize` for every user, or look for the users in the roles.
+      They make `ruleAllows` return false for a deny rule, or let the first matching rule decide.
   followUp:
     question: >-
-      A RoleBinding in `dev` grants the all-powerful ClusterRole `cluster-admin` to Ann. Is she in
-      your result for deleting Pods in `dev`, and in the one for deleting Nodes?
+      Ann may get and list Secrets, and a deny rule covers every verb on the Secret named `db`. If
+      denials are matched by your `ruleAllows`, what does she get when she lists all Secrets?
     answer: >-
-      Only in the first. The binding determines where the rules apply, and Nodes aren't in any
-      namespace.
+      All of them, including `db`. A list request has no name, so the deny rule doesn't match, and
+      nothing filters the response.

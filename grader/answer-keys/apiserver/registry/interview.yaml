@@ -2,46 +2,48 @@
 # apiserver pkg/storage/etcd3/watcher.go (transform), Kubernetes v1.32
 design:
   question: >-
-    A client watches Pods labeled `app=web`, and someone removes that label from a running Pod. The
-    client gets `DELETED`, although the Pod still exists. Why is that the right event to send?
+    Your `DELETED` event is an odd mix: it has the object from before the change, but the
+    `resourceVersion` of the change itself. What would go wrong for a client if the apiserver sent
+    the object's own version instead?
   answer: >-
-    The client uses the events to keep a copy of the Pods that match its selector, and that copy
-    should equal what a fresh list would return. With `MODIFIED`, it would store a Pod that doesn't
-    match, and with no event, it would keep the old one. Either way, it wouldn't hear when that Pod
-    is really deleted, and would keep counting it.
+    A client resumes a broken watch from the version of its last event. The object's own version is
+    that of its last write, which may be days old, so the client's position would jump backward. On
+    reconnecting, it would get every change since then again, including ones that it has already
+    applied. If that version has been compacted, the watch fails and the client has to list
+    everything.
   guide:
     full: >-
-      They explain that the client caches the matching set, and that otherwise the Pod would stay in
-      that cache for good.
+      They explain that the client would resume from an old version, and get repeated events or have
+      to list again.
     partial: >-
-      They say that the Pod no longer matches, but not what would happen to the client otherwise.
+      They say that clients resume from that version, but not what would then happen.
     none: >-
-      They recite the table of events, or say that removing the label deletes the Pod.
+      They say that the client would miss events, or that its next update would get a conflict.
   followUp:
     question: >-
-      While the label is off, someone changes the Pod's image, and then puts the label back. Which
-      events does the client get for those two changes?
+      A client watches Pods labeled `app=web`. Someone removes that label from a Pod, changes its
+      image, and puts the label back, so which events does your code send?
     answer: >-
-      Nothing for the image, and then one `ADDED`, which carries the Pod with its new image.
+      `DELETED`, nothing for the image, and then `ADDED`, which carries the Pod with its new image.
 failure:
   question: >-
-    Show me what your `#change` does when its write loses a race. Suppose it retried with the new
-    revision, but resent the object it had already computed. A status update with no
-    `resourceVersion` loses to a user's image change. What would the user see?
+    Show me what your `#change` does when its write loses a race. Suppose it resent the object that
+    it had already computed, with the new revision. If a status update with no `resourceVersion`
+    lost to a user's image change, what would the user see?
   answer: >-
-    Look for a loop that reads the object again, checks the preconditions and calls `next` on every
-    pass. A status update writes the whole object, including the `spec` that it read. Resending that
-    with the new revision passes the compare-and-swap and restores the old image. Both requests
-    report success, but the user's change is silently undone.
+    Look for a loop or a recursive call that reads the object again, checks the preconditions and
+    calls `next` on every pass. A status update writes the whole object, including the `spec` that
+    it read. Resending that with the new revision passes the compare-and-swap and restores the old
+    image. Both requests report success, but the user's change is silently undone.
   guide:
     full: >-
       They show that each pass rereads and calls `next` again, and explain that the stale `spec`
       would restore the old image.
     partial: >-
-      They find the loop and say that an update is lost, but not how a status update could change
+      They find the retry and say that an update is lost, but not how a status update could change
       the image.
     none: >-
-      They can't find the loop, or say that etcd would reject the second write.
+      They can't find the retry, or say that etcd would reject the second write.
   followUp:
     question: >-
       In your actual code, the same race happens, but the status update specifies the

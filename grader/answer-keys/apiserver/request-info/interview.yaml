@@ -2,28 +2,29 @@
 # client-go restmapper/shortcut.go (expandResourceShortcut), Kubernetes v1.32
 design:
   question: >-
-    Every request already has an HTTP method. Why does the apiserver translate it into a Kubernetes
-    verb, instead of letting roles allow methods such as `GET` and `DELETE`?
+    The short name `po` is in the apiserver's own table, yet only your `findPath` understands it.
+    Why does the apiserver insist on `pods` in a URL, instead of accepting both?
   answer: >-
-    One method covers actions with very different reach. A `GET` can read one Secret whose name you
-    know, list all of them, or stream every future change, and a `DELETE` can remove one object or a
-    whole collection. Separate verbs let a role allow the narrow action without the broad one. The
-    apiserver works out the verb once, so authorizers don't have to parse URLs.
+    `parseRequestInfo` takes the resource straight from the URL, without the table, and roles are
+    compared with that word. If `po` worked too, one resource would have two names, and a role that
+    allows `pods` wouldn't cover the same request spelled with `po`. Everything that checks or
+    records requests would have to know every alias. Expanding it in the client leaves the server
+    with one name.
   guide:
     full: >-
-      They say that one method covers several actions, and give a case where a role should allow one
-      but not another.
+      They connect the word in the URL to roles, which would have to know every spelling.
     partial: >-
-      They say that `GET` can be get, list or watch, but not why a role should tell them apart.
+      They say that one name is simpler or that short names can clash, but not what depends on the
+      name.
     none: >-
-      They say that verbs are easier to read, or recite which method becomes which verb.
+      They say that the apiserver doesn't know the short names, or that it's faster.
   followUp:
     question: >-
-      Ann's role allows only `get` on Pods, and she sends a `GET` to the Pods collection with a
-      field selector for the name `web`. It can only return one Pod, so is it allowed?
+      A client sends a `GET` to the Pods collection, with a field selector for the name `web`. Which
+      verb must its role allow, and which name does your code report?
     answer: >-
-      No. The selector gives the request the name `web`, but the path is a collection, so the verb
-      is still `list`.
+      The verb is `list`, because the path is a collection, even though only one Pod can match. The
+      name is `web`, from the selector.
 failure:
   question: >-
     Show me where your code finds the subresource in a path. Suppose the authorizer always got an
