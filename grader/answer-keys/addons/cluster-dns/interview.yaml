@@ -1,30 +1,30 @@
-# Upstream: plugin/kubernetes (kubernetes.go, reverse.go), CoreDNS v1.11.3;
+# Upstream: plugin/kubernetes/kubernetes.go (findServices), CoreDNS v1.11.3; resolv.conf(5);
 # docs/specification.md, kubernetes/dns 1.26.0
 design:
   question: >-
-    A traditional name server reads its records from a file. Why does the cluster's name server work
-    out each answer from cached Services and EndpointSlices instead?
+    Your `namesToTry` makes a Pod send three useless queries before it tries `example.com`. Why does
+    Kubernetes accept that, instead of trying any name with a dot unchanged first?
   answer: >-
-    Pods and Services change all the time, and those objects already say what every name should
-    resolve to. A file would be a second copy that something has to rewrite and clean up, and one
-    missed update would leave a wrong address in it. A watch keeps the cache current, so answers
-    follow the cluster, and a query doesn't cost a request to the apiserver.
+    Short names inside the cluster have dots too, such as `web.shop` for a Service in another
+    namespace, or `db-0.db` for one Pod. The resolver can't tell those from internet names. If it
+    tried them unchanged first, each lookup would go to outside name servers, and if someone owned
+    that domain, the Pod would connect to a stranger. Searching first makes the cluster's own names
+    win.
   guide:
     full: >-
-      They say that the objects change constantly and already hold the answer, so a separate copy
-      could go stale.
+      They give a cluster name with a dot, and say what trying it outside first would cost or risk.
     partial: >-
-      They say that Pods change often, but not what would go wrong with a file or what keeps the
-      cache current.
+      They say that cluster names should come first, but can't name one that has a dot and needs the
+      search list.
     none: >-
-      They only say that it's faster, or that the server asks the apiserver on every query.
+      They repeat the rule about five dots, or say that a plain `web` would stop working.
   followUp:
     question: >-
-      While the apiserver is down, one Pod of a headless Service crashes. What does the name server,
-      which is still running, return for that Service?
+      Someone creates the namespace `com`, with a Service named `example` in it. What does a Pod in
+      `shop` get when it looks up `example.com`?
     answer: >-
-      The same addresses as before, including the crashed Pod's. The server still answers from its
-      cache, but nothing updates the cache.
+      That Service's cluster IP, because the second name that it tries is
+      `example.com.svc.cluster.local`. A trailing dot would have avoided that.
 failure:
   question: >-
     Show me where your `answer` tells a name that doesn't exist from one that has no records of the
@@ -53,26 +53,24 @@ failure:
       no records of any type.
 change:
   question: >-
-    Suppose you add reverse lookups for Services: a `PTR` query for `7.0.96.10.in-addr.arpa` should
-    return the name of the Service whose cluster IP is 10.96.0.7. How would you change your code?
+    When a headless Service has no ready Pods at all, its names should now fall back to the Pods
+    that aren't ready. Where and how would your code change?
   answer: >-
-    In `answer`, recognize the `in-addr.arpa` suffix and reverse the four numbers to get the
-    address. The query names no namespace, so search the Services of all namespaces for that cluster
-    IP, and return a new kind of record with `nameOf(service)`. The trap is the order: this has to
-    come before the check that refuses names outside `cluster.local`, and it can't go through
-    `#recordsOf`.
+    In `#endpointsOf`, collect the endpoints of all the Service's slices, and return the ready ones
+    if there are any, and otherwise all of them. Address and `SRV` records both follow from that.
+    The trap is deciding too narrowly, for each slice or after picking out one Pod's label. Unready
+    Pods would then be returned while another Pod is ready.
   guide:
     full: >-
-      They handle the new suffix before the refusal, and search all namespaces' Services for the
-      reversed address.
+      They decide once for the whole Service, across all its slices and before filtering by label.
     partial: >-
-      They describe the search, but miss that their code refuses the name first.
+      They add a fallback, but for each slice, for each label, or only for address records.
     none: >-
-      They look the Service up by name, or add a case only to `#serviceRecords`.
+      They remove the readiness check, or can't say where it is.
   followUp:
     question: >-
-      Now the address is that of `db-0`, a ready Pod behind the headless Service `db` in `shop`.
-      Which objects would you have to search, and which name would you return?
+      With your change, neither `db-0` nor `db-1` is ready, and then `db-0` becomes ready. What does
+      a query for `db-1.db` return before and after?
     answer: >-
-      The EndpointSlices, because a headless Service has no address of its own. The name is
-      `db-0.db.shop.svc.cluster.local`.
+      First its address, and then `NXDOMAIN`, although `db-1` itself hasn't changed. One ready Pod
+      ends the fallback for the whole Service.

@@ -2,28 +2,29 @@
 # pkg/kube/client.go (update), pkg/kube/resource.go (isMatchingInfo), Helm v4.2
 design:
   question: >-
-    When your values override a chart's, Helm merges tables field by field, but replaces a list as a
-    whole. Why does it treat them differently?
+    For each changed object, your `planUpgrade` returns the old version along with the new one. Helm
+    can read the live object from the cluster, so why does it need the old version too?
   answer: >-
-    A table's fields have names, so it's clear which default you're overriding, and you can leave
-    out the rest. List entries have no names, and Helm doesn't know what a chart's values mean, so
-    it can't tell whether your entry adds to the list or replaces part of it. If it always appended,
-    you could never get rid of a default entry. Replacing lets you state any list you want.
+    A field that's in the live object but not in the new manifest has two possible histories. Either
+    the chart used to set it and has dropped it, or someone else added it, such as a user or a
+    controller. Only the old manifest tells them apart. Without it, Helm would have to either leave
+    dropped settings in place forever, or wipe out everyone else's changes.
   guide:
     full: >-
-      They explain that fields can be matched by name while list entries can't, so a merge would
-      have to guess.
+      They explain that it separates fields that the chart dropped from fields that someone else
+      added.
     partial: >-
-      They say that merging lists is hard or causes duplicates, but not what makes tables different.
+      They mention a three-way merge or manual changes, but not which decision needs the old
+      version.
     none: >-
-      They repeat the rule, or say that `isObject` is false for arrays.
+      They say that it's for rollbacks, or for skipping objects that haven't changed.
   followUp:
     question: >-
-      To clear a chart's default `resources` table and `hosts` list, your file says `resources: {}`
-      and `hosts: []`. What do the templates see?
+      The old and new manifests both say `replicas: 1`, and someone has scaled the Deployment to 3
+      by hand. Where does it go in your plan, and how many replicas does a three-way merge leave?
     answer: >-
-      No hosts, but all of the default resources, because merging an empty table changes nothing.
-      Removing those takes `null`.
+      It goes in `changed`, even though the two versions are equal. The merge sets every field of
+      the new manifest, so it's back to 1.
 failure:
   question: >-
     Show me how your `planUpgrade` decides that two objects are the same. Suppose it compared the

@@ -2,19 +2,22 @@
 # horizontal.go (stabilizeRecommendation, recordInitialRecommendation), Kubernetes v1.32
 design:
   question: >-
-    A Pod without metrics counts as idle when the autoscaler wants to scale up, but as busy when it
-    wants to scale down. Why does it make opposite guesses about the same Pod?
+    Your `replicasForRatio` multiplies the ratio by the number of Pods that were measured. Why
+    doesn't the autoscaler multiply by the current replica count, which is the number that it's
+    about to change?
   answer: >-
-    Each time, it picks the guess that argues against the change. If the change still makes sense
-    after that, the real measurements justify it. A fixed guess would be dangerous in one direction:
-    always assuming idle could remove Pods that are needed during a metrics outage, and always
-    assuming busy could add Pods for load that doesn't exist.
+    The ratio only describes the measured Pods, so their number times the ratio is the total load,
+    in Pods. Say two Pods are at twice their target, and the autoscaler has asked for four, but the
+    new ones don't exist yet. The next sync sees the same ratio. Multiplying by four would ask for
+    eight, and then sixteen, for a load that never grew.
   guide:
     full: >-
-      They explain that a guess should only hold a change back, and say what a fixed guess could
-      cause.
-    partial: They say that it's cautious, but can't say what would go wrong with a single guess.
-    none: They repeat the two rules, or say that it always prefers having more Pods.
+      They explain that the same load would be counted again on each sync while new Pods are
+      missing, so it would overshoot.
+    partial: >-
+      They say that the two numbers can differ, but not what would happen over several syncs.
+    none: >-
+      They say that the two are always the same, or that it would only change the rounding.
   followUp:
     question: >-
       There are four Pods with equal requests and a target of 50%. Two are at 150% and two have no
@@ -24,21 +27,22 @@ design:
       times the target.
 failure:
   question: >-
-    Show me what your `ScaleDownWindow` knows right after it's created. If it started out empty,
-    what would a shop's customers see when the autoscaler restarts during a one-minute lull in heavy
-    traffic?
+    Show me what your `highest` remembers from each call. Suppose it remembered the number that it
+    returns instead, since that's the one the autoscaler uses. What would an operator see in the
+    hours after a short spike?
   answer: >-
-    Look for the constructor recording `current` and the time as a first recommendation. The history
-    is only in memory, so a restart loses the recent high values. With an empty window, the first
-    low recommendation would be the highest, and most Pods would be removed at once. When traffic
-    returns, the few that are left are overloaded, and customers get slow responses or errors until
-    new Pods start.
+    Look for `wanted` being recorded with the time, whatever the result is. If the result were
+    recorded, each sync would store the spike's value again with a fresh time, so it would never
+    leave the window. The workload would stay at its peak size however idle it was, and could only
+    grow. Even a restart wouldn't help, because a new window starts with the current count.
   guide:
     full: >-
-      They find the first entry, and trace its absence to an immediate scale-down and then overload.
+      They show that `wanted` is recorded, and explain that the peak would renew itself, so Pods are
+      never removed.
     partial: >-
-      They find the entry and say that Pods are removed early, but not why a restart causes it.
-    none: They say that the history survives a restart, or only that a test fails.
+      They show it, but only expect the scale-down to come later than usual.
+    none: >-
+      They say that it makes no difference, or that Pods would be removed too early.
   followUp:
     question: >-
       Your real code restarts at 12:00 with 8 Pods and a five-minute window. Every recommendation is
@@ -62,7 +66,7 @@ change:
   followUp:
     question: >-
       You removed two Pods ten seconds ago, leaving eight, and now a spike makes the autoscaler want
-      twelve. If `maxReplicas` is 20, what should this sync set?
+      twenty. If `maxReplicas` is 30, what should this sync set?
     answer: >-
-      It should set twelve. The new limit only restricts removals, and the stabilization window
-      never delays a scale-up.
+      Sixteen. Neither the new limit nor the window delays a scale-up, but one step can at most
+      double the count.

@@ -2,44 +2,48 @@
 # Gateway API v1.6.1
 design:
   question: >-
-    Many web frameworks take the first route that matches. Why does an Ingress controller pick the
-    most specific rule instead?
+    In your ranking, `shop.example` with `Prefix /` beats a rule with no host and `Exact /login`,
+    although that path is far more precise. Why should a router compare hosts first?
   answer: >-
-    The rules come from many Ingresses, written by teams that don't see each other's, so there's no
-    single list with a meaningful order. If the first match won, one team's rule for `/` could
-    swallow another team's `/cart`, depending on how the objects happened to be listed. Specificity
-    depends only on the rules themselves, so the result is the same in any order.
+    One router serves many teams' sites, and a rule with no host matches requests for all of them.
+    If paths came first, one team's `/login` rule would take that page from every site that only has
+    a rule for `/`. Those teams would have changed nothing, and their users' passwords would go to
+    someone else's Service. With hosts first, general rules only get what a site's own rules don't
+    cover.
   guide:
     full: >-
-      They say that rules come from separate objects with no shared order, so first would be
-      arbitrary.
+      They explain that one general rule would take that path away from other teams' sites.
     partial: >-
-      They say that a broad rule could hide a narrow one, but not why you can't just reorder them.
-    none: They list the ranking criteria, or say that it's faster.
+      They say that a host identifies a site, but not what would go wrong in the other order.
+    none: >-
+      They repeat the ranking, or say that the host comes first in a URL.
   followUp:
     question: >-
       Team A has had a `Prefix /cart` rule for a year, and today team B adds `Prefix /cart/pay` on
-      the same host. Does being older protect A's payment traffic?
+      the same host. Who gets `/cart/pay`, and who gets `/cart/payment`?
     answer: >-
-      No, B gets it, because its path is longer. Age only decides between rules that are equally
-      specific.
+      B gets the first, because length counts before age. A keeps the second, because a prefix only
+      matches whole segments.
 failure:
   question: >-
-    A cluster has your router on the internet, and a second controller for office-only apps. Show me
-    where your code leaves out that controller's Ingresses. What could happen without that?
+    Show me what your `route` does when the winning rule's Service doesn't exist. Suppose it skipped
+    such rules instead. What would customers and operators see after someone deleted the Service
+    behind `/cart` by mistake?
   answer: >-
-    Look for `route` filtering with `isOwn`, which follows the Ingress's class to its controller
-    name. Without it, the public router would serve the office's rules too. Anyone on the internet
-    could reach an internal app by sending its name in the `Host` header, even with no public DNS
-    record. An office rule or default backend could also take requests meant for the public site.
+    Look for the rule being chosen before any Service is looked up, and the target being returned
+    with an undefined `port`. If the rule were skipped, the next best one would win, such as `/`, or
+    even another team's wildcard rule or default backend. Customers' orders would go to the wrong
+    application. Operators would see its responses, rather than an error that points to the missing
+    Service.
   guide:
     full: >-
-      They find the filter, and explain how outsiders reach an internal app or public traffic goes
-      astray.
-    partial: They find the filter, but only say that the two controllers would conflict.
+      They show that the rule still wins, and explain that requests would otherwise reach another
+      application and hide the cause.
+    partial: >-
+      They see that another rule would win, but can't show what their own code returns.
     none: >-
-      They say that the apiserver only sends each controller its own Ingresses, or that a test
-      fails.
+      They say that their code already falls back, or that customers would get the same error either
+      way.
   followUp:
     question: >-
       With your real code, an administrator deletes the IngressClass that all the public Ingresses

@@ -2,48 +2,52 @@
 # staging/src/k8s.io/cri-client/pkg/logs/logs.go (parseCRILog), Kubernetes v1.32
 design:
   question: >-
-    When the store rejects lines, why does the collector stop reading, instead of carrying on and
-    keeping the lines in memory until the store is back?
+    When a read ends with only the first piece of a long line, you store that piece in the
+    checkpoint. It's still in the file, so why not leave the position in front of it and read it
+    again later?
   answer: >-
-    The lines are already in files on the node, so those files can be the buffer, and the checkpoint
-    marks where to resume. A queue in memory would grow for as long as the outage lasts, until the
-    collector ran out of memory and crashed, losing the queue anyway. Stopping takes almost no
-    memory, and it doesn't slow the containers down.
+    Both streams share one file and one position, so complete lines from the other stream can follow
+    that piece. If the position stayed in front of it, the collector would either send those lines
+    again on every read, or hold them back until the long line ended, which might be never. Saving
+    the piece lets the position move on, and unlike a piece kept in memory, it survives a crash.
   guide:
     full: >-
-      They say that the files already hold the lines, while a queue in memory would grow until a
-      crash.
-    partial: They mention running out of memory, but not why it's safe to stop reading.
-    none: They only call it backpressure, or say that it makes the containers stop writing.
+      They explain that the other stream's lines after the piece would be repeated or held up.
+    partial: >-
+      They only say that it saves reading the piece again, or that it survives a crash.
+    none: >-
+      They say that the piece would be lost, or confuse it with text that has no newline yet.
   followUp:
     question: >-
-      The store is down for a whole day, while a container on a real node logs heavily. Does every
-      line arrive once the store is back?
+      A read returns a `stdout` piece tagged `P`, a full `stderr` line, and then some text with no
+      newline yet. What does your code do with each of the three?
     answer: >-
-      No. Rotation deletes old files without waiting for the collector, which can only resume at the
-      oldest remaining file and count a gap.
+      The piece goes into the checkpoint's `waiting`, and the `stderr` line is sent. The last text
+      stays in the file, and the saved position is just before it.
 failure:
   question: >-
-    Show me where your code decides that it's safe to save a checkpoint. If it saved before calling
-    `send`, how could that affect someone who searches the logs later?
+    Show me how your code works out the position that it saves. Suppose it still sent only complete
+    lines, but saved the end of everything that it had read. What would someone find in the store?
   answer: >-
-    Look in `collect`, or its helper, for `save` coming after `send` and being skipped when `send`
-    returns false. In the opposite order, the checkpoint moves past lines that the store doesn't
-    have yet. If the collector crashes in between, or the store rejects the batch, those lines are
-    never read again. The log has a hole, with no error, and `gaps` doesn't count it.
+    Look for the position advancing only to just past the last newline. A read can end in the middle
+    of a line, and that first part would be skipped for good. The next read would start with the
+    rest, which `parseLine` treats as malformed. The store would get a fragment with no time,
+    labeled `stdout` even if it was an error, and `gaps` wouldn't count the loss.
   guide:
     full: >-
-      They show the order, and explain that a crash or a rejected batch silently loses lines for
-      good.
-    partial: They show the order and say that lines get lost, but can't say when or why.
-    none: They say that lines would be duplicated, or only that a test fails.
+      They find the calculation, and trace both parts of a split line: one is lost, and the other
+      arrives as a malformed line.
+    partial: >-
+      They find the calculation and say that text is lost, but not what happens to the rest of the
+      line.
+    none: >-
+      They say that lines would be duplicated, or that `waiting` would hold the first part.
   followUp:
     question: >-
-      With your real code, a read contains only the first piece of a long line. You send nothing,
-      save the checkpoint and crash, so is that piece lost?
+      Your actual code sends three lines and crashes just before it saves. The container writes two
+      more, so how many lines are in the store once the collector has caught up?
     answer: >-
-      No. It's saved in the checkpoint's `waiting`, and the restarted collector joins it to the rest
-      of the line.
+      Eight. The checkpoint hadn't moved, so the first three are sent again along with the new two.
 change:
   question: >-
     The store can now ignore a line if it has already seen that line's ID. How would you give lines
