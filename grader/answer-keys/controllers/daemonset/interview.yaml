@@ -18,11 +18,11 @@ design:
       Says that only the scheduler can set `nodeName`, or that it might find a better node.
   followUp:
     question: >-
-      Node `n2` is full, so its DaemonSet Pod stays pending with no `nodeName`. Does your `planPods`
-      report `n2` as missing a Pod on the next sync?
+      Node `n2` is full, so its DaemonSet Pod stays pending with no `nodeName`. How many Pods does
+      `n2` have waiting after ten more syncs, and why?
     answer: >-
-      No. `targetNode` reads the node from the affinity, so the pending Pod counts and no second one
-      is created.
+      Still one. The controller reads the node from the pending Pod's affinity, so `n2` doesn't
+      count as missing a Pod.
 failure:
   question: >-
     Show me where your rolling update counts unavailable Pods. Suppose it only counted old ones, and

@@ -18,10 +18,10 @@ design:
       Says that the queue only accepts strings, or that handlers have to be fast.
   followUp:
     question: >-
-      A Pod becomes unready and then ready again, all while its key is waiting in the queue. Could a
-      controller's `sync` count that outage by checking whether the Pod is ready?
+      A controller is meant to count outages. A Pod becomes unready and then ready again while its
+      key is waiting in the queue, so what does `sync` see?
     answer: >-
-      No. There's one sync for both changes, and it only sees a ready Pod.
+      It runs once and sees only a ready Pod, so it misses the outage.
 failure:
   question: >-
     Show me where your code handles a key that's added while a worker holds it. If it just ignored
@@ -50,13 +50,14 @@ change:
     A controller needs all the Pods on one node, and scanning the cache is too slow. How would you
     change your informer so that it keeps an index of Pods by node name?
   answer: >-
-    Add a map from node name to a set of keys, and update it wherever the cache is written, before
-    the handlers run: the first list, watch events and relists. The trap is leaving old entries
-    behind. An update or deletion must remove the key under the node of the previously cached Pod,
-    including when only a relist reveals the deletion.
+    Add a map from node name to a set of keys, and update it wherever the cache is written: the
+    first list, watch events and relists. An event handler that runs before the others can do that
+    too. The trap is leaving old entries behind. An update or deletion must remove the key under the
+    node of the previously cached Pod, even when only a relist reveals the deletion.
   guide:
     full: >-
-      Covers all three ways that the cache changes, and uses the old object to remove the old entry.
+      Updates the index on every change to the cache, and uses the old object to remove the old
+      entry.
     partial: >-
       Adds to the index in the right places, but misses old entries or relists.
     none: >-

@@ -18,11 +18,11 @@ design:
       Says that it's safer in a crash, or recites the three writes.
   followUp:
     question: >-
-      A new controller finds a succeeded Pod that has no finalizer and isn't in either list. Should
-      it add one to the counter?
+      A new controller finds a counter of 3 and three succeeded Pods: `a` is listed and has its
+      finalizer, `b` is listed without it, and `c` is unlisted without it. Where does the counter
+      end up?
     answer: >-
-      No. A finished Pod is listed before it loses its finalizer, and only leaves the list by being
-      counted, so it's already in the counter.
+      At 5. Pods `a` and `b` are each counted once, and `c` is already among the 3.
 failure:
   question: >-
     Show me where your code checks for active Pods before it calls a Job complete. A Job has five
@@ -43,9 +43,11 @@ failure:
   followUp:
     question: >-
       In your code as it is, one worker has succeeded, and then a second fails while three are still
-      running. If the Job is well within its `backoffLimit`, is the failed worker replaced?
+      running. If the Job is well within its `backoffLimit`, how many Pods does it want now, and
+      why?
     answer: >-
-      No. After the first success, `wantedPods` returns the number of active Pods, which is three.
+      Three, so the failed worker isn't replaced. A success means that the queue is empty, so a new
+      worker would have nothing to do.
 change:
   question: >-
     A Pod that fails because its node was drained should no longer count toward `backoffLimit`.
@@ -64,8 +66,7 @@ change:
       Raises `backoffLimit`, or subtracts the drained Pods that happen to still exist.
   followUp:
     question: >-
-      Suppose the controller removes a drained Pod's finalizer without listing it, and crashes
-      before any other write. Once the Pod is gone, are the Job's `succeeded` and `failed` counters
-      wrong?
+      Removing a finalizer before listing the Pod is normally unsafe. If the controller does that to
+      a drained Pod and then crashes, what happens to the Job's counters, and why?
     answer: >-
-      No. That Pod was never meant to be counted, so there's nothing to lose.
+      They stay correct. That Pod was never meant to be counted, so there's nothing to lose.

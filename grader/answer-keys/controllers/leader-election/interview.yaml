@@ -21,22 +21,22 @@ design:
       A renewal is sent at 0 seconds and stored at once, but the response only arrives at 8. If
       every later attempt fails, when does your leader stop?
     answer: >-
-      At 10 seconds, because the deadline counts from when the attempt began. At 18, another replica
-      could already have been leading for 3 seconds.
+      At 10 seconds, because the deadline counts from when the attempt began. Counting from the
+      response would mean stopping at 18, but another replica can take over at 15.
 failure:
   question: >-
     Two candidates decide at the same moment that the Lease has expired. Show me what in your code
-    lets only one of them win. Without it, what would an operator see?
+    lets only one of them win. If both won, what would an operator see?
   answer: >-
     Look for the update reusing the `metadata` of the Lease that was just checked, and for an
     `ApiError` making the attempt return `false`. Both updates carry the same `resourceVersion`, so
-    the apiserver rejects the second. Otherwise, both would succeed and both replicas would start
-    their controllers. The Lease would name just one, while the work was done twice, such as two
-    cloud disks for one volume.
+    the apiserver rejects the second. If the code ignored that error or fetched a newer version to
+    write with, both replicas would start their controllers. The Lease would name just one, while
+    both created a disk for the same volume.
   guide:
     full: >-
-      Points to the `resourceVersion` from the checked read, and traces its loss to two replicas
-      doing the same work.
+      Points to the `metadata` or `resourceVersion` from the checked read, and describes two
+      replicas doing the same work.
     partial: >-
       Says that the apiserver reports a conflict, but can't show how their code causes one.
     none: >-

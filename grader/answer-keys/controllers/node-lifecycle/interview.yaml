@@ -21,8 +21,8 @@ design:
       In one of three zones, nine of the ten nodes have gone silent together. What happens to that
       zone's eviction rate when the tenth goes silent too?
     answer: >-
-      It rises from zero to one node every ten seconds. The other zones still respond, so the
-      controller concludes that this zone is really down.
+      It goes up, from zero to the normal rate. The other zones still respond, so the controller
+      concludes that this zone is really down.
 failure:
   question: >-
     Show me where your code records when it last heard from a node. Suppose it stored the Lease's
@@ -59,7 +59,8 @@ change:
     full: >-
       Keeps a capped balance, releases several nodes per pass, and releases none at rate zero.
     partial: >-
-      Keeps a capped balance, but misses the single call to `next` or the rate of zero.
+      Keeps a capped balance, but still taints one node per pass, or spends saved turns at rate
+      zero.
     none: >-
       Triples the rate, or calls `next` three times without changing the queue.
   followUp:

@@ -45,11 +45,11 @@ failure:
       Points only to a check of the cache, or to a flag kept in memory.
   followUp:
     question: >-
-      This time, a Deployment with the name that you want does exist, but a user created it long
-      ago. How does your code tell, and what does it do?
+      This time, a user created a Deployment long ago with the same name as the Website. How does
+      your code know that it isn't the child, and what does it do?
     answer: >-
-      It sees that the Deployment lacks the Website's label or owner reference, and leaves it
-      untouched. It then uses another name or reports `Ready` as `False`.
+      That Deployment lacks the Website's label or owner reference, so it's left untouched. The code
+      either gives its own Deployment another name or reports `Ready` as `False`.
 change:
   question: >-
     The web server now reads its page only at startup, so the Pods must be replaced whenever a
@@ -70,6 +70,7 @@ change:
   followUp:
     question: >-
       With your change, a user edits `html` while your operator is down, and changes it back before
-      the operator returns. Are the Pods replaced?
+      the operator returns. How many rollouts follow, and why?
     answer: >-
-      No. The value derived from the page is the same as before, so the Pod template doesn't change.
+      None. The value derived from the page is the same as before, so the Pod template doesn't
+      change.

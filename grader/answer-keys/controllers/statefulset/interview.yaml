@@ -21,10 +21,10 @@ design:
   followUp:
     question: >-
       The node of `db-1` is cut off but still running, and an administrator force-deletes that Pod
-      from the apiserver. Does the fixed name still prevent two copies?
+      from the apiserver. What does the controller do, and what's the risk?
     answer: >-
-      No. The name is free again, so the controller creates a new `db-1` while the old one may still
-      be running.
+      The name is free again, so it creates a new `db-1`. The old one may still be running, and both
+      could write to the same data.
 failure:
   question: >-
     Show me where `fillOrdinals` handles a Pod that isn't ready. Suppose it returned `undefined`

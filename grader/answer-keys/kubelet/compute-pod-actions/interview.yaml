@@ -50,7 +50,7 @@ failure:
 change:
   question: >-
     A Pod with the `Never` policy should now restart a regular container that exits with code 42,
-    which means "try again". Where and how would your code change?
+    which means "try again". Which places in your code would have to change, and how?
   answer: >-
     In `compare`, an exited run with code 42 should now start the container, which also keeps the
     Pod from counting as finished. The trap is `startAnew`, which ends any `Never` Pod that has

@@ -20,10 +20,10 @@ design:
   followUp:
     question: >-
       One image adds a 500 MB archive in one build step and deletes it in the next, while another
-      does both in a single step. Which is smaller to pull?
+      does both in a single step. How do their downloads compare, and why?
     answer: >-
-      The second, because its layer only holds what's left after the step. The first still ships the
-      archive in a lower layer.
+      The first is about 500 MB larger, because it still ships the archive in a lower layer. The
+      second one's layer only holds what's left after the step.
 failure:
   question: >-
     Show me where your code takes a tag away from the old image after a pull. Suppose it didn't, and
@@ -68,6 +68,7 @@ change:
   followUp:
     question: >-
       A 100 GB disk holds 95 GB, and the only expired image is 30 GB, of which 26 are shared with an
-      image in use. With thresholds of 85% and 80%, is removing that image enough?
+      image in use. With thresholds of 85% and 80%, what happens after you remove it?
     answer: >-
-      No. It frees only 4 GB, which leaves 91, so other unused images have to go too, oldest first.
+      The disk still holds 91 GB, so other unused images go too, oldest first, until it's down to
+      80.

@@ -18,10 +18,12 @@ design:
       Says that the Lease is the heartbeat, or that it expires by itself.
   followUp:
     question: >-
-      During a short outage, the controller set the Node's `Ready` to `Unknown`. If the machine
-      hasn't changed and your last write was three minutes ago, does your next `syncStatus` write?
+      During a short outage, the controller set the Node's `Ready` to `Unknown`. The machine hasn't
+      changed, and your last status write was a minute ago, so when does `Ready` become `True`
+      again?
     answer: >-
-      Yes. It compares with the Node that it has just read, and `True` differs from `Unknown`.
+      On the next `syncStatus`, without waiting for the five minutes. It compares with the Node that
+      it has just read, and `True` differs from `Unknown`.
 failure:
   question: >-
     Show me what your code does when the Node already exists. Suppose it treated that like any other

@@ -40,10 +40,10 @@ failure:
   followUp:
     question: >-
       With your real code, that download was the server's last connection, and it ends with a FIN.
-      Does a sync one second later delete the server?
+      When is the server deleted?
     answer: >-
-      No. The connection still counts as inactive, so the server stays at weight 0 until the entry
-      expires and another sync runs.
+      Only at the first sync after the connection's entry expires. Until then, it counts as
+      inactive, and the server stays at weight 0.
 change:
   question: >-
     A client that never disconnects can keep a server draining forever. Add a timeout that deletes a
@@ -61,8 +61,8 @@ change:
       They wait inside `syncEndpoints`, or expect the weight or the counts to tell them the time.
   followUp:
     question: >-
-      Right after the timeout deletes the server, its client sends another data packet. If two
-      healthy servers remain, which one gets it?
+      A server starts draining at 12:00, becomes an endpoint again at 12:04, and drains again from
+      12:08. If it always has a connection, when does your timeout delete it?
     answer: >-
-      Neither does, and `receive` removes the connection. Only a SYN can pick a new server, since
-      the others know nothing about this connection.
+      At the first sync from 12:18 on. The first start time was cleared at 12:04, so nothing happens
+      at 12:10.

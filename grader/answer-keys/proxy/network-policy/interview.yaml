@@ -15,9 +15,10 @@ design:
     none: They only say that policies are additive, or that the strictest policy wins.
   followUp:
     question: >-
-      Can adding a policy ever block a connection that worked before?
+      Rules only allow traffic, yet someone adds a policy and a working connection breaks. How can
+      that happen?
     answer: >-
-      Yes, if it's the first policy to isolate that Pod in that direction. Everything that it
+      It's the first policy to isolate one of the two Pods in that direction. Everything that it
       doesn't allow is then blocked.
 failure:
   question: >-
@@ -58,7 +59,7 @@ change:
     question: >-
       The administrator also gets allow rules that override a team's policies, and one allows
       ingress to `db` from `monitor`. If `monitor` is isolated for egress and has no egress rules,
-      can it connect?
+      what does `decide` return?
     answer: >-
-      No. The new rule only settles the ingress check at `db`, and the connection still fails the
-      egress check at `monitor`.
+      A denial for `Egress`. The new rule only settles the ingress check at `db`, and the connection
+      still has to get out of `monitor`.

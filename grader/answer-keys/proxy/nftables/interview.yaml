@@ -16,21 +16,22 @@ design:
     none: They say that nftables is newer, or that iptables has no partial sync.
   followUp:
     question: >-
-      Now the cluster has a single Service with 1,000 endpoints, and it gains one more. How many
-      endpoint addresses does your update contain?
+      Now the cluster has a single Service with 1,000 endpoints, and it gains one more. How many of
+      its endpoints appear in your update, and why?
     answer: >-
-      It contains all 1,001. The endpoints are part of the Service's `dnat` rule, which has to be
-      replaced as a whole.
+      All 1,001 do. The endpoints are part of the Service's `dnat` rule, which has to be replaced as
+      a whole.
 failure:
   question: >-
     An external IP moves between two Services that both have endpoints. Show me what makes your
     `partialSync` delete the old element before it adds the new one. In the opposite order, what
     would happen to an unrelated new Pod in the same sync?
   answer: >-
-    Look for an order that holds across ports and not just within each one, usually all deletions
-    and then all additions. Otherwise, the addition fails, because the key still leads to the old
-    Service's chain. The kernel then rejects the whole transaction. The external IP keeps going to
-    the old Service, and the unrelated Pod gets no traffic from this node until a sync succeeds.
+    Look for all deletions coming before all additions, or for code that handles each destination's
+    deletion and addition together. Otherwise, the addition fails, because the key still leads to
+    the old Service's chain. The kernel then rejects the whole transaction. The external IP keeps
+    going to the old Service, and the unrelated Pod gets no traffic from this node until a sync
+    succeeds.
   guide:
     full: They show the ordering, and explain that one conflict discards every change in the sync.
     partial: >-
@@ -38,11 +39,11 @@ failure:
     none: They say that the new element overwrites the old one, or only that a test fails.
   followUp:
     question: >-
-      Suppose the old Service has no endpoints, so the address is only in the map that rejects
-      connections. Does adding before deleting still fail?
+      Suppose the old Service has no endpoints. What happens if you swap just those two operations,
+      and add the address's new element before you delete its old one?
     answer: >-
-      No. The two elements are in different maps, so they don't conflict, and both operations take
-      effect together.
+      It works. The old element is in the map that rejects connections and the new one isn't, so
+      they don't conflict.
 change:
   question: >-
     Give each endpoint a positive integer weight, so that a Pod with weight 3 gets three times as

@@ -18,11 +18,11 @@ design:
     none: They only say that `Cluster` masquerades, or that it hides addresses for security.
   followUp:
     question: >-
-      A Pod on node 1 connects to the cluster IP, and the rules pick a Pod on node 3. Does that
-      connection need SNAT?
+      A Pod on node 1 connects to the cluster IP, and the rules pick a Pod on node 3. Which source
+      address does that Pod see, and why does the reply still work?
     answer: >-
-      No. The reply is addressed to a Pod on node 1, so it passes through the node that did the DNAT
-      anyway.
+      It sees the client Pod's own address. The reply is addressed to a Pod on node 1, so it passes
+      through the node that did the DNAT anyway.
 failure:
   question: >-
     Show me where your code works out the probability for each endpoint. If a Service had three
@@ -39,10 +39,11 @@ failure:
     none: They say that each Pod would get a third, or only that a test fails.
   followUp:
     question: >-
-      Now there are four endpoints. The first three rules each use one half and the last always
-      matches, so what share does each Pod get?
+      With your real code, a client has a connection open when the Service gains a fourth endpoint.
+      What's the chance that the connection's next packet goes to the new Pod?
     answer: >-
-      They get a half, a quarter, an eighth and an eighth. No connections are lost this time.
+      Zero. Only a connection's first packet goes through these rules, and conntrack sends the rest
+      to the same Pod.
 change:
   question: >-
     Add an internal traffic policy called `PreferLocal`. It uses a ready Pod on this node if there

@@ -27,20 +27,21 @@ failure:
     Show me how your code recovers when a device that it chose for one request is needed by a later
     request. Then give me an example where a user would notice if it couldn't.
   answer: >-
-    Look in `allocate`, or its helper, for a search that tries another device when the later
-    requests fail, with the earlier choice undone or discarded. Say a node has a large GPU and a
-    small one, and a Pod asks for any GPU and then for a large one. If the first request keeps the
-    large GPU, the Pod stays Pending, although the node has exactly what it needs.
+    Look in `allocate`, or its helper, for code that undoes or reassigns an earlier choice when a
+    later request can't be met. Say a node has a large GPU and a small one, and a Pod asks for any
+    GPU and then for a large one. If the first request keeps the large GPU, the Pod stays Pending,
+    although the node has exactly what it needs.
   guide:
     full: They show where a choice is undone, and give a case where a Pod that fits stays Pending.
     partial: They show the backtracking or give a valid example, but not both.
     none: They only say that it's recursive, or that a device would be allocated twice.
   followUp:
     question: >-
-      Now one request wants any 8 of a node's 12 free GPUs, and the next wants any 5. How many sets
-      does your real code try for the first request?
+      Now one request wants any 8 of a node's 12 free GPUs, and the next wants any 5. What keeps
+      your code from trying hundreds of sets for the first request?
     answer: >-
-      None. It counts before it searches, and 13 devices can't come from 12.
+      Usually, it adds up the counts before it searches, and 13 devices can't come from 12. A
+      matching algorithm, which never lists sets, is fine too.
 change:
   question: >-
     Add a constraint called `distinctAttribute`, which requires the covered devices to all have
@@ -59,8 +60,8 @@ change:
     none: They use a selector, which sees only one device at a time.
   followUp:
     question: >-
-      Now the constraint is that the devices span at least two NUMA nodes. Can your search still
-      abandon a partial choice as soon as that test is false?
+      Now the constraint is that the devices span at least two NUMA nodes. What goes wrong if a
+      search checks it after every choice, like the other constraints?
     answer: >-
-      No. It's always false for the first device, and a later one can make it true, so the test has
-      to wait until the set is complete.
+      It never finds an allocation, because one device alone always fails the test. The check has to
+      wait until the set is complete.

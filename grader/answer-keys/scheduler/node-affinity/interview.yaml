@@ -21,25 +21,29 @@ design:
       They score 100 and 25, up from 80 and 20, because the best remaining node sets the scale.
 failure:
   question: >-
-    Show me how your code evaluates `NotIn` on a node that lacks the label. Suppose a missing label
-    failed every operator instead. What would happen to a Pod that requires `spot NotIn (true)`, if
-    spot nodes have `spot=true` and the rest have no such label?
+    A database requires `disk In (ssd)`, but a templating mistake has added a second, empty term.
+    Show me where your code handles that term. If it had no special case, what would the database's
+    owner see?
   answer: >-
-    Look for a `NotIn` case that's true when the label is missing, either explicitly or because no
-    value equals `undefined`. Without it, the spot nodes fail for having the value, and all the
-    others fail for lacking the label. The Pod stays Pending in a cluster with plenty of room, and
-    its event says that no node matched its affinity.
+    Look in `matchNodeSelector`, or a helper it calls, for a test that a term has at least one
+    expression or field. Without it, an empty term has nothing to fail, so it matches every node.
+    One matching term is enough, so the SSD requirement would vanish. The database could start on a
+    slow disk with no error or warning, and the scheduler would never move it.
   guide:
-    full: They find the case, and explain why both kinds of node fail and the Pod stays Pending.
-    partial: They find the case or predict a Pending Pod, but not both.
-    none: They say that the Pod lands on a spot node, or only that a test fails.
+    full: >-
+      They find the test, and explain that the empty term would let the Pod run on any node, SSD or
+      not.
+    partial: >-
+      They find the test and say that the term would match, but not what that does to the SSD term.
+    none: >-
+      They say that the Pod would stay Pending or still need an SSD, or only that a test fails.
   followUp:
     question: >-
-      Back to your real code. A new spot node gets its label a minute after it joins, so can the
-      scheduler put this Pod there?
+      With your real code, one Pod's required affinity has only an empty term, and another Pod has
+      no required affinity at all. Where can each of them run?
     answer: >-
-      Yes, because the node matches during that minute. The scheduler doesn't move the Pod when the
-      label arrives, either.
+      The first can't run anywhere, because none of its terms matches. The second passes this filter
+      on every node.
 change:
   question: >-
     An administrator wants to configure one extra node selector, such as `pool In (batch)`, that

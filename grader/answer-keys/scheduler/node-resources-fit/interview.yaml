@@ -16,10 +16,10 @@ design:
     none: They say that requests are easier to read, or that a Pod can't exceed its request.
   followUp:
     question: >-
-      A node has 4 allocatable CPUs, and its Pods request 1 in total but are using 3.9. Does a new
-      Pod that requests 2 CPUs fit?
+      A node has 4 allocatable CPUs, and its Pods request 1 in total but are using 3.9. What's the
+      most CPU that a new Pod can request and still fit?
     answer: >-
-      Yes. Three CPUs haven't been requested, and the filter never sees how busy the node is.
+      Three CPUs. That much hasn't been requested, and the filter never sees how busy the node is.
 failure:
   question: >-
     Show me where your code tells a sidecar from an ordinary init container. If it treated them
@@ -44,22 +44,26 @@ failure:
       container runs alone, and the peak is 1000m.
 change:
   question: >-
-    To save money, an operator wants Pods packed onto as few nodes as possible, so that empty nodes
-    can be shut down. How would you change your code?
+    Users can now resize a running container. Its spec changes at once, and its status shows the old
+    requests until the kubelet catches up. How would you change your code so that a node is never
+    overfilled?
   answer: >-
-    In `scoreLeastAllocated`, score the share of each resource that would be requested, including
-    the new Pod, or subtract the old score from 100. Leave the filter alone, since it's what stops a
-    node from overflowing. The trap is that the default requests used for scoring can push the share
-    past 100%, so cap it. Upstream calls this `MostAllocated`.
+    In `podRequest`, count the larger of each container's spec and status, resource by resource, for
+    example with `larger`. The filter and the score need no change, because their totals come from
+    `podRequest`. The trap is to trust only one of the two. The spec would give away room that a
+    shrinking container still holds, and the status would give away room that a growing one is about
+    to take.
   guide:
     full: >-
-      They reverse the score, keep it within 0 to 100, and rely on the filter to stop overfilling.
+      They take the larger of the two in `podRequest`, and give the reason for both shrinking and
+      growing.
     partial: >-
-      They reverse the score, but can't say what limits it or what happens when a node is full.
-    none: They loosen the filter or lower the Pods' requests.
+      They change `podRequest`, but only account for shrinking or only for growing.
+    none: >-
+      They add the two together, measure actual usage, or only check the new Pod.
   followUp:
     question: >-
-      Node a has 4 CPUs with 1 requested, and node b has 16 with 6 requested. Going by CPU alone,
-      which one gets a Pod that requests 2?
+      On a node with 4 CPUs, one Pod is shrinking from 2 to 1 and another is growing from 1 to 1.5.
+      Until the kubelet catches up, how much can a new Pod request?
     answer: >-
-      Node a does. With the new Pod it would be 75% full, while b would be 50% full.
+      Half a CPU. The two Pods count as 2 and 1.5, which makes 3.5.

@@ -36,10 +36,10 @@ failure:
   followUp:
     question: >-
       With your real code, the group's last Pod is terminating in zone 1, where every node has been
-      cordoned. Can its replacement start over in zone 2?
+      cordoned. Zone 2 has room, so where and when does its replacement start?
     answer: >-
-      Not until the old Pod is gone. A terminating Pod still counts for affinity, so the replacement
-      isn't the first yet.
+      In zone 2, but only once the old Pod is gone. A terminating Pod still counts for affinity, so
+      until then the replacement isn't the first.
 change:
   question: >-
     A cluster has three zones, but a Deployment's `nodeSelector` only allows zones 1 and 2, and

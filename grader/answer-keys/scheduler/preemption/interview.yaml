@@ -42,9 +42,10 @@ failure:
   followUp:
     question: >-
       With your real code, the victims are gone, but a more important Pod has taken the room on the
-      nominated node. May the pending Pod preempt again?
+      nominated node. What happens on the pending Pod's next attempt?
     answer: >-
-      Yes. The nomination alone doesn't block it, and no victim is still terminating on that node.
+      It may preempt again, on any node. The nomination alone doesn't block it, and no victim is
+      still terminating there.
 change:
   question: >-
     Some jobs lose days of work if they're stopped. Add a rule that a Pod with a `never-preempt`

@@ -20,10 +20,11 @@ design:
   followUp:
     question: >-
       Every node is full and has a taint that the Pod doesn't tolerate, and the taint plugin runs
-      first. If another Pod finishes, does that wake the rejected Pod?
+      first. Another Pod finishes, and later a taint is removed. Which of these wakes the rejected
+      Pod, and why?
     answer: >-
-      No. Filtering stopped at the taint plugin on every node, so only that plugin was recorded, and
-      freeing room can't change its decision.
+      Only the removal of the taint. Filtering stopped at the taint plugin on every node, so that's
+      the only plugin that was recorded.
 failure:
   question: >-
     A Pod is assumed in the cluster's last free slot, and then its binding fails with a temporary

@@ -37,11 +37,11 @@ failure:
     none: They say that the running Pods would no longer be evicted, or only that a test fails.
   followUp:
     question: >-
-      With your real code, a new Pod tolerates that taint with `tolerationSeconds: 60`. Can it be
-      scheduled there, and what happens to it afterward?
+      With your real code, a new Pod tolerates that taint with `tolerationSeconds: 60`. What does
+      your filter say about the node, and what happens to a Pod that lands there?
     answer: >-
-      Yes, because the filter ignores the time limit. If the taint stays, the Pod is evicted about a
-      minute later.
+      The filter accepts the node, because it ignores the time limit. If the taint stays, the Pod is
+      evicted about a minute later.
 change:
   question: >-
     Nodes now have taints such as `reliability=950`. Add a `Gt` operator, so that a toleration with
