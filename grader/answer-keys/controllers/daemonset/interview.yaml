@@ -25,29 +25,29 @@ design:
       count as missing a Pod.
 failure:
   question: >-
-    Show me where your rolling update counts unavailable Pods. Suppose it only counted old ones, and
-    you released a log collector that never becomes ready. What would the operator of a 100-node
-    cluster see?
+    Show me what your code does with a Pod whose phase is `Failed`. Suppose it treated that Pod like
+    any other, and a node's log collector failed one night. What would the operator see the next
+    morning?
   answer: >-
-    Look in `podsToReplace` for a count of all unavailable Pods, old and new, that's subtracted from
-    `maxUnavailable`. If new Pods didn't count, a crashing replacement wouldn't use up the limit, so
-    the controller would go on to delete the next healthy old Pod. The broken version would replace
-    the working one on all 100 nodes, instead of stalling at the first.
+    Look in `findSurplus` for finished Pods being returned for deletion. Without that, the failed
+    Pod would be the one that stays, because it's the only Pod on its node. `planPods` only reports
+    a node that has no Pod at all, so it would never ask for a replacement. The node would have a
+    failed Pod and no collector until someone deleted that Pod.
   guide:
     full: >-
-      Finds the count, and explains that the broken version spreads to every node instead of
-      stalling.
+      Finds the code, and explains that the failed Pod stays and keeps its node from getting a new
+      one.
     partial: >-
-      Finds the count and says that the limit is exceeded, but not how far it goes.
+      Finds the code and says that the failed Pod stays, but not that it blocks its replacement.
     none: >-
-      Says that the update would stall or roll back, or can't find the count.
+      Says that a new Pod would run beside the failed one, or that the kubelet would restart it.
   followUp:
     question: >-
-      One new Pod and one old Pod are unavailable, and eight old Pods are available. With a
-      `maxUnavailable` of 3, how many Pods does your actual code delete?
+      In your code as it is, a node's only Pod has just failed. What does `planPods` say about that
+      node now, and when does its answer change?
     answer: >-
-      Two: the unavailable old Pod, and one available old Pod, which brings the total unavailable to
-      three.
+      The Pod is surplus, but the node isn't missing a Pod yet. It only becomes missing once the old
+      Pod is completely gone.
 change:
   question: >-
     During an update, a node's new Pod should now start beside the old one, and the old one should

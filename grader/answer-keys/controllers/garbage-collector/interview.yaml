@@ -2,28 +2,30 @@
 # graph_builder.go (processGraphChanges), Kubernetes v1.32
 design:
   question: >-
-    When you delete a Deployment, `kubectl` could look up its ReplicaSets and Pods and delete them
-    too. Why does Kubernetes leave that to a controller that reads owner references?
+    Deleting an owner with `--cascade=orphan` is meant to leave its dependents alone. Why does that
+    need a finalizer and work from the garbage collector, when a background deletion removes the
+    owner at once?
   answer: >-
-    Each object takes a separate request, so a client that's interrupted would leave Pods running
-    with nobody to finish the job. Owner references are stored in the objects, so the garbage
-    collector can see what's left to do at any time, even after its own crash. It also works for
-    every client and every kind of object, including custom resources.
+    The dependents still refer to the owner. Once it's gone, nothing records how it was deleted, so
+    the garbage collector would see objects with an absent owner and delete them. Leaving them alone
+    therefore takes work: each one has to lose its reference first. The finalizer keeps the owner
+    around until that's done, even if the garbage collector crashes halfway.
   guide:
     full: >-
-      Explains that a cleanup can be interrupted, and that stored references let the controller
-      finish it.
+      Explains that dependents with a reference to a missing owner get deleted, so the references
+      must go first.
     partial: >-
-      Only says that one controller works for all kinds of objects or all clients.
+      Says that the references have to be removed, but not what would happen if the owner went
+      first.
     none: >-
-      Describes what cascading deletion does, or says that it's faster.
+      Says that the finalizer protects the dependents, or that leftover references are just untidy.
   followUp:
     question: >-
-      A ReplicaSet is deleted in the background, but its controller has a stale cache and creates
-      one more Pod afterward. What happens to that Pod?
+      A ReplicaSet with five Pods is being deleted that way. Two Pods have lost their reference when
+      someone removes the finalizer by hand, so what's left in the end?
     answer: >-
-      The garbage collector deletes it. Every new object is checked, and this one's only owner is
-      absent.
+      Only those two Pods. The other three now have an absent owner, so the garbage collector
+      deletes them.
 failure:
   question: >-
     Show me where your code queues an object's previous owners after a change. If it only queued the

@@ -1,27 +1,29 @@
 # Upstream: client-go v0.32, tools/cache/delta_fifo.go (Replace) and util/workqueue/queue.go
 design:
   question: >-
-    A watch event already contains the whole object. Why shouldn't the handler put that object in
-    the queue, so that the worker can act on it without reading the cache?
+    After a long outage, the informer fetches a new list. It could just swap that in as its cache
+    and call the handlers for everything in it. The cache would be correct, so why isn't that
+    enough?
   answer: >-
-    A queued object is a snapshot, and it can be out of date by the time a worker gets to it,
-    especially after a retry with back-off. The worker might then act on a spec that the user has
-    since changed. With a key, every sync reads the newest cached state, so any number of changes
-    can share one queue entry.
+    An object that was deleted during the outage isn't in the new list, so no handler would hear of
+    it. A correct cache doesn't help, because a controller only looks when a key is queued. A
+    ReplicaSet could stay one Pod short until something else woke it. Comparing the list with the
+    old cache is the only way to find those deletions.
   guide:
     full: >-
-      Explains that a queued object goes stale while it waits, and that a key leads to the current
-      state.
+      Explains that deletions go unreported, and that a controller doesn't look at the cache until a
+      key is queued.
     partial: >-
-      Says that keys are smaller or can be deduplicated, but not that the object goes stale.
+      Says that deletions would be missed, but not why that matters when the cache is correct.
     none: >-
-      Says that the queue only accepts strings, or that handlers have to be fast.
+      Says that it would be slow, or that deleted objects would stay in the cache.
   followUp:
     question: >-
-      A controller is meant to count outages. A Pod becomes unready and then ready again while its
-      key is waiting in the queue, so what does `sync` see?
+      During the outage, Pod `x` is created and deleted again, and Pod `y` doesn't change at all.
+      What do your handlers hear about each after the relist?
     answer: >-
-      It runs once and sees only a ready Pod, so it misses the outage.
+      Nothing about `x`, which is in neither the cache nor the list. They get `onUpdate` for `y`,
+      even though it hasn't changed.
 failure:
   question: >-
     Show me where your code handles a key that's added while a worker holds it. If it just ignored
@@ -47,25 +49,24 @@ failure:
       They return `b`, `c` and then `a`, once, because `a` only joins the queue at `done`.
 change:
   question: >-
-    A controller needs all the Pods on one node, and scanning the cache is too slow. How would you
-    change your informer so that it keeps an index of Pods by node name?
+    After a relist, real changes are stuck behind thousands of keys. Add `addUrgent(key)` to your
+    `KeyQueue`, so that such a key is handed out ahead of the ordinary ones. How would you write it?
   answer: >-
-    Add a map from node name to a set of keys, and update it wherever the cache is written: the
-    first list, watch events and relists. An event handler that runs before the others can do that
-    too. The trap is leaving old entries behind. An update or deletion must remove the key under the
-    node of the previously cached Pod, even when only a relist reveals the deletion.
+    Keep a second list that `get` takes from first, or move the key to the front. The trap is that
+    the queue may already know the key. If it's waiting, it has to move, so that it's neither
+    ignored nor queued twice. If a worker holds it, it mustn't be handed out yet. Remember that it's
+    urgent, and have `done` queue it that way.
   guide:
     full: >-
-      Updates the index on every change to the cache, and uses the old object to remove the old
-      entry.
+      Moves a key that's already waiting, and makes a held key wait for `done` without losing its
+      urgency.
     partial: >-
-      Adds to the index in the right places, but misses old entries or relists.
+      Handles only one of those two cases, or lets a held key come back as an ordinary one.
     none: >-
-      Filters `list()` on every call, or fills the index only once.
+      Just puts the key at the front, so that it can be queued twice or reach two workers.
   followUp:
     question: >-
-      During a long outage, `db-0` on node `n1` is deleted and recreated on `n2`. Which handler
-      method does your relist call, and what must happen to the index?
+      With your change, a worker holds `a`, and `b` and `c` are waiting. Someone calls `addUrgent`
+      for `a` and then `c`, so what do three more calls to `get` return?
     answer: >-
-      It calls `onUpdate`, because the key is still cached. The key has to move from `n1` to `n2`,
-      even though no deletion was reported.
+      They return `c`, `b` and then nothing, because `a` has to wait for `done`.

@@ -66,7 +66,8 @@ change:
       Raises `backoffLimit`, or subtracts the drained Pods that happen to still exist.
   followUp:
     question: >-
-      Removing a finalizer before listing the Pod is normally unsafe. If the controller does that to
-      a drained Pod and then crashes, what happens to the Job's counters, and why?
+      A node is drained just after one of its Pods has succeeded, before your controller has seen
+      that. With your change, which writes does that Pod need, and in what order?
     answer: >-
-      They stay correct. That Pod was never meant to be counted, so there's nothing to lose.
+      The usual three: list it as succeeded, remove its finalizer, and then count it. Releasing it
+      early would lose the success, and the work would be repeated.

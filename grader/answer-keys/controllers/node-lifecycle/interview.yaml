@@ -2,20 +2,22 @@
 # handleDisruption), Kubernetes v1.32
 design:
   question: >-
-    When most of a zone's nodes go silent, the controller evicts Pods more slowly or not at all.
-    That looks like the moment to hurry. Why is holding back safer?
+    When every node has gone silent, the controller sets all eviction rates to zero. Why does it
+    also remove the eviction taints that nodes already have?
   answer: >-
-    Machines rarely die together, so many silent nodes suggest a network problem, and their Pods are
-    probably still running. Evicting them would start second copies and crowd them onto the few
-    nodes that still respond. When the network came back, the kubelets would also kill the healthy
-    originals. Acting on a wrong guess could turn a loss of contact into a real outage.
+    The rate only limits new taints. A taint that's already there is a running countdown, and the
+    node's Pods are evicted when their 300 seconds are up, whatever the rate. Nodes don't all go
+    silent at the same instant, so some may have been tainted before the controller realized that
+    it's probably the one that's cut off. Their Pods are likely to be healthy, and have nowhere else
+    to go.
   guide:
     full: >-
-      Says that the Pods are probably still running, and names a harm that mass eviction would do.
+      Explains that an existing taint still evicts Pods later, because the rate only controls new
+      taints.
     partial: >-
-      Mentions a network problem or overload, but doesn't connect a wrong guess to its harm.
+      Says that the nodes are probably healthy, but not why a rate of zero doesn't protect them.
     none: >-
-      Recites the thresholds, or says that it saves requests to the apiserver.
+      Says that it lets new Pods be scheduled there, or only that the network may be down.
   followUp:
     question: >-
       In one of three zones, nine of the ten nodes have gone silent together. What happens to that

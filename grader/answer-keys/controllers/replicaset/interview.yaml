@@ -26,22 +26,24 @@ design:
       counts nor adopts them.
 failure:
   question: >-
-    Show me what your code does about expectations when the apiserver rejects some new Pods. Say a
-    quota blocks two of five, and an administrator raises it a moment later. Without that code, what
-    would they see?
+    Show me where your code expects its deletions. Without that, a second sync with a stale cache
+    would usually just delete the same Pod again. When would it do real harm, and what would a user
+    see?
   answer: >-
-    Look in `#adjust` or a helper for code that lowers the expectation by the number of Pods that
-    weren't created. Without it, the controller waits for two Pods that will never reach its cache,
-    so every retry skips creating. The ReplicaSet stays at three of five for minutes, although
-    there's room now. It only recovers at a sync after the expectation has expired.
+    Look in `#adjust` or a helper for `expectDeletions`, ahead of the request. Without it, the
+    second sync still sees a surplus, and ranks the Pods again. If the ranking has changed in
+    between, for example because another Pod has become unready, it deletes a different one. The
+    ReplicaSet then drops below its desired count, and has to replace a Pod that it should have
+    kept.
   guide:
     full: >-
-      Finds the code, and explains that retries create nothing because they wait for Pods that don't
-      exist.
+      Finds the call, and explains that the deletion order can change between syncs, so a second Pod
+      goes.
     partial: >-
-      Finds the code and says that the count is off, but not that the ReplicaSet stalls.
+      Finds the call and says that too many Pods could be deleted, but not why another one would be
+      picked.
     none: >-
-      Points only to returning the error, or says that too many Pods would be created.
+      Says that deleting the same Pod twice is the harm, or that the controller would wait forever.
   followUp:
     question: >-
       In your code as it is, you create three Pods, and only one has reached the cache when a user

@@ -2,44 +2,47 @@
 # kuberuntime_container.go (computeInitContainerActions), Kubernetes v1.32
 design:
   question: >-
-    The kubelet started these containers itself. Why does it ask the runtime what exists on every
-    sync, instead of keeping a record of what it has done and what comes next?
+    After a reboot, the kubelet runs an `OnFailure` Pod's init containers again, even though they
+    succeeded. But it skips the regular containers that succeeded. Why the difference?
   answer: >-
-    A record can be lost or wrong. Containers keep running or crash while the kubelet is down, and
-    the kubelet can crash between starting a container and noting that it did. Trusting the record
-    would then start a second copy or leave a dead one. Comparing the spec with the actual state
-    handles first starts, crashes and reboots with the same code, whatever it missed.
+    An init container prepares the Pod for the containers that follow, and some of that preparation,
+    such as network setup, was lost with the sandbox. The kubelet can't tell which, so it runs them
+    all again. A regular container that succeeded has finished the Pod's actual work. Nothing is
+    waiting for it, and repeating a backup or a payment could do harm.
   guide:
     full: >-
-      Gives a concrete way that a record and reality could differ, and the wrong action that would
-      follow.
+      Says that the setup may have been lost with the sandbox, while finished work mustn't be
+      repeated.
     partial: >-
-      Says that the kubelet might restart or miss events, but not what it would then do wrong.
+      Gives the reason for only one of the two kinds of container.
     none: >-
-      Says that the kubelet reconciles or is level-triggered, without saying why that helps.
+      Says that the kubelet has forgotten the init containers, or only repeats what `OnFailure`
+      means.
   followUp:
     question: >-
-      While the kubelet is down, a user changes a running container's image from version 1 to
-      version 2 and back. What does the kubelet do with it when it returns?
+      Now all of that Pod's regular containers had succeeded just before the reboot. What does the
+      kubelet start?
     answer: >-
-      Nothing. The run's hash matches the current spec, and the changes in between don't matter.
+      Nothing, not even a sandbox or an init container. The Pod is finished, so there's nothing to
+      prepare for.
 failure:
   question: >-
-    Show me how your code works out which init container is next. Suppose it picked the first one
-    that has no run, and garbage collection had removed some old containers. What could a user see?
+    Show me what keeps a sidecar from starting before its turn. A Pod has a slow init container
+    `migrate`, then a sidecar `proxy`, then `app`. If `proxy` started right away, what would happen
+    over the next few syncs?
   answer: >-
-    Look in `countDone` for the check that a regular container has begun, and for the search for the
-    last init container that has a run. Without them, a finished init container whose run was
-    removed would look as if it had never run. The kubelet would start it again, even beside the
-    running app. If it creates tables or resets files, that could destroy live data.
+    Look in `computePodActions` for the sidecars being limited to those up to the next init
+    container. Without that, `proxy` would start beside `migrate`. On the next sync, `countDone`
+    would take the running `proxy` as proof that everything before it had succeeded. So `app` would
+    start too, against a half-migrated database, and a failure of `migrate` would never be retried.
   guide:
     full: >-
-      Shows how a later run proves that the earlier ones finished, and traces the bug to a setup
-      step that runs again.
+      Finds the limit, and sees that the early sidecar makes `migrate` count as done, so `app`
+      starts too soon.
     partial: >-
-      Finds the code, but can't say why it searches for the last run or what a repeat could do.
+      Finds the limit and says that `proxy` runs too early, but thinks that `app` still waits.
     none: >-
-      Says that the kubelet remembers its progress, or that an init container would be skipped.
+      Can't find the limit, or says that the order doesn't matter for sidecars.
   followUp:
     question: >-
       An `OnFailure` Pod has a working sandbox and three init containers, and the only run left is
@@ -50,7 +53,8 @@ failure:
 change:
   question: >-
     A Pod with the `Never` policy should now restart a regular container that exits with code 42,
-    which means "try again". Which places in your code would have to change, and how?
+    which means "try again". That retry must never be lost. Which places in your code would have to
+    change, and how?
   answer: >-
     In `compare`, an exited run with code 42 should now start the container, which also keeps the
     Pod from counting as finished. The trap is `startAnew`, which ends any `Never` Pod that has

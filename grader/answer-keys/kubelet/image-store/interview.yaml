@@ -2,28 +2,28 @@
 # (GarbageCollect), Kubernetes v1.32; OCI image-spec v1.1.0, layer.md
 design:
   question: >-
-    When a build step deletes a file, the image gets a whiteout in a new layer. Why not just remove
-    the file from the layer that contains it?
+    A whiteout hides files in lower layers, but never in its own layer. Why does the image format
+    need that exception?
   answer: >-
-    A layer is identified by a hash of its content, and many images can share one copy. Editing it
-    in place would take the file away from all of them, and the layer would no longer match its
-    digest. An edited copy would be a different layer, which every node would have to download and
-    store. A whiteout hides the file for this image alone.
+    A layer records the result of a whole build step, not the order of its changes. A step that
+    deletes a directory and fills it again produces one layer with both an opaque whiteout and the
+    new files. The whiteout has to get rid of the old contents, since lower layers can't be edited.
+    If it also hid its own layer, the new files would vanish with them.
   guide:
     full: >-
-      Explains that layers are shared and identified by content, so a change would break other
-      images or end the sharing.
+      Gives the case of one step that replaces a directory, whose new files would otherwise be
+      hidden.
     partial: >-
-      Says that layers are immutable, but not why they have to be.
+      Says that the layer's own files would be hidden, but not why a layer would have both.
     none: >-
-      Describes how a whiteout works, or says that it saves disk space by deleting the file.
+      Only explains what a whiteout is, or says that layers are immutable.
   followUp:
     question: >-
-      One image adds a 500 MB archive in one build step and deletes it in the next, while another
-      does both in a single step. How do their downloads compare, and why?
+      The lowest layer has `/www/a` and `/www/b`, the middle one has an opaque whiteout in `/www`
+      and the file `/www/c`, and the top one has `/www/a` again. What does the container see?
     answer: >-
-      The first is about 500 MB larger, because it still ships the archive in a lower layer. The
-      second one's layer only holds what's left after the step.
+      It sees `/www/c` and the top layer's `/www/a`. The whiteout hides both of the lowest layer's
+      files, but nothing above them.
 failure:
   question: >-
     Show me where your code takes a tag away from the old image after a pull. Suppose it didn't, and

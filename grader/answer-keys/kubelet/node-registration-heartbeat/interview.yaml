@@ -2,28 +2,29 @@
 # pkg/kubelet/eviction/helpers.go, Kubernetes v1.32
 design:
   question: >-
-    The kubelet could send its heartbeat as a tiny patch that changes one timestamp in the Node. Why
-    is a separate Lease object still much cheaper for the cluster?
+    The kubelet reads the Node on every status sync, but it renews its Lease from a remembered copy,
+    without reading it. Why the difference?
   answer: >-
-    A small request isn't a small write. For every change, the apiserver stores the whole Node in
-    etcd, which keeps old versions for a while, and sends it to everything that watches Nodes. With
-    thousands of large Nodes changing every ten seconds, that fills etcd and keeps the watchers
-    busy. A Lease is tiny, and few components need to watch it.
+    Other clients write the Node too: administrators add labels, and the controller may set `Ready`
+    to `Unknown`. A remembered Node would go stale, so its writes would conflict, or the kubelet
+    wouldn't notice a status that needs correcting. Nobody else writes the Lease, so the last
+    response is almost always current, and skipping the read halves the requests for a heartbeat. If
+    the copy is stale after all, the update is rejected.
   guide:
     full: >-
-      Explains that any change stores the whole Node again, or sends it to every watcher.
+      Explains that others change the Node but not the Lease, and names what a stale Node would
+      cause.
     partial: >-
-      Says that the Node is large and the Lease is small, but not why that matters for a patch.
+      Says that skipping the read saves requests, but not why that's only safe for the Lease.
     none: >-
-      Says that the Lease is the heartbeat, or that it expires by itself.
+      Says that the Lease is smaller, or that it never changes.
   followUp:
     question: >-
-      During a short outage, the controller set the Node's `Ready` to `Unknown`. The machine hasn't
-      changed, and your last status write was a minute ago, so when does `Ready` become `True`
-      again?
+      Someone deletes the Lease between two heartbeats. Which requests does your next `renewLease`
+      send?
     answer: >-
-      On the next `syncStatus`, without waiting for the five minutes. It compares with the Node that
-      it has just read, and `True` differs from `Unknown`.
+      An update, which is rejected, and then a read of the Lease, which finds nothing. It then reads
+      the Node and creates a new Lease.
 failure:
   question: >-
     Show me what your code does when the Node already exists. Suppose it treated that like any other

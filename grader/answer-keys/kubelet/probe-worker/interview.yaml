@@ -1,21 +1,22 @@
 # Upstream: pkg/kubelet/prober/worker.go (doProbe), Kubernetes v1.32
 design:
   question: >-
-    Why does Kubernetes have both a liveness and a readiness probe, instead of one health check that
-    stops the traffic and restarts the container?
+    Once a Pod is being deleted, its liveness worker reports success and stops, but its readiness
+    worker keeps probing. Why are they treated differently?
   answer: >-
-    A restart only helps when the process itself is stuck. A server that's overloaded or has lost
-    its database should get no traffic for a while, but killing it fixes nothing. With one check, a
-    slow database would restart every server at once, and their startup would load it even more.
-    Withholding traffic is cheap and easy to undo, while a kill isn't.
+    A server that's shutting down is expected to stop responding. A liveness failure would have the
+    kubelet kill or restart a container that's meant to finish its work and exit. But the shutdown
+    can take a while, and whether the container can still take requests keeps changing during that
+    time. A readiness result only steers traffic and kills nothing, so it's still useful and does no
+    harm.
   guide:
     full: >-
-      Gives a case where a container should lose traffic but not be killed, and says what harm
-      restarts would do.
+      Says that liveness would kill a container that's meant to exit, while readiness still matters
+      for traffic.
     partial: >-
-      Says what each probe does, but gives no case where one check would do harm.
+      Gives the reason for only one of the two workers.
     none: >-
-      Mixes up the two probes, or says that readiness only matters during startup.
+      Only says what each probe is for, or that the container has already stopped.
   followUp:
     question: >-
       A container's only probe is a startup probe that checks the database. What does the kubelet do
@@ -25,30 +26,31 @@ design:
       ready.
 failure:
   question: >-
-    Show me where your code keeps a liveness worker from probing before the container has started. A
-    server takes two minutes to start, and has a generous startup probe and a default liveness
-    probe. Without that check, what would its owner see?
+    Show me where your code ends a worker's hold. Suppose a hold never ended, and a healthy
+    container with all three probes crashed once and was restarted. What would its owner see from
+    then on?
   answer: >-
-    Look in `tick` for the test of `status.started`, which lets only the startup worker probe until
-    it's true. Without it, the liveness probe would fail three times in about half a minute, and the
-    kubelet would kill the server while it was still starting. Every new container would be killed
-    the same way. The Pod would never become ready, and its restart count would keep climbing.
+    Look in `tick` or a helper for the hold being cleared when the container ID changes. The startup
+    worker has been on hold since the first container started, so it would never probe the new one.
+    That container would never count as started, so the other two workers wouldn't probe it either.
+    It would keep running, but never become ready or get traffic, and nothing would restart it.
   guide:
     full: >-
-      Finds the check of `started`, and traces its loss to a restart loop in which the server never
-      comes up.
+      Finds the code, and traces the startup worker's hold to a container that runs but never
+      becomes ready.
     partial: >-
-      Finds the check and says that the probe fails or kills the container, but not that it repeats.
+      Finds the code and says that probing stops, but not which worker is on hold or what that does
+      to `ready`.
     none: >-
-      Points to `initialDelaySeconds`, or says that the Pod would only be ready later.
+      Says that the container would be killed in a loop, or that a crash puts the liveness worker on
+      hold.
   followUp:
     question: >-
-      In your code as it is, that server later hangs, fails its liveness probe and is restarted. On
-      the first tick with the new, running container, what's the liveness result, and does the
-      worker probe?
+      With that same bug, the container has only a liveness and a readiness probe. What does its
+      owner see after the crash?
     answer: >-
-      The result is `success`, and it doesn't probe. The new ID ends the hold, but the new container
-      has to pass its startup probe first.
+      A normal recovery. Neither worker was on hold, because only failed attempts put a liveness
+      worker there.
 change:
   question: >-
     Today, a container stays ready even if its probe can never be run. Now five probe errors in a

@@ -23,18 +23,23 @@ design:
       write.
 failure:
   question: >-
-    Show me where your code stops reporting a Pod as `ready` once it's being deleted. If `ready`
-    just copied the Pod's own Ready condition, what would clients see during a rollout?
+    Show me where `keepPods` gets the entry for a Pod that's already in a slice. Suppose it kept the
+    slice's old entry. What would clients see after a full rollout of Pods that take ten seconds to
+    become ready?
   answer: >-
-    Look in `conditionsOf` for `ready` depending on the `deletionTimestamp`. A Pod's own Ready
-    condition can stay true while it shuts down, so kube-proxy would keep sending it a full share of
-    new connections. Once the server stops listening or is killed, those connections are refused or
-    cut off. Clients would see errors on every rollout, even though healthy Pods are available.
+    Look for the entry being taken from `endpoints`, not from the slice. A Pod is first listed as
+    soon as it has an address, when it isn't ready yet. With the bug, that first entry would never
+    change. The old Pods would still leave the slice once they were gone, so the Service would end
+    up with no ready endpoint. Every connection would be refused, although all the Pods are healthy.
   guide:
     full: >-
-      They find the check, and trace new connections to a Pod that's shutting down and fails them.
-    partial: They find the check and say that the Pod gets traffic, but not what clients see.
-    none: They say that the Pod would stay in the slice forever, or only that a test fails.
+      They find the code, and see that new Pods stay listed as unready, so the whole Service goes
+      down.
+    partial: >-
+      They find the code and say that the conditions go stale, but only that bad Pods keep getting
+      traffic.
+    none: >-
+      They say that the old Pods stay in the slice forever, or that the new ones are never listed.
   followUp:
     question: >-
       With your real code, a Service's only Pod is being deleted but still passes its readiness

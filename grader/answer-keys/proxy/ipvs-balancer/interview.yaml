@@ -23,46 +23,52 @@ design:
       reaches five.
 failure:
   question: >-
-    Show me what your code does with a server that's no longer an endpoint but still has
-    connections. If it deleted that server right away, what would happen to a client in the middle
-    of a download?
+    Show me what `receive` does with a SYN from a client that's already in the table. Suppose it
+    always followed the old entry. What would a busy client that reuses its source ports see during
+    a rollout?
   answer: >-
-    Look in `syncEndpoints` for a test of the connection counts that sets the weight to 0 instead of
-    deleting. The schedulers skip such a server, but `receive` still sends it the packets of
-    existing connections. If it were deleted, `receive` would find no server for the client's next
-    packet and drop the connection. The download would break during a rollout, even though the Pod
-    could have finished it.
+    Look for the old entry being replaced if its connection has ended or its server has weight 0. An
+    entry stays in the table after its FIN, so a new connection from a reused port would match it
+    and skip the scheduler. It would go to the old server, even though that's draining and its Pod
+    may be gone. Those connections would fail, while ones from fresh ports worked.
   guide:
-    full: They find the weight of 0, and trace a deletion through `receive` to a broken download.
+    full: >-
+      They find the code, and explain that leftover entries send new connections to a Pod that's
+      leaving.
     partial: >-
-      They find the weight of 0 and mention draining, but can't say what happens to the next packet.
-    none: They say that another Pod takes over the download, or only that a test fails.
+      They find the code and say that the client sticks to its server, but not why that fails in a
+      rollout.
+    none: >-
+      They say that existing connections break, or that a weight of 0 would keep the new ones away.
   followUp:
     question: >-
-      With your real code, that download was the server's last connection, and it ends with a FIN.
-      When is the server deleted?
+      With your real code, a draining server's last connection ends with a FIN. When is the server
+      deleted?
     answer: >-
       Only at the first sync after the connection's entry expires. Until then, it counts as
       inactive, and the server stays at weight 0.
 change:
   question: >-
-    A client that never disconnects can keep a server draining forever. Add a timeout that deletes a
-    server ten minutes after it starts draining. What would you change?
+    Add session affinity, so that new connections from one machine go to the same server as its
+    previous one, whichever scheduler is in use. What would you change?
   answer: >-
-    `syncEndpoints` needs the current time, and a record of when each server started draining that
-    lasts between calls. Delete a draining server if it has no connections or if its ten minutes are
-    up. The trap is to record the time on every sync: syncs run each minute, so the timeout would
-    never expire. Clear the record when the server is deleted or becomes an endpoint again.
+    Keep a second map, from the client's IP address to a server, and check it in `#open` before
+    asking the scheduler. The key must leave out the port, which differs for each connection. The
+    trap is following that map blindly. If the server has weight 0 or is gone, pick a new one and
+    remember it, or a regular client would keep a server from ever draining.
   guide:
     full: >-
-      They keep a start time per server across syncs, set it once, and clear it when draining ends.
-    partial: They keep a start time, but can't say when it's set or cleared.
+      They remember a server per IP address without the port, and pick again if it's draining or
+      gone.
+    partial: >-
+      They remember a server per IP address, but would still use it while it's draining.
     none: >-
-      They wait inside `syncEndpoints`, or expect the weight or the counts to tell them the time.
+      They rely on the connection table as it is, or key the new map by address and port.
   followUp:
     question: >-
-      A server starts draining at 12:00, becomes an endpoint again at 12:04, and drains again from
-      12:08. If it always has a connection, when does your timeout delete it?
+      With your change, a client is connected to `a` when `a` starts draining, and its second
+      connection goes to `b`. Where do the first connection's packets go now, and where does a third
+      connection go?
     answer: >-
-      At the first sync from 12:18 on. The first start time was cleared at 12:04, so nothing happens
-      at 12:10.
+      The first connection stays on `a`, because it has its own entry in the connection table. The
+      third goes to `b`.

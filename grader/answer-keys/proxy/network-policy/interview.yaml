@@ -22,44 +22,53 @@ design:
       doesn't allow is then blocked.
 failure:
   question: >-
-    A database's policy allows ingress from Pods labeled `app=web`, with no namespace selector. Show
-    me where your code decides which namespaces those Pods can be in. What could happen in a shared
-    cluster without that check?
+    Show me which directions your code isolates when a policy has no `policyTypes`. Suppose it
+    isolated both, and such a policy only allowed ingress to `db` from `web`. What would still work,
+    and what would break?
   answer: >-
-    Look in `matchesPeer` for a comparison of the Pod's namespace with `policyNamespace` when
-    there's no `namespaceSelector`. Without it, a Pod labeled `app=web` in any namespace would
-    match. Teams choose their own labels, so anyone who can create a Pod anywhere could reach the
-    database. Its owners wouldn't notice, because their own web servers would keep working.
+    Look in `isolates` for `Egress` depending on whether the policy has egress rules. With the bug,
+    `db` would be isolated for egress, with no rule to allow any. Queries from `web` would still get
+    their replies, because only new connections are checked. But every connection that `db` opens
+    would be dropped, including DNS lookups, so backups or replication would fail while the shop
+    looked healthy.
   guide:
-    full: They find the comparison, and see that another team could get in just by labeling a Pod.
+    full: >-
+      They find the default, and say that `web` still gets replies while connections that `db` opens
+      fail.
     partial: >-
-      They find the comparison and say that too many Pods match, but not who could exploit that.
-    none: They point to the namespace check in `isolates`, or say that connections would be blocked.
+      They find the default and say that egress is blocked, but think that the replies to `web` are
+      too.
+    none: >-
+      They say that nothing changes without egress rules, or that `web` can no longer connect.
   followUp:
     question: >-
-      With your real code, someone adds a second peer to that rule, with only
-      `namespaceSelector: {}`. Which clients does the rule match now?
+      With your real code, that policy's rule has a `podSelector` for `web`, and someone adds a
+      second peer with only `namespaceSelector: {}`. Which clients does the rule match now?
     answer: >-
       It matches every Pod in the cluster, whatever its labels, because one peer is enough. It still
       doesn't match addresses outside the cluster.
 change:
   question: >-
-    An administrator wants cluster-wide deny rules, such as "no Pod may connect to this address
-    range", that a team's own policies can't override. How would you add them to your code?
+    Teams want to try a policy out first. A policy marked `audit` must have no effect on traffic,
+    but you should log every connection that enforcing it would newly block. How would you do that
+    with your code?
   answer: >-
-    In `decide`, check the deny rules first, reusing `matchesPeer` and `matchesPort`, and deny the
-    connection if one matches. If none does, carry on as before. The trap is to put them among the
-    ordinary rules, where any allow is enough, or after the shortcut for Pods that no policy
-    isolates. They must apply to those Pods too, without isolating them.
+    Call `decide` twice. The real verdict leaves the audit policies out entirely, so that they
+    neither isolate a Pod nor allow anything. The second call uses all the policies together, and
+    you log the connection if only that call denies it. The trap is to judge an audit policy on its
+    own. Policies add up, so that would log connections that another policy allows.
   guide:
-    full: They check denials separately, ahead of any allow, even for Pods that no policy isolates.
-    partial: They let a denial win, but only check it for isolated Pods.
-    none: They add an ordinary policy with an `except` range, which another policy could override.
+    full: >-
+      They leave audit policies out of the real verdict, and compare it with a verdict from all the
+      policies together.
+    partial: >-
+      They judge the audit policy on its own, or let its rules allow real traffic.
+    none: >-
+      They turn every denial into a log line, or log each rule that doesn't match.
   followUp:
     question: >-
-      The administrator also gets allow rules that override a team's policies, and one allows
-      ingress to `db` from `monitor`. If `monitor` is isolated for egress and has no egress rules,
-      what does `decide` return?
+      An enforced policy lets only `web` reach `db`, and an audit policy lets only `backup` reach
+      it. What happens to a connection from each, and what's logged?
     answer: >-
-      A denial for `Egress`. The new rule only settles the ingress check at `db`, and the connection
-      still has to get out of `monitor`.
+      The one from `web` is allowed, the one from `backup` is denied, and nothing is logged.
+      Enforcing the audit policy would only allow more.

@@ -25,18 +25,23 @@ design:
       through the node that did the DNAT anyway.
 failure:
   question: >-
-    Show me where your code works out the probability for each endpoint. If a Service had three
-    endpoints, and all three rules used a probability of one third, what would its clients see?
+    Show me where your session affinity checks go among the random rules. Suppose each endpoint's
+    check came just before that endpoint's own random rule. With three Pods and clients that keep
+    reconnecting, what would users see over time?
   answer: >-
-    Look in `balancingRules` for one divided by the number of endpoints left, with a last rule that
-    always matches. Each rule only sees what the earlier ones passed over, so the Pods would get
-    about 33%, 22% and 15%. The other 30% of connection attempts would match no rule and keep the
-    cluster IP, which no machine has. Clients would see random delays or failures, although every
-    Pod is healthy.
+    Look in `balancingRules` for all the `--rcheck` rules coming before any random rule. Otherwise,
+    a client of the second or third Pod meets the first Pod's random rule before its own check, and
+    is taken a third of the time. It's then on the first Pod's list, which is checked first, so it
+    stays there. Users would lose their sessions, and nearly all of them would end up on the first
+    Pod.
   guide:
-    full: They find the formula, and see both the uneven load and the attempts that reach no Pod.
-    partial: They find the formula, and see only one of the two problems.
-    none: They say that each Pod would get a third, or only that a test fails.
+    full: >-
+      They show the order, and see both that clients get moved and that they pile up on the first
+      Pod.
+    partial: >-
+      They show the order and see that some clients get moved, but not where they end up.
+    none: >-
+      They say that the order makes no difference, or that affinity fails for every client alike.
   followUp:
     question: >-
       With your real code, a client has a connection open when the Service gains a fourth endpoint.

@@ -2,18 +2,21 @@
 # and resource/helpers.go (PodRequests), component-helpers v0.32
 design:
   question: >-
-    The scheduler can reject a node for lack of CPU while that node is almost idle. Why does it go
-    by requests instead of measuring what the Pods actually use?
+    When it scores nodes, the scheduler pretends that a container without requests asks for a little
+    CPU and memory. When it filters them, it doesn't. Why the difference?
   answer: >-
-    Usage changes, but a placement lasts, because the scheduler never moves a running Pod. A node
-    that was filled at night, when its Pods were quiet, would be overloaded at noon. A request
-    reserves what a Pod will need, so the decision still holds when all the Pods get busy. The price
-    is idle capacity when people request too much.
+    The scheduler never sees actual usage, so Pods without requests would leave a node's score
+    unchanged, and could all pile onto the same node. A made-up request spreads them out. A wrong
+    guess in a score only changes which node is preferred. In the filter, it would reject nodes and
+    leave Pods Pending for lack of resources that nobody asked for.
   guide:
     full: >-
-      They say that usage can rise later, when the Pods are already placed and overload the node.
-    partial: They say that usage varies or that requests are reservations, without the consequence.
-    none: They say that requests are easier to read, or that a Pod can't exceed its request.
+      They say that such Pods would pile onto one node, and that a guess in the filter would keep
+      Pods from running.
+    partial: >-
+      They give the reason for only the score or only the filter.
+    none: >-
+      They say that it avoids a division by zero, or that the container is given those resources.
   followUp:
     question: >-
       A node has 4 allocatable CPUs, and its Pods request 1 in total but are using 3.9. What's the

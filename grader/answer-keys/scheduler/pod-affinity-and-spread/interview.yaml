@@ -2,41 +2,52 @@
 # podtopologyspread/filtering.go (Filter), Kubernetes v1.32
 design:
   question: >-
-    When it filters nodes for a new Pod, the scheduler checks the anti-affinity of the Pods that are
-    already running, but not their affinity. Why the difference?
+    A terminating Pod still counts for anti-affinity, but not for topology spread. Why does the
+    scheduler treat it differently in the two filters?
   answer: >-
-    A newcomer can break a running Pod's anti-affinity just by landing next to it. Nothing moves
-    Pods afterward, so without this check, the rule would only hold if the Pods arrived in the right
-    order. Affinity is different: a running Pod that wants to be near a cache loses nothing when
-    another Pod is added, wherever that one goes.
+    Anti-affinity promises that two Pods never run side by side, and a terminating Pod is still
+    running. Spread is about the balance that remains afterward. If the departing Pod counted, its
+    zone would look fuller than it's about to be, and its replacement could go elsewhere. The
+    scheduler never moves a Pod, so the zones would stay uneven long after the old one was gone.
   guide:
     full: >-
-      They explain that adding a Pod can break someone's anti-affinity, but never their affinity.
-    partial: They explain why anti-affinity has to be checked, but not why affinity doesn't.
-    none: They only say that anti-affinity is symmetric, or that it's more important.
+      They say that the Pod is still running, and that counting it for spread would leave a lasting
+      imbalance.
+    partial: >-
+      They only say that it's still running, or that it will soon be gone, without the effect on
+      placement.
+    none: >-
+      They say that anti-affinity is stricter or more important, without a reason.
   followUp:
     question: >-
-      A running `web` Pod requires a `cache` in its zone. The only cache is deleted and its
-      replacement lands in another zone, so what happens to `web`?
+      Three zones have one replica each, with `maxSkew: 1`, and the one in zone 1 is terminating.
+      Where can its replacement go?
     answer: >-
-      Nothing: it keeps running where it is. Its affinity was only checked when it was scheduled.
+      Only to zone 1. That zone counts as 0, so either of the others would have a skew of 2.
 failure:
   question: >-
-    Show me where your code lets the first Pod of a group through. Without that, what would a user
-    see after creating a Deployment whose ten replicas must all share a zone with each other?
+    Show me when your code lets a Pod go first in its group. Suppose it only checked that no
+    matching Pod exists yet. What could a user see after deploying `web`, which requires a `cache`
+    in its zone, and then the cache?
   answer: >-
-    Look in `filterPodAffinity`, or a helper it calls, for two conditions: no matching Pod is in any
-    domain yet, and the new Pod matches its own terms. Without that exception, each replica needs
-    another one to be placed first. All ten stay Pending, with events saying that no node matched
-    their affinity rules, and adding nodes doesn't help.
+    Look in `filterPodAffinity`, or a helper it calls, for the second condition: the new Pod must
+    match its own terms. Without it, `web` would start in any zone instead of waiting for the cache.
+    The cache wouldn't follow it, because the affinity of placed Pods is ignored. The two could run
+    in different zones for good, with no error, although the rule is required.
   guide:
-    full: They point to both conditions, and explain that all ten Pods wait for each other forever.
-    partial: They predict Pending Pods, but can't show how their code recognizes a first Pod.
-    none: They say that only the first Pod waits, or that the Pods scatter across zones.
+    full: >-
+      They find the condition, and explain that `web` starts anywhere and nothing draws the cache to
+      its zone.
+    partial: >-
+      They find the condition and say that `web` starts too early, but not where the cache then
+      goes.
+    none: >-
+      They say that `web` stays Pending, or that the cache has to join it.
   followUp:
     question: >-
-      With your real code, the group's last Pod is terminating in zone 1, where every node has been
-      cordoned. Zone 2 has room, so where and when does its replacement start?
+      With your real code, a group's Pods must share a zone, and the last one is terminating in zone
+      1, where every node is cordoned. Zone 2 has room, so where and when does its replacement
+      start?
     answer: >-
       In zone 2, but only once the old Pod is gone. A terminating Pod still counts for affinity, so
       until then the replacement isn't the first.

@@ -25,27 +25,29 @@ design:
       though deleting it alone would have been enough.
 failure:
   question: >-
-    Show me where your code notices that a Pod's earlier victims are still shutting down. What could
-    happen during their grace period if you left that check out?
+    Show me what makes a nominated Pod wait instead of preempting again. Suppose that having a
+    nominated node were enough. Preemption would usually still work, so when would a user notice,
+    and what would they see?
   answer: >-
     Look in `mayPreempt` for a search of the nominated node for lower-priority Pods that are
-    `isPreempted`. Terminating victims still take up room, so the pending Pod fails again on each
-    retry and would start another preemption. That may pick different victims, for example because
-    the first ones have used up their disruption budget. Users would see healthy Pods deleted for
-    room that was already on its way.
+    `isPreempted`. That ends the wait once the victims are gone. A nomination doesn't guarantee the
+    room: a more important Pod can take it, or the node can disappear. The Pod would then never
+    preempt again. It would stay Pending while less important Pods kept running on other nodes.
   guide:
     full: >-
-      They find the check, and explain that the Pod still doesn't fit, so retries can delete more
-      Pods.
-    partial: They find the check and say that it waits, but not what a retry would do.
-    none: They say that the Pod would start too early, or only that a test fails.
+      They find the search, give a way to lose the room, and see that the Pod is then stuck Pending.
+    partial: >-
+      They find the search and say that the Pod could be stuck, but can't say how that would come
+      about.
+    none: >-
+      They say that too many Pods would be deleted, or that the nomination guarantees the room.
   followUp:
     question: >-
-      With your real code, the victims are gone, but a more important Pod has taken the room on the
-      nominated node. What happens on the pending Pod's next attempt?
+      With your real code, the nominated node's only terminating Pod has a lower priority, but a
+      rollout deleted it. What does `mayPreempt` return, and why?
     answer: >-
-      It may preempt again, on any node. The nomination alone doesn't block it, and no victim is
-      still terminating there.
+      It returns `true`. Only a Pod that the scheduler preempted makes it wait, and this one isn't
+      `isPreempted`.
 change:
   question: >-
     Some jobs lose days of work if they're stopped. Add a rule that a Pod with a `never-preempt`

@@ -28,12 +28,15 @@ failure:
   answer: >-
     Look in `filterTaints`, or a helper it calls, for a test that covers both effects. A separate
     controller would still evict the Pods, and their ReplicaSet would replace them. The scheduler
-    could put the replacements on the same node, which now looks attractively empty, and they'd be
-    evicted again. The operator would see Pods created and deleted in a loop, and too few replicas
-    available.
+    could put the replacements on the same node, which now looks attractively empty. They'd be
+    evicted again, or rejected by a real kubelet. The operator would see Pods created and lost in a
+    loop, and too few replicas available.
   guide:
-    full: They find the check, and describe the loop of scheduling, eviction and replacement.
-    partial: They find the check and say that Pods land on the node, but miss the repeated eviction.
+    full: >-
+      They find the check, and describe a loop in which Pods land there, are evicted or rejected,
+      and are replaced.
+    partial: >-
+      They find the check and say that Pods land on the node, but miss that it repeats.
     none: They say that the running Pods would no longer be evicted, or only that a test fails.
   followUp:
     question: >-
