@@ -45,8 +45,9 @@ failure:
       They say that it makes no difference, or that Pods would be removed too early.
   followUp:
     question: >-
-      Your real code restarts at 12:00 with 8 Pods and a five-minute window. Every recommendation is
-      2, except for a 5 at 12:03, so what does `highest` return at 12:06 and at 12:09?
+      With your real code, the autoscaler restarts at 12:00, with 8 Pods and a five-minute window.
+      Every recommendation is 2, except for a 5 at 12:03. What does `highest` return at 12:06 and at
+      12:09?
     answer: >-
       It returns 5 at 12:06, because the initial 8 has expired. By 12:09, the 5 has expired too, so
       it returns 2.

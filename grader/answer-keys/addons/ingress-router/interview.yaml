@@ -2,8 +2,9 @@
 # Gateway API v1.6.1
 design:
   question: >-
-    In your ranking, `shop.example` with `Prefix /` beats a rule with no host and `Exact /login`,
-    although that path is far more precise. Why should a router compare hosts first?
+    One rule covers every path on `shop.example`, and another covers exactly `/login` on any host.
+    The first one wins, although the second has a far more precise path. Why should a router compare
+    hosts first?
   answer: >-
     One router serves many teams' sites, and a rule with no host matches requests for all of them.
     If paths came first, one team's `/login` rule would take that page from every site that only has
@@ -46,8 +47,8 @@ failure:
       way.
   followUp:
     question: >-
-      With your real code, an administrator deletes the IngressClass that all the public Ingresses
-      name, but leaves the Ingresses in place. What do customers get?
+      With your real code, an administrator deletes your router's only IngressClass, but leaves the
+      Ingresses in place. What do customers get?
     answer: >-
       They get a 404. No Ingress leads to your controller anymore, so neither their rules nor their
       default backends apply.
@@ -67,7 +68,8 @@ change:
     none: They check the header only after picking the winner, or rely on the order of the rules.
   followUp:
     question: >-
-      Say the header ranks just above age. The canary rule is `Prefix /`, and a plain rule on the
-      same host is `Prefix /cart`, so which gets a canary request for `/cart`?
+      With your change, a second team copies the canary rule today, header and all, into an Ingress
+      that's older than any of the first team's. Who gets the canary requests?
     answer: >-
-      The plain rule does. Its longer path decides the matter before headers are compared.
+      The second team does. The two rules tie on everything else, and it's the age of the Ingress
+      that counts, not the age of the rule.

@@ -2,19 +2,19 @@
 # staging/src/k8s.io/cri-client/pkg/logs/logs.go (parseCRILog), Kubernetes v1.32
 design:
   question: >-
-    When a read ends with only the first piece of a long line, you store that piece in the
-    checkpoint. It's still in the file, so why not leave the position in front of it and read it
-    again later?
+    When a log collector has read only the first piece of a long line, it sets that piece aside and
+    moves on. The piece is still in the file, so why not stop in front of it and read it again
+    later?
   answer: >-
     Both streams share one file and one position, so complete lines from the other stream can follow
     that piece. If the position stayed in front of it, the collector would either send those lines
-    again on every read, or hold them back until the long line ended, which might be never. Saving
-    the piece lets the position move on, and unlike a piece kept in memory, it survives a crash.
+    again on every read, or hold them back until the long line ended, which might be never. Real
+    collectors keep the piece in memory, while this one saves it in the checkpoint.
   guide:
     full: >-
       They explain that the other stream's lines after the piece would be repeated or held up.
     partial: >-
-      They only say that it saves reading the piece again, or that it survives a crash.
+      They only say that it saves reading the piece again.
     none: >-
       They say that the piece would be lost, or confuse it with text that has no newline yet.
   followUp:

@@ -2,9 +2,9 @@
 # apiserver pkg/admission/plugin/webhook/mutating/dispatcher.go, Kubernetes v1.32
 design:
   question: >-
-    A plugin fills in missing memory limits, and asks for reinvocation. Why does Kubernetes still
-    need a validating plugin to guarantee limits? Give me a sequence of calls in your `changeObject`
-    that leaves a container without one.
+    A plugin fills in missing memory limits, and reinvocation lets it see containers that later
+    plugins add. Why does Kubernetes still need a validating plugin to guarantee that every
+    container has a limit?
   answer: >-
     Another plugin can add a container in the second round, after the limits plugin has had its last
     call. For example, a sidecar plugin may only act once a later plugin has added a label. There's
@@ -12,15 +12,18 @@ design:
     after all mutation and can't change anything, so they see the object that gets stored.
   guide:
     full: >-
-      They have a plugin add a container in the second round, after the limits plugin's last call.
+      They give a case that reinvocation doesn't fix, such as a plugin adding a container in the
+      second round.
     partial: >-
-      They say that only validation sees the final object, but reinvocation would fix their example.
+      They say that only validation sees the final object, but have no case that reinvocation
+      wouldn't fix.
     none: >-
       They only say that one phase changes objects and the other checks them.
   followUp:
     question: >-
       The limits plugin uses `Ignore` and doesn't respond in the first round, and the next plugin
-      adds a sidecar. If it's back a moment later, which containers get limits from your code?
+      adds a sidecar. If the limits plugin recovers right away, which containers get limits from
+      your code?
     answer: >-
       All of them. An ignored failure still counts as a call, and the object has changed since, so
       the plugin is reinvoked.

@@ -2,13 +2,14 @@
 # pkg/serviceaccount/jwt.go (AuthenticateToken), claims.go (Validate), Kubernetes v1.32
 design:
   question: >-
-    Your code acts on a token's issuer before it has checked the signature, although anyone can
-    forge a claim. Why is that safe? Follow both kinds of lie through your code.
+    The apiserver acts on a token's issuer before it has checked the signature. Why is that safe?
+    Follow two forged tokens through your code: one that names our issuer, and one that names
+    another.
   answer: >-
     The issuer only decides which authenticator examines the token, and never lets anyone in. A
     forger who names our issuer goes on to the signature check and fails it. One who names another
     issuer gets `undefined`, so that other authenticators can try. If none recognizes the token,
-    `authenticateBearer` turns that into an error, so both lies end in a 401.
+    `authenticateBearer` turns that into an error, so both forgeries end in a 401.
   guide:
     full: >-
       They trace both cases to a 401, and show where an unrecognized token becomes an error.
@@ -20,8 +21,8 @@ design:
       anonymous.
   followUp:
     question: >-
-      Anonymous requests are allowed, and two requests arrive with the same expired certificate.
-      What does your code do with each, if only the second also has a valid token?
+      Anonymous requests are allowed. Two requests arrive with the same expired certificate, and the
+      second also has a valid token. What does your code do with each?
     answer: >-
       The first gets a 401, and the second is authenticated as the token's service account. An error
       only counts if no other authenticator recognizes the user.

@@ -21,8 +21,8 @@ design:
       in its own.
   followUp:
     question: >-
-      A RoleBinding in `prod` refers to the Role `reader`. There's a Role with that name in `dev`,
-      and a ClusterRole too, but no such Role in `prod`, so what does your code grant?
+      A RoleBinding in `prod` refers to the Role `reader`, which only exists in `dev`. There's also
+      a ClusterRole named `reader`. What does the binding grant in your code?
     answer: >-
       Nothing from this binding, because a Role is only looked up in the binding's own namespace.
       The user's other bindings still apply.
@@ -48,14 +48,14 @@ failure:
       They can't find it, or say that she'd still see only the Secrets in `dev`.
   followUp:
     question: >-
-      With your actual code, Ann gets such a RoleBinding in every namespace that exists. Does
-      `kubectl get secrets --all-namespaces` work now?
+      With your actual code, Ann gets such a RoleBinding in every namespace that exists. What does
+      she get from `kubectl get secrets --all-namespaces` now, and why?
     answer: >-
-      No. The request still has no namespace, so only a ClusterRoleBinding can allow it.
+      A 403. The request still has no namespace, so only a ClusterRoleBinding can allow it.
 change:
   question: >-
-    Suppose roles could also have deny rules, which must always win. What would you change, and
-    which shortcuts in your code are only safe because rules can't deny today?
+    Suppose roles could also have deny rules, which must always win. Your code takes some shortcuts
+    that are only safe because rules can't deny. How would you change those?
   answer: >-
     `authorize` can no longer stop at the first rule that allows the request. It has to check every
     grant for a matching deny rule first, which can reuse `ruleAllows`. The trap is a binding whose

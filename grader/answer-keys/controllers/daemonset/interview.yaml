@@ -25,9 +25,9 @@ design:
       count as missing a Pod.
 failure:
   question: >-
-    Show me what your code does with a Pod whose phase is `Failed`. Suppose it treated that Pod like
-    any other, and a node's log collector failed one night. What would the operator see the next
-    morning?
+    A node runs out of memory one night, and its log collector's Pod ends up `Failed`. Show me what
+    your code does with that Pod. If it treated it like any other, what would the operator see the
+    next morning?
   answer: >-
     Look in `findSurplus` for finished Pods being returned for deletion. Without that, the failed
     Pod would be the one that stays, because it's the only Pod on its node. `planPods` only reports

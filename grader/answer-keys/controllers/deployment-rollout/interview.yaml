@@ -2,28 +2,31 @@
 # Kubernetes v1.32
 design:
   question: >-
-    The Deployment controller could delete old Pods and create new ones itself. Why does it keep one
-    ReplicaSet per version and only change their sizes?
+    To see how much room is left for new Pods, the Deployment controller adds up the sizes of its
+    ReplicaSets. Why doesn't it count the Pods that actually exist?
   answer: >-
-    A rollout can take hours or stall, and meanwhile each ReplicaSet keeps its own version running
-    by replacing Pods that disappear. The templates and sizes also record how far the rollout has
-    come, so a restarted controller can work out the next step from the objects alone. A rollback is
-    then just another rollout, toward a ReplicaSet that already exists.
+    A size changes at once, but the Pods only appear later, when the ReplicaSet controller has
+    created them. If the Deployment controller counted Pods, its next sync could find the same room
+    still free and hand it out again. With ten Pods and a surge of three, the new size could go from
+    three to six to nine. Sizes include the Pods that have only been requested.
   guide:
     full: >-
-      Explains a concrete benefit: both versions keep healing, or a rollout can be resumed or
-      reversed from the objects.
+      They explain that Pods appear late, so repeated syncs would use the same room again and exceed
+      `maxSurge`.
     partial: >-
-      Mentions code reuse or rollbacks, without saying what the ReplicaSets preserve.
+      They say that the number of Pods can lag behind the sizes, but not what the next sync would
+      do.
     none: >-
-      Says that Deployments manage ReplicaSets and ReplicaSets manage Pods, without a reason.
+      They say that the two are the same, that adding is faster, or only that the controller never
+      touches Pods.
   followUp:
     question: >-
-      A rollout has stalled at eight old Pods and five new ones that never become ready. If someone
-      deletes an old Pod, which version replaces it, and which controller creates it?
+      A Deployment wants ten Pods, with a surge of three. The old size has just dropped from ten to
+      eight, and those two Pods are slow to shut down. How large does the new ReplicaSet get, and
+      how many Pods can be running?
     answer: >-
-      The old version, created by the ReplicaSet controller, because the old ReplicaSet's size is
-      still eight.
+      It grows to five, so 15 Pods can be running for a while. Terminating Pods aren't part of any
+      size, so `maxSurge` doesn't cover them.
 failure:
   question: >-
     Show me where your code removes old Pods that aren't available. Say all ten old Pods are

@@ -26,28 +26,30 @@ design:
       writes the claim.
 failure:
   question: >-
-    Show me what lets your code finish a binding after a crash between its two writes. Without that
-    part, what would the user see after the controller restarts?
+    Show me where your `#bind` writes the volume. Suppose it skipped that write when a user had
+    already reserved the volume for this claim by name. The Pod would still get its disk, so what
+    would go wrong later?
   answer: >-
-    Look in `findVolume` for the search for a volume that's reserved for this claim, ahead of the
-    free ones. After the crash, the volume points to the claim, so it's no longer free. Without that
-    search, the claim would stay `Pending` and its Pod couldn't start, or it would take a second
-    volume. Either way, the first would be tied up and unused.
+    Look for the `claimRef` being written with the claim's `uid`, even for a reserved volume. A
+    reservation by name has no `uid`, so `#settle` would keep calling the volume `Available` while
+    it's in use. When the claim was deleted, the volume would never be released or deleted. The next
+    claim with that name would get it, along with the old data.
   guide:
     full: >-
-      Points to the search for a reserved volume, and explains that the claim would be stuck or take
-      a second one.
+      They see that the `uid` would be missing, so the volume is never reclaimed or a later claim
+      gets the old data.
     partial: >-
-      Finds the search but not the consequence, or only explains the order of the writes.
+      They see that the `uid` would be missing, but not what happens once the claim is deleted.
     none: >-
-      Says that `#bind` retries or rolls back, or that another claim would steal the volume.
+      They say that the write changes nothing, or that any other claim could take the volume.
   followUp:
     question: >-
-      After that same crash, and before the restart, the user deletes the claim and recreates it
-      with the same name. With the `Retain` policy, what does your code do with the volume?
+      Your actual code crashes between its two writes. Before it restarts, the user deletes the
+      claim and recreates it with the same name. With the `Retain` policy, what happens to the
+      volume?
     answer: >-
-      It marks the volume `Released`. The `claimRef` has the old claim's uid, so the new claim
-      doesn't get it.
+      It becomes `Released`. The first write stored the old claim's `uid`, so the new claim doesn't
+      get it.
 change:
   question: >-
     Add a `Recycle` policy: once a volume's claim is deleted, the volume is wiped and offered to new

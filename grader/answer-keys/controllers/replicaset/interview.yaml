@@ -26,9 +26,9 @@ design:
       counts nor adopts them.
 failure:
   question: >-
-    Show me where your code expects its deletions. Without that, a second sync with a stale cache
-    would usually just delete the same Pod again. When would it do real harm, and what would a user
-    see?
+    Show me where your code records the deletions it expects. Without that, a second sync with a
+    stale cache would usually just delete the same Pod again. When would it do real harm, and what
+    would a user see?
   answer: >-
     Look in `#adjust` or a helper for `expectDeletions`, ahead of the request. Without it, the
     second sync still sees a surplus, and ranks the Pods again. If the ranking has changed in

@@ -1,8 +1,8 @@
 # Upstream: mvcc/kvstore_txn.go (put, deleteRange), mvcc/key_index.go (compact), etcd v3.4.23
 design:
   question: >-
-    After `compact(10)`, your history still holds some changes from before revision 5. Why does etcd
-    reject every read at revision 5, instead of answering from what it has left?
+    After `compact(10)`, your history may still hold some changes from before revision 5. Why does
+    etcd reject every read at revision 5, instead of answering from what it has left?
   answer: >-
     Compaction only keeps what a read at revision 10 needs. If a key was put at 3 and again at 8,
     the first put is gone, so a read at 5 would find nothing and report that the key didn't exist.

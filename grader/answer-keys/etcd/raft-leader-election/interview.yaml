@@ -19,11 +19,11 @@ design:
       They repeat the comparison rule, or confuse the last entry's term with the election's term.
   followUp:
     question: >-
-      In a five-node cluster, the leader sends an entry to just one follower, and then crashes. Can
-      one of the three nodes without that entry still win the election?
+      In a five-node cluster with identical logs, the leader sends a new entry to just one follower,
+      and then crashes. Which of the other four can win the election, and why?
     answer: >-
-      Yes, because those three are a quorum and can vote for each other. The entry reached only two
-      of the five nodes, so it was never committed.
+      Any of them. The three without the entry are a quorum and can vote for each other, which is
+      safe because the entry was never committed.
 failure:
   question: >-
     Show me where your candidate forgets the votes from its previous election. Suppose it kept

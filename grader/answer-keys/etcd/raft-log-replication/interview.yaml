@@ -20,7 +20,7 @@ design:
   followUp:
     question: >-
       Suppose every node in the cluster has acknowledged that old entry to the new leader. Could a
-      later leader still overwrite it?
+      later leader still overwrite it, and why or why not?
     answer: >-
       No, because whoever wins has the entry. The leader still waits for an entry of its own term,
       since Raft doesn't make an exception for this case.

@@ -36,11 +36,11 @@ failure:
     weaker check, and overwrites Anna's work, and neither of them sees an error.
   guide:
     full: >-
-      They find the condition, and describe the key being deleted and recreated while the old claim
-      is still in use.
+      They find the condition, and have the same owner rejoin the queue behind a new holder while
+      its old claim is still in use.
     partial: >-
-      They find the condition and say that the lock can be lost, but not how the key could exist
-      again.
+      They find the condition and say that the key could be recreated, but not by whom, or who holds
+      the lock then.
     none: >-
       They can't find it, or say that the worker can rely on the claim's `held` field.
   followUp:

@@ -2,73 +2,78 @@
 # (GarbageCollect), Kubernetes v1.32; OCI image-spec v1.1.0, layer.md
 design:
   question: >-
-    A whiteout hides files in lower layers, but never in its own layer. Why does the image format
-    need that exception?
+    Image garbage collection removes the least recently used image, even if that frees no space at
+    all. Why is that better than skipping such an image?
   answer: >-
-    A layer records the result of a whole build step, not the order of its changes. A step that
-    deletes a directory and fills it again produces one layer with both an opaque whiteout and the
-    new files. The whiteout has to get rid of the old contents, since lower layers can't be edited.
-    If it also hid its own layer, the new files would vanish with them.
+    A layer is only deleted along with the last image that contains it. Two old images may share all
+    their layers, so that neither frees anything by itself, but removing both does. If both were
+    skipped, that space would never come back, and more recent images would go instead. The real
+    kubelet couldn't tell anyway, because it knows nothing about layers.
   guide:
     full: >-
-      Gives the case of one step that replaces a directory, whose new files would otherwise be
-      hidden.
+      They explain that removing it can let a later removal free the layers that the two images
+      share.
     partial: >-
-      Says that the layer's own files would be hidden, but not why a layer would have both.
+      They say that it frees nothing because its layers are shared, but not what removing it
+      achieves.
     none: >-
-      Only explains what a whiteout is, or says that layers are immutable.
+      They say that it's simpler, or only that the oldest image is the least likely to be needed.
   followUp:
     question: >-
-      The lowest layer has `/www/a` and `/www/b`, the middle one has an opaque whiteout in `/www`
-      and the file `/www/c`, and the top one has `/www/a` again. What does the container see?
+      Unused images `a` and `b` each have 1 GB of their own and share a 50 GB base. How much does
+      removing both free, and how much if a third image that's in use has that base too?
     answer: >-
-      It sees `/www/c` and the top layer's `/www/a`. The whiteout hides both of the lowest layer's
-      files, but nothing above them.
+      It frees 52 GB, because the base is stored once. With the third image, the base stays, so it
+      frees only 2 GB.
 failure:
   question: >-
-    Show me where your code takes a tag away from the old image after a pull. Suppose it didn't, and
-    a node had just pulled a fixed build of `shop:1`. What could a user see on that node?
+    Show me which name your `ensureImage` looks for among the node's images. Suppose that lookup
+    used the name exactly as the Pod wrote it. With `shop:1` and `IfNotPresent`, when would a user
+    notice, and what would they see?
   answer: >-
-    Look in `ensureImage` or a helper for the pulled name being removed from every other image.
-    Without that, two images would both be called `shop:1`, and the lookup could find the old one. A
-    later container with `IfNotPresent` would then run the build with the bug, without contacting
-    the registry, although the node has already pulled the fix.
+    Look for `fullName` being called before the lookup. The node stores full names, so `shop:1`
+    would never be found, and every start would query the registry, as with `Always`. That usually
+    goes unnoticed, because no layers are downloaded. But when the registry is down, a restarting
+    container gets `ErrImagePull`, although its image is on the node. If the tag has moved, it
+    switches builds.
   guide:
     full: >-
-      Finds the code, and explains that a later lookup without a pull could start the old build.
+      They see that every start queries the registry, and that this shows when it's down or the tag
+      has moved.
     partial: >-
-      Finds the code and says that the name appears twice, but not which containers are affected.
+      They see that the image is never found, but think that it's downloaded again on every start.
     none: >-
-      Says that running containers would switch builds, or that the old image has to be deleted.
+      They say that the container could never start, or that the node would store the image twice.
   followUp:
     question: >-
-      The publisher moves `shop:1` back to the old build, which is still on the node. When a
-      container starts with `Always`, what does your actual code download, and what happens to the
-      newer image?
+      With your actual code, a node has pulled two builds of `shop:1`, and the publisher moves the
+      tag back to the first. When a container starts with `Always`, what's downloaded, and what
+      happens to the second build?
     answer: >-
-      No layers are downloaded. The newer image loses the tag but stays on the node under its
+      No layers are downloaded. The second build loses the tag, but stays on the node under its
       digest.
 change:
   question: >-
-    Images that nobody has used for a week should now be removed even when the disk has plenty of
-    room. Where and how would your code change?
+    A security scanner wants a list of every file that's stored in an image's layers but that the
+    container can't see, such as a deleted password. How would you get that list from your
+    `mergeLayers`?
   answer: >-
-    `imagesToRemove` needs the current time. Before it checks the high threshold, it removes the
-    images whose `lastUsed` is over a week ago, and then measures the disk without them. The trap is
-    that `lastUsed` only changes when a container starts. An image whose container has been running
-    for a month looks old, so this new pass must also skip images that are in use.
+    While merging, record each lower file at the moment when a layer hides or replaces it.
+    Remembering which layer each visible file came from works too. The trap is listing the paths
+    that are missing from the result. That misses a password whose path a higher layer overwrites or
+    adds again, and it lists the whiteouts as if they were files.
   guide:
     full: >-
-      Removes old images ahead of the threshold check, and sees that an image in use can have an old
-      `lastUsed`.
+      They track files by layer, so that a replaced file is listed along with those that whiteouts
+      hide.
     partial: >-
-      Adds the age check, but behind the threshold check or without protecting images in use.
+      They list what whiteouts hide or what's missing from the result, but overlook replaced files.
     none: >-
-      Lowers the thresholds, or can't say where the decision is made.
+      They list the whiteouts themselves, or think that a deleted file is gone from the image.
   followUp:
     question: >-
-      A 100 GB disk holds 95 GB, and the only expired image is 30 GB, of which 26 are shared with an
-      image in use. With thresholds of 85% and 80%, what happens after you remove it?
+      The lowest layer has `/www/a` and `/www/b`. The middle one has `/www/c` and an opaque whiteout
+      in `/www`, and the top one has `/www/a` again. What's on your list?
     answer: >-
-      The disk still holds 91 GB, so other unused images go too, oldest first, until it's down to
-      80.
+      The lowest layer's `/www/a` and `/www/b`. A whiteout doesn't hide its own layer, so `/www/c`
+      is visible.

@@ -2,14 +2,13 @@
 # pkg/kubelet/eviction/helpers.go, Kubernetes v1.32
 design:
   question: >-
-    The kubelet reads the Node on every status sync, but it renews its Lease from a remembered copy,
-    without reading it. Why the difference?
+    The kubelet starts every status sync from an up-to-date copy of the Node. But it renews its
+    Lease from the copy that it got back last time. Why the difference?
   answer: >-
-    Other clients write the Node too: administrators add labels, and the controller may set `Ready`
-    to `Unknown`. A remembered Node would go stale, so its writes would conflict, or the kubelet
-    wouldn't notice a status that needs correcting. Nobody else writes the Lease, so the last
-    response is almost always current, and skipping the read halves the requests for a heartbeat. If
-    the copy is stale after all, the update is rejected.
+    Other clients write the Node too. For example, the controller may set `Ready` to `Unknown`, and
+    a kubelet that only remembered its last write wouldn't notice that this needs correcting. In
+    this exercise, a stale Node also causes a conflict. Nobody else writes the Lease, so the last
+    response is almost always current, and skipping the read halves the requests for a heartbeat.
   guide:
     full: >-
       Explains that others change the Node but not the Lease, and names what a stale Node would
@@ -71,7 +70,8 @@ change:
       Changes `pressureTransitionMs`, or calls `syncStatus` less often.
   followUp:
     question: >-
-      With your change, a healthy node is low on memory for 40 seconds, fine for 20, and low for
-      another 40. When is `MemoryPressure` reported?
+      With your change, a healthy node is low on memory from 12:00 to 12:03, and again for 30
+      seconds at 12:10. When does it have `MemoryPressure`?
     answer: >-
-      Never. The break resets the start time, so neither run lasts a minute.
+      From about 12:01 to 12:08, which is five minutes after the pressure was last seen. The later
+      spike is too short to be reported.

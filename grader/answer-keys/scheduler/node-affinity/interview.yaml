@@ -21,29 +21,31 @@ design:
       They score 100 and 25, up from 80 and 20, because the best remaining node sets the scale.
 failure:
   question: >-
-    A database requires `disk In (ssd)`, but a templating mistake has added a second, empty term.
-    Show me where your code handles that term. If it had no special case, what would the database's
-    owner see?
+    A Pod's first required term is malformed, and its second matches several nodes. Show me how your
+    code gets past the first. If it threw as soon as it found that term, what would the Pod's owner
+    see?
   answer: >-
-    Look in `matchNodeSelector`, or a helper it calls, for a test that a term has at least one
-    expression or field. Without it, an empty term has nothing to fail, so it matches every node.
-    One matching term is enough, so the SSD requirement would vanish. The database could start on a
-    slow disk with no error or warning, and the scheduler would never move it.
+    Look for `matchNodeSelector` holding back its errors until no term has matched. Otherwise, it
+    would throw for every node, and `filterNodeAffinity` would catch that and report an ordinary
+    mismatch. The Pod would stay Pending, with a message that no node matches its affinity, although
+    several do. Nothing would mention the malformed term, so the owner would probably suspect the
+    nodes' labels.
   guide:
     full: >-
-      They find the test, and explain that the empty term would let the Pod run on any node, SSD or
-      not.
+      They follow the error into the filter, and see a Pending Pod whose message only says that the
+      nodes don't match.
     partial: >-
-      They find the test and say that the term would match, but not what that does to the SSD term.
+      They find the code and say that the Pod isn't scheduled, but expect the owner to see the
+      error.
     none: >-
-      They say that the Pod would stay Pending or still need an SSD, or only that a test fails.
+      They say that the scheduler would crash, or that the second term would still be tried.
   followUp:
     question: >-
-      With your real code, one Pod's required affinity has only an empty term, and another Pod has
-      no required affinity at all. Where can each of them run?
+      With your real code, a Pod requires nothing, but has one malformed preference and one valid
+      one, each with a weight of 50. What do your filter and your score do?
     answer: >-
-      The first can't run anywhere, because none of its terms matches. The second passes this filter
-      on every node.
+      The filter accepts every node, but the score throws an `InvalidSelectorError`. Unlike with
+      required terms, the valid one doesn't help.
 change:
   question: >-
     An administrator wants to configure one extra node selector, such as `pool In (batch)`, that

@@ -31,13 +31,14 @@ failure:
     in its zone, and then the cache?
   answer: >-
     Look in `filterPodAffinity`, or a helper it calls, for the second condition: the new Pod must
-    match its own terms. Without it, `web` would start in any zone instead of waiting for the cache.
-    The cache wouldn't follow it, because the affinity of placed Pods is ignored. The two could run
-    in different zones for good, with no error, although the rule is required.
+    match its own terms. Without it, `web` would start in any zone instead of waiting. The cache
+    wouldn't have to follow, because the filter ignores the affinity of placed Pods, and the real
+    scheduler only scores that zone higher. The two could run in different zones for good, with no
+    error.
   guide:
     full: >-
-      They find the condition, and explain that `web` starts anywhere and nothing draws the cache to
-      its zone.
+      They find the condition, and explain that `web` starts anywhere and nothing forces the cache
+      into its zone.
     partial: >-
       They find the condition and say that `web` starts too early, but not where the cache then
       goes.
@@ -45,9 +46,8 @@ failure:
       They say that `web` stays Pending, or that the cache has to join it.
   followUp:
     question: >-
-      With your real code, a group's Pods must share a zone, and the last one is terminating in zone
-      1, where every node is cordoned. Zone 2 has room, so where and when does its replacement
-      start?
+      With your real code, a group's Pods must share a zone. The last one is terminating in zone 1,
+      where every node is cordoned, and zone 2 has room. Where and when does its replacement start?
     answer: >-
       In zone 2, but only once the old Pod is gone. A terminating Pod still counts for affinity, so
       until then the replacement isn't the first.

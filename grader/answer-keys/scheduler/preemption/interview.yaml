@@ -25,9 +25,9 @@ design:
       though deleting it alone would have been enough.
 failure:
   question: >-
-    Show me what makes a nominated Pod wait instead of preempting again. Suppose that having a
-    nominated node were enough. Preemption would usually still work, so when would a user notice,
-    and what would they see?
+    Show me what makes a nominated Pod wait instead of preempting again. Suppose it waited whenever
+    it had a nominated node. Preemption would usually still work, so when would a user notice, and
+    what would they see?
   answer: >-
     Look in `mayPreempt` for a search of the nominated node for lower-priority Pods that are
     `isPreempted`. That ends the wait once the victims are gone. A nomination doesn't guarantee the

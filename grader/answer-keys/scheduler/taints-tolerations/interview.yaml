@@ -47,21 +47,25 @@ failure:
       evicted about a minute later.
 change:
   question: >-
-    Nodes now have taints such as `reliability=950`. Add a `Gt` operator, so that a toleration with
-    the value `900` matches any taint with that key and a higher number. What would you change?
+    Training Pods tolerate the GPU nodes' `NoSchedule` taint, but often land elsewhere. Suppose a
+    Pod should now prefer the nodes that were reserved for it in this way, and other Pods shouldn't.
+    How would you change your code?
   answer: >-
-    Add a case to `toleratesTaint`, after the key and effect checks, that tests whether the taint's
-    value is greater than the toleration's. The filters and the score need no change if they all use
-    that function. The trap is that values are strings, and as a string, `1000` sorts before `900`.
-    Parse both, and don't match if either is empty or isn't an integer.
+    Leave the filters alone. In `scoreTaints`, or a new score, reward a node for each `NoSchedule`
+    taint that the Pod tolerates, and keep the result between 0 and 100. The trap is that a
+    toleration with no key and `Exists` matches every taint. Such a Pod would be drawn to the GPU
+    nodes, and even to cordoned ones, so only count tolerations that name the key.
   guide:
-    full: They extend `toleratesTaint`, keep the key and effect checks, and compare parsed numbers.
-    partial: They pick the right function, but compare strings or skip the key and effect checks.
-    none: They can't say where the operator is handled, or change only `filterTaints`.
+    full: >-
+      They reward tolerated taints in the score, and leave out tolerations that match every taint.
+    partial: >-
+      They reward tolerated taints in the score, but also for a Pod that tolerates everything.
+    none: >-
+      They reject untainted nodes in the filter, or say that a toleration already attracts a Pod.
   followUp:
     question: >-
-      Three nodes each have one `PreferNoSchedule` taint, with a `reliability` of 800, 900 and 1000.
-      If that toleration has no effect set, what does `scoreTaints` return?
+      With your change, a Pod's only toleration is `key: gpu`, with no other fields. One node has
+      the taint `gpu=a100:NoSchedule`, and the other has none. Where does the Pod go, and why?
     answer: >-
-      It returns 0, 0 and 100. Only 1000 is greater than 900, so the first two nodes tie for the
-      most untolerated taints.
+      To the untainted node. The operator defaults to `Equal` and the empty value isn't `a100`, so
+      the filter rejects the GPU node before it's scored.
