@@ -21,7 +21,7 @@ design:
   followUp:
     question: >-
       There are four Pods with equal requests and a target of 50%. Two are at 150% and two have no
-      metrics, so how many replicas does this metric propose?
+      metrics. How many replicas does this metric propose?
     answer: >-
       It proposes six. Counting the unknown Pods as idle gives an average of 75%, which is still 1.5
       times the target.

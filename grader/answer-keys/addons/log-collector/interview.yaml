@@ -45,7 +45,7 @@ failure:
   followUp:
     question: >-
       Your actual code sends three lines and crashes just before it saves. The container writes two
-      more, so how many lines are in the store once the collector has caught up?
+      more. How many lines are in the store once the collector has caught up?
     answer: >-
       Eight. The checkpoint hadn't moved, so the first three are sent again along with the new two.
 change:
@@ -65,7 +65,7 @@ change:
   followUp:
     question: >-
       Suppose the ID is the file's `id` plus a position. The file is truncated, keeps its `id` and
-      fills up again, so what can go wrong?
+      fills up again. What can go wrong?
     answer: >-
       A new line can land on an old line's position and get the same ID. The store then discards it
       as a duplicate, and it's lost.

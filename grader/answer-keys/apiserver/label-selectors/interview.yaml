@@ -31,7 +31,7 @@ failure:
     the wrong Pods.
   answer: >-
     Look for a lookup that returns `undefined` for a missing label, or a separate `Object.hasOwn`
-    test. Without it, every Pod seems to have every label, with an empty value. A selector such as
+    check. Without it, every Pod seems to have every label, with an empty value. A selector such as
     `canary=`, or just `canary`, would then match all the Pods that don't have that label. Someone
     who meant to remove a few marked Pods would delete the rest of the namespace too.
   guide:

@@ -19,7 +19,7 @@ design:
   followUp:
     question: >-
       An object has the finalizers `a` and `b`. To remove `a`, a controller sends a strategic merge
-      patch that lists only `b`, so what does your code return?
+      patch that lists only `b`. What does your code return?
     answer: >-
       Both finalizers, because leaving a value out of a merged list doesn't remove it. A JSON merge
       patch with the same content would have worked.

@@ -22,7 +22,7 @@ design:
   followUp:
     question: >-
       A client watches Pods labeled `app=web`. Someone removes that label from a Pod, changes its
-      image, and puts the label back, so which events does your code send?
+      image, and puts the label back. Which events does your code send?
     answer: >-
       `DELETED`, nothing for the image, and then `ADDED`, which carries the Pod with its new image.
 failure:

@@ -11,11 +11,11 @@ design:
     Pod after another. The affinity fixes the node and leaves the rest to the scheduler.
   guide:
     full: >-
-      Explains that the scheduler checks whether the Pod fits, and what skipping it would cost.
+      They explain that the scheduler checks whether the Pod fits, and what skipping it would cost.
     partial: >-
-      Says that the scheduler runs checks, but can't name one or say why it matters.
+      They say that the scheduler runs checks, but can't name one or say why it matters.
     none: >-
-      Says that only the scheduler can set `nodeName`, or that it might find a better node.
+      They say that only the scheduler can set `nodeName`, or that it might find a better node.
   followUp:
     question: >-
       Node `n2` is full, so its DaemonSet Pod stays pending with no `nodeName`. How many Pods does
@@ -35,12 +35,12 @@ failure:
     failed Pod and no collector until someone deleted that Pod.
   guide:
     full: >-
-      Finds the code, and explains that the failed Pod stays and keeps its node from getting a new
-      one.
+      They find the code, and explain that the failed Pod stays and keeps its node from getting a
+      new one.
     partial: >-
-      Finds the code and says that the failed Pod stays, but not that it blocks its replacement.
+      They find the code and say that the failed Pod stays, but not that it blocks its replacement.
     none: >-
-      Says that a new Pod would run beside the failed one, or that the kubelet would restart it.
+      They say that a new Pod would run beside the failed one, or that the kubelet would restart it.
   followUp:
     question: >-
       In your code as it is, a node's only Pod has just failed. What does `planPods` say about that
@@ -59,12 +59,12 @@ change:
     Pods are old, and allow one of each version.
   guide:
     full: >-
-      Creates first, deletes once the new Pod is available, and sees that `findSurplus` would remove
-      the new Pod.
+      They create first, delete once the new Pod is available, and see that `findSurplus` would
+      remove the new Pod.
     partial: >-
-      Reverses the order of creating and deleting, but misses `findSurplus`.
+      They reverse the order of creating and deleting, but miss `findSurplus`.
     none: >-
-      Only changes `maxUnavailable`, or can't say which functions are involved.
+      They only change `maxUnavailable`, or can't say which functions are involved.
   followUp:
     question: >-
       With your change, someone updates a DaemonSet whose Pods all need the same host port. How far

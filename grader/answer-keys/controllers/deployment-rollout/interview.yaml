@@ -21,12 +21,12 @@ design:
       touches Pods.
   followUp:
     question: >-
-      A Deployment wants ten Pods, with a surge of three. The old size has just dropped from ten to
-      eight, and those two Pods are slow to shut down. How large does the new ReplicaSet get, and
-      how many Pods can be running?
+      Ten Pods are wanted, with a surge of three. The old size has just dropped from ten to eight,
+      and those two Pods are slow to stop. What size does your code give the new ReplicaSet next,
+      and how many Pods can then be running?
     answer: >-
-      It grows to five, so 15 Pods can be running for a while. Terminating Pods aren't part of any
-      size, so `maxSurge` doesn't cover them.
+      Five, so 15 Pods can be running for a while. Terminating Pods aren't part of any size, so
+      `maxSurge` doesn't cover them.
 failure:
   question: >-
     Show me where your code removes old Pods that aren't available. Say all ten old Pods are
@@ -38,12 +38,12 @@ failure:
     room. The rollout sticks at ten broken Pods and three good ones.
   guide:
     full: >-
-      Finds the code, and explains the deadlock: no room for more new Pods, and too few available to
-      remove old ones.
+      They find the code, and explain the deadlock: no room for more new Pods, and too few available
+      to remove old ones.
     partial: >-
-      Finds the code and says that the rollout stalls, but can't say why.
+      They find the code and say that the rollout stalls, but can't say why.
     none: >-
-      Says that the broken Pods would only be removed later, or that a test would fail.
+      They say that the broken Pods would only be removed later, or that a test would fail.
   followUp:
     question: >-
       In your code as it is, the ten old Pods are all unavailable, and two of the three new ones are
@@ -61,11 +61,11 @@ change:
     that the old sizes add up to at least the desired count minus the canaries.
   guide:
     full: >-
-      Caps the new ReplicaSet and also puts a floor under the old ones.
+      They cap the new ReplicaSet and also put a floor under the old ones.
     partial: >-
-      Only caps the new ReplicaSet, and assumes that the old ones stop at eight.
+      They only cap the new ReplicaSet, and assume that the old ones stop at eight.
     none: >-
-      Lowers `maxSurge`, or creates and deletes Pods directly.
+      They lower `maxSurge`, or create and delete Pods directly.
   followUp:
     question: >-
       Suppose you only capped the new ReplicaSet, at one Pod. With 20 desired Pods, both limits at

@@ -12,17 +12,18 @@ design:
     around until that's done, even if the garbage collector crashes halfway.
   guide:
     full: >-
-      Explains that dependents with a reference to a missing owner get deleted, so the references
-      must go first.
+      They explain that dependents with a reference to a missing owner get deleted, so the
+      references must go first.
     partial: >-
-      Says that the references have to be removed, but not what would happen if the owner went
+      They say that the references have to be removed, but not what would happen if the owner went
       first.
     none: >-
-      Says that the finalizer protects the dependents, or that leftover references are just untidy.
+      They say that the finalizer protects the dependents, or that leftover references are just
+      untidy.
   followUp:
     question: >-
-      A ReplicaSet with five Pods is being deleted that way. Two Pods have lost their reference when
-      someone removes the finalizer by hand, so what's left in the end?
+      A ReplicaSet with five Pods is being deleted that way. After two of them have lost their
+      reference, someone removes the finalizer by hand. What's left in the end?
     answer: >-
       Only those two Pods. The other three now have an absent owner, so the garbage collector
       deletes them.
@@ -37,12 +38,12 @@ failure:
     stay marked for deletion, and `kubectl delete` hangs.
   guide:
     full: >-
-      Finds the code, and explains that the Pods go but their owners stay, because nothing rechecks
-      them.
+      They find the code, and explain that the Pods go but their owners stay, because nothing
+      rechecks them.
     partial: >-
-      Finds the code and says that the deletion hangs, but not which objects remain or why.
+      They find the code and say that the deletion hangs, but not which objects remain or why.
     none: >-
-      Says that the Pods would never be deleted, or can't find the code.
+      They say that the Pods would never be deleted, or can't find the code.
   followUp:
     question: >-
       With that same bug, someone deletes a Deployment in the background instead. What's left in the
@@ -60,11 +61,11 @@ change:
     would wait forever. Removing the reference also makes `#change` queue the owner again.
   guide:
     full: >-
-      Changes `#judge`, and removes the references so that a waiting owner isn't blocked.
+      They change `#judge`, and remove the references so that a waiting owner isn't blocked.
     partial: >-
-      Skips the deletion in `#judge`, but leaves a blocking reference in place.
+      They skip the deletion in `#judge`, but leave a blocking reference in place.
     none: >-
-      Adds a finalizer to the object, or only changes `#leaveOrphans`.
+      They add a finalizer to the object, or only change `#leaveOrphans`.
   followUp:
     question: >-
       With your change, a ReplicaSet has the annotation, but its Pods don't. What's left after

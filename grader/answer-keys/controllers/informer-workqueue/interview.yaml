@@ -11,12 +11,12 @@ design:
     old cache is the only way to find those deletions.
   guide:
     full: >-
-      Explains that deletions go unreported, and that a controller doesn't look at the cache until a
-      key is queued.
+      They explain that deletions go unreported, and that a controller doesn't look at the cache
+      until a key is queued.
     partial: >-
-      Says that deletions would be missed, but not why that matters when the cache is correct.
+      They say that deletions would be missed, but not why that matters when the cache is correct.
     none: >-
-      Says that it would be slow, or that deleted objects would stay in the cache.
+      They say that it would be slow, or that deleted objects would stay in the cache.
   followUp:
     question: >-
       During the outage, Pod `x` is created and deleted again, and Pod `y` doesn't change at all.
@@ -35,12 +35,12 @@ failure:
     something else queued its key.
   guide:
     full: >-
-      Points to both `add` and `done`, and traces a change during a sync to a Pod that isn't
+      They point to both `add` and `done`, and trace a change during a sync to a Pod that isn't
       replaced.
     partial: >-
-      Finds the code, but only says that an event is lost.
+      They find the code, but only say that an event is lost.
     none: >-
-      Can't find the code, or says that two workers would get the same key.
+      They can't find the code, or say that two workers would get the same key.
   followUp:
     question: >-
       In your code as it is, a worker holds `a` while someone adds `a`, `b`, `a` and `c` to the
@@ -58,15 +58,15 @@ change:
     urgent, and have `done` queue it that way.
   guide:
     full: >-
-      Moves a key that's already waiting, and makes a held key wait for `done` without losing its
+      They move a key that's already waiting, and make a held key wait for `done` without losing its
       urgency.
     partial: >-
-      Handles only one of those two cases, or lets a held key come back as an ordinary one.
+      They handle only one of those two cases, or let a held key come back as an ordinary one.
     none: >-
-      Just puts the key at the front, so that it can be queued twice or reach two workers.
+      They just put the key at the front, so that it can be queued twice or reach two workers.
   followUp:
     question: >-
       With your change, a worker holds `a`, and `b` and `c` are waiting. Someone calls `addUrgent`
-      for `a` and then `c`, so what do three more calls to `get` return?
+      for `a` and then `c`. What do three more calls to `get` return?
     answer: >-
       They return `c`, `b` and then nothing, because `a` has to wait for `done`.

@@ -11,11 +11,11 @@ design:
     this because it's in the Job: one write both removes the uid and raises the counter.
   guide:
     full: >-
-      Explains what a crash does in each order, and how the list of uids avoids both.
+      They explain what a crash does in each order, and how the list of uids avoids both.
     partial: >-
-      Explains only one order, or both orders but not why the list helps.
+      They explain only one order, or both orders but not why the list helps.
     none: >-
-      Says that it's safer in a crash, or recites the three writes.
+      They say that it's safer in a crash, or recite the three writes.
   followUp:
     question: >-
       A new controller finds a counter of 3 and three succeeded Pods: `a` is listed and has its
@@ -35,11 +35,11 @@ failure:
     unfinished.
   guide:
     full: >-
-      Finds the check, and explains that working Pods are deleted while the Job reports success.
+      They find the check, and explain that working Pods are deleted while the Job reports success.
     partial: >-
-      Finds the check and says that the Job ends early, but not what happens to the work.
+      They find the check and say that the Job ends early, but not what happens to the work.
     none: >-
-      Points only to `wantedPods`, or says that the Job would never finish.
+      They point only to `wantedPods`, or say that the Job would never finish.
   followUp:
     question: >-
       In your code as it is, one worker has succeeded, and then a second fails while three are still
@@ -59,11 +59,11 @@ change:
     Counting them separately is also sound, if that count survives a crash.
   guide:
     full: >-
-      Keeps the Pod out of the failures that `endOf` sees, and still removes its finalizer.
+      They keep the Pod out of the failures that `endOf` sees, and still remove its finalizer.
     partial: >-
-      Skips the Pod in `countPods`, but leaves its finalizer in place.
+      They skip the Pod in `countPods`, but leave its finalizer in place.
     none: >-
-      Raises `backoffLimit`, or subtracts the drained Pods that happen to still exist.
+      They raise `backoffLimit`, or subtract the drained Pods that happen to still exist.
   followUp:
     question: >-
       A node is drained just after one of its Pods has succeeded, before your controller has seen

@@ -10,12 +10,12 @@ design:
     seconds leave time to stop, and allow for clocks that run at different speeds.
   guide:
     full: >-
-      Explains that a cut-off leader can't be told, so it must stop by itself before the others may
-      take over.
+      They explain that a cut-off leader can't be told, so it must stop by itself before the others
+      may take over.
     partial: >-
-      Says that it avoids two leaders, but not why the old leader wouldn't find out.
+      They say that it avoids two leaders, but not why the old leader wouldn't find out.
     none: >-
-      Says that the apiserver expires the Lease, or that giving up makes the takeover faster.
+      They say that the apiserver expires the Lease, or that giving up makes the takeover faster.
   followUp:
     question: >-
       A renewal is sent at 0 seconds and stored at once, but the response only arrives at 8. If
@@ -35,12 +35,12 @@ failure:
     both created a disk for the same volume.
   guide:
     full: >-
-      Points to the `metadata` or `resourceVersion` from the checked read, and describes two
+      They point to the `metadata` or `resourceVersion` from the checked read, and describe two
       replicas doing the same work.
     partial: >-
-      Says that the apiserver reports a conflict, but can't show how their code causes one.
+      They say that the apiserver reports a conflict, but can't show how their code causes one.
     none: >-
-      Points to the check of the holder or the expiry time, which both candidates pass.
+      They point to the check of the holder or the expiry time, which both candidates pass.
   followUp:
     question: >-
       Candidate `b` decides that the Lease has expired, but a delayed renewal from `a` lands just
@@ -59,12 +59,12 @@ change:
     return a successor's.
   guide:
     full: >-
-      Passes the `leaseTransitions` from their own successful write, and says why another value
+      They pass the `leaseTransitions` from their own successful write, and say why another value
       would be unsafe.
     partial: >-
-      Picks `leaseTransitions`, but can't say which read or write it must come from.
+      They pick `leaseTransitions`, but can't say which read or write it must come from.
     none: >-
-      Uses the identity, the time or a counter in the replica's memory.
+      They use the identity, the time or a counter in the replica's memory.
   followUp:
     question: >-
       After the database has seen token 7, someone deletes the Lease, and a candidate creates it

@@ -12,12 +12,12 @@ design:
     to go.
   guide:
     full: >-
-      Explains that an existing taint still evicts Pods later, because the rate only controls new
-      taints.
+      They explain that an existing taint still evicts Pods later, because the rate only controls
+      new taints.
     partial: >-
-      Says that the nodes are probably healthy, but not why a rate of zero doesn't protect them.
+      They say that the nodes are probably healthy, but not why a rate of zero doesn't protect them.
     none: >-
-      Says that it lets new Pods be scheduled there, or only that the network may be down.
+      They say that it lets new Pods be scheduled there, or only that the network may be down.
   followUp:
     question: >-
       In one of three zones, nine of the ten nodes have gone silent together. What happens to that
@@ -36,12 +36,12 @@ failure:
     requests to the dead Pods, and nothing would replace them.
   guide:
     full: >-
-      Finds the code, and traces the bug to a dead node that looks ready for an hour, so its Pods
+      They find the code, and trace the bug to a dead node that looks ready for an hour, so its Pods
       aren't replaced.
     partial: >-
-      Finds the code and mentions clock skew, but not what happens to the Pods.
+      They find the code and mention clock skew, but not what happens to the Pods.
     none: >-
-      Says that the node would be evicted too early, or can't say which clock their code uses.
+      They say that the node would be evicted too early, or can't say which clock their code uses.
   followUp:
     question: >-
       In your code as it is, a ready node dies, and 40 seconds later the controller restarts. How
@@ -59,12 +59,12 @@ change:
     turns mustn't be spent then, or nodes would be tainted just when evictions should stop.
   guide:
     full: >-
-      Keeps a capped balance, releases several nodes per pass, and releases none at rate zero.
+      They keep a capped balance, release several nodes per pass, and release none at rate zero.
     partial: >-
-      Keeps a capped balance, but still taints one node per pass, or spends saved turns at rate
+      They keep a capped balance, but still taint one node per pass, or spend saved turns at rate
       zero.
     none: >-
-      Triples the rate, or calls `next` three times without changing the queue.
+      They triple the rate, or call `next` three times without changing the queue.
   followUp:
     question: >-
       With your change, a zone of 100 nodes has just spent all its turns, at the normal rate. If

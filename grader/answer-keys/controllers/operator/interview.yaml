@@ -11,12 +11,13 @@ design:
     operator has done it.
   guide:
     full: >-
-      Explains that an event can be missed, while a finalizer keeps the object until the cleanup is
-      done.
+      They explain that an event can be missed, while a finalizer keeps the object until the cleanup
+      is done.
     partial: >-
-      Says that finalizers delay deletion for cleanup, but not why the event isn't enough.
+      They say that finalizers delay deletion for cleanup, but not why the event isn't enough.
     none: >-
-      Says that a finalizer is code that the apiserver runs, or that it's needed to delete children.
+      They say that a finalizer is code that the apiserver runs, or that it's needed to delete
+      children.
   followUp:
     question: >-
       Someone uninstalls an operator that uses a finalizer, and then deletes a namespace that still
@@ -37,12 +38,12 @@ failure:
     an update.
   guide:
     full: >-
-      Shows a repeatable name or a direct read, says why the cache can't help, and describes the
+      They show a repeatable name or a direct read, say why the cache can't help, and describe the
       duplicate Pods.
     partial: >-
-      Shows the right code, but can't say how it stops the duplicate or what the user would see.
+      They show the right code, but can't say how it stops the duplicate or what the user would see.
     none: >-
-      Points only to a check of the cache, or to a flag kept in memory.
+      They point only to a check of the cache, or to a flag kept in memory.
   followUp:
     question: >-
       This time, a user created a Deployment long ago with the same name as the Website. How does
@@ -61,12 +62,13 @@ change:
     the current time or a random value, which differs on every sync and causes endless rollouts.
   guide:
     full: >-
-      Changes the Pod template with a value that only changes when the page does, and says why it
+      They change the Pod template with a value that only changes when the page does, and say why it
       must be stable.
     partial: >-
-      Changes the Pod template, but with a value that also changes at other times.
+      They change the Pod template, but with a value that also changes at other times.
     none: >-
-      Deletes the Deployment from an event handler, or expects a ConfigMap update to restart Pods.
+      They delete the Deployment from an event handler, or expect a ConfigMap update to restart
+      Pods.
   followUp:
     question: >-
       With your change, a user edits `html` while your operator is down, and changes it back before

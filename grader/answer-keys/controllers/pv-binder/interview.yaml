@@ -11,12 +11,12 @@ design:
     someone's old data from looking free.
   guide:
     full: >-
-      Explains that one field on the volume makes ownership exclusive, which separate claims can't
-      do.
+      They explain that one field on the volume makes ownership exclusive, which separate claims
+      can't do.
     partial: >-
-      Only says that it shows whether the volume is free, or that it protects old data.
+      They only say that it shows whether the volume is free, or that it protects old data.
     none: >-
-      Says that the two must point to each other, without a reason.
+      They say that the two must point to each other, without a reason.
   followUp:
     question: >-
       Two controllers read the same free volume, and each calls your `#bind` for a different claim.
@@ -61,12 +61,12 @@ change:
     someone else. Setting the phase to `Available` alone frees nothing.
   guide:
     full: >-
-      Removes the `claimRef` in `#settle` only after a successful wipe, and says why the order
+      They remove the `claimRef` in `#settle` only after a successful wipe, and say why the order
       matters.
     partial: >-
-      Wipes the disk and removes the `claimRef`, but has no reason for the order.
+      They wipe the disk and remove the `claimRef`, but have no reason for the order.
     none: >-
-      Only sets the phase to `Available`, or deletes the volume.
+      They only set the phase to `Available`, or delete the volume.
   followUp:
     question: >-
       With your change, the controller crashes right after wiping the disk. What does the next

@@ -11,12 +11,12 @@ design:
     the garbage collector which Pods to delete along with a ReplicaSet.
   guide:
     full: >-
-      Explains that selectors can overlap, and that the controllers would then count or delete each
-      other's Pods.
+      They explain that selectors can overlap, and that the controllers would then count or delete
+      each other's Pods.
     partial: >-
-      Only mentions garbage collection, or mentions overlap without saying what goes wrong.
+      They only mention garbage collection, or mention overlap without saying what goes wrong.
     none: >-
-      Says that the owner shows who the Pod belongs to, without a reason.
+      They say that the owner shows who the Pod belongs to, without a reason.
   followUp:
     question: >-
       You delete the ReplicaSet `web`, which has three Pods, and recreate it before the garbage
@@ -37,13 +37,14 @@ failure:
     kept.
   guide:
     full: >-
-      Finds the call, and explains that the deletion order can change between syncs, so a second Pod
-      goes.
+      They find the call, and explain that the deletion order can change between syncs, so a second
+      Pod goes.
     partial: >-
-      Finds the call and says that too many Pods could be deleted, but not why another one would be
-      picked.
+      They find the call and say that too many Pods could be deleted, but not why another one would
+      be picked.
     none: >-
-      Says that deleting the same Pod twice is the harm, or that the controller would wait forever.
+      They say that deleting the same Pod twice is the harm, or that the controller would wait
+      forever.
   followUp:
     question: >-
       In your code as it is, you create three Pods, and only one has reached the cache when a user
@@ -62,12 +63,12 @@ change:
     get healthy Pods deleted. `#podDeleted` already triggers a sync once a Pod is gone.
   guide:
     full: >-
-      Counts terminating Pods when creating, but keeps them out of the decision to delete.
+      They count terminating Pods when creating, but keep them out of the decision to delete.
     partial: >-
-      Counts terminating Pods everywhere, for example in `isActive`, and misses the effect on
+      They count terminating Pods everywhere, for example in `isActive`, and miss the effect on
       deleting.
     none: >-
-      Adds a fixed delay, or says that expectations already do this.
+      They add a fixed delay, or say that expectations already do this.
   followUp:
     question: >-
       With your change, a ReplicaSet wants three Pods and has four active and two terminating ones.

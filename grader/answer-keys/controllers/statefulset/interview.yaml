@@ -12,11 +12,11 @@ design:
     terminating Pod keeps its name too, which holds off its replacement until it's gone.
   guide:
     full: >-
-      Explains that the name is fixed, so the apiserver rejects a repeated create.
+      They explain that the name is fixed, so the apiserver rejects a repeated create.
     partial: >-
-      Mentions fixed names or ordinals, but not that the apiserver is what stops the duplicate.
+      They mention fixed names or ordinals, but not that the apiserver is what stops the duplicate.
     none: >-
-      Says that it's safe because it creates one Pod at a time, or because it checks the cache
+      They say that it's safe because it creates one Pod at a time, or because it checks the cache
       first.
   followUp:
     question: >-
@@ -38,11 +38,12 @@ failure:
     recovers.
   guide:
     full: >-
-      Finds the empty plan, and explains that healthy Pods would be deleted while another is down.
+      They find the empty plan, and explain that healthy Pods would be deleted while another is
+      down.
     partial: >-
-      Knows that `undefined` lets the next function run, but not what that does to the database.
+      They know that `undefined` lets the next function run, but not what that does to the database.
     none: >-
-      Says that both results mean doing nothing, or that `db-0` would be deleted.
+      They say that both results mean doing nothing, or that `db-0` would be deleted.
   followUp:
     question: >-
       With the default ordering, an update to a mistyped image leaves `db-2` unready. What does your
@@ -61,12 +62,12 @@ change:
     sync. Pods that are still down from earlier syncs have to count, or the whole set goes down.
   guide:
     full: >-
-      Changes `replaceOld`, and subtracts the Pods that are already down, including terminating
+      They change `replaceOld`, and subtract the Pods that are already down, including terminating
       ones.
     partial: >-
-      Deletes several old Pods at once, but doesn't account for all those that are already down.
+      They delete several old Pods at once, but don't account for all those that are already down.
     none: >-
-      Says that `Parallel` already does this, or changes `removeSurplus`.
+      They say that `Parallel` already does this, or change `removeSurplus`.
   followUp:
     question: >-
       Of five Pods, `db-4` is new and not ready, `db-3` is terminating, and the rest are old and

@@ -30,15 +30,18 @@ failure:
     it discarded the tombstone but kept that put. What would an operator and the cluster's
     controllers see?
   answer: >-
-    Look for a test that keeps an old change only if it's the key's last one up to that revision,
-    counting tombstones. It may simply ask `#at`. Otherwise, the put becomes the key's latest change
-    again, so deleted Pods reappear in lists after a compaction. That creates no revision and no
-    event, so controllers that are watching don't hear about them until they list again.
+    Look for a condition that keeps an old change only if it's the key's last one up to that
+    revision, counting tombstones. It may simply ask `#at`. Otherwise, the put becomes the key's
+    latest change again, so deleted Pods reappear in lists after a compaction. That creates no
+    revision and no event, so controllers that are watching don't hear about them until they list
+    again.
   guide:
     full: >-
-      They show the test, and explain that deleted objects come back without any event for watchers.
+      They show the condition, and explain that deleted objects come back without any event for
+      watchers.
     partial: >-
-      They see that deleted objects come back, but can't show the test or say what watchers get.
+      They see that deleted objects come back, but can't show the condition or say what watchers
+      get.
     none: >-
       They say that it only wastes space, or that watchers would miss the original deletion.
   followUp:

@@ -71,7 +71,7 @@ change:
   followUp:
     question: >-
       A follower has 150 entries and has committed none. It gets entries 1 to 100, which it already
-      has, with a `commit` of 900, so what are its last index and commit index afterward?
+      has, with a `commit` of 900. What are its last index and commit index afterward?
     answer: >-
       They're 150 and 100. Nothing conflicts, so it keeps its log, but this message only verified
       the first 100 entries.

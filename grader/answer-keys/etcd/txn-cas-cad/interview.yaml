@@ -20,7 +20,7 @@ design:
   followUp:
     question: >-
       Anna holds a lock, and Ben and then Carl are waiting. Ben's lease expires, and he calls
-      `acquire` again with a new one, so which key does your code tell him to wait for?
+      `acquire` again with a new one. Which key does your code tell him to wait for?
     answer: >-
       Carl's. Ben's old key was deleted, so his new one has the highest `createRevision` and is last
       in the queue.
@@ -70,7 +70,7 @@ change:
       that they sent.
   followUp:
     question: >-
-      The counter is 7, and your write is applied but times out. Another client then adds one, so
-      where does the counter end up if you just resend and let today's loop carry on?
+      The counter is 7, and your write is applied but times out. Another client then adds one. Where
+      does the counter end up if you just resend and let today's loop carry on?
     answer: >-
       At 10 instead of 9. The resent write fails and returns 9, and the loop adds one again.

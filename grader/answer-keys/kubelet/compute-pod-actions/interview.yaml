@@ -11,12 +11,12 @@ design:
     waiting for it, and repeating a backup or a payment could do harm.
   guide:
     full: >-
-      Says that the setup may have been lost with the sandbox, while finished work mustn't be
+      They say that the setup may have been lost with the sandbox, while finished work mustn't be
       repeated.
     partial: >-
-      Gives the reason for only one of the two kinds of container.
+      They give the reason for only one of the two kinds of container.
     none: >-
-      Says that the kubelet has forgotten the init containers, or only repeats what `OnFailure`
+      They say that the kubelet has forgotten the init containers, or only repeat what `OnFailure`
       means.
   followUp:
     question: >-
@@ -37,12 +37,12 @@ failure:
     start too, against a half-migrated database, and a failure of `migrate` would never be retried.
   guide:
     full: >-
-      Finds the limit, and sees that the early sidecar makes `migrate` count as done, so `app`
+      They find the limit, and see that the early sidecar makes `migrate` count as done, so `app`
       starts too soon.
     partial: >-
-      Finds the limit and says that `proxy` runs too early, but thinks that `app` still waits.
+      They find the limit and say that `proxy` runs too early, but think that `app` still waits.
     none: >-
-      Can't find the limit, or says that the order doesn't matter for sidecars.
+      They can't find the limit, or say that the order doesn't matter for sidecars.
   followUp:
     question: >-
       An `OnFailure` Pod has a working sandbox and three init containers, and the only run left is
@@ -62,11 +62,12 @@ change:
     without restarting the containers that exited with other codes.
   guide:
     full: >-
-      Changes `compare`, and sees that `startAnew` also decides whether a `Never` Pod is finished.
+      They change `compare`, and see that `startAnew` also decides whether a `Never` Pod is
+      finished.
     partial: >-
-      Changes `compare` correctly, but misses the case where the sandbox is lost.
+      They change `compare` correctly, but miss the case where the sandbox is lost.
     none: >-
-      Treats the whole Pod as `OnFailure`, or can't say where exit codes are checked.
+      They treat the whole Pod as `OnFailure`, or can't say where exit codes are checked.
   followUp:
     question: >-
       With your change, `app` exits with 42, restarts, and then exits with 1. If the only other

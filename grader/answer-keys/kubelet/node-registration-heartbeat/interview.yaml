@@ -11,12 +11,12 @@ design:
     response is almost always current, and skipping the read halves the requests for a heartbeat.
   guide:
     full: >-
-      Explains that others change the Node but not the Lease, and names what a stale Node would
+      They explain that others change the Node but not the Lease, and name what a stale Node would
       cause.
     partial: >-
-      Says that skipping the read saves requests, but not why that's only safe for the Lease.
+      They say that skipping the read saves requests, but not why that's only safe for the Lease.
     none: >-
-      Says that the Lease is smaller, or that it never changes.
+      They say that the Lease is smaller, or that it never changes.
   followUp:
     question: >-
       Someone deletes the Lease between two heartbeats. Which requests does your next `renewLease`
@@ -35,13 +35,13 @@ failure:
     healthy status. `DiskPressure` never appears, and the scheduler keeps sending Pods there.
   guide:
     full: >-
-      Finds the code, and explains that the status freezes while the Lease keeps the node looking
+      They find the code, and explain that the status freezes while the Lease keeps the node looking
       healthy.
     partial: >-
-      Finds the code and sees that the status isn't written, but misses that the Lease is still
+      They find the code and see that the status isn't written, but miss that the Lease is still
       renewed.
     none: >-
-      Says that there would be two Nodes, or only that `register` returns `false`.
+      They say that there would be two Nodes, or only that `register` returns `false`.
   followUp:
     question: >-
       In your code as it is, an administrator deletes the Node while the kubelet is running. What
@@ -62,12 +62,12 @@ change:
     delay.
   guide:
     full: >-
-      Tracks when the unbroken run began, and keeps a short spike from starting the five-minute
+      They track when the unbroken run began, and keep a short spike from starting the five-minute
       delay.
     partial: >-
-      Adds a start time, but doesn't reset it, or lets a spike start the delay.
+      They add a start time, but don't reset it, or let a spike start the delay.
     none: >-
-      Changes `pressureTransitionMs`, or calls `syncStatus` less often.
+      They change `pressureTransitionMs`, or call `syncStatus` less often.
   followUp:
     question: >-
       With your change, a healthy node is low on memory from 12:00 to 12:03, and again for 30

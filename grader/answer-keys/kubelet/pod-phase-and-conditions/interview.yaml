@@ -11,12 +11,13 @@ design:
     is a separate question, and the `Ready` condition answers it.
   guide:
     full: >-
-      Explains that `Failed` is final because controllers act on it, while this container will run
-      again.
+      They explain that `Failed` is final because controllers act on it, while this container will
+      run again.
     partial: >-
-      Says that the container will restart or that `Failed` is final, but not who depends on that.
+      They say that the container will restart or that `Failed` is final, but not who depends on
+      that.
     none: >-
-      Says that the policy is `Always`, or that `Running` means that the Pod is healthy.
+      They say that the policy is `Always`, or that `Running` means that the Pod is healthy.
   followUp:
     question: >-
       That Pod is deleted while its container is waiting after a crash, and the kubelet stops it for
@@ -35,11 +36,11 @@ failure:
     kept setting the gate again.
   guide:
     full: >-
-      Finds the code, and traces the erased gate to an unready Pod that gets no traffic.
+      They find the code, and trace the erased gate to an unready Pod that gets no traffic.
     partial: >-
-      Finds the code and says that the condition is lost, but not what that does to `Ready`.
+      They find the code and say that the condition is lost, but not what that does to `Ready`.
     none: >-
-      Points only to `podReady`, or says that the kubelet sets the gate itself.
+      They point only to `podReady`, or say that the kubelet sets the gate itself.
   followUp:
     question: >-
       In your code as it is, a ready Pod's gate turns `False` at 12:05, and `True` again at 12:07,
@@ -59,12 +60,12 @@ change:
     a terminal phase.
   guide:
     full: >-
-      Decides for each container whether it restarts, stays `Running` if any does, and lets `ended`
-      override that.
+      They decide for each container whether it restarts, report `Running` if any does, and let
+      `ended` override that.
     partial: >-
-      Decides for each container, but can't combine the answers or forgets `ended`.
+      They decide for each container, but can't combine the answers or forget `ended`.
     none: >-
-      Picks one policy for the whole Pod, or treats such containers as sidecars.
+      They pick one policy for the whole Pod, or treat such containers as sidecars.
   followUp:
     question: >-
       In a `Never` Pod, container `a` has its own `OnFailure` policy and has exited with 0, and `b`

@@ -11,12 +11,12 @@ design:
     harm.
   guide:
     full: >-
-      Says that liveness would kill a container that's meant to exit, while readiness still matters
-      for traffic.
+      They say that liveness would kill a container that's meant to exit, while readiness still
+      matters for traffic.
     partial: >-
-      Gives the reason for only one of the two workers.
+      They give the reason for only one of the two workers.
     none: >-
-      Only says what each probe is for, or that the container has already stopped.
+      They only say what each probe is for, or that the container has already stopped.
   followUp:
     question: >-
       A container's only probe is a startup probe that checks the database. What does the kubelet do
@@ -36,14 +36,14 @@ failure:
     It would keep running, but never become ready or get traffic, and nothing would restart it.
   guide:
     full: >-
-      Finds the code, and traces the startup worker's hold to a container that runs but never
+      They find the code, and trace the startup worker's hold to a container that runs but never
       becomes ready.
     partial: >-
-      Finds the code and says that probing stops, but not which worker is on hold or what that does
-      to `ready`.
+      They find the code and say that probing stops, but not which worker is on hold or what that
+      does to `ready`.
     none: >-
-      Says that the container would be killed in a loop, or that a crash puts the liveness worker on
-      hold.
+      They say that the container would be killed in a loop, or that a crash puts the liveness
+      worker on hold.
   followUp:
     question: >-
       With that same bug, the container has only a liveness and a readiness probe. What does its
@@ -62,11 +62,11 @@ change:
     would kill healthy containers because the runtime has a problem.
   guide:
     full: >-
-      Uses a separate counter that real answers reset, and applies it only to readiness.
+      They use a separate counter that real answers reset, and apply it only to readiness.
     partial: >-
-      Counts the errors, but never resets the count or applies it to every type of probe.
+      They count the errors, but never reset the count or apply it to every type of probe.
     none: >-
-      Treats every error as a failed attempt, or can't find where errors are handled.
+      They treat every error as a failed attempt, or can't find where errors are handled.
   followUp:
     question: >-
       With your change, a ready container's next attempts are a failure, four errors, a failure and

@@ -17,7 +17,7 @@ design:
   followUp:
     question: >-
       Two slices have 90 and 60 Pods, and the limit is 100. In one sync, a Pod in the smaller slice
-      turns unready and five new Pods appear, so where do they go?
+      turns unready and five new Pods appear. Where do they go?
     answer: >-
       They go into the smaller slice. It has to be written anyway, so the whole sync takes one
       write.

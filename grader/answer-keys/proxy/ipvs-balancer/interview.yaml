@@ -16,10 +16,11 @@ design:
     none: They repeat the cost formula, or say that the apiserver's counts are out of date.
   followUp:
     question: >-
-      Ten nodes use least connection, and each has five open connections to Pod a and five to Pod b.
-      Pod c is added, and each node opens three more long-lived connections, so how many does c get?
+      Ten nodes use least connection, and each has five open connections to Pod `a` and five to Pod
+      `b`. Pod `c` is added, and each node opens three more long-lived connections. How many does
+      `c` get?
     answer: >-
-      It gets all 30. On every node, c stays the cheapest server, because its count there never
+      It gets all 30. On every node, `c` stays the cheapest server, because its count there never
       reaches five.
 failure:
   question: >-

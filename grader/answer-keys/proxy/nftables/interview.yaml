@@ -52,7 +52,7 @@ change:
   answer: >-
     In `balancingRules`, set `mod` to the sum of the weights, and give each endpoint as many entries
     in `to` as its weight. It's still one rule, and the verdict maps stay the same. The trap is in
-    `partialSync`: its test for a changed port must include the weights. Otherwise, an update that
+    `partialSync`: its check for a changed port must include the weights. Otherwise, an update that
     only changes a weight produces no operations, and the old split stays.
   guide:
     full: They repeat entries and adjust `mod`, and check that `partialSync` notices a new weight.

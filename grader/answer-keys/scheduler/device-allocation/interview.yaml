@@ -63,5 +63,5 @@ change:
       Now the constraint is that the devices span at least two NUMA nodes. What goes wrong if a
       search checks it after every choice, like the other constraints?
     answer: >-
-      It never finds an allocation, because one device alone always fails the test. The check has to
-      wait until the set is complete.
+      It never finds an allocation, because one device alone always fails it. The check has to wait
+      until the set is complete.

@@ -1,5 +1,6 @@
 # Upstream: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go (Filter, Score) and
-# plugins/helper/normalize_score.go (DefaultNormalizeScore), Kubernetes v1.32
+# plugins/helper/normalize_score.go (DefaultNormalizeScore), Kubernetes v1.32;
+# scheduling/corev1/nodeaffinity/nodeaffinity.go (LazyErrorNodeSelector), component-helpers v0.32
 design:
   question: >-
     Why does the scheduler scale each node's sum of preference weights to a score from 0 to 100,
@@ -15,7 +16,7 @@ design:
     none: They say that the best node has to get 100, or that it's easier to read.
   followUp:
     question: >-
-      Three nodes have sums of 50, 40 and 10. The first one fills up and is filtered out, so what do
+      Three nodes have sums of 50, 40 and 10. The first one fills up and is filtered out. What do
       the other two score for an identical Pod?
     answer: >-
       They score 100 and 25, up from 80 and 20, because the best remaining node sets the scale.

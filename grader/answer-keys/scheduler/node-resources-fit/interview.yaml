@@ -28,15 +28,15 @@ failure:
     Show me where your code tells a sidecar from an ordinary init container. If it treated them
     alike, what would go wrong in a busy cluster where every Pod has a proxy sidecar?
   answer: >-
-    Look in `podRequest` for a test of `restartPolicy` that carries the sidecar's request into all
+    Look in `podRequest` for a check of `restartPolicy` that carries the sidecar's request into all
     later stages. Without it, a Pod would count as the larger of its proxy and its app, although
     they run together. The scheduler would see room that isn't there and overfill nodes. A real
     kubelet checks again, so the extra Pods would fail with a reason such as `OutOfcpu`.
   guide:
     full: >-
-      They find the test, and trace the low total to overfull nodes with rejected or starved Pods.
+      They find the check, and trace the low total to overfull nodes with rejected or starved Pods.
     partial: >-
-      They find the test and say that the total is too low, but not what happens to the nodes.
+      They find the check and say that the total is too low, but not what happens to the nodes.
     none: They say that Pods would request too much, or only that a test fails.
   followUp:
     question: >-

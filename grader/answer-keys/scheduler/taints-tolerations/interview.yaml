@@ -26,7 +26,7 @@ failure:
     `NoSchedule`, what would an operator see after putting a `NoExecute` taint on a node that runs a
     Deployment's Pods?
   answer: >-
-    Look in `filterTaints`, or a helper it calls, for a test that covers both effects. A separate
+    Look in `filterTaints`, or a helper it calls, for a check that covers both effects. A separate
     controller would still evict the Pods, and their ReplicaSet would replace them. The scheduler
     could put the replacements on the same node, which now looks attractively empty. They'd be
     evicted again, or rejected by a real kubelet. The operator would see Pods created and lost in a
