@@ -11,18 +11,18 @@ design:
     this because it's in the Job: one write both removes the uid and raises the counter.
   guide:
     full: >-
-      Explains what a crash does in each order, and how the list of uids avoids both.
+      They explain what a crash does in each order, and how the list of uids avoids both.
     partial: >-
-      Explains only one order, or both orders but not why the list helps.
+      They explain only one order, or both orders but not why the list helps.
     none: >-
-      Says that it's safer in a crash, or recites the three writes.
+      They say that it's safer in a crash, or recite the three writes.
   followUp:
     question: >-
-      A new controller finds a succeeded Pod that has no finalizer and isn't in either list. Should
-      it add one to the counter?
+      A new controller finds a counter of 3 and three succeeded Pods: `a` is listed and has its
+      finalizer, `b` is listed without it, and `c` is unlisted without it. Where does the counter
+      end up?
     answer: >-
-      No. A finished Pod is listed before it loses its finalizer, and only leaves the list by being
-      counted, so it's already in the counter.
+      At 5. Pods `a` and `b` are each counted once, and `c` is already among the 3.
 failure:
   question: >-
     Show me where your code checks for active Pods before it calls a Job complete. A Job has five
@@ -35,17 +35,19 @@ failure:
     unfinished.
   guide:
     full: >-
-      Finds the check, and explains that working Pods are deleted while the Job reports success.
+      They find the check, and explain that working Pods are deleted while the Job reports success.
     partial: >-
-      Finds the check and says that the Job ends early, but not what happens to the work.
+      They find the check and say that the Job ends early, but not what happens to the work.
     none: >-
-      Points only to `wantedPods`, or says that the Job would never finish.
+      They point only to `wantedPods`, or say that the Job would never finish.
   followUp:
     question: >-
       In your code as it is, one worker has succeeded, and then a second fails while three are still
-      running. If the Job is well within its `backoffLimit`, is the failed worker replaced?
+      running. If the Job is well within its `backoffLimit`, how many Pods does it want now, and
+      why?
     answer: >-
-      No. After the first success, `wantedPods` returns the number of active Pods, which is three.
+      Three, so the failed worker isn't replaced. A success means that the queue is empty, so a new
+      worker would have nothing to do.
 change:
   question: >-
     A Pod that fails because its node was drained should no longer count toward `backoffLimit`.
@@ -57,15 +59,15 @@ change:
     Counting them separately is also sound, if that count survives a crash.
   guide:
     full: >-
-      Keeps the Pod out of the failures that `endOf` sees, and still removes its finalizer.
+      They keep the Pod out of the failures that `endOf` sees, and still remove its finalizer.
     partial: >-
-      Skips the Pod in `countPods`, but leaves its finalizer in place.
+      They skip the Pod in `countPods`, but leave its finalizer in place.
     none: >-
-      Raises `backoffLimit`, or subtracts the drained Pods that happen to still exist.
+      They raise `backoffLimit`, or subtract the drained Pods that happen to still exist.
   followUp:
     question: >-
-      Suppose the controller removes a drained Pod's finalizer without listing it, and crashes
-      before any other write. Once the Pod is gone, are the Job's `succeeded` and `failed` counters
-      wrong?
+      A node is drained just after one of its Pods has succeeded, before your controller has seen
+      that. With your change, which writes does that Pod need, and in what order?
     answer: >-
-      No. That Pod was never meant to be counted, so there's nothing to lose.
+      The usual three: list it as succeeded, remove its finalizer, and then count it. Releasing it
+      early would lose the success, and the work would be repeated.

@@ -2,26 +2,28 @@
 # pkg/kubelet/eviction/helpers.go, Kubernetes v1.32
 design:
   question: >-
-    The kubelet could send its heartbeat as a tiny patch that changes one timestamp in the Node. Why
-    is a separate Lease object still much cheaper for the cluster?
+    The kubelet starts every status sync from an up-to-date copy of the Node. But it renews its
+    Lease from the copy that it got back last time. Why the difference?
   answer: >-
-    A small request isn't a small write. For every change, the apiserver stores the whole Node in
-    etcd, which keeps old versions for a while, and sends it to everything that watches Nodes. With
-    thousands of large Nodes changing every ten seconds, that fills etcd and keeps the watchers
-    busy. A Lease is tiny, and few components need to watch it.
+    Other clients write the Node too. For example, the controller may set `Ready` to `Unknown`, and
+    a kubelet that only remembered its last write wouldn't notice that this needs correcting. In
+    this exercise, a stale Node also causes a conflict. Nobody else writes the Lease, so the last
+    response is almost always current, and skipping the read halves the requests for a heartbeat.
   guide:
     full: >-
-      Explains that any change stores the whole Node again, or sends it to every watcher.
+      They explain that others change the Node but not the Lease, and name what a stale Node would
+      cause.
     partial: >-
-      Says that the Node is large and the Lease is small, but not why that matters for a patch.
+      They say that skipping the read saves requests, but not why that's only safe for the Lease.
     none: >-
-      Says that the Lease is the heartbeat, or that it expires by itself.
+      They say that the Lease is smaller, or that it never changes.
   followUp:
     question: >-
-      During a short outage, the controller set the Node's `Ready` to `Unknown`. If the machine
-      hasn't changed and your last write was three minutes ago, does your next `syncStatus` write?
+      Someone deletes the Lease between two heartbeats. Which requests does your next `renewLease`
+      send?
     answer: >-
-      Yes. It compares with the Node that it has just read, and `True` differs from `Unknown`.
+      An update, which is rejected, and then a read of the Lease, which finds nothing. It then reads
+      the Node and creates a new Lease.
 failure:
   question: >-
     Show me what your code does when the Node already exists. Suppose it treated that like any other
@@ -33,13 +35,13 @@ failure:
     healthy status. `DiskPressure` never appears, and the scheduler keeps sending Pods there.
   guide:
     full: >-
-      Finds the code, and explains that the status freezes while the Lease keeps the node looking
+      They find the code, and explain that the status freezes while the Lease keeps the node looking
       healthy.
     partial: >-
-      Finds the code and sees that the status isn't written, but misses that the Lease is still
+      They find the code and see that the status isn't written, but miss that the Lease is still
       renewed.
     none: >-
-      Says that there would be two Nodes, or only that `register` returns `false`.
+      They say that there would be two Nodes, or only that `register` returns `false`.
   followUp:
     question: >-
       In your code as it is, an administrator deletes the Node while the kubelet is running. What
@@ -60,15 +62,16 @@ change:
     delay.
   guide:
     full: >-
-      Tracks when the unbroken run began, and keeps a short spike from starting the five-minute
+      They track when the unbroken run began, and keep a short spike from starting the five-minute
       delay.
     partial: >-
-      Adds a start time, but doesn't reset it, or lets a spike start the delay.
+      They add a start time, but don't reset it, or let a spike start the delay.
     none: >-
-      Changes `pressureTransitionMs`, or calls `syncStatus` less often.
+      They change `pressureTransitionMs`, or call `syncStatus` less often.
   followUp:
     question: >-
-      With your change, a healthy node is low on memory for 40 seconds, fine for 20, and low for
-      another 40. When is `MemoryPressure` reported?
+      With your change, a healthy node is low on memory from 12:00 to 12:03, and again for 30
+      seconds at 12:10. When does it have `MemoryPressure`?
     answer: >-
-      Never. The break resets the start time, so neither run lasts a minute.
+      From about 12:01 to 12:08, which is five minutes after the pressure was last seen. The later
+      spike is too short to be reported.

@@ -1,5 +1,6 @@
 # Upstream: pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go (Filter, Score) and
-# plugins/helper/normalize_score.go (DefaultNormalizeScore), Kubernetes v1.32
+# plugins/helper/normalize_score.go (DefaultNormalizeScore), Kubernetes v1.32;
+# scheduling/corev1/nodeaffinity/nodeaffinity.go (LazyErrorNodeSelector), component-helpers v0.32
 design:
   question: >-
     Why does the scheduler scale each node's sum of preference weights to a score from 0 to 100,
@@ -15,31 +16,37 @@ design:
     none: They say that the best node has to get 100, or that it's easier to read.
   followUp:
     question: >-
-      Three nodes have sums of 50, 40 and 10. The first one fills up and is filtered out, so what do
+      Three nodes have sums of 50, 40 and 10. The first one fills up and is filtered out. What do
       the other two score for an identical Pod?
     answer: >-
       They score 100 and 25, up from 80 and 20, because the best remaining node sets the scale.
 failure:
   question: >-
-    Show me how your code evaluates `NotIn` on a node that lacks the label. Suppose a missing label
-    failed every operator instead. What would happen to a Pod that requires `spot NotIn (true)`, if
-    spot nodes have `spot=true` and the rest have no such label?
+    A Pod's first required term is malformed, and its second matches several nodes. Show me how your
+    code gets past the first. If it threw as soon as it found that term, what would the Pod's owner
+    see?
   answer: >-
-    Look for a `NotIn` case that's true when the label is missing, either explicitly or because no
-    value equals `undefined`. Without it, the spot nodes fail for having the value, and all the
-    others fail for lacking the label. The Pod stays Pending in a cluster with plenty of room, and
-    its event says that no node matched its affinity.
+    Look for `matchNodeSelector` holding back its errors until no term has matched. Otherwise, it
+    would throw for every node, and `filterNodeAffinity` would catch that and report an ordinary
+    mismatch. The Pod would stay Pending, with a message that no node matches its affinity, although
+    several do. Nothing would mention the malformed term, so the owner would probably suspect the
+    nodes' labels.
   guide:
-    full: They find the case, and explain why both kinds of node fail and the Pod stays Pending.
-    partial: They find the case or predict a Pending Pod, but not both.
-    none: They say that the Pod lands on a spot node, or only that a test fails.
+    full: >-
+      They follow the error into the filter, and see a Pending Pod whose message only says that the
+      nodes don't match.
+    partial: >-
+      They find the code and say that the Pod isn't scheduled, but expect the owner to see the
+      error.
+    none: >-
+      They say that the scheduler would crash, or that the second term would still be tried.
   followUp:
     question: >-
-      Back to your real code. A new spot node gets its label a minute after it joins, so can the
-      scheduler put this Pod there?
+      With your real code, a Pod requires nothing, but has one malformed preference and one valid
+      one, each with a weight of 50. What do your filter and your score do?
     answer: >-
-      Yes, because the node matches during that minute. The scheduler doesn't move the Pod when the
-      label arrives, either.
+      The filter accepts every node, but the score throws an `InvalidSelectorError`. Unlike with
+      required terms, the valid one doesn't help.
 change:
   question: >-
     An administrator wants to configure one extra node selector, such as `pool In (batch)`, that

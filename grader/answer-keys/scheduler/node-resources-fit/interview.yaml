@@ -2,38 +2,41 @@
 # and resource/helpers.go (PodRequests), component-helpers v0.32
 design:
   question: >-
-    The scheduler can reject a node for lack of CPU while that node is almost idle. Why does it go
-    by requests instead of measuring what the Pods actually use?
+    When it scores nodes, the scheduler pretends that a container without requests asks for a little
+    CPU and memory. When it filters them, it doesn't. Why the difference?
   answer: >-
-    Usage changes, but a placement lasts, because the scheduler never moves a running Pod. A node
-    that was filled at night, when its Pods were quiet, would be overloaded at noon. A request
-    reserves what a Pod will need, so the decision still holds when all the Pods get busy. The price
-    is idle capacity when people request too much.
+    The scheduler never sees actual usage, so Pods without requests would leave a node's score
+    unchanged, and could all pile onto the same node. A made-up request spreads them out. A wrong
+    guess in a score only changes which node is preferred. In the filter, it would reject nodes and
+    leave Pods Pending for lack of resources that nobody asked for.
   guide:
     full: >-
-      They say that usage can rise later, when the Pods are already placed and overload the node.
-    partial: They say that usage varies or that requests are reservations, without the consequence.
-    none: They say that requests are easier to read, or that a Pod can't exceed its request.
+      They say that such Pods would pile onto one node, and that a guess in the filter would keep
+      Pods from running.
+    partial: >-
+      They give the reason for only the score or only the filter.
+    none: >-
+      They say that it avoids a division by zero, or that the container is given those resources.
   followUp:
     question: >-
-      A node has 4 allocatable CPUs, and its Pods request 1 in total but are using 3.9. Does a new
-      Pod that requests 2 CPUs fit?
+      A node has 4 allocatable CPUs, and its Pods request 1 in total but are using 3.9. What's the
+      most CPU that a new Pod can request and still fit?
     answer: >-
-      Yes. Three CPUs haven't been requested, and the filter never sees how busy the node is.
+      Three CPUs. That much hasn't been requested, and the filter never sees how busy the node is.
 failure:
   question: >-
     Show me where your code tells a sidecar from an ordinary init container. If it treated them
     alike, what would go wrong in a busy cluster where every Pod has a proxy sidecar?
   answer: >-
-    Look in `podRequest` for a test of `restartPolicy` that carries the sidecar's request into all
+    Look in `podRequest` for a check of `restartPolicy` that carries the sidecar's request into all
     later stages. Without it, a Pod would count as the larger of its proxy and its app, although
     they run together. The scheduler would see room that isn't there and overfill nodes. A real
     kubelet checks again, so the extra Pods would fail with a reason such as `OutOfcpu`.
   guide:
     full: >-
-      They find the test, and trace the low total to overfull nodes with rejected or starved Pods.
+      They find the check, and trace the low total to overfull nodes with rejected or starved Pods.
     partial: >-
-      They find the test and say that the total is too low, but not what happens to the nodes.
+      They find the check and say that the total is too low, but not what happens to the nodes.
     none: They say that Pods would request too much, or only that a test fails.
   followUp:
     question: >-
@@ -44,22 +47,26 @@ failure:
       container runs alone, and the peak is 1000m.
 change:
   question: >-
-    To save money, an operator wants Pods packed onto as few nodes as possible, so that empty nodes
-    can be shut down. How would you change your code?
+    Users can now resize a running container. Its spec changes at once, and its status shows the old
+    requests until the kubelet catches up. How would you change your code so that a node is never
+    overfilled?
   answer: >-
-    In `scoreLeastAllocated`, score the share of each resource that would be requested, including
-    the new Pod, or subtract the old score from 100. Leave the filter alone, since it's what stops a
-    node from overflowing. The trap is that the default requests used for scoring can push the share
-    past 100%, so cap it. Upstream calls this `MostAllocated`.
+    In `podRequest`, count the larger of each container's spec and status, resource by resource, for
+    example with `larger`. The filter and the score need no change, because their totals come from
+    `podRequest`. The trap is to trust only one of the two. The spec would give away room that a
+    shrinking container still holds, and the status would give away room that a growing one is about
+    to take.
   guide:
     full: >-
-      They reverse the score, keep it within 0 to 100, and rely on the filter to stop overfilling.
+      They take the larger of the two in `podRequest`, and give the reason for both shrinking and
+      growing.
     partial: >-
-      They reverse the score, but can't say what limits it or what happens when a node is full.
-    none: They loosen the filter or lower the Pods' requests.
+      They change `podRequest`, but only account for shrinking or only for growing.
+    none: >-
+      They add the two together, measure actual usage, or only check the new Pod.
   followUp:
     question: >-
-      Node a has 4 CPUs with 1 requested, and node b has 16 with 6 requested. Going by CPU alone,
-      which one gets a Pod that requests 2?
+      On a node with 4 CPUs, one Pod is shrinking from 2 to 1 and another is growing from 1 to 1.5.
+      Until the kubelet catches up, how much can a new Pod request?
     answer: >-
-      Node a does. With the new Pod it would be 75% full, while b would be 50% full.
+      Half a CPU. The two Pods count as 2 and 1.5, which makes 3.5.
