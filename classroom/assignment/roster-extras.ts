@@ -1,3 +1,6 @@
+import { RosterNoteSchema } from './roster-learner.ts';
+import { listOf, pairOf } from '../store/stored-json.ts';
+import * as v from 'valibot';
 import { addToGroup } from '../../platform/index.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { TableRow } from '../tables/table.ts';
@@ -14,7 +17,19 @@ export interface RosterExtras {
   /** The lines of text around the table. */
   readonly prose?: readonly string[];
   readonly annotations?: readonly CellAnnotation[] | undefined;
+  /** In a class's trimmed copy, what's left of all these. */
+  readonly saved?: readonly LearnerExtras[];
 }
+
+export const LearnerExtrasSchema = v.object({
+  id: v.string(),
+  /** The student's cells on other sheets, by column. */
+  cells: listOf(pairOf(v.string())),
+  notes: listOf(RosterNoteSchema),
+});
+
+/** What the rest of a roster file says about one student. */
+export type LearnerExtras = Readonly<v.InferOutput<typeof LearnerExtrasSchema>>;
 
 /**
  * Attaches to each student whatever the rest of the roster file says about them, so that a remark
@@ -26,7 +41,7 @@ export interface RosterExtras {
 export function attachRosterExtras(
   learners: readonly RosterLearner[],
   roster: { readonly header: readonly string[]; readonly rows: readonly TableRow[] },
-  { sheets = [], prose = [], annotations = [] }: RosterExtras,
+  { sheets = [], prose = [], annotations = [], saved = [] }: RosterExtras,
   answers: Answers,
 ): RosterLearner[] {
   const search = new NameSearch(learners.map((person) => ({ person })));
@@ -51,6 +66,10 @@ export function attachRosterExtras(
     }
   };
 
+  for (const { id, cells, notes } of saved) {
+    for (const [column, text] of cells) addToGroup(columns, id, [column, text]);
+    for (const note of notes) addToGroup(notesByLearner, id, note);
+  }
   for (const line of prose) addText('text', line);
   const idsByLine = new Map(roster.rows.map(({ line }, index) => [line, [learners[index]!.id]]));
   addAnnotations(annotations, roster.header, idsByLine);

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import type { Account } from './account.ts';
 import type { Extension } from './late-policy.ts';
 
@@ -48,18 +49,20 @@ export interface RosterLearner {
   readonly rosterNotes?: readonly RosterNote[];
 }
 
+export const RosterNoteSchema = v.object({
+  kind: v.picklist(['text', 'comment', 'struck-row', 'struck-through', 'uncalculated']),
+  /** The cell's column header, if that's needed to interpret the note. */
+  column: v.optional(v.string()),
+  text: v.string(),
+  /** True if the text also names other students. */
+  isShared: v.optional(v.boolean()),
+});
+
 /**
  * Information about a student that is in the roster file but isn't a cell value, such as a cell
  * comment.
  */
-export interface RosterNote {
-  readonly kind: 'text' | 'comment' | 'struck-row' | 'struck-through' | 'uncalculated';
-  /** The cell's column header, if that's needed to interpret the note. */
-  readonly column?: string;
-  readonly text: string;
-  /** True if the text also names other students. */
-  readonly isShared?: boolean;
-}
+export type RosterNote = Readonly<v.InferOutput<typeof RosterNoteSchema>>;
 
 /**
  * Applies `change` to a student, and records `source` for any submission time, extension or excuse

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import { listOf } from '../store/stored-json.ts';
+import { TrimmedSchema } from '../assignment/roster-sheet.ts';
 
 const RememberedFileSchema = v.object({
   path: v.string(),
@@ -9,7 +10,12 @@ const RememberedFileSchema = v.object({
   declined: v.optional(v.string()),
 });
 
-const SavedFileSchema = v.object({ ...RememberedFileSchema.entries, base64: v.string() });
+const SavedFileSchema = v.object({
+  ...RememberedFileSchema.entries,
+  base64: v.string(),
+  /** Only a roster is trimmed. Without this, the copy is the whole file. */
+  trimmed: v.optional(TrimmedSchema),
+});
 
 export const ClassSetupSchema = v.object({
   /** The output folder's location at the time. */

@@ -1,7 +1,9 @@
+import { resolve, sep } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
+import type { InputFile } from './input-files.ts';
 
 /**
  * Returns a note if `--groups` has no effect, since scripts pass it even in weeks without groups.
@@ -17,4 +19,13 @@ export function checkGroups(
   const problem = `--groups ${groups} has no effect, because ${roster ? 'the roster has no groups' : 'there is no roster'}.`;
   if (groups === 'sections' || (roster && noSubmission.length === 0)) return [problem];
   throw new ClassInputError(problem, 'Use a roster with a "group" column, or remove --groups.');
+}
+
+/** Returns a note if the teacher's own file is in the folder that they may send to a colleague. */
+export function checkRosterPath(roster: InputFile | undefined, out: string): string[] {
+  if (!roster || roster.change === 'gone' || !resolve(roster.path).startsWith(resolve(out) + sep))
+    return [];
+  return [
+    `${roster.path} is inside the week's folder, with all its columns. Move it elsewhere before you share the folder.`,
+  ];
 }
