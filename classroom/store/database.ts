@@ -39,3 +39,8 @@ export async function insertRows(
     await database.run(sql, ...batch.flat());
   }
 }
+
+/** Replaces NUL characters. PostgreSQL rejects them, and SQLite's driver reads text only up to one. */
+export function sanitizeValue(value: unknown): unknown {
+  return typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value;
+}

@@ -1,4 +1,4 @@
-import type { Database, Row } from './database.ts';
+import { type Database, type Row, sanitizeValue } from './database.ts';
 import type { StoreFile } from './store-file.ts';
 
 /** Adapts a class's SQLite file to the async `Database` interface. */
@@ -15,20 +15,20 @@ export class SqliteDatabase implements Database {
   }
 
   run(sql: string, ...values: readonly unknown[]): Promise<number> {
-    return this.#enqueue(() => this.#file.run(sql, ...values));
+    return this.#enqueue(() => this.#file.run(sql, ...values.map(sanitizeValue)));
   }
 
   all(sql: string, ...values: readonly unknown[]): Promise<Row[]> {
-    return this.#enqueue(() => this.#file.all(sql, ...values));
+    return this.#enqueue(() => this.#file.all(sql, ...values.map(sanitizeValue)));
   }
 
   get(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
-    return this.#enqueue(() => this.#file.get(sql, ...values));
+    return this.#enqueue(() => this.#file.get(sql, ...values.map(sanitizeValue)));
   }
 
   async *iterate(sql: string, ...values: readonly unknown[]): AsyncGenerator<Row> {
     await this.#queue;
-    yield* this.#file.iterate(sql, ...values);
+    yield* this.#file.iterate(sql, ...values.map(sanitizeValue));
   }
 
   transaction<T>(callback: (database: Database) => Promise<T>): Promise<T> {

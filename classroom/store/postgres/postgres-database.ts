@@ -1,5 +1,5 @@
 import type { ClientBase } from 'pg';
-import type { Database, Row } from '../database.ts';
+import { type Database, type Row, sanitizeValue } from '../database.ts';
 import type { Connection } from './connection.ts';
 
 /** The number of rows that `iterate` fetches per query. */
@@ -102,11 +102,6 @@ export class Transaction implements Database {
   executeSql(text: string, values: unknown[] = []): Promise<{ rows: Row[] }> {
     return this.#client.query(text, values);
   }
-}
-
-/** Replaces NUL characters, which can occur in submissions but not in PostgreSQL text. */
-function sanitizeValue(value: unknown): unknown {
-  return typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value;
 }
 
 /** Converts `?` placeholders to PostgreSQL's `$1`, `$2` and so on. */
