@@ -30,8 +30,17 @@ export function normalizeId(text: string): string {
  * `Ann Marie Example` both yield `exampleannmarie`, which is what Canvas uses in file names.
  */
 export function listNameVariants(name: string): string[] {
-  const words = normalizeId(name)
+  const words = splitName(name);
+  return words.map((_, start) => [...words.slice(start), ...words.slice(0, start)].join(''));
+}
+
+/** Returns the first of a name's variants. Unlike listing them all, this is fast for any text. */
+export function joinName(name: string): string {
+  return splitName(name).join('');
+}
+
+function splitName(name: string): string[] {
+  return normalizeId(name)
     .split(/[^\p{L}\p{N}]+/u)
     .filter(Boolean);
-  return words.map((_, start) => [...words.slice(start), ...words.slice(0, start)].join(''));
 }

@@ -1,7 +1,7 @@
 import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getNameWords } from './name-words.ts';
-import { listNameVariants, normalizeId } from './normalize.ts';
+import { joinName, listNameVariants, normalizeId } from './normalize.ts';
 
 export type LearnerSet = ReadonlySet<RosterLearner>;
 
@@ -60,12 +60,12 @@ export class RosterIndex {
 
   /** Looks up students by full name, regardless of word order and punctuation. */
   findName(name: string): LearnerSet {
-    return this.names.find(listNameVariants(name)[0] ?? '');
+    return this.names.find(joinName(name));
   }
 
   findGroup(name: string): LearnerSet {
     const members = this.groups.find(name);
-    return members.size > 0 ? members : this.groups.find(listNameVariants(name)[0] ?? '');
+    return members.size > 0 ? members : this.groups.find(joinName(name));
   }
 
   #add(learner: RosterLearner): void {
