@@ -6,6 +6,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { computeGroupPoints } from '../../grader/verdict/rules/group-points.ts';
 import { createFakeRecord, createFakeTest } from '../../grader/verdict/testing/fake-record.ts';
+import { markup } from '../../text/index.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
@@ -29,7 +30,10 @@ afterEach(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-/** Grades fake attempts. Each string has the test results for groups A, B and C: `+ ++- +`. */
+/**
+ * Grades fake attempts. Each string has the test results for groups A, B and C: `+ ++- +`. A test
+ * marked `?` runs into code that isn't implemented yet.
+ */
 async function grade(rules: object, ...attempts: readonly string[]): Promise<void> {
   for (const [index, text] of attempts.entries())
     writeFiles(join(root, 'in/ada', `Version ${index + 1}`), { 'etcd/watch.ts': text });
@@ -48,6 +52,7 @@ function createRecord(attempt: string) {
     [...results].map((result, n) =>
       createFakeTest('ABC'[group]!, `test ${n}`, {
         status: result === '+' ? 'passed' : 'failed',
+        received: result === '?' ? 'NotImplemented: not implemented yet: step 1: watch' : null,
       }),
     ),
   );
@@ -146,10 +151,24 @@ it("editing only the reason on the marking page keeps a group's stored points", 
   expect((await getCell()).groups).toEqual([{ group: 'B', points: 7, reason: 'new' }]);
 });
 
-it('the feedback explains why a group earns nothing although most of its tests pass', async () => {
-  await grade({}, '+ -++ +');
+const blocked = '"B" earns no points until its first test passes: test 0.';
+
+it.each([
+  ['its first test fails', '-++', blocked],
+  ['its first test needs code that is missing', '?++', blocked],
+  [
+    'their share is rounded down',
+    `+${'-'.repeat(30)}`,
+    `Too few tests in "B" pass to earn points, because a group's points are rounded down.`,
+  ],
+])('explains why passing tests in a group earn nothing if %s', async (_, results, reason) => {
+  await grade({}, `+ ${results} +`);
   expect(await getCell()).toMatchObject({ points: 7 });
-  expect(await renderFeedback()).toContain('B&quot; earns points only when its first test passes.');
+  expect(await renderFeedback()).toContain(markup`${reason}`.text);
+  expect(await getWorkView(course, 'ada', exercise)).toMatchObject({
+    withheld: [reason],
+    notes: [],
+  });
 });
 
 it('every exercise has 100 internal points, which the pages scale from', () => {

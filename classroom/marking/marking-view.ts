@@ -20,7 +20,12 @@ import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import { listNameVariants } from '../matching/normalize.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
+import {
+  explainWithheldPoints,
+  getVisibleRecord,
+  listExerciseNotes,
+  listGeneralNotes,
+} from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 import type { LineComment } from '../store/adjustments.ts';
 import { describeCauses } from './describe-causes.ts';
@@ -102,6 +107,9 @@ export interface WorkView {
   readonly attempts: readonly number[];
   /** The attempt that the teacher chose, if any. */
   readonly chosen: number | null;
+  /** Explains why passing tests earn no points, in the words of the student's feedback. */
+  readonly withheld: readonly string[];
+  /** The other notes in that feedback. */
   readonly notes: readonly string[];
   readonly code: readonly string[];
   /** The files that the code imports, directly or not. */
@@ -191,6 +199,8 @@ export async function getWorkView(
   const history = await readHistory(course, row.learner.id);
   const record = getVisibleRecord(part);
   const code = cell.job === null ? [] : await readCode(course, cell.job);
+  const withheld = explainWithheldPoints(part);
+  const notes = [...listGeneralNotes(row), ...listExerciseNotes(row, part)];
   return {
     learner: row.learner.id,
     name: row.learner.name,
@@ -221,7 +231,8 @@ export async function getWorkView(
     attempt: cell.attempt,
     attempts: await listAttempts(course, row.learner.id),
     chosen: row.choice?.value ?? null,
-    notes: [...listGeneralNotes(row), ...listExerciseNotes(row, part)],
+    withheld,
+    notes: notes.filter((note) => !withheld.includes(note)),
     code: code ?? [],
     helpers: cell.job === null ? [] : await course.readHelpers(cell.job),
     own: findStudentLines(splitLines(stub), code ?? []),

@@ -2,14 +2,14 @@
 // student's gradebook row, a `cell` is their grade for one exercise, and a `record` holds that
 // exercise's test results. `of` is the maximum points, and `words` has the sentences.
 import type { ExerciseMetadata } from '../../exercises/index.ts';
-import type { ReportedExercise, ResultRecord } from '../../grader/index.ts';
+import type { GradedExercise, ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
   escapeMarkdown,
   findBlockingTests,
   formatBlockQuote,
   formatCodeBlock,
   formatExerciseMarkdown,
-  isFailure,
+  getGroupRows,
 } from '../../grader/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
@@ -110,7 +110,7 @@ export function listExerciseNotes(
   if (cell.held) notes.push(words.held);
   else if (cell.attempts > 1) notes.push(words.attempt(cell.attempt!));
   if (row.excused) return notes;
-  if (isDecided(cell)) notes.push(...explainWithheldPoints({ cell, exercise, record }));
+  if (!cell.override) notes.push(...explainWithheldPoints({ cell, exercise, record }));
   if (isPenalized(cell) && !hasUniformLateness(row))
     notes.push(words.lateExercise(cell.lateMs / 3_600_000, cell.percentOff));
   for (const groupOverride of cell.groups)
@@ -191,19 +191,29 @@ function formatExercise(row: GradebookRow, part: ExerciseFeedback): string {
 }
 
 /**
- * Explains why passing tests earned no points: a failing test blocks its group, or only completed
- * steps or exercises count (`cell.count`).
+ * Explains why passing tests earned no points: their group's first test doesn't pass, their share
+ * is too small, or only completed steps or exercises count (`cell.count`).
  */
-function explainWithheldPoints({ cell, exercise, record }: ExerciseFeedback): string[] {
-  if (!record || cell.override) return [];
-  if (!cell.count)
-    return findBlockingTests(record.groups ? record.tests : [])
-      .filter((test) => isFailure(test) && !cell.groups.some(({ group }) => group === test.group))
-      .map(({ group }) => words.blockedGroup(group));
+export function explainWithheldPoints({ cell, exercise, record }: ExerciseFeedback): string[] {
+  if (!record || !isDecided(cell)) return [];
+  if (!cell.count) return explainWithheldGroups(cell, { exercise, record });
   const withheldSteps = listWithheldSteps(cell, exercise, record);
   if (withheldSteps.length === 0) return [];
   return [
     words.count[cell.count],
     ...(cell.count === 'steps' ? withheldSteps.map(words.heldStep) : []),
   ];
+}
+
+function explainWithheldGroups(
+  cell: GradebookCell,
+  { exercise, record }: GradedExercise,
+): string[] {
+  const blockingTests = findBlockingTests(record.groups ? record.tests : []);
+  return getGroupRows({ exercise, record }).flatMap(({ group, passedCount, testCount, worth }) => {
+    if (passedCount === 0 || cell.groups.some((manual) => manual.group === group)) return [];
+    const blocking = blockingTests.find((test) => test.group === group);
+    if (blocking) return words.blockedGroup(blocking);
+    return worth > 0 && worth * passedCount < testCount ? words.roundedToZero(group) : [];
+  });
 }

@@ -1,4 +1,4 @@
-import { wording as reportWords } from '../../grader/index.ts';
+import { wording as reportWords, type TestResult } from '../../grader/index.ts';
 import {
   type CellStatus,
   type GradebookCell,
@@ -57,7 +57,10 @@ export const words = {
     steps: 'A step earns points only when all its tests pass. One mistake can cost several steps.',
     exercises: 'An exercise earns points only when it passes.',
   },
-  blockedGroup: (group: string) => `"${group}" earns points only when its first test passes.`,
+  blockedGroup: ({ group, name }: TestResult) =>
+    `"${group}" earns no points until its first test passes: ${name}.`,
+  roundedToZero: (group: string) =>
+    `Too few tests in "${group}" pass to earn points, because a group's points are rounded down.`,
   heldStep: ({ number, title, tests, notPassed }: WithheldStep) =>
     `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? "doesn't" : "don't"} pass.`,
   matchEntry:

@@ -26,7 +26,7 @@ export function toGradescopeResults(graded: readonly GradedExercise[]): object {
   return {
     ...common,
     output:
-      'Each test case is a group of tests. Once the first test in a group passes, the remaining tests share its points.',
+      'Each test case is a group of tests. Once the first test in a group passes, each passing test earns a share of its points.',
     execution_time: Math.ceil(totalMs / 1000),
     tests: graded.flatMap((one) => toTestCases(one, prefixWithExercise)),
   };

@@ -12,6 +12,7 @@ export class WorkPanel {
   readonly #rows: readonly PointsRow[];
   readonly #extension: ExtensionField;
   readonly #head = createElement('div');
+  readonly #withheld = createElement('div', { className: 'quiet' });
   readonly #notes = createElement('div');
   readonly #choices = createElement('div');
   readonly #saveDecision: SaveDecision;
@@ -34,6 +35,7 @@ export class WorkPanel {
       {},
       this.#head,
       createElement('table', {}, ...this.#rows.map(({ element }) => element)),
+      this.#withheld,
       renderHeading('Overall comment', 'for all exercises; shown to the student'),
       this.overall.field,
       this.overall.warning,
@@ -64,6 +66,7 @@ export class WorkPanel {
       ),
     );
     for (const [index, row] of listRows(work).entries()) this.#rows[index]?.update(row);
+    this.#withheld.replaceChildren(...work.withheld.map((text) => createElement('p', {}, text)));
     this.overall.update(work.overall);
     this.#extension.update(work);
     // Re-render only on a change, because replacing a button under the pointer swallows the click.
