@@ -4,7 +4,6 @@ import type { Gradebook } from './gradebook/gradebook.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { OpenedClass } from './opened-class.ts';
 import { assignFileNames } from './pages/file-names.ts';
-import type { JobSummary } from './store/parse-rows.ts';
 
 /**
  * A snapshot of the data behind a class's generated pages: one feedback page per learner, and the
@@ -15,7 +14,6 @@ import type { JobSummary } from './store/parse-rows.ts';
  */
 export interface PageSources {
   readonly grades: Gradebook;
-  readonly jobs: readonly JobSummary[];
   readonly comments: CommentedFiles;
   /** The base name of each learner's feedback files, by learner id. */
   readonly names: ReadonlyMap<string, string>;
@@ -64,7 +62,7 @@ export async function readPageSources(openedClass: OpenedClass): Promise<PageSou
   const metadata = await data.listMetadataExcept('grades before');
   const classPageHash = hash([assignmentHash, grades, jobs, metadata, movedComments]);
   const revision = hash([classPageHash, [...feedbackHashes]]);
-  return { grades, jobs, comments, names, feedbackHashes, classPageHash, revision };
+  return { grades, comments, names, feedbackHashes, classPageHash, revision };
 }
 
 function hash(value: unknown): string {

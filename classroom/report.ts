@@ -3,7 +3,6 @@
 // Its record holds the test results.
 
 import { isInProgress } from '../grader/index.ts';
-import { addToGroup } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
@@ -11,27 +10,22 @@ import { readReportedGoals } from './gradebook/reported-goals.ts';
 import { listShortfalls } from './gradebook/shortfalls.ts';
 import type { OpenedClass } from './opened-class.ts';
 import type { PageSources } from './page-sources.ts';
-import { renderClassPage, type SlowGrading } from './pages/class-page.ts';
+import { renderClassPage } from './pages/class-page.ts';
 import { type ExerciseFeedback, type Feedback, formatFeedbackMarkdown } from './pages/feedback.ts';
 import { renderFeedbackPage } from './pages/feedback-page.ts';
 import { findCopies } from './similarity/copies.ts';
-import type { JobSummary } from './store/parse-rows.ts';
-
-const maxSlowestJobs = 10;
 
 /** Renders the class page. */
 export async function buildClassPage(
   course: OpenedClass,
-  { grades, names, comments, jobs: allJobs }: PageSources,
+  { grades, names, comments }: PageSources,
   generatedAtMs: number,
 ): Promise<string> {
-  const jobs = listGradedJobs(allJobs, grades);
-  const { exercises, inProgressJobs } = await summarizeExercises(course, grades, jobs);
+  const { exercises, inProgressJobs } = await summarizeExercises(course, grades);
   return renderClassPage({
     gradebook: grades,
     exercises,
     inProgressJobs,
-    slowest: listSlowestJobs(jobs),
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
     goals: await readReportedGoals(course.store.data, grades),
@@ -79,63 +73,37 @@ export async function gatherFeedback(
 }
 
 /**
- * A finished job and the learners whose grade it determines. Other attempts are left out of the
- * statistics.
- */
-interface GradedJob extends JobSummary {
-  readonly learners: readonly string[];
-}
-
-function listGradedJobs(jobs: readonly JobSummary[], grades: Gradebook): GradedJob[] {
-  const learnersByJob = groupLearnersByJob(grades);
-  return jobs
-    .filter(({ done, id }) => done && learnersByJob.has(id))
-    .map((job) => ({ ...job, learners: learnersByJob.get(job.id)! }));
-}
-
-/**
  * Summarizes each exercise and finds the jobs whose tests only wait for unimplemented steps.
  * Records are streamed, and each is read once.
  */
 async function summarizeExercises(
   { store }: OpenedClass,
   grades: Gradebook,
-  jobs: readonly GradedJob[],
 ): Promise<{ exercises: ExerciseSummary[]; inProgressJobs: ReadonlySet<string> }> {
-  const byId = new Map(jobs.map((job) => [job.id, job]));
+  const learnerCounts = countLearnersByJob(grades);
   const inProgressJobs = new Set<string>();
   const exercises: ExerciseSummary[] = [];
   for (const column of grades.rules.exercises) {
     const tally = new TestTally();
     for await (const [job, record] of store.data.records(column.id)) {
-      const learners = byId.get(job)?.learners.length ?? 0;
+      const learners = learnerCounts.get(job) ?? 0;
       if (learners === 0) continue;
       tally.add(record, learners);
       if (isInProgress(record)) inProgressJobs.add(job);
     }
-    const exerciseJobs = jobs.filter(({ exercise }) => exercise === column.id);
-    const durations = exerciseJobs.map(({ durationMs }) => durationMs);
-    exercises.push(summarizeExercise(grades, column, durations, tally));
+    exercises.push(summarizeExercise(grades, column, tally));
   }
   return { exercises, inProgressJobs };
 }
 
-function listSlowestJobs(jobs: readonly GradedJob[]): SlowGrading[] {
-  return jobs
-    .filter(({ status }) => status !== null)
-    .sort((a, b) => b.durationMs - a.durationMs)
-    .slice(0, maxSlowestJobs)
-    .map(({ exercise, durationMs, learners }) => ({ exercise, durationMs, learners }));
-}
-
 /**
- * Maps each job to the learners that it counts for. Excused learners are left out of the
- * statistics.
+ * Counts the learners whose grade each job determines. Other attempts and excused learners are left
+ * out of the statistics.
  */
-function groupLearnersByJob({ rows }: Gradebook): ReadonlyMap<string, string[]> {
-  const learners = new Map<string, string[]>();
-  for (const { learner, cells, excused } of rows)
+function countLearnersByJob({ rows }: Gradebook): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { cells, excused } of rows)
     for (const { job } of cells)
-      if (job !== null && !excused) addToGroup(learners, job, learner.id);
-  return learners;
+      if (job !== null && !excused) counts.set(job, (counts.get(job) ?? 0) + 1);
+  return counts;
 }

@@ -104,7 +104,7 @@ it('all formats agree on who has a grade, and give no one else points', async ()
     expect(new RegExp(`^${id},`, 'm').test(moodle), `${id} for Moodle`).toBe(total !== null);
     const inPage = page.match(
       new RegExp(
-        `<tr><td class="name">[^\n]*\\(?${id}\\)?</a></td><td class="group">[^<]*</td><td class="number" data-sort="([^"]*)"`,
+        `<tr><td class="name">[^\n]*\\(?${id}\\)?</a></td>(?:<td class="group">[^<]*</td>)?<td class="number" data-sort="([^"]*)"`,
       ),
     );
     expect(inPage?.[1], `${id} on the page`).toBe(String(total ?? -1));

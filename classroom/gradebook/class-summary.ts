@@ -29,7 +29,6 @@ export interface ExerciseSummary {
   readonly passed: number;
   /** The mean over graded submissions, or null if there are none. */
   readonly meanPoints: number | null;
-  readonly medianMs: number | null;
   /** The tests that at least one student failed or hasn't implemented, most failures first. */
   readonly hardest: readonly TestSummary[];
 }
@@ -69,18 +68,16 @@ function classifyTest(test: TestResult): 'wrong' | 'timedOut' | 'unwritten' | nu
   return test.status === 'timed-out' ? 'timedOut' : 'wrong';
 }
 
-/** Computes the class-wide statistics for an exercise. `durations` are its job durations in ms. */
+/** Computes the class-wide statistics for an exercise. */
 export function summarizeExercise(
   { rows, rules }: Gradebook,
   column: GradebookColumn,
-  durations: readonly number[],
   tally: TestTally,
 ): ExerciseSummary {
   const index = rules.exercises.indexOf(column);
   const cells = rows.filter(({ excused }) => !excused).map(({ cells }) => cells[index]!);
   const submitted = cells.filter(({ status }) => status !== 'not-submitted');
   const graded = submitted.filter(isDecided);
-  const sorted = [...durations].sort((a, b) => a - b);
   return {
     column,
     submitted: submitted.length,
@@ -89,7 +86,6 @@ export function summarizeExercise(
       graded.length === 0
         ? null
         : graded.reduce((sum, { points }) => sum + points, 0) / graded.length,
-    medianMs: sorted[Math.floor(sorted.length / 2)] ?? null,
     hardest: tally.hardest,
   };
 }

@@ -17,21 +17,14 @@ import { renderLearnerLink } from './learner-link.ts';
 import { type AttentionData, renderNeedsAttention } from './needs-attention.ts';
 import { renderPage, renderStats } from './page.ts';
 import { renderPenaltyTables } from './penalty-tables.ts';
+import { renderInlineCode } from './question-item.ts';
 import { sortScript } from './sort-script.ts';
 import { renderTable } from './table.ts';
 import { describeCellStatus, words } from './wording.ts';
 
-/** One of the slowest grading jobs. */
-export interface SlowGrading {
-  readonly exercise: string;
-  readonly learners: readonly string[];
-  readonly durationMs: number;
-}
-
 /** The input for the class report page. */
 export interface ClassPageData extends AttentionData {
   readonly exercises: readonly ExerciseSummary[];
-  readonly slowest: readonly SlowGrading[];
   readonly copies?: readonly Copies[];
   readonly goals?: ReportedGoals | undefined;
   /** Jobs whose only failures come from code that isn't implemented yet. */
@@ -45,7 +38,7 @@ export interface ClassPageData extends AttentionData {
  * distribution, and statistics per exercise and test.
  */
 export function renderClassPage(data: ClassPageData): string {
-  const { gradebook, exercises, slowest, generatedAtMs, copies = [], stopped = [], links } = data;
+  const { gradebook, exercises, generatedAtMs, copies = [], stopped = [], links } = data;
   const { title, count = 'tests' } = gradebook.rules;
   const goalTable = data.goals ? renderGoalTable(gradebook, data.goals, links) : null;
   const body = markup`<h1>${title}</h1>
@@ -62,9 +55,7 @@ ${renderHistogram(gradebook)}
 <h2 id="exercises">Exercises</h2>
 ${renderExerciseTable(gradebook, exercises)}
 <h2 id="tests">Tests most often failed or not yet implemented</h2>
-${exercises.map(renderTestTable)}
-<h2 id="slowest">Slowest grading jobs</h2>
-${renderSlowestTable(slowest)}`;
+${exercises.map(renderTestTable)}`;
   return renderPage(title, body, { script: sortScript });
 }
 
@@ -137,16 +128,14 @@ function renderExerciseTable({ rows }: Gradebook, exercises: readonly ExerciseSu
       submitted,
       passed,
       meanPoints,
-      medianMs,
       hardest,
     }) => markup`<tr><td class="text">${column.title}<br><span class="quiet">${column.id}</span></td>
 <td class="number" data-sort="${submitted}">${submitted} of ${learners}</td><td class="number" data-sort="${passed}">${passed}</td>
 <td class="number" data-sort="${meanPoints ?? -1}">${meanPoints === null ? '–' : `${meanPoints.toFixed(1)} of ${column.points}`}</td>
-<td class="number" data-sort="${medianMs ?? -1}">${medianMs === null ? '–' : `${Math.round(medianMs)} ms`}</td>
-<td class="text">${hardest[0] && countFailed(hardest[0]) > 0 ? `${hardest[0].group}: ${hardest[0].name}` : '–'}</td></tr>`,
+<td class="text">${hardest[0] && countFailed(hardest[0]) > 0 ? renderInlineCode(`${hardest[0].group}: ${hardest[0].name}`) : '–'}</td></tr>`,
   );
   return renderTable(
-    ['Exercise', '#Submitted', '#Passed', '#Mean points', '#Median time', 'Most often failed'],
+    ['Exercise', '#Submitted', '#Passed', '#Mean points', 'Most often failed'],
     body,
   );
 }
@@ -159,20 +148,11 @@ function renderTestTable({ column, hardest, submitted }: ExerciseSummary): Marku
     .slice(0, maxTestRows)
     .map(
       (test) =>
-        markup`<tr><td class="text">${test.group}</td><td class="text">${test.name}</td><td class="number">${countFailed(test)}</td><td class="number">${test.timedOut || ''}</td><td class="number">${test.unwritten || ''}</td></tr>`,
+        markup`<tr><td class="text">${test.group}</td><td class="text">${renderInlineCode(test.name)}</td><td class="number">${countFailed(test)}</td><td class="number">${test.timedOut || ''}</td><td class="number">${test.unwritten || ''}</td></tr>`,
     );
   const hiddenCount = hardest.length - maxTestRows;
   return markup`<details><summary>${column.title}: ${pluralize(hardest.length, 'test')} failed or not yet implemented (${pluralize(submitted, 'submission')})</summary>
 ${renderTable(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${hiddenCount > 0 && markup`<p class="quiet">and ${hiddenCount} more</p>`}</details>`;
-}
-
-function renderSlowestTable(slowest: readonly SlowGrading[]): Markup {
-  if (slowest.length === 0) return markup`<p>Nothing has been graded yet.</p>`;
-  const body = slowest.map(
-    ({ exercise, learners, durationMs }) =>
-      markup`<tr><td>${exercise}</td><td class="text">${learners.join(', ')}</td><td class="number" data-sort="${durationMs}">${Math.round(durationMs)} ms</td></tr>`,
-  );
-  return renderTable(['Exercise', 'Student', '#Time'], body);
 }
 
 function renderLearnerTable({
@@ -180,9 +160,10 @@ function renderLearnerTable({
   links,
   inProgressJobs,
 }: ClassPageData): Markup {
+  const hasGroups = rows.some(({ learner }) => learner.group !== '');
   const headers = [
     'Student',
-    'Group',
+    ...(hasGroups ? ['Group'] : []),
     `#Total out of ${of}`,
     '#Late',
     ...rules.exercises.map(({ title }) => `#${title}`),
@@ -190,7 +171,7 @@ function renderLearnerTable({
   const body = rows.map(
     (
       row,
-    ) => markup`<tr><td class="name">${renderLearnerLink(row, links)}</td><td class="group">${row.learner.group}</td>${renderTotal(row, of)}
+    ) => markup`<tr><td class="name">${renderLearnerLink(row, links)}</td>${hasGroups && markup`<td class="group">${row.learner.group}</td>`}${renderTotal(row, of)}
 <td class="number" data-sort="${row.lateMs}">${hasLatePenalty(row) && `${row.lateMs > 0 ? formatLateness(row.lateMs) : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => renderCell(row, cell, inProgressJobs.has(cell.job ?? '')))}</tr>`,
   );
   return renderTable(headers, body);

@@ -22,6 +22,7 @@ import {
   listGeneralNotes,
 } from './feedback.ts';
 import { renderPage } from './page.ts';
+import { renderInlineCode } from './question-item.ts';
 import { describeCellStatus, words } from './wording.ts';
 
 /** Renders a student's feedback as a standalone HTML page. */
@@ -47,7 +48,7 @@ function renderExercise(row: GradebookRow, part: ExerciseFeedback): Markup {
   const score = formatExerciseScore(row, part);
   return markup`<h2>${sign} ${exercise.title}</h2>
 <p class="quiet">${exercise.id}: ${text}${score && `, score ${score}`}</p>
-${listExerciseNotes(row, part).map((note) => markup`<p>${note}</p>`)}
+${listExerciseNotes(row, part).map((note) => markup`<p>${renderInlineCode(note)}</p>`)}
 ${comments.length > 0 && markup`<h3>${words.comments}</h3>${comments.map(renderComment)}`}
 ${record && renderRecord(part, record)}
 `;
@@ -76,6 +77,6 @@ function renderRecord({ exercise }: ExerciseFeedback, record: ResultRecord): Mar
   );
   return markup`${record.problem && markup`<pre>${reportWords.problem(record.problem)}</pre>`}
 ${record.tests.length > 0 && markup`<div class="scroll"><table><thead><tr><th>Group</th><th class="number">Tests</th><th class="number">Points</th></tr></thead><tbody>${groups}</tbody></table></div>`}
-${failed.map((test, index) => markup`<details${index === 0 && markup` open`}><summary>${test.group}: ${test.name}</summary><pre>${formatFailure(test)}</pre></details>`)}
+${failed.map((test, index) => markup`<details${index === 0 && markup` open`}><summary>${test.group}: ${renderInlineCode(test.name)}</summary><pre>${formatFailure(test)}</pre></details>`)}
 ${undecided.filter(Boolean).map((text) => markup`<p>${text}</p>`)}`;
 }

@@ -97,12 +97,11 @@ describe('feedback', () => {
 });
 
 it('the class mean and histogram only count students who have a grade', () => {
-  const summary = summarizeExercise(grades, rules.exercises[0]!, [1], new TestTally());
+  const summary = summarizeExercise(grades, rules.exercises[0]!, new TestTally());
   expect(summary).toMatchObject({ submitted: 2, meanPoints: 2 });
   const html = renderClassPage({
     gradebook: grades,
     exercises: [summary],
-    slowest: [],
     links: new Map(),
     generatedAtMs: 0,
     inProgressJobs: new Set(),

@@ -32,7 +32,6 @@ const renderSummary = (summary: ExerciseSummary) =>
   renderClassPage({
     gradebook: grades,
     exercises: [summary],
-    slowest: [],
     links: new Map(),
     generatedAtMs: 0,
     inProgressJobs: new Set(['ada']),
@@ -64,7 +63,7 @@ it('the class page counts unimplemented and failed tests separately, per test an
   const tally = new TestTally();
   for (const record of Object.values(records)) tally.add(record, 1);
   const [column] = grades.rules.exercises;
-  const summary = summarizeExercise(grades, column!, [1, 1], tally);
+  const summary = summarizeExercise(grades, column!, tally);
   expect(summary.hardest).toEqual([
     { group: 'B', name: 'two', wrong: 1, timedOut: 0, unwritten: 0 },
     { group: 'B', name: 'three', wrong: 0, timedOut: 0, unwritten: 2 },
@@ -78,7 +77,7 @@ it('the class page counts unimplemented and failed tests separately, per test an
 it("a test that no one failed isn't listed as the most often failed", () => {
   const tally = new TestTally();
   tally.add(records.ada!, 1);
-  const summary = summarizeExercise(grades, grades.rules.exercises[0]!, [1], tally);
+  const summary = summarizeExercise(grades, grades.rules.exercises[0]!, tally);
   const html = renderSummary(summary);
   expect(html).toContain('<td class="text">–</td></tr>');
 });

@@ -13,7 +13,7 @@ export function renderPenaltyTables(
     markup`<td class="name">${renderLearnerLink(penalty, links)}</td>`;
   const lateRows = late.map(
     (penalty) =>
-      markup`<tr>${nameCell(penalty)}<td class="name" data-sort="${penalty.lost}">${penalty.cost}</td><td class="text">${penalty.detail}</td><td class="text">${penalty.deadline}</td></tr>`,
+      markup`<tr>${nameCell(penalty)}<td class="name" data-sort="${penalty.lost}">${penalty.cost}</td><td class="text">${renderInlineCode(penalty.detail)}</td><td class="text">${penalty.deadline}</td></tr>`,
   );
   const reasonRows = (penalties: readonly Penalty[]) =>
     penalties

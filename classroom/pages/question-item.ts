@@ -19,9 +19,12 @@ export function renderQuestionItem({ text, remedy }: Pick<Question, 'text' | 're
   return markup`<li>${text.split('\n').map((line) => markup`<p>${renderInlineCode(line)}</p>`)}${lines}</li>`;
 }
 
+/** A backtick inside a word doesn't count, because some people type their apostrophe that way. */
+const codeSpanPattern = /(?<![\p{L}\p{N}])`([^`]+)`(?![\p{L}\p{N}])/u;
+
 /** Renders text between backticks as `<code>`. */
 export function renderInlineCode(text: string): Markup[] {
   return text
-    .split(/`([^`]+)`/)
+    .split(codeSpanPattern)
     .map((part, index) => (index % 2 === 0 ? markup`${part}` : markup`<code>${part}</code>`));
 }

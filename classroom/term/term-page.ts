@@ -1,7 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { renderPage, renderStats } from '../pages/page.ts';
-import { renderQuestionItem } from '../pages/question-item.ts';
+import { renderInlineCode, renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
@@ -36,7 +36,7 @@ export function renderTermPage(data: TermPageData): string {
   const body = markup`<h1>${term.rules.title}</h1>
 <p class="quiet">${describeRules(term)}</p>
 ${renderSummary(data)}
-${unresolved.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${unresolved.map((text) => markup`<li>${text}</li>`)}</ul>`}
+${unresolved.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${unresolved.map((text) => markup`<li>${renderInlineCode(text)}</li>`)}</ul>`}
 ${term.questions.length > 0 && markup`<h2 id="people">Who is who?</h2><ol class="questions">${term.questions.map(renderQuestionItem)}</ol>`}
 ${term.weeks.map((week) => renderQuestions(data, week))}
 <h2 id="behind">Falling behind</h2>
@@ -47,7 +47,7 @@ ${renderTable(
   term.weeks.map((week) => renderWeekRow(data, week)),
 )}${renderMarkTables(term)}
 <h2 id="learners">Students</h2>
-${listNotes(term).map((text) => markup`<p class="quiet">${text}</p>`)}
+${listNotes(term).map((text) => markup`<p class="quiet">${renderInlineCode(text)}</p>`)}
 ${renderTable(
   ['Student', '#Term (%)', ...[...term.weeks, ...term.tables].map(({ title }) => `#${title}`)],
   term.rows.map((row) => renderLearnerRow(data, row)),
