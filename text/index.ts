@@ -12,7 +12,11 @@ export {
   removeSourceLinks,
 } from './code-tokens.ts';
 export { decodeText } from './decode-text.ts';
-export { escapeControlChars, escapeControlCharsExceptColors } from './escape-control-chars.ts';
+export {
+  escapeControlChars,
+  escapeControlCharsExceptColors,
+  escapeUnprintable,
+} from './escape-control-chars.ts';
 export {
   centerLine,
   fitBlock,

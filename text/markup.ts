@@ -1,6 +1,4 @@
-import { escapeControlChars } from './escape-control-chars.ts';
-
-const maxTextLength = 20_000;
+import { escapeUnprintable, workflowCommand } from './escape-control-chars.ts';
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -35,8 +33,14 @@ function renderValue(value: Interpolation): string {
 
 /**
  * Escapes text for element content or a quoted attribute. Characters that XML doesn't allow become
- * visible escapes.
+ * visible escapes. A report may be printed in a CI log, so no line can start a workflow command.
  */
 function escapeMarkup(text: string): string {
-  return escapeControlChars(text, maxTextLength).replace(/[&<>"']/g, (char) => entities[char]!);
+  return escapeUnprintable(text)
+    .replace(/\r\n?/g, '\n')
+    .replace(/[&<>"']/g, (char) => entities[char]!)
+    .replace(
+      workflowCommand,
+      (_, margin: string, first: string) => `${margin}&#${first.charCodeAt(0)};`,
+    );
 }

@@ -1,6 +1,6 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
+import { formatCsv } from '../tables/format-csv.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
-import { formatCsv } from './format-csv.ts';
 import { getGradeNotes, type LineNotes } from './notes.ts';
 import { getExportedPoints, getOutcome } from './outcome.ts';
 

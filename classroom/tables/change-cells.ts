@@ -1,4 +1,5 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { escapeCsvText, quoteCsvCell } from './format-csv.ts';
 import type { Table } from './table.ts';
 
 /** New text for a cell. */
@@ -19,10 +20,11 @@ export function changeCells(table: Table, changes: readonly CellChange[]): Uint8
   const edits = changes.map(({ row, column, text }) => {
     const cells = spans[row + 1]!;
     const cell = cells[column];
-    if (cell) return { ...cell, text: quote(text, table.separator, cell.quoted) };
+    const written = quoteCsvCell(escapeCsvText(text), table.separator, cell?.quoted);
+    if (cell) return { ...cell, text: written };
     const end = cells.at(-1)!.to;
     const missing = table.separator.repeat(column - cells.length + 1);
-    return { from: end, to: end, text: missing + quote(text, table.separator, false) };
+    return { from: end, to: end, text: missing + written };
   });
   const parts: Uint8Array[] = [];
   let offset = 0;
@@ -37,9 +39,4 @@ export function changeCells(table: Table, changes: readonly CellChange[]): Uint8
     offset = to;
   }
   return Buffer.concat([...parts, bytes.subarray(offset)]);
-}
-
-function quote(text: string, separator: string, always: boolean): string {
-  if (!always && !text.includes(separator) && !/["\r\n]/.test(text)) return text;
-  return `"${text.replaceAll('"', '""')}"`;
 }

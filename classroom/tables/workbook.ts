@@ -4,6 +4,7 @@ import { readComments } from './cell-comments.ts';
 import { formatAddress, parseRange } from './cell-references.ts';
 import { type CellValue, createCellReader } from './cell-values.ts';
 import { decodeFile, isXlsx } from './encoding.ts';
+import { quoteCsvCell } from './format-csv.ts';
 import type { StoredCell } from './sheet-cells.ts';
 import { attribute, listElements, type Position, parseCellAddress } from './sheet-xml.ts';
 import { maxCells, tooLargeError, unpackWorkbook, type Workbook } from './workbook-parts.ts';
@@ -72,7 +73,7 @@ export function toSheets(workbook: Workbook, worksheets: readonly Worksheet[]): 
     );
     const rows = fillMergedRows(toRows(cells), xml);
     checkSize(rows, size, path);
-    return { name, path, isHidden, text: formatCsv(rows), annotations };
+    return { name, path, isHidden, text: toSheetText(rows), annotations };
   });
 }
 
@@ -133,9 +134,9 @@ function checkSize(rows: Rows, size: { cells: number; characters: number }, path
 }
 
 /** A run of empty rows becomes one line of empty cells, followed by blank lines, so that every row keeps its number. */
-function formatCsv(rows: Rows): string {
+function toSheetText(rows: Rows): string {
   const width = widthOf(rows);
-  const quote = (text = '') => `"${text.replace(/[\r\n]+/g, ' ').replaceAll('"', '""')}"`;
+  const quote = (text = '') => quoteCsvCell(text.replace(/[\r\n]+/g, ' '), ',', true);
   return Array.from(rows, (row, index) =>
     row || index === 0 || rows[index - 1]
       ? Array.from({ length: width }, (_, column) => quote(row?.[column])).join(',')

@@ -2,13 +2,13 @@ import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
-import { formatCsv } from '../export/format-csv.ts';
 import { fillCanvas } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';
 import { exportMoodleCsv, fillMoodle } from '../export/lms-table/moodle.ts';
 import type { FillOptions, TableFile } from '../export/lms-table/table-file.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
+import { formatCsv } from '../tables/format-csv.ts';
 import type { TermFormat } from './formats.ts';
 import type { Term, TermRow } from './term.ts';
 

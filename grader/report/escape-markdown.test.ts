@@ -27,7 +27,7 @@ it('renders any text literally in a paragraph, heading or table cell', () => {
   const texts = fc
     .array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 8 })
     .map((parts) => parts.join('').replace(/ +/g, ' ').trim())
-    .filter((text) => text !== '' && !/^(::|##\[)/.test(text));
+    .filter((text) => text !== '');
   const contexts = [
     ['%', /^<p>(.*)<\/p>\n$/],
     ['# %', /^<h1>(.*)<\/h1>\n$/],

@@ -1,4 +1,4 @@
-import { escapeControlChars } from '../../text/index.ts';
+import { escapeControlChars, escapeUnprintable } from '../../text/index.ts';
 
 const maxChars = 20_000;
 
@@ -13,15 +13,15 @@ const autolinkPattern = /:\/\/|www\.|(?:mailto|xmpp):|@.|#\d|:[\w+-]+:/i;
  */
 const specialCharPattern =
   /[\\`[|~$]|(?<! )\*|\*(?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<=\])\(|&(?=#?\w+;)|#(?=#*$)/gu;
-/** Matches up to the character that would start a heading, quote, list or horizontal rule. */
-const blockStartPattern = /^(\d+(?=[.)](?: |$))|(?=[#>+=-]))/;
+/** Matches up to the character that would start a heading, quote, list, rule or CI command. */
+const blockStartPattern = /^(\d+(?=[.)](?: |$))|(?=[#>+=-]|::))/;
 
 /**
  * Escapes text for inline Markdown, so that it can't create a link, HTML or a mention, or end a
  * table cell.
  */
 export function escapeMarkdown(text: string): string {
-  const parts = escapeControlChars(text, maxChars)
+  const parts = escapeUnprintable(text)
     .replace(/\s+/g, ' ')
     .trim()
     .split(/([^ `|]+)/);
@@ -40,7 +40,10 @@ function escapeSpecialChars(text: string): string {
 
 /** Formats text as a block quote and preserves its line breaks. */
 export function formatBlockQuote(text: string): string {
-  const lines = text.trim().split(/\r?\n/).map(escapeMarkdown);
+  const lines = escapeUnprintable(text)
+    .trim()
+    .split(/\r\n?|\n/)
+    .map(escapeMarkdown);
   return lines.map((line, i) => (line ? `> ${line}${lines[i + 1] ? '  ' : ''}` : '>')).join('\n');
 }
 

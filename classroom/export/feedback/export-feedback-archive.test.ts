@@ -1,17 +1,15 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
-import { promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Entry, fromBuffer, type ZipFile } from 'yauzl';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { parseAssignment } from '../../assignment/assignment.ts';
 import { parseRoster } from '../../assignment/roster.ts';
 import { CourseClass } from '../../class.ts';
+import { unzip } from '../../testing/independent-readers.ts';
 import { writeFiles, writeTarGz, writeZip } from '../../testing/write-archives.ts';
 import type { ExportOptions } from '../export.ts';
 import type { ArchiveFormat } from '../formats.ts';
@@ -77,16 +75,6 @@ async function enroll(
 
 const overridePoints = (learner: string, reason: string) =>
   course.override({ learner, exercise, points: 7, reason, latePenalty: true });
-
-async function unzip(data: string | Uint8Array): Promise<[string, Buffer][]> {
-  const zip = await promisify<Buffer, ZipFile>(fromBuffer)(Buffer.from(data));
-  const entries: Entry[] = [];
-  await new Promise((end) => zip.on('entry', (entry) => entries.push(entry)).on('end', end));
-  const open = promisify<Entry, NodeJS.ReadableStream>(zip.openReadStream.bind(zip));
-  return Promise.all(
-    entries.map(async (entry) => [entry.fileName, await buffer(await open(entry))]),
-  );
-}
 
 async function send(format: ArchiveFormat, options: ExportOptions = {}) {
   const { data, remarks, complete } = await course.exportAs(format, options);

@@ -3,7 +3,7 @@ import type { Feedback } from '../../pages/feedback.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { assignFileNames } from '../../pages/file-names.ts';
 import { words } from '../../pages/wording.ts';
-import { formatCsv } from '../format-csv.ts';
+import { formatCsv } from '../../tables/format-csv.ts';
 import { formatGradeNotes, getGradeNotes } from '../notes.ts';
 import type { Delivery, DeliveryPlan, PlannerInput } from './delivery-plan.ts';
 

@@ -7,10 +7,10 @@ import { words } from '../../pages/wording.ts';
 import { formatLearnerName } from '../../people/learner-name.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';
+import { formatCsv } from '../../tables/format-csv.ts';
 import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
-import { formatCsv } from '../format-csv.ts';
 import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { formatSection, type GradeProblem, scaleOutcome, withProblems } from './grade-problems.ts';
@@ -186,7 +186,7 @@ function formatFeedbackComment(
     })
     .join('; ');
   return [...formatGradeNotes(getGradeNotes(row, lineNotes)), points]
-    .flatMap((note) => note.split(/\r?\n/))
+    .flatMap((note) => note.split(/\r\n?|\n/))
     .map((line) => markup`${line}`.text)
     .join(' <br>');
 }
