@@ -10,6 +10,7 @@ import { type Element, findAll, readHtml } from '../testing/independent-readers.
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
 import { renderFeedbackPage } from './feedback-page.ts';
+import { renderPenaltyTables } from './penalty-tables.ts';
 import { renderSimilarityPage } from './similarity-page.ts';
 
 function renderReport(texts: ClassTexts): string {
@@ -135,6 +136,14 @@ describe('the class report', () => {
       )!.text;
     expect(getHeader('')).toMatch(/^StudentTotal/);
     expect(getHeader('Red')).toMatch(/^StudentGroupTotal/);
+  });
+
+  it('formats the command that a late time came from as code', () => {
+    const { learner } = createClass(texts).grades.rows[0]!;
+    const detail = 'from `class attempt`';
+    const late = [{ learner, detail, reason: '', lost: 1, cost: '', deadline: '' }];
+    const tables = renderPenaltyTables({ late, zero: [], ungraded: [] }, new Map());
+    expect(tables.text).toContain('from <code>class attempt</code>');
   });
 
   it("formats code in a test's name, but not backticks that stand for apostrophes", () => {

@@ -58,9 +58,15 @@ export function mapTexts(
   return { ...mapFields({ title, exerciseTitle }, -1), students: students.map(mapFields) };
 }
 
-/** Like `classTexts`, but trimmed and without lone surrogates, like anything read from a table. */
+/**
+ * Like `classTexts`, but limited to what can come out of a roster: it has no lone surrogates, its
+ * cells are trimmed, and the apostrophe that a spreadsheet puts before an id is removed.
+ */
 export const tableTexts = classTexts.map((texts) =>
-  mapTexts(texts, (text) => Buffer.from(text).toString().trim() || 'blank'),
+  mapTexts(texts, (text, field) => {
+    const cell = Buffer.from(text).toString().trim() || 'blank';
+    return field === 'id' ? cell.replace(/^['\s]+/, '') : cell;
+  }),
 );
 
 export function getKnownNames({ id, email }: StoredLearner): KnownNames {

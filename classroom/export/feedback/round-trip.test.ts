@@ -61,10 +61,10 @@ async function withClass(
   }
 }
 
-/** A student's name has to fit their upload, and their address has to look like one. */
+/** A roster has names on one line. They have to fit the uploads, and addresses have to be valid. */
 const rosterTexts = tableTexts.map((texts) =>
   mapTexts(texts, (text, field, student) => {
-    if (field === 'name') return `${text} ${uploaders[student]}`;
+    if (field === 'name') return `${text.replace(/\s+/g, ' ')} ${uploaders[student]}`;
     return field === 'email' ? text.replace(/\s|@(?!x\.org)/g, '') : text;
   }),
 );
