@@ -29,7 +29,7 @@ function renderReport(texts: ClassTexts): string {
 
 function renderTerm(texts: ClassTexts): string {
   const { term } = createClass(texts);
-  return renderTermPage({ term, atRisk: listAtRisk(term), linkTo: () => 'index.html' });
+  return renderTermPage({ term, atRisk: listAtRisk(term, 50), linkTo: () => 'index.html' });
 }
 
 function renderSimilarities({ title, students }: ClassTexts): string {
