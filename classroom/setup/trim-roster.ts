@@ -1,6 +1,7 @@
 // A roster is often a registrar's list or a whole gradebook, and a week's folder gets passed around.
 // So the class's copy only has the cells that it needs. It's still a table, which every run parses
 // again, because its meaning depends on the time zone and on the teacher's answers.
+import { quoteCsvCell } from '../tables/format-csv.ts';
 import { parseAccount } from '../assignment/account.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -75,6 +76,6 @@ function trimHeader(header: readonly string[], rows: readonly (readonly string[]
 }
 
 function formatCsv(rows: readonly (readonly string[])[]): Uint8Array {
-  const quote = (cell: string) => `"${cell.replaceAll('"', '""')}"`;
+  const quote = (cell: string) => quoteCsvCell(cell, ',', true);
   return Buffer.from(rows.map((cells) => cells.map(quote).join()).join('\n'));
 }

@@ -228,7 +228,7 @@ async function forEachBatch(
   }
 }
 
-const summaryColumns = 'id, exercise, state, status, points, max_points, duration_ms, aside';
+const summaryColumns = 'id, exercise, state, status, points, max_points, aside';
 
 function keyOf({ learner, exercise, attempt = 1 }: StoredWork): string {
   return `${learner}\n${exercise}\n${attempt}`;

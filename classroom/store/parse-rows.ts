@@ -50,7 +50,6 @@ export interface JobSummary {
   readonly status: ResultRecord['status'] | null;
   readonly points: number;
   readonly maxPoints: number;
-  readonly durationMs: number;
   /** Why the job was set aside for the teacher to review, or null if it wasn't. */
   readonly aside: string | null;
 }
@@ -93,7 +92,6 @@ export function parseJobSummaryRow(row: Row): JobSummary {
     status: row.status as ResultRecord['status'] | null,
     points: Number(row.points ?? 0),
     maxPoints: Number(row.max_points ?? 0),
-    durationMs: Number(row.duration_ms ?? 0),
     aside: row.aside as string | null,
   };
 }

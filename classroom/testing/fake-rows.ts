@@ -47,7 +47,6 @@ export function createFakeJob(id: string, overrides: Partial<JobSummary> = {}): 
     status: 'failed',
     points: 60,
     maxPoints: 100,
-    durationMs: 1,
     aside: null,
     ...overrides,
   };
