@@ -15,6 +15,12 @@ import { getRosterTimeSubject } from './roster-times.ts';
 
 const downloadAgain = 'Download the submissions again, and pass them to `class grade`.';
 
+const historyFixes: Partial<Record<TimeQuestion['kind'], string>> = {
+  'incomplete-history': 'Get the full history (in a shallow clone, run `git fetch --unshallow`)',
+  'unreadable-history': 'Fix that or get an ordinary clone of the repository,',
+  'missing-versions': 'Clone the repository without `--filter`',
+};
+
 /** Turns the questions that `decideTime` has about a student's uploads into ones for the teacher. */
 export function askAboutTimes(learner: LearnerSubmissions, assignment: Assignment): Question[] {
   const { person, attempts } = learner;
@@ -29,8 +35,8 @@ export function askAboutTimes(learner: LearnerSubmissions, assignment: Assignmen
       {
         about: 'time',
         learners: [person.id],
-        // A late commit that may not have changed the work isn't even a provisional time.
-        exercises: question.kind === 'incomplete-history' ? exercises : [],
+        // Without the commits that date the work, there isn't even a provisional time.
+        exercises: historyFixes[question.kind] ? exercises : [],
         attempts: affected.map(({ number }) => number!),
         settledBy: mayLackWork && person.hasWorksheetTime ? [] : [[person.id, attempt.number!]],
         text: `When did ${formatLearner(learner)} submit? ${describeQuestion(question, assignment)}`,
@@ -68,8 +74,8 @@ function describeFix(
     return person.hasWorksheetTime
       ? downloadAgain
       : `${downloadAgain} If the time is for another week, set this week's with ${command}.`;
-  if (kind === 'incomplete-history')
-    return `Get the full history (in a shallow clone, run \`git fetch --unshallow\`) and grade again, or set the time with ${command}.`;
+  if (historyFixes[kind])
+    return `${historyFixes[kind]} and grade again, or set the time with ${command}.`;
   return person.hasWorksheetTime
     ? `Download the grading worksheet again and pass it to \`class grade\` with --roster, or set the time with ${command}.`
     : `Set the time with ${command}.`;

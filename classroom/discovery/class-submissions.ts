@@ -2,6 +2,7 @@ import type { Answers } from '../assignment/answers.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
+import type { Branch } from '../intake/file-collector.ts';
 import type { DecodedName } from '../intake/file-name.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
@@ -38,7 +39,7 @@ export interface UploadFiles extends Attempt {
   readonly contents: AttemptContents;
   readonly matches: ExerciseMatches;
   /** Maps each exercise that was only worked on in an ungraded git branch to that branch. */
-  readonly otherBranches: ReadonlyMap<string, string>;
+  readonly otherBranches: ReadonlyMap<string, Branch>;
 }
 
 /** An upload with the evidence for its time. Between runs, it's stored as an `UploadRecord`. */

@@ -1,108 +1,80 @@
 import { execFileSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  utimesSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot } from '../../grader/course-root.ts';
-import { parseAssignment } from '../assignment/assignment.ts';
-import { CourseClass } from '../class.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { type Files, git, writeFiles, writeTarGz, writeZip } from '../testing/write-archives.ts';
+import {
+  catalog,
+  clone,
+  commit,
+  committedOn,
+  day,
+  dir,
+  edit,
+  enroll,
+  file,
+  gitOnDay,
+  readAll,
+  repo,
+  root,
+  setUpRepository,
+  zip,
+} from '../testing/student-repository.ts';
+import {
+  createRepository,
+  git,
+  writeFiles,
+  writeTarGz,
+  writeZip,
+} from '../testing/write-archives.ts';
 
-const catalog = readCatalog(courseRoot);
-const rules = {
-  exercises: { 'start/warm-up': 10, 'etcd/lease': 10 },
-  due: '2020-11-10T23:59:00Z',
-  late: { percentPerDay: 10 },
-};
-const file = 'start/warm-up.ts';
-/** Returns noon on a day in November. Each day after the 10th costs 10%. */
-const day = (date: number) => new Date(Date.UTC(2020, 10, date, 12));
+setUpRepository();
 
-let root: string;
-let dir: string;
-let repo: string;
-beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'commit times '));
-  dir = join(root, 'in');
-  repo = join(root, 'repo');
-  mkdirSync(dir);
-  mkdirSync(repo);
-  gitOnDay(1, 'init', '--initial-branch=main');
-  commit(1, { '.gitignore': 'node_modules' });
-});
-afterEach(() => rmSync(root, { recursive: true, force: true }));
-
-function gitOnDay(date: number, ...args: string[]): void {
-  git(repo, day(date).toISOString(), ...args);
-}
-
-function commit(date: number, files: Files = {}): void {
-  writeFiles(repo, files);
-  gitOnDay(date, 'add', '--all');
-  gitOnDay(date, 'commit', '--message=work');
-}
-
-function clone(to = 'ada', ...options: string[]): void {
-  gitOnDay(1, 'clone', ...options, `file://${repo}`, join(dir, to));
-}
-
-function edit(date: number, path: string): void {
-  writeFiles(dir, { [path]: 'edited;' });
-  utimesSync(join(dir, path), day(date), day(date));
-}
-
-function readAll(folder: string, prefix: string): Record<string, Buffer> {
-  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name));
-  return Object.fromEntries(
-    paths.map((path) => [prefix + relative(folder, path), readFileSync(path)]),
-  );
-}
-
-async function enroll() {
-  const course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
-  try {
-    await course.enroll(dir, parseAssignment(JSON.stringify(rules), 'a.json', catalog), null);
-    const { rows, questions } = await course.gradebook();
-    const { status, percentOff, time, attempts, held = false } = rows[0]!.cells[0]!;
-    return {
-      status,
-      percentOff,
-      ...time,
-      attempts,
-      held,
-      questions: questions.map(({ text }) => text),
-    };
-  } finally {
-    await course.close();
-  }
-}
-
-const committedOn = (date: number) => ({
-  ms: day(date).getTime(),
-  source: 'commit',
-  percentOff: Math.max(0, date - 10) * 10,
-  questions: [],
-});
-
-const zip = (files: Record<string, Buffer>) => writeZip(join(dir, 'ada.zip'), files, {}, day(19));
 const layouts: Record<string, () => unknown> = {
   'a clone': () => clone(),
   'a clone without a checkout': () => clone('ada', '--no-checkout'),
-  'a partial clone': () => {
-    gitOnDay(1, 'config', 'uploadpack.allowFilter', 'true');
-    clone('ada', '--filter=blob:none');
+  'a clone with a detached HEAD and no branch': () => {
+    clone();
+    for (const command of ['switch --detach', 'branch -D main', 'remote remove origin'])
+      git(join(dir, 'ada'), '', ...command.split(' '));
+  },
+  'a sparse clone with a sparse index': () => {
+    clone();
+    git(join(dir, 'ada'), '', 'sparse-checkout', 'set', '--sparse-index', 'start');
+  },
+  'a clone with a split index': () => {
+    clone();
+    git(join(dir, 'ada'), '', 'update-index', '--split-index');
+  },
+  'a SHA-256 repository': () => {
+    git(dir, '', 'init', '--object-format=sha256', '--initial-branch=main', 'ada');
+    const input = execFileSync('git', ['-C', repo, 'fast-export', 'main']);
+    execFileSync('git', ['-C', join(dir, 'ada'), 'fast-import', '--quiet'], { input });
+    git(join(dir, 'ada'), '', 'reset', '--hard');
+  },
+  'a linked worktree': () => {
+    gitOnDay(1, 'worktree', 'add', '--detach', join(dir, 'ada'));
+    gitOnDay(1, 'reset', '--hard', 'HEAD~3');
+  },
+  "a submodule of the teacher's repository": () => {
+    git(dir, '', 'init');
+    git(dir, '', '-c', 'protocol.file.allow=always', 'submodule', 'add', repo, 'ada');
+  },
+  "a submodule of the student's repository": () => {
+    git(dir, '', 'init', 'ada');
+    git(join(dir, 'ada'), '', '-c', 'protocol.file.allow=always', 'submodule', 'add', repo, 'k8s');
+    git(join(dir, 'ada'), day(2).toISOString(), 'commit', '--message=work');
+  },
+  'a clone inside another repository': () => {
+    createRepository(join(dir, 'ada'), { 'README.md': 'Hello' }, day(2).toISOString());
+    clone('ada/course');
+  },
+  'a clone with a replace ref and a graft': () => {
+    clone();
+    git(join(dir, 'ada'), '', 'replace', 'HEAD~1', 'HEAD~2');
+    const head = readFileSync(join(repo, '.git/refs/heads/main'), 'utf8');
+    writeFiles(dir, { 'ada/.git/info/grafts': head });
   },
   'a clone next to other files': () => {
     clone('ada/work/course');
@@ -134,8 +106,7 @@ it.each(Object.keys(layouts))('dates %s by the last change to a graded file', as
   await layouts[layout]!();
   expect(await enroll()).toMatchObject({
     ...committedOn(12),
-    // A partial clone doesn't have the draft.
-    attempts: layout === 'a partial clone' ? 1 : 2,
+    attempts: 2,
     detail: expect.stringMatching(/^commit \w{7}, which changed .*start\/warm-up\.ts$/),
   });
 });
@@ -385,7 +356,7 @@ it('ignores the config and unsafe paths in a zipped repository', async () => {
       '.git/config': config,
       '.git/objects/info/alternates': root,
       [`.git/objects/../../${relative(tmpdir(), markerFile)}`]: 'x',
-      '.git/refs/heads/main/below': 'x',
+      [`.git/refs/../../${relative(tmpdir(), markerFile)}`]: 'x',
     },
     [],
     day(19),

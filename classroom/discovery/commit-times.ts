@@ -5,9 +5,10 @@
 // attempts, which are separate uploads of the student's work. Every time has a `source` (platform,
 // commit, archive or files) and a `detail` that tells the teacher where it came from.
 import type { SourceTree } from '../../grader/index.ts';
-import type { FileCommit } from '../intake/file-collector.ts';
+import type { CommitHistory } from '../intake/commit-history.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
+import type { TimeEvidence } from '../times/time-evidence.ts';
 import type { UploadFiles } from './class-submissions.ts';
 
 /**
@@ -30,11 +31,11 @@ export function dateByCommits(
 ): SourcedTime | undefined {
   const { contents } = attempt;
   const { time } = contents;
-  if (time === null || time.source === 'platform' || contents.commits.size === 0) return undefined;
+  if (!isFromContents(time) || contents.commits.size === 0) return undefined;
   const commitTimes: SourcedTime[] = [];
   const uncommittedTimes: SourcedTime[] = [];
   for (const path of listGradedFiles(attempt, tree, exercises)) {
-    const commit = findCommit(contents, path);
+    const commit = findByFile(contents.commits, contents, path);
     if (commit) {
       // With an incomplete history, the file may be older than the commit that was found.
       const relationToFile = commit.time.isUpperBound
@@ -63,6 +64,34 @@ export function dateByCommits(
   return latestCommit ?? time;
 }
 
+/** Finds what git should have told us about the graded files, but couldn't. */
+export function findHistoryGaps(
+  attempt: Pick<UploadFiles, 'contents' | 'matches'>,
+  tree: SourceTree,
+  exercises: readonly string[],
+  history: CommitHistory,
+  gitTime: SourcedTime | undefined,
+): Pick<TimeEvidence, 'historyProblem' | 'lacksVersions'> {
+  const { contents, matches } = attempt;
+  const { missing = [] } =
+    history.find(exercises.flatMap((id) => matches.files.get(id) ?? [])) ?? {};
+  if (!isFromContents(contents.time) || history.problems.size + missing.length === 0) return {};
+  const paths = [...listGradedFiles(attempt, tree, exercises)];
+  const [historyProblem] = paths.flatMap(
+    (path) => findByFile(history.problems, contents, path) ?? [],
+  );
+  if (historyProblem) return { historyProblem };
+  // Work that changed after the deadline may have had other files. If it didn't, most of what's
+  // missing is about another week.
+  const isChanged = gitTime !== undefined && gitTime.ms > history.sinceMs;
+  const isGraded = (gap: string) => paths.some((path) => `/${path}`.endsWith(`/${gap}`));
+  return missing.some((gap) => isChanged || isGraded(gap)) ? { lacksVersions: true } : {};
+}
+
+function isFromContents(time: SourcedTime | null): time is SourcedTime {
+  return time !== null && time.source !== 'platform';
+}
+
 /**
  * Lists the files that affect the grade: the assignment's exercise files and everything they
  * import. Exercises that are still the unchanged stub (the starter file) are left out, since they
@@ -83,16 +112,17 @@ function listGradedFiles(
 }
 
 /**
- * Finds the last commit that changed a file. A file extracted from a committed archive, such as a
- * zip in the repository, gets the archive's commit.
+ * Looks up what git knows about a file. A file extracted from a committed archive, such as a zip in
+ * the repository, gets the archive's value.
  */
-function findCommit(
-  { commits, archivePrefix }: AttemptContents,
+function findByFile<Value>(
+  values: ReadonlyMap<string, Value>,
+  { archivePrefix }: AttemptContents,
   path: string,
-): FileCommit | undefined {
+): Value | undefined {
   const isInArchive = (archive: string) =>
     [path, archivePrefix + path].some((name) => `/${name}`.includes(`/${archive}/`));
-  return commits.get(path) ?? [...commits].find(([archive]) => isInArchive(archive))?.[1];
+  return values.get(path) ?? [...values].find(([archive]) => isInArchive(archive))?.[1];
 }
 
 function findLatest(times: readonly SourcedTime[]): SourcedTime | undefined {

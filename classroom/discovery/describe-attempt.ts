@@ -100,11 +100,15 @@ function describeExerciseProblem(
     matches.invalid.get(id),
     otherBranches.get(id),
   ];
-  if (branch === 'HEAD')
+  if (branch && !branch.texts)
+    return [
+      `The work on ${id} may be on the branch "${branch.name}", which can't be read. Check out that branch, or clone the repository again without --filter.`,
+    ];
+  if (branch?.name === 'HEAD')
     return [`${id} is in the repository's last commit, but missing from its working tree.`];
   if (branch)
     return [
-      `The work on ${id} is only on the branch "${branch}". Check out that branch or merge it.`,
+      `The work on ${id} is only on the branch "${branch.name}". Check out that branch or merge it.`,
     ];
   if (invalid) return [`"${invalid.path}" can't be graded as ${id}: ${invalid.reason}.`];
   if (!files) return [];

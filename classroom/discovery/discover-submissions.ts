@@ -206,8 +206,8 @@ function fingerprint(attempt: AttemptUploads, exercises: readonly string[]): str
 
 /** Detects an empty folder, which platforms create for students who submit nothing. */
 function isEmpty({ contents }: LoadedAttempt): boolean {
-  const { files, skippedFiles, ungradable, notes, branchFiles, problem } = contents;
-  const counts = [skippedFiles, ungradable, notes, branchFiles].map((list) => list.length);
+  const { files, skippedFiles, ungradable, notes, branches, problem } = contents;
+  const counts = [skippedFiles, ungradable, notes, branches].map((list) => list.length);
   return problem === null && files.size === 0 && counts.every((count) => count === 0);
 }
 

@@ -12,12 +12,12 @@ import { ingestAttempt } from '../intake/ingest-attempt.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { type SourcedTime, toArchiveTime } from '../intake/sourced-time.ts';
-import type { TimeEvidence } from '../times/time-evidence.ts';
+import { addEvidence, type TimeEvidence } from '../times/time-evidence.ts';
 import { toExtensionPattern } from '../unparsed/file-patterns.ts';
 import { attachRecordedScores } from './attach-recorded-scores.ts';
 import type { LoadedAttempt, UploadFiles } from './class-submissions.ts';
 import { readCommitAttempts } from './commit-attempts.ts';
-import { dateByCommits } from './commit-times.ts';
+import { dateByCommits, findHistoryGaps } from './commit-times.ts';
 import { dateByPacking } from './packing-time.ts';
 import { splitUploads } from './split-uploads.ts';
 import { isDocument, isIgnored, readAsNotes } from './stray-entries.ts';
@@ -77,21 +77,19 @@ export async function readUploads(
     kind: parts[0]!.entry.kind,
     contents,
     matches,
-    otherBranches: findWorkOnOtherBranches(catalog, matches, contents.branchFiles),
+    otherBranches: findWorkOnOtherBranches(catalog, matches, contents.branches),
   };
   const assigned = catalog.filter(({ id }) => exercises.includes(id));
   const uploads: LoadedAttempt[] = [];
   for (const upload of splitUploads(combined, exercises, find)) {
     const changedAt = dateByCommits(upload, tree, exercises);
     const files = exercises.flatMap((id) => upload.matches.files.get(id) ?? []);
-    const snapshots = (changedAt && history?.find(files)) ?? [];
+    const snapshots = (changedAt && history?.find(files)?.snapshots) ?? [];
     const { commits, unchangedAt } = await readCommitAttempts(upload, snapshots, assigned, catalog);
-    const dated = recordEvidence(
-      attachRecordedScores(upload, catalog),
-      attempt,
-      chooseGitTime(changedAt, unchangedAt),
-    );
-    uploads.push({ ...dated, commits });
+    const gitTime = chooseGitTime(changedAt, unchangedAt);
+    const dated = recordEvidence(attachRecordedScores(upload, catalog), attempt, gitTime);
+    const gaps = history ? findHistoryGaps(upload, tree, exercises, history, gitTime) : {};
+    uploads.push({ ...addEvidence(dated, gaps), commits });
   }
   return {
     combined: recordEvidence(attachRecordedScores(combined, catalog), attempt),

@@ -1,5 +1,4 @@
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
-import { join } from 'node:path';
 import { type DecodedName, encodePath, readDirectory } from './file-name.ts';
 
 /**
@@ -144,13 +143,16 @@ export function getEntryKind(
   stat: Stats = lstatSync(encodePath(path)),
 ): EntryKind {
   if (stat.isDirectory()) {
-    const names = new Set(listDirNames(path));
-    if (['HEAD', 'objects', 'refs'].every((part) => names.has(part))) return 'repository';
-    return names.has('.git') && lstatSync(encodePath(join(path, '.git'))).isDirectory()
-      ? 'clone'
-      : 'folder';
+    const names = listDirNames(path);
+    if (names.includes('.git')) return 'clone';
+    return isGitDirectory(names) ? 'repository' : 'folder';
   }
   return stat.isFile() ? getFileKind(name) : 'unknown';
+}
+
+/** Returns whether a folder with these names in it holds a repository's data. */
+export function isGitDirectory(names: readonly string[]): boolean {
+  return ['HEAD', 'objects', 'refs'].every((part) => names.includes(part));
 }
 
 /** Determines a file's kind from its extension. */

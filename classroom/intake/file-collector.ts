@@ -25,7 +25,7 @@ const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submiss
 /** The interface through which folder, archive and git readers pass on the files they find. */
 export type FileSink = Pick<
   FileCollector,
-  'offer' | 'add' | 'skip' | 'recordBranchFile' | 'recordCommit' | 'history'
+  'offer' | 'add' | 'skip' | 'recordBranch' | 'recordCommit' | 'history'
 >;
 
 /**
@@ -37,12 +37,12 @@ export interface FileCommit {
   readonly isModified: boolean;
 }
 
-/** A TypeScript file that is in a git repository, but isn't among the graded files. */
-export interface BranchFile {
-  /** For example, `refs/heads/week-1`, or `HEAD` for a commit that wasn't checked out. */
-  readonly branch: string;
-  readonly path: string;
-  readonly text: string;
+/** A git branch that has, or may have, TypeScript files besides the graded ones. */
+export interface Branch {
+  /** For example, `origin/week-1`, or `HEAD` for a commit that wasn't checked out. */
+  readonly name: string;
+  /** The text of those files, by path. Null if the branch can't be read. */
+  readonly texts: ReadonlyMap<string, string> | null;
 }
 
 /** An archive found inside a submission, saved to be opened later. */
@@ -76,7 +76,7 @@ export class FileCollector {
   readonly notes: string[] = [];
   /** The ungraded and hidden files, with their text. Excludes files that can't affect a grade. */
   readonly sideFiles: SideFile[] = [];
-  readonly branchFiles: BranchFile[] = [];
+  readonly branches: Branch[] = [];
   /** The author names from the hand-in.txt files that `course hand-in` writes. */
   readonly signatures = new Set<string>();
   /** When each hand-in.txt was written, in epoch ms, by path. */
@@ -126,7 +126,7 @@ export class FileCollector {
       offer: (name, bytes) => this.offer(`${folder}/${name}`, bytes),
       add: (path, content, time) => this.add(path, content, time),
       skip: (name, reason) => this.skip(`${folder}/${name}`, reason),
-      recordBranchFile: (file) => this.recordBranchFile(file),
+      recordBranch: (branch) => this.recordBranch(branch),
       recordCommit: (path, commit) => this.recordCommit(path, commit),
       history: this.history,
     };
@@ -257,8 +257,8 @@ export class FileCollector {
       );
   }
 
-  recordBranchFile(file: BranchFile): void {
-    this.branchFiles.push(file);
+  recordBranch(branch: Branch): void {
+    this.branches.push(branch);
   }
 
   recordCommit(path: string, commit: FileCommit): void {

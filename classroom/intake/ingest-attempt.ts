@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import type { LocatedAttempt } from './attempt.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
-import { type BranchFile, FileCollector, type FileCommit } from './file-collector.ts';
+import { type Branch, FileCollector, type FileCommit } from './file-collector.ts';
 import type { GoalReport } from './goal-report.ts';
 import { intakeLimits } from './intake-limits.ts';
-import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
+import { assertUnreadable, IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './readers/read-part.ts';
 import type { SideFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
@@ -46,7 +46,7 @@ export interface AttemptContents {
   readonly notes: readonly string[];
   /** The ungraded files that might still affect a grade. */
   readonly sideFiles: readonly SideFile[];
-  readonly branchFiles: readonly BranchFile[];
+  readonly branches: readonly Branch[];
   /** The author names in its hand-in.txt files. */
   readonly signatures: ReadonlySet<string>;
   /** When each hand-in.txt was written, in epoch ms, by path. */
@@ -147,9 +147,10 @@ async function readParts(
       // Platforms create an empty folder or clone for students who submit nothing.
       if (kind !== 'folder' && kind !== 'clone') requireFiles(files, count);
     } catch (error) {
-      if (parts.length === 1 || shouldRethrow(error)) throw error;
+      if (parts.length === 1) throw error;
+      assertUnreadable(error);
       if (kind === 'unknown') files.ungradable.push(name);
-      else files.skip(part.file || name, (error as Error).message);
+      else files.skip(part.file || name, error.message);
     }
   }
   return chooseTime(times);
@@ -180,8 +181,9 @@ async function openArchives(
       times.push(await readArchive(path, getFileKind(name), sink, timeZone));
       requireFiles(files, count);
     } catch (error) {
-      if (isTopLevel || shouldRethrow(error)) throw error;
-      files.skip(name, (error as Error).message);
+      if (isTopLevel) throw error;
+      assertUnreadable(error);
+      files.skip(name, error.message);
     }
   }
   if (archives.length > 0) times.push(await openArchives(files, timeZone, depth + 1));
@@ -191,14 +193,6 @@ async function openArchives(
 /** Throws IntakeProblem if no files were found since the collector was at `count`. */
 function requireFiles(files: FileCollector, count: number): void {
   if (files.count === count) throw new IntakeProblem('it contains no files');
-}
-
-/**
- * Returns whether an error must be rethrown: an interruption, or anything other than an
- * IntakeProblem, which is our bug.
- */
-function shouldRethrow(error: unknown): boolean {
-  return error instanceof IntakeInterrupted || !(error instanceof IntakeProblem);
 }
 
 /**
@@ -263,7 +257,7 @@ function getMetadata(files: FileCollector) {
     ungradable: files.ungradable,
     notes: files.notes,
     sideFiles: files.sideFiles,
-    branchFiles: files.branchFiles,
+    branches: files.branches,
     archivePrefix: files.archivePrefix,
     signatures: files.signatures,
     times: files.times,

@@ -13,3 +13,13 @@ export class IntakeProblem extends Error {
 export class IntakeInterrupted extends IntakeProblem {
   override readonly name = 'IntakeInterrupted';
 }
+
+/** Rethrows an error unless the submission caused it. An interruption or a bug of ours didn't. */
+export function assertUnreadable(error: unknown): asserts error is IntakeProblem {
+  if (error instanceof IntakeInterrupted || !(error instanceof IntakeProblem)) throw error;
+}
+
+/** Describes why a file system call failed. */
+export function describeSystemError(error: unknown): string {
+  return `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`;
+}

@@ -41,7 +41,8 @@ export function decideTime(
   const time = limitByNewer(own, upload, later);
   // A platform only shows its latest upload, so the teacher can't resolve a conflict in older ones.
   const conflict = later.length === 0 ? findConflict(time, evidence, deadline) : undefined;
-  return { ...time, question: conflict ?? findGap(time, evidence, deadline) };
+  const gap = findGap(time, evidence, deadline) ?? findUnreadHistory(time, evidence, deadline);
+  return { ...time, question: conflict ?? gap };
 }
 
 /** Decides the time of each of a student's uploads, which must be ordered oldest first. */
@@ -205,6 +206,22 @@ function findGap(
   const { isUpperBound } = evidence.found?.notBefore ?? evidence.found ?? {};
   return time.reason.kind === 'commit' && isUpperBound && isLate(time.ms, deadline)
     ? { kind: 'incomplete-history', ms: time.ms! }
+    : undefined;
+}
+
+/** Asks about a repository whose unread commits could change the penalty or the best attempt. */
+function findUnreadHistory(
+  time: UploadTime,
+  evidence: TimeEvidence,
+  deadline: Deadline,
+): TimeQuestion | undefined {
+  if (isTrusted(time) || isMarkedLate(evidence) === false) return undefined;
+  const { historyProblem: problem, lacksVersions } = evidence;
+  const isBest = deadline.attempts === 'best';
+  if (problem && (isBest || deadline.late)) return { kind: 'unreadable-history', problem };
+  // An earlier version may show that an exercise was already finished.
+  return lacksVersions && (isBest || isLate(time.ms, deadline))
+    ? { kind: 'missing-versions' }
     : undefined;
 }
 

@@ -32,6 +32,10 @@ const RosterTimeSchema = v.object({
 export const TimeEvidenceSchema = v.object({
   /** The platform's timestamp, or else the last change to the work. Canvas and Moodle have none. */
   found: v.optional(SourcedTimeSchema),
+  /** Why the history of its git repository can't be read. */
+  historyProblem: v.optional(v.string()),
+  /** True if its git repository lacks earlier versions of the work, as a partial clone does. */
+  lacksVersions: v.optional(v.boolean()),
   /** When it was packed, by the student's clock. */
   packedMs: optionalMs,
   /** The time in its hand-in.txt. */

@@ -1,4 +1,4 @@
-import type { LateRule } from '../assignment/assignment.ts';
+import type { Assignment, LateRule } from '../assignment/assignment.ts';
 import {
   computeLateness,
   type Extension,
@@ -44,6 +44,8 @@ export type TimeQuestion =
   | { readonly kind: 'packed-after-roster'; readonly ms: number; readonly packedMs: number }
   | { readonly kind: 'roster-contradicts-mark'; readonly ms: number; readonly isLate: boolean }
   | { readonly kind: 'deadline-moved'; readonly isLate: boolean }
+  | { readonly kind: 'unreadable-history'; readonly problem: string }
+  | { readonly kind: 'missing-versions' }
   | { readonly kind: 'late-name'; readonly name: string };
 
 /** When an upload counts as submitted. If there's a question, the time is provisional. */
@@ -60,13 +62,15 @@ export interface Deadline {
   readonly late: LateRule | null;
   readonly timeZone?: string | null;
   readonly extension: Extension | null;
+  /** Which of the student's attempts counts. */
+  readonly attempts?: Assignment['attempts'] | undefined;
 }
 
 export function getDeadline(
   { extension }: Pick<Deadline, 'extension'>,
-  { dueMs, late, timeZone }: Omit<Deadline, 'extension'>,
+  { dueMs, late, timeZone, attempts }: Omit<Deadline, 'extension'>,
 ): Deadline {
-  return { dueMs, late, timeZone, extension };
+  return { dueMs, late, timeZone, extension, attempts };
 }
 
 /** Computes an attempt's lateness against the student's own deadline. */

@@ -87,6 +87,10 @@ export function describeQuestion(question: TimeQuestion, zones: AssignmentTimeZo
       return `The work ${marked}, but the deadline has moved since.`;
     case 'late-name':
       return `The name "${question.name}" shows that the work was late, but not how late.`;
+    case 'unreadable-history':
+      return `Their git history can't be read: ${question.problem}.`;
+    case 'missing-versions':
+      return 'Their repository is a partial clone or damaged, so it lacks earlier versions of the work that may count.';
     case 'incomplete-history':
       return `Their git history is shallow, damaged or too long to search, so the work may be older than the commit of ${time}.`;
   }

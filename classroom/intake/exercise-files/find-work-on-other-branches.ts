@@ -1,27 +1,28 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import type { BranchFile } from '../file-collector.ts';
+import type { Branch } from '../file-collector.ts';
 import { type ExerciseMatches, matchExerciseFiles } from './match-exercise-files.ts';
 
 /**
- * Finds the exercises that were only worked on in another git branch. Returns a map from exercise
- * id to branch name.
+ * Finds the exercises that were only worked on in another git branch, by exercise id. A branch that
+ * can't be read may have any of them.
  */
 export function findWorkOnOtherBranches(
   catalog: readonly Exercise[],
   { files, untouched }: ExerciseMatches,
-  branchFiles: readonly BranchFile[],
-): ReadonlyMap<string, string> {
-  const branchByExercise = new Map<string, string>();
-  for (const branch of new Set(branchFiles.map((file) => file.branch))) {
-    const filesOnBranch = branchFiles.filter((file) => file.branch === branch);
-    const texts = new Map(filesOnBranch.map(({ path, text }) => [path, text]));
-    const matches = matchExerciseFiles(catalog, [...texts.keys()], (path) => texts.get(path)!);
-    const worked = [...matches.files.keys(), ...matches.ambiguous.keys()].filter(
-      (exercise) => !matches.untouched.has(exercise),
-    );
-    for (const exercise of worked)
-      if (!branchByExercise.has(exercise) && (!files.has(exercise) || untouched.has(exercise)))
-        branchByExercise.set(exercise, branch.replace(/^refs\/(?:heads|remotes)\//, ''));
-  }
+  branches: readonly Branch[],
+): ReadonlyMap<string, Branch> {
+  const branchByExercise = new Map<string, Branch>();
+  for (const branch of branches)
+    for (const id of listWork(catalog, branch))
+      if (!branchByExercise.get(id)?.texts && (!files.has(id) || untouched.has(id)))
+        branchByExercise.set(id, branch);
   return branchByExercise;
+}
+
+function listWork(catalog: readonly Exercise[], { texts }: Branch): string[] {
+  if (!texts) return catalog.map(({ id }) => id);
+  const matches = matchExerciseFiles(catalog, [...texts.keys()], (path) => texts.get(path)!);
+  return [...matches.files.keys(), ...matches.ambiguous.keys()].filter(
+    (id) => !matches.untouched.has(id),
+  );
 }

@@ -4,23 +4,24 @@ import { dirname, join } from 'node:path';
 import { isInIgnoredFolder } from '../classify-path.ts';
 import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
+import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
+import { bareAdvice } from './read-folder.ts';
 import { readGit } from './read-git.ts';
-import { recordFiles, recordNestedCommits, type WorkingFile } from './working-copy.ts';
+import { WorkingCopies } from './working-copies.ts';
 
 /**
  * Matches an internal git file in `.git/` or a bare `name.git/`. Captures the directory and the
  * path inside it.
  */
 const gitFile =
-  /^(.*\.git)\/(HEAD|packed-refs|shallow|config|description|(?:objects|refs)\/.+|hooks\/.+\.sample|info\/(?:exclude|refs))$/;
-/** The only paths that are written to disk, so an archive can't plant a config, a hook or an alternate. */
+  /^(.*\.git)\/(HEAD|packed-refs|shallow|config|description|(?:objects|refs|reftable)\/.+|hooks\/.+\.sample|info\/(?:exclude|refs))$/;
+/**
+ * The only paths that are written to disk, so an archive can't plant a hook or an alternate. No name
+ * starts with a dot, which rules out `..`.
+ */
 const unpackedFile =
-  /^(?:HEAD|shallow|objects\/(?:[0-9a-f]{2}\/[0-9a-f]{38,62}|pack\/pack-[0-9a-f]{40,64}\.(?:pack|idx)))$/;
-const refFile = /^(?:packed-refs|refs\/[^\s]+)$/;
-const maxRefBytes = 1024 * 1024;
-const bareAdvice =
-  "it's part of a bare git repository. Unpack the archive and clone the repository in its place";
+  /^(?:HEAD|packed-refs|shallow|config|objects\/(?:[0-9a-f]{2}\/[0-9a-f]+|pack\/[\w-]+\.(?:pack|idx))|(?:refs|reftable)(?:\/[^./\\][^/\\]*)+)$/;
 
 /**
  * Handles git repositories inside a student's zip or tar archive. `sink` diverts git's internal
@@ -31,21 +32,23 @@ export class ArchivedRepositories {
   /** Pass this to the archive's reader. */
   readonly sink: FileSink;
   readonly #files: FileSink;
-  readonly #storedFiles: readonly WorkingFile[];
-  /** Keyed by the git directory's path in the archive. */
-  readonly #repositories = new Map<string, { readonly dir: string; refs: string }>();
+  readonly #copies: WorkingCopies;
+  /** The temporary directories, by the git directory's path in the archive. */
+  readonly #dirs = new Map<string, string>();
+  /** Why unpacking stopped, if it did. */
+  #problem: string | undefined;
   #hasWorkingFiles = false;
   #bytes = 0;
   #entries = 0;
 
   constructor(files: FileSink) {
-    const [sink, storedFiles] = recordFiles(files);
     this.#files = files;
-    this.#storedFiles = storedFiles;
+    this.#copies = new WorkingCopies(files);
+    const { sink } = this.#copies;
     this.sink = {
       ...sink,
       offer: (name, bytes) => {
-        if (isGitFile(name)) return this.#shouldExtract(name, bytes) ? name : null;
+        if (isGitFile(name)) return this.#shouldUnpack(name, bytes) ? name : null;
         this.#hasWorkingFiles ||= !isInIgnoredFolder(name);
         return sink.offer(name, bytes);
       },
@@ -60,55 +63,49 @@ export class ArchivedRepositories {
    * IntakeProblem.
    */
   async read(): Promise<SourcedTime | null> {
-    for (const [name, { dir, refs }] of this.#repositories) {
-      const isBare = !/(?:^|\/)\.git$/.test(name);
-      const isOnlyContent =
-        this.#repositories.size === 1 &&
-        (isBare ? this.#storedFiles.length === 0 : !this.#hasWorkingFiles);
-      const isReadable = !this.#isTooLarge() && (isOnlyContent || !isBare);
-      if (isBare && !isReadable) this.#files.skip(`${name}/HEAD`, bareAdvice);
-      if (!isReadable) continue;
-      writeFileSync(join(dir, 'packed-refs'), refs);
-      if (isOnlyContent) return readGit(dir, 'repository', this.#files);
-      await recordNestedCommits(dir, name.replace(/[^/]*$/, ''), this.#storedFiles, this.#files);
-    }
+    const names = [...this.#dirs.keys()];
+    const bare = names.filter((name) => !/(?:^|\/)\.git$/.test(name));
+    const hasFiles = bare.length > 0 ? this.#copies.storedFiles.length > 0 : this.#hasWorkingFiles;
+    if (names.length === 1 && !hasFiles)
+      return readGit(this.#locate(names[0]!), 'repository', this.#files);
+    for (const name of bare) this.#files.skip(`${name}/HEAD`, bareAdvice);
+    await this.#copies.date((name) => this.#locate(name));
     return null;
   }
 
   close(): void {
-    for (const { dir } of this.#repositories.values())
-      rmSync(dir, { recursive: true, force: true });
+    for (const dir of this.#dirs.values()) rmSync(dir, { recursive: true, force: true });
   }
 
-  #shouldExtract(name: string, bytes: number): boolean {
-    const path = gitFile.exec(name)![2]!;
-    if (!unpackedFile.test(path) && !(refFile.test(path) && bytes < maxRefBytes)) return false;
+  #locate(name: string): string {
+    const dir = this.#dirs.get(name);
+    if (dir && !this.#problem) return dir;
+    throw new IntakeProblem(this.#problem ?? "the archive doesn't have the repository's data");
+  }
+
+  #shouldUnpack(name: string, bytes: number): boolean {
+    const [, gitDir = '', path = ''] = gitFile.exec(name)!;
+    this.#copies.notice(name);
+    if (!unpackedFile.test(path)) return false;
     this.#bytes += bytes;
     this.#entries += 1;
-    return !this.#isTooLarge();
-  }
-
-  #isTooLarge(): boolean {
-    return (
-      this.#bytes > intakeLimits.archiveBytes ||
-      this.#entries > intakeLimits.entries ||
-      this.#repositories.size > intakeLimits.archives
-    );
+    const { archiveBytes, entries, archives } = intakeLimits;
+    if (!this.#dirs.has(gitDir) && this.#dirs.size <= archives)
+      this.#dirs.set(gitDir, mkdtempSync(join(tmpdir(), 'course-git-')));
+    if (this.#bytes > archiveBytes || this.#entries > entries || this.#dirs.size > archives)
+      this.#problem ??= `git's data in the archive exceeds ${archiveBytes} bytes, ${entries} files or ${archives} repositories. Unpack the archive in place`;
+    return !this.#problem;
   }
 
   #unpack(name: string, content: Buffer): false {
     const [, gitDir = '', path = ''] = gitFile.exec(name)!;
-    const repository = this.#repositories.get(gitDir) ?? {
-      dir: mkdtempSync(join(tmpdir(), 'course-git-')),
-      refs: '',
-    };
-    this.#repositories.set(gitDir, repository);
-    if (unpackedFile.test(path)) {
-      mkdirSync(dirname(join(repository.dir, path)), { recursive: true });
-      writeFileSync(join(repository.dir, path), content);
-    } else if (path === 'packed-refs') repository.refs += content.toString();
-    // A loose ref overrides a packed one, so it goes first.
-    else repository.refs = `${content.toString().trim()} ${path}\n${repository.refs}`;
+    const target = join(this.#dirs.get(gitDir)!, path);
+    try {
+      mkdirSync(dirname(target), { recursive: true });
+      writeFileSync(target, content);
+    } catch (error) {
+      this.#problem ??= `it can't be unpacked, because ${describeSystemError(error)}`;
+    }
     return false;
   }
 }

@@ -1,17 +1,12 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { listDirNames } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
-import { encodePath } from '../file-name.ts';
-import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { collectBranchFiles } from './collect-branch-files.ts';
-import { GitObjects } from './git-objects.ts';
 import { listFolder, readFolder } from './read-folder.ts';
-import { readGit } from './read-git.ts';
-import { readCommitTime } from './read-history.ts';
-import { listTree } from './read-tree.ts';
-import { readRefs } from './refs.ts';
-import { listBlobIds, recordCommits, recordFiles, type WorkingFile } from './working-copy.ts';
+import { readHead } from './read-git.ts';
+import { withRepository } from './repository.ts';
+import { WorkingCopies } from './working-copies.ts';
 
 /**
  * Collects the files in a git working copy, or in its HEAD commit if nothing is checked out.
@@ -19,55 +14,26 @@ import { listBlobIds, recordCommits, recordFiles, type WorkingFile } from './wor
  * the commit, their own times are used instead.
  */
 export async function readClone(root: string, files: FileSink): Promise<SourcedTime | null> {
-  const repository = join(root, '.git');
   if (listFolder(root).length === 1)
-    return readRefs(repository).length > 0 ? readGit(repository, 'repository', files) : null;
-  const [sink, storedFiles] = recordFiles(files);
-  const newest = readFolder(root, {
-    ...sink,
-    offer: (name, bytes) => (name === '.git/.' ? null : sink.offer(name, bytes)),
+    return withRepository(join(root, '.git'), 'repository', (one) => readHead(one, files));
+  const copies = new WorkingCopies(files);
+  copies.notice('.git');
+  let time = readFolder(root, {
+    ...copies.sink,
+    offer: (name, bytes) => (name === '.git/.' ? null : copies.sink.offer(name, bytes)),
   });
-  try {
-    return (await readCommit(root, files, storedFiles)) ?? newest;
-  } catch (error) {
-    // Without a readable commit, treat it as an ordinary folder.
-    if (error instanceof IntakeInterrupted || !(error instanceof IntakeProblem)) throw error;
-    return newest;
-  }
-}
-
-/**
- * Returns the commit time if the working copy's files are all committed. Also records what's
- * missing from the working copy. Throws IntakeProblem.
- */
-async function readCommit(
-  root: string,
-  files: FileSink,
-  storedFiles: readonly WorkingFile[],
-): Promise<SourcedTime | null> {
-  const [git, commit] = await GitObjects.fromRepository(join(root, '.git'));
-  try {
-    const entries = await listTree(git, commit);
-    for (const { path, kind } of entries)
-      if (kind === 'submodule' && isEmpty(join(root, path))) files.skip(path, submoduleAdvice);
-    const ids = storedFiles.map(({ content }) => listBlobIds(content));
-    await recordCommits(git, { commit, entries }, storedFiles, files);
-    await collectBranchFiles(git, files, { commit, entries }, ids.flat());
-    const committed = new Set(entries.map(({ id }) => id));
-    const isCommitted = ids.every((fileIds) => fileIds.some((id) => committed.has(id)));
-    return isCommitted ? await readCommitTime(git, commit) : null;
-  } finally {
-    git.close();
-  }
+  await copies.date(
+    (name) => join(root, name),
+    async (repository, entries, status) => {
+      for (const { path, kind } of entries)
+        if (kind === 'submodule' && listDirNames(join(root, path)).length === 0)
+          files.skip(path, submoduleAdvice);
+      await collectBranchFiles(repository, entries, status.ids, files);
+      if (!status.isModified) time = status.time;
+    },
+  );
+  return time;
 }
 
 const submoduleAdvice =
   "it's a separate repository (a submodule) that wasn't cloned. Run `git submodule update --init` there";
-
-function isEmpty(folder: string): boolean {
-  try {
-    return readdirSync(encodePath(folder)).length === 0;
-  } catch {
-    return true;
-  }
-}

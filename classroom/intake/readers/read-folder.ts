@@ -1,12 +1,17 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync } from 'node:fs';
 import { toolFolders } from '../../../grader/index.ts';
+import { isGitDirectory } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { IntakeProblem } from '../intake-problem.ts';
+import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime } from '../sourced-time.ts';
 
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+
+/** The reason to skip a bare repository that has other files next to it. */
+export const bareAdvice =
+  "it's part of a bare git repository, which is only read on its own. Put a clone of it in its place";
 
 /**
  * Recursively collects the regular files in a folder, without following symlinks. Returns the time
@@ -16,6 +21,7 @@ export function readFolder(root: string, files: FileSink): SourcedTime | null {
   const times: (SourcedTime | null)[] = [];
   const visit = (folder: string, prefix: string, depth: number) => {
     const entries = prefix ? listSubfolder(folder, prefix.slice(0, -1), files) : listFolder(folder);
+    if (isGitDirectory(entries.map(({ name }) => name))) files.skip(`${prefix}HEAD`, bareAdvice);
     for (const entry of entries) {
       const name = prefix + entry.name;
       if (entry.isFolder) {
@@ -46,9 +52,7 @@ export function listFolder(folder: string): ListedItem[] {
       return { ...item, isFolder: stat.isDirectory(), isFile: stat.isFile() };
     });
   } catch (error) {
-    throw new IntakeProblem(
-      `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
-    );
+    throw new IntakeProblem(describeSystemError(error));
   }
 }
 
@@ -70,10 +74,7 @@ export function readSingleFile(path: string, name: string, files: FileSink): Sou
   try {
     fd = openSync(encodePath(path), openFlags);
   } catch (error) {
-    files.skip(
-      name,
-      `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
-    );
+    files.skip(name, describeSystemError(error));
     return null;
   }
   try {

@@ -1,56 +1,59 @@
-import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
+import { join } from 'node:path';
+import { assertUnreadable } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
-import type { GitObjects } from './git-objects.ts';
-import { listBranches } from './refs.ts';
+import type { Git } from './git.ts';
+import { readSmallFile } from './read-small-file.ts';
+import type { Repository } from './repository.ts';
 
 /** Older commits aren't searched, as if the clone were shallow. */
 export const maxCommits = 2000;
 /** An author date this much older than the commit date is worth pointing out. */
 const rewrittenAfterSeconds = 3600;
 
-/** Returns when `head` was committed. Throws IntakeProblem. */
-export async function readCommitTime(git: GitObjects, head: string): Promise<SourcedTime> {
-  // Unlike `git show`, this doesn't need the commit's parents.
-  const [seconds] = (
-    await git.text('rev-list', '--no-walk', '--timestamp', `${head}^{commit}`)
-  ).split(' ');
-  return { ms: Number(seconds) * 1000, source: 'commit' };
+/** When the objects in a repository were committed. */
+export interface CommitTimes {
+  readonly head: SourcedTime;
+  /** Returns whether an object is in the part of the history that could be searched. */
+  has(id: string): boolean;
+  /** Dates an object in HEAD or its ancestors. At worst, it's known to be no newer than HEAD. */
+  get(id: string): SourcedTime;
 }
 
 /**
  * Finds when each blob was first committed, on any branch and under any path. Matching by content
- * means that a rename, a merge or a revert doesn't count as a change. `headBlobs` are the blobs in
- * `head`. Any of `otherBlobs` that no commit contains is omitted.
+ * means that a rename, a merge or a revert doesn't count as a change. Throws IntakeProblem.
  */
-export async function dateBlobs(
-  git: GitObjects,
-  head: string,
-  headBlobs: readonly string[],
-  otherBlobs: readonly string[] = [],
-): Promise<ReadonlyMap<string, SourcedTime>> {
-  const branches = listBranches(git.refs).map(({ commit }) => commit);
-  // A damaged branch must not hide the history of HEAD.
-  const log = (await listObjects(git, [head, ...branches])) ?? (await listObjects(git, [head]));
-  const times = parseObjects(log ?? '', new Set([...headBlobs, ...otherBlobs]), git.shallow);
-  const undated = headBlobs.filter((id) => !times.has(id));
-  if (undated.length === 0) return times;
-  const detail = `commit ${head.slice(0, 7)}`;
-  const bound: SourcedTime = { ...(await readCommitTime(git, head)), detail, isUpperBound: true };
-  for (const id of undated) times.set(id, bound);
-  return times;
+export async function readCommitTimes({ git, head, branches }: Repository): Promise<CommitTimes> {
+  // Unlike `git show`, this doesn't need the commit's parents.
+  const line = await git.text(['rev-list', '--no-walk', '--timestamp', `${head}^{commit}`]);
+  const time: SourcedTime = { ms: Number.parseInt(line, 10) * 1000, source: 'commit' };
+  const tips = [head, ...branches.map(({ commit }) => commit)];
+  const fullLog = await listObjects(git, tips);
+  // A damaged branch must not hide the rest of the history, but it may have had any blob first.
+  const log =
+    fullLog ??
+    (await listObjects(git, tips, '--ignore-missing')) ??
+    (await listObjects(git, [head]));
+  const shallow = readSmallFile(join(git.dir, 'shallow')) ?? '';
+  const times = parseObjects(log ?? '', (commit) => !fullLog || shallow.includes(commit));
+  const bound = { ...time, detail: `commit ${head.slice(0, 7)}`, isUpperBound: true };
+  return { head: time, has: (id) => times.has(id), get: (id) => times.get(id) ?? bound };
 }
 
 /**
- * Lists commits, oldest first, each followed by the objects that no earlier commit had. Git visits each tree once and opens no
- * blob, so a crafted history can't multiply the work as it could for a diff. Returns null if the history is damaged.
+ * Lists commits, oldest first, each followed by the objects that no earlier commit had. Git visits
+ * each tree once and opens no blob, so a crafted history can't multiply the work as it could for a
+ * diff. Returns null if the history is damaged.
  */
-async function listObjects(git: GitObjects, tips: readonly string[]): Promise<string | null> {
-  const list = async (...options: string[]) => {
-    const walk = ['--objects', '--no-object-names', `--max-count=${maxCommits}`];
-    const input = tips.map((id) => `${id}^{commit}\n`).join('');
-    const args = ['rev-list', ...walk, ...options, '--ignore-missing', '--stdin'];
-    return (await git.run(args, input)).toString('latin1');
-  };
+async function listObjects(
+  git: Git,
+  tips: readonly string[],
+  ...flags: string[]
+): Promise<string | null> {
+  const walk = ['rev-list', '--objects', '--no-object-names', `--max-count=${maxCommits}`];
+  const input = tips.map((id) => `${id}^{commit}\n`).join('');
+  const list = (...options: string[]) =>
+    git.text([...walk, ...flags, ...options, '--stdin'], input);
   try {
     const order = ['--in-commit-order', '--date-order', '--reverse', '--format=%ct %at %as %P'];
     // A partial clone may be missing old blobs, which is fine, but without a tree we can't know
@@ -59,15 +62,14 @@ async function listObjects(git: GitObjects, tips: readonly string[]): Promise<st
     if (log.includes('\n?')) await list('--filter=blob:none', '--quiet');
     return log;
   } catch (error) {
-    if (error instanceof IntakeInterrupted || !(error instanceof IntakeProblem)) throw error;
+    assertUnreadable(error);
     return null;
   }
 }
 
 function parseObjects(
   log: string,
-  wanted: ReadonlySet<string>,
-  shallow: readonly string[],
+  lacksHistory: (commit: string) => boolean,
 ): Map<string, SourcedTime> {
   const times = new Map<string, SourcedTime>();
   const commits = new Set<string>();
@@ -76,7 +78,7 @@ function parseObjects(
     if (commit) {
       const [committed, authored, authorDay, ...parents] = header!.trimEnd().split(' ');
       const isRewritten = Number(committed) - Number(authored) > rewrittenAfterSeconds;
-      const isCutOff = shallow.includes(commit) || parents.some((id) => !commits.has(id));
+      const isCutOff = lacksHistory(commit) || parents.some((id) => !commits.has(id));
       commits.add(commit);
       time = {
         ms: Number(committed) * 1000,
@@ -85,7 +87,7 @@ function parseObjects(
         detail: `commit ${commit.slice(0, 7)}${isRewritten ? ` (authored ${authorDay}, then rebased or amended)` : ''}`,
         ...(isCutOff && { isUpperBound: true }),
       };
-    } else if (time && wanted.has(object!)) times.set(object!, time);
+    } else if (time) times.set(object!, time);
   }
   return times;
 }

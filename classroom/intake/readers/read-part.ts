@@ -6,7 +6,7 @@ import { type EntryKind, getEntryKind } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { IntakeProblem } from '../intake-problem.ts';
+import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { ArchivedRepositories } from './archived-repositories.ts';
 import { detectArchiveFormat } from './detect-archive-format.ts';
@@ -16,7 +16,7 @@ import { readGit } from './read-git.ts';
 import { readTar } from './read-tar.ts';
 import { readTimestamp } from './read-timestamp.ts';
 import { readZip } from './read-zip.ts';
-import { recordFiles, recordNestedCommits } from './working-copy.ts';
+import { WorkingCopies } from './working-copies.ts';
 
 /**
  * Reads one file or folder of a student's submission into `files`, choosing the reader by its kind:
@@ -80,9 +80,7 @@ function requireReadable(path: string): void {
   try {
     accessSync(encodePath(path), constants.R_OK);
   } catch (error) {
-    throw new IntakeProblem(
-      `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
-    );
+    throw new IntakeProblem(describeSystemError(error));
   }
 }
 
@@ -95,24 +93,15 @@ function describeUnsupportedEntry(path: string): string {
 
 /**
  * Reads a student's folder. If it contains nothing but a git repository, that is read instead.
- * Otherwise, this also records commit times from any nested clones, whose unopened `.git` folders
- * `readFolder` offers as `.git/.`.
+ * Otherwise, this also records commit times from any nested clones.
  */
 async function readLearnerFolder(path: string, files: FileSink): Promise<SourcedTime | null> {
   const [only, ...others] = listFolder(path).filter(({ name }) => !name.startsWith('.'));
   const kind = only && others.length === 0 ? getEntryKind(only.path, only.name) : 'folder';
   if (kind === 'clone') return readClone(only!.path, files);
   if (kind === 'repository') return readGit(only!.path, kind, files);
-  const [sink, storedFiles] = recordFiles(files);
-  const clones: string[] = [];
-  const newest = readFolder(path, {
-    ...sink,
-    offer(name, bytes) {
-      if (name.endsWith('/.git/.')) clones.push(name.slice(0, -'.git/.'.length));
-      return sink.offer(name, bytes);
-    },
-  });
-  for (const prefix of clones.slice(0, intakeLimits.archives))
-    await recordNestedCommits(join(path, prefix, '.git'), prefix, storedFiles, files);
+  const copies = new WorkingCopies(files);
+  const newest = readFolder(path, copies.sink);
+  await copies.date((name) => join(path, name));
   return readTimestamp(path) ?? newest;
 }

@@ -1,48 +1,53 @@
 import { isDeepStrictEqual } from 'node:util';
 import { toolFolders } from '../../../grader/index.ts';
 import { toImportablePath } from '../classify-path.ts';
-import type { Snapshot } from '../commit-history.ts';
+import type { Versions } from '../commit-history.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
-import type { GitObjects } from './git-objects.ts';
-import { dateBlobs, maxCommits } from './read-history.ts';
-import { readBlobs } from './read-tree.ts';
+import { assertUnreadable } from '../intake-problem.ts';
+import type { Git } from './git.ts';
+import { type CommitTimes, maxCommits } from './read-history.ts';
+import { readSmallObjects } from './read-tree.ts';
+import type { Repository } from './repository.ts';
 
 /** A path, and the id of the blob or tree there. */
 type Entry = readonly [path: string, id: string];
 
 /**
- * Reads the last commit up to `sinceMs` and all later ones, oldest first. It leaves out what's
- * damaged or exceeds the limits of a submission. `isModified` says whether there are uncommitted
- * changes, without which a lone commit is of no interest.
+ * Reads the last commit up to `sinceMs` and all later ones. `isModified` says whether there are
+ * uncommitted changes, without which a lone commit is of no interest.
  */
 export async function readSnapshots(
-  git: GitObjects,
-  head: string,
+  { git, head }: Repository,
+  times: CommitTimes,
   sinceMs: number,
   isModified: boolean,
-): Promise<Snapshot[]> {
+): Promise<Versions> {
   try {
     const commits = await listCommits(git, head, sinceMs);
-    if (commits.length === 1 && !isModified) return [];
-    const listings = await listFiles(
+    if (commits.length === 1 && !isModified) return { snapshots: [], missing: [] };
+    const { listings, missing } = await listFiles(
       git,
       commits.map(({ tree }) => tree),
     );
-    const blobs = await readObjects(git, listings.flat(), 'blob');
-    const times = await dateBlobs(git, head, [...blobs.keys()]);
-    return commits.map(({ committedMs }, index) => {
-      const files = listings[index]!.filter(([, id]) => blobs.has(id));
+    const entries = listings.flat();
+    const blobs = await readSmallObjects(
+      git,
+      entries.map(([, id]) => id),
+    );
+    for (const [path, id] of entries) if (!blobs.has(id)) missing.add(path);
+    const snapshots = commits.map(({ committedMs }, index) => {
+      const files = listings[index]!.filter(([, id]) => blobs.get(id));
       return {
         committedMs,
         files: new Map(
-          files.map(([path, id]) => [path, { content: blobs.get(id)!, time: times.get(id)! }]),
+          files.map(([path, id]) => [path, { content: blobs.get(id)!, time: times.get(id) }]),
         ),
       };
     });
+    return { snapshots, missing: [...missing] };
   } catch (error) {
-    if (error instanceof IntakeInterrupted || !(error instanceof IntakeProblem)) throw error;
-    return [];
+    assertUnreadable(error);
+    return { snapshots: [], missing: [''] };
   }
 }
 
@@ -52,13 +57,13 @@ interface Commit {
   readonly parents: readonly string[];
 }
 
-async function listCommits(git: GitObjects, head: string, sinceMs: number): Promise<Commit[]> {
-  const log = await git.text(
+async function listCommits(git: Git, head: string, sinceMs: number): Promise<Commit[]> {
+  const log = await git.text([
     'rev-list',
     `--max-count=${maxCommits}`,
     '--format=%ct %T %P',
     `${head}^{commit}`,
-  );
+  ]);
   const commits = new Map<string, Commit>();
   for (const [, id, seconds, tree, parents] of log.matchAll(/^commit (\w+)\n(\d+) (\w+) ?(.*)/gm))
     commits.set(id!, {
@@ -76,22 +81,24 @@ async function listCommits(git: GitObjects, head: string, sinceMs: number): Prom
 }
 
 /** Follows a merged branch if all the code comes from it, as in a pull request. */
-async function chooseParent(
-  git: GitObjects,
-  tree: string,
-  parents: readonly Commit[],
-): Promise<Commit> {
+async function chooseParent(git: Git, tree: string, parents: readonly Commit[]): Promise<Commit> {
   const same = parents.length === 1 ? parents[0] : parents.find((one) => one.tree === tree);
   if (same) return same;
-  const [merged, ...listings] = await listFiles(git, [tree, ...parents.map((one) => one.tree)]);
+  const { listings } = await listFiles(git, [tree, ...parents.map((one) => one.tree)]);
+  const merged = listings.shift();
   return parents.find((_, index) => isDeepStrictEqual(listings[index], merged)) ?? parents[0]!;
 }
 
 /**
- * Lists the TypeScript files in each tree. It reads all trees one level at a time, because `ls-tree`
- * needs a process for each commit, and a crafted tree can have billions of paths.
+ * Lists the TypeScript files in each tree, and the folders that are missing or exceed the limits of
+ * a submission. It reads all trees one level at a time, because `ls-tree` needs a process for each
+ * commit, and a crafted tree can have billions of paths.
  */
-async function listFiles(git: GitObjects, roots: readonly string[]): Promise<Entry[][]> {
+async function listFiles(
+  git: Git,
+  roots: readonly string[],
+): Promise<{ listings: Entry[][]; missing: Set<string> }> {
+  const missing = new Set<string>();
   const walks = roots.map((id) => ({
     folders: [['', id]] as Entry[],
     files: [] as Entry[],
@@ -99,13 +106,12 @@ async function listFiles(git: GitObjects, roots: readonly string[]): Promise<Ent
   }));
   const maxEntries = Math.min(intakeLimits.entries, maxTotalEntries / roots.length);
   for (let depth = 0; depth < intakeLimits.depth; depth += 1) {
-    const trees = await readObjects(
+    const trees = await readSmallObjects(
       git,
-      walks.flatMap(({ folders }) => folders),
-      'tree',
+      walks.flatMap(({ folders }) => folders.map(([, id]) => id)),
     );
     for (const walk of walks)
-      for (const [prefix, treeId] of walk.folders.splice(0))
+      for (const [prefix, treeId] of walk.folders.splice(0)) {
         for (const { mode, name, id } of parseTree(trees.get(treeId), treeId.length / 2)) {
           walk.count += 1;
           if (walk.count > maxEntries) break;
@@ -114,15 +120,17 @@ async function listFiles(git: GitObjects, roots: readonly string[]): Promise<Ent
           if (mode === '40000' && !toolFolders.has(name))
             walk.folders.push([`${prefix}${name}/`, id]);
         }
+        if (!trees.get(treeId) || walk.count > maxEntries) missing.add(prefix);
+      }
   }
-  return walks.map(({ files }) => files.slice(0, intakeLimits.files));
+  return { listings: walks.map(({ files }) => files.slice(0, intakeLimits.files)), missing };
 }
 
 const maxTotalEntries = 1_000_000;
 
 /** Each entry of a tree is `<mode> <name>`, a zero byte, and the id in binary. */
 function* parseTree(
-  tree: Buffer | undefined,
+  tree: Buffer | null | undefined,
   idBytes: number,
 ): Generator<{ mode: string; name: string; id: string }> {
   for (let start = 0; tree && start < tree.length; ) {
@@ -135,24 +143,4 @@ function* parseTree(
     start = end + 1 + idBytes;
     yield { mode, name, id: tree.toString('hex', end + 1, start) };
   }
-}
-
-/** Reads objects by id. Omits those that are too large, or missing from a partial clone. */
-async function readObjects(
-  git: GitObjects,
-  entries: readonly Entry[],
-  type: 'blob' | 'tree',
-): Promise<Map<string, Buffer>> {
-  if (entries.length === 0) return new Map();
-  const input = [...new Set(entries.map(([, id]) => `${id}\n`))].join('');
-  const ids = (await git.run(['cat-file', '--batch-check'], input))
-    .toString()
-    .split('\n')
-    .map((line) => line.split(' '))
-    .filter(
-      ([, actualType, bytes]) => actualType === type && Number(bytes) <= intakeLimits.fileBytes,
-    )
-    .map(([id]) => id!);
-  const contents = await readBlobs(git, ids, type);
-  return new Map(ids.map((id, index) => [id, contents[index]!]));
 }

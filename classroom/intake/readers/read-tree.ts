@@ -1,5 +1,6 @@
+import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import type { GitObjects } from './git-objects.ts';
+import type { Git } from './git.ts';
 
 /** An entry in a git commit's tree. */
 export interface TreeEntry {
@@ -7,42 +8,54 @@ export interface TreeEntry {
   /** A `submodule` is a separate repository, so only its name is available here. */
   readonly kind: 'file' | 'submodule' | 'other';
   readonly id: string;
-  readonly bytes: number;
 }
-
-const regularFileModes = new Set(['100644', '100755', '100664']);
 
 /** Recursively lists a commit's entries. Throws IntakeProblem. */
-export async function listTree(git: GitObjects, commit: string): Promise<TreeEntry[]> {
-  const output = await git.run(['ls-tree', '-r', '-z', '--long', commit]);
-  return output.toString('utf8').split('\0').filter(Boolean).map(parseLine);
+export async function listTree(git: Git, commit: string): Promise<TreeEntry[]> {
+  const output = await git.text(['ls-tree', '-r', '-z', commit]);
+  return [...output.matchAll(/(\d+) (\w+) (\w+)\t([^\0]*)\0/g)].map(([, mode, type, id, path]) => ({
+    path: path!,
+    kind: type === 'commit' ? 'submodule' : mode!.startsWith('100') ? 'file' : 'other',
+    id: id!,
+  }));
 }
 
-/** Parses `<mode> <type> <id> <size>\t<path>`. */
-function parseLine(line: string): TreeEntry {
-  const tab = line.indexOf('\t');
-  const [mode = '', type, id = '', size] = line.slice(0, tab).split(/ +/);
-  const kind = type === 'commit' ? 'submodule' : regularFileModes.has(mode) ? 'file' : 'other';
-  return { path: line.slice(tab + 1), kind, id, bytes: Number(size) };
+/** Returns the sizes of objects in bytes, by id. Omits those that are missing. */
+export async function readSizes(git: Git, ids: readonly string[]): Promise<Map<string, number>> {
+  if (ids.length === 0) return new Map();
+  const output = await git.text(['cat-file', '--batch-check'], `${ids.join('\n')}\n`);
+  return new Map([...output.matchAll(/^(\w+) \w+ (\d+)$/gm)].map(([, id, n]) => [id!, Number(n)]));
 }
 
-/** Reads the contents of blobs or trees, in the order requested. Throws IntakeProblem. */
-export async function readBlobs(
-  git: GitObjects,
-  ids: readonly string[],
-  expectedType: 'blob' | 'tree' = 'blob',
-): Promise<Buffer[]> {
+/** Reads the contents of objects, in the order requested. Throws IntakeProblem. */
+export async function readObjects(git: Git, ids: readonly string[]): Promise<Buffer[]> {
   if (ids.length === 0) return [];
   const output = await git.run(['cat-file', '--batch'], `${ids.join('\n')}\n`);
   let offset = 0;
-  // Each blob is printed as `<id> <type> <size>` and its content, both followed by a newline.
+  // Each object is printed as `<id> <type> <size>` and its content, both followed by a newline.
   return ids.map((id) => {
     const end = output.indexOf('\n', offset);
-    const [actualId, type, size] = output.toString('utf8', offset, end).split(' ');
-    if (actualId !== id || type !== expectedType)
-      throw new IntakeProblem(`git can't find ${id} in it`);
+    const [actualId, , size] = output.toString('utf8', offset, end).split(' ');
+    if (actualId !== id || !size)
+      throw new IntakeProblem(`git can't find ${id} in it. It's damaged, or a partial clone`);
     const start = end + 1;
     offset = start + Number(size) + 1;
     return output.subarray(start, offset - 1);
   });
+}
+
+/**
+ * Reads objects by id. One that exceeds the limit for a file is null, and one that is missing, as
+ * in a partial clone, is omitted.
+ */
+export async function readSmallObjects(
+  git: Git,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, Buffer | null>> {
+  const sizes = await readSizes(git, [...new Set(ids)]);
+  const small = [...sizes.keys()].filter((id) => sizes.get(id)! <= intakeLimits.fileBytes);
+  const objects = new Map<string, Buffer | null>([...sizes.keys()].map((id) => [id, null]));
+  for (const [index, content] of (await readObjects(git, small)).entries())
+    objects.set(small[index]!, content);
+  return objects;
 }
