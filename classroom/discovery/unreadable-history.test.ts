@@ -108,6 +108,7 @@ describe("a history that can't be read", () => {
       /unsupported value for extensions.refstorage/,
       () => cloneAndWrite({ config: `[extensions]\nrefStorage = "files://${repo}/.git"\n` }),
     ],
+    ['a .git without HEAD', /git can't read it/, () => copyFiles({ '.git/config': '' })],
     ['a damaged config', /bad config line/, () => cloneAndWrite({ config: '[core' })],
     ['a damaged HEAD', /git can't read it/, () => cloneAndWrite({ HEAD: '' })],
     ['a damaged branch', /git can't read it/, () => cloneAndWrite({ 'refs/heads/main': '' })],

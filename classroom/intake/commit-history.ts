@@ -9,7 +9,7 @@ export interface Snapshot {
 /** A repository's last commit up to a deadline and all later ones, oldest first. */
 export interface Versions {
   readonly snapshots: readonly Snapshot[];
-  /** The files and folders that couldn't be read in some commit. An empty path means all of it. */
+  /** The files that some commit lacks the content of. An empty path means that none could be read. */
   readonly missing: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ExecaError, execa } from 'execa';
+import { execa, type Result } from 'execa';
 import { escapeControlChars } from '../../../text/index.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
@@ -16,6 +16,8 @@ const maxMessageLength = 200;
  */
 export class Git {
   readonly dir: string = mkdtempSync(join(tmpdir(), 'course-git-'));
+  /** All commands share one limit on output, so that a crafted history can't multiply it. */
+  #bytesLeft: number = intakeLimits.unpackedBytes;
 
   /** Sets up the repository for data in the given formats. Git rejects those it doesn't know. */
   init(objectFormat: string, refStorage = 'files'): void {
@@ -31,7 +33,8 @@ export class Git {
       refStorage === 'files' ? '' : `refStorage = ${refStorage}`,
     ];
     writeFileSync(join(this.dir, 'config'), config.join('\n'));
-    mkdirSync(join(this.dir, 'refs'));
+    for (const name of ['refs', 'objects/info'])
+      mkdirSync(join(this.dir, name), { recursive: true });
   }
 
   /** Runs git and returns its output as text. */
@@ -41,21 +44,20 @@ export class Git {
 
   /** Runs git and returns its raw output. Throws IntakeProblem or IntakeInterrupted. */
   async run(args: readonly string[], input?: string): Promise<Buffer> {
-    try {
-      const { stdout } = await execa('git', ['--no-pager', '--git-dir=.', ...args], {
-        env: cleanEnvironment(),
-        extendEnv: false,
-        cwd: this.dir,
-        encoding: 'buffer',
-        timeout: timeoutMs,
-        maxBuffer: intakeLimits.unpackedBytes,
-        stripFinalNewline: false,
-        ...(input === undefined ? { stdin: 'ignore' as const } : { input }),
-      });
-      return Buffer.from(stdout);
-    } catch (error) {
-      throw toProblem(error as ExecaError<{ encoding: 'buffer' }>);
-    }
+    const result = await execa('git', ['--no-pager', '--git-dir=.', ...args], {
+      env: cleanEnvironment(),
+      extendEnv: false,
+      cwd: this.dir,
+      encoding: 'buffer',
+      timeout: timeoutMs,
+      maxBuffer: Math.max(this.#bytesLeft, 1),
+      stripFinalNewline: false,
+      reject: false,
+      ...(input === undefined ? { stdin: 'ignore' as const } : { input }),
+    });
+    this.#bytesLeft -= result.stdout?.length ?? 0;
+    if (result.failed) throw toProblem(result);
+    return Buffer.from(result.stdout);
   }
 
   close(): void {
@@ -63,8 +65,8 @@ export class Git {
   }
 }
 
-function toProblem(error: ExecaError<{ encoding: 'buffer' }>): IntakeProblem {
-  const { code, signal, stderr, timedOut, isMaxBuffer, shortMessage } = error;
+function toProblem(result: Result<{ encoding: 'buffer'; reject: false }>): IntakeProblem {
+  const { code, signal, stderr, timedOut, isMaxBuffer, shortMessage } = result;
   if (code === 'ENOENT') return new IntakeProblem("git isn't installed. Install it");
   if (timedOut || isMaxBuffer) return new IntakeProblem("it's too large for git to search");
   if (signal) return new IntakeInterrupted(`git was killed by ${signal}`);

@@ -1,5 +1,12 @@
 // Gives git the refs and objects of a student's repository, and nothing that leads out of it.
-import { copyFileSync, lstatSync, mkdirSync, realpathSync, symlinkSync } from 'node:fs';
+import {
+  copyFileSync,
+  lstatSync,
+  mkdirSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
@@ -20,7 +27,7 @@ export async function loadGitDirectory(git: Git, path: string): Promise<string> 
     const commonDir = isLinked ? dirname(dirname(gitDir)) : gitDir;
     const config = await readConfig(git, commonDir);
     git.init(getFormat(config, 'objectformat') ?? 'sha1', getFormat(config, 'refstorage'));
-    linkObjects(join(commonDir, 'objects'), join(git.dir, 'objects'));
+    linkObjects(join(commonDir, 'objects'), git.dir);
     copyRefs(commonDir, git.dir);
     if (isLinked) copyRefs(gitDir, join(git.dir, 'worktrees/linked'));
     return isLinked ? 'worktrees/linked/HEAD' : 'HEAD';
@@ -73,14 +80,16 @@ function getFormat(config: ReadonlyMap<string, string>, extension: string): stri
   throw new IntakeProblem(`its config has an unsupported value for extensions.${extension}`);
 }
 
-function linkObjects(objects: string, target: string): void {
-  const files = listFiles(objects);
+/** Lets git read the objects, without writing anything among them. */
+function linkObjects(objects: string, gitDir: string): void {
+  if (listFiles(objects).length === 0) return;
   if (lstatSync(encodePath(join(objects, 'info/alternates')), { throwIfNoEntry: false }))
     throw new IntakeProblem(
       'its objects are stored in another repository, as after `git clone --reference`',
     );
-  if (files.length === 0) mkdirSync(target);
-  else symlinkSync(encodePath(resolve(objects)), target, 'junction');
+  // The path itself can't go into the file, because a student can put a line break in it.
+  symlinkSync(encodePath(resolve(objects)), join(gitDir, 'linked'), 'junction');
+  writeFileSync(join(gitDir, 'objects/info/alternates'), '../linked\n');
 }
 
 function copyRefs(gitDir: string, target: string): void {

@@ -1,15 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import { toolFolders } from '../../../grader/index.ts';
 import { toImportablePath } from '../classify-path.ts';
 import type { Versions } from '../commit-history.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { assertUnreadable } from '../intake-problem.ts';
 import type { Git } from './git.ts';
 import { type CommitTimes, maxCommits } from './read-history.ts';
-import { readSmallObjects } from './read-tree.ts';
+import { listTree, readSmallObjects } from './read-tree.ts';
 import type { Repository } from './repository.ts';
 
-/** A path, and the id of the blob or tree there. */
+/** A path, and the id of the blob there. */
 type Entry = readonly [path: string, id: string];
 
 /**
@@ -25,7 +24,7 @@ export async function readSnapshots(
   try {
     const commits = await listCommits(git, head, sinceMs);
     if (commits.length === 1 && !isModified) return { snapshots: [], missing: [] };
-    const { listings, missing } = await listFiles(
+    const listings = await listFiles(
       git,
       commits.map(({ tree }) => tree),
     );
@@ -34,7 +33,7 @@ export async function readSnapshots(
       git,
       entries.map(([, id]) => id),
     );
-    for (const [path, id] of entries) if (!blobs.has(id)) missing.add(path);
+    const missing = new Set(entries.flatMap(([path, id]) => (blobs.has(id) ? [] : path)));
     const snapshots = commits.map(({ committedMs }, index) => {
       const files = listings[index]!.filter(([, id]) => blobs.get(id));
       return {
@@ -84,63 +83,21 @@ async function listCommits(git: Git, head: string, sinceMs: number): Promise<Com
 async function chooseParent(git: Git, tree: string, parents: readonly Commit[]): Promise<Commit> {
   const same = parents.length === 1 ? parents[0] : parents.find((one) => one.tree === tree);
   if (same) return same;
-  const { listings } = await listFiles(git, [tree, ...parents.map((one) => one.tree)]);
-  const merged = listings.shift();
+  const [merged, ...listings] = await listFiles(git, [tree, ...parents.map((one) => one.tree)]);
   return parents.find((_, index) => isDeepStrictEqual(listings[index], merged)) ?? parents[0]!;
 }
 
 /**
- * Lists the TypeScript files in each tree, and the folders that are missing or exceed the limits of
- * a submission. It reads all trees one level at a time, because `ls-tree` needs a process for each
- * commit, and a crafted tree can have billions of paths.
+ * Lists the TypeScript files in each tree. `ls-tree` takes only one, so they become the folders of a
+ * new tree. Unlike a diff, it streams, so the output limit stops a tree with billions of paths.
  */
-async function listFiles(
-  git: Git,
-  roots: readonly string[],
-): Promise<{ listings: Entry[][]; missing: Set<string> }> {
-  const missing = new Set<string>();
-  const walks = roots.map((id) => ({
-    folders: [['', id]] as Entry[],
-    files: [] as Entry[],
-    count: 0,
-  }));
-  const maxEntries = Math.min(intakeLimits.entries, maxTotalEntries / roots.length);
-  for (let depth = 0; depth < intakeLimits.depth; depth += 1) {
-    const trees = await readSmallObjects(
-      git,
-      walks.flatMap(({ folders }) => folders.map(([, id]) => id)),
-    );
-    for (const walk of walks)
-      for (const [prefix, treeId] of walk.folders.splice(0)) {
-        for (const { mode, name, id } of parseTree(trees.get(treeId), treeId.length / 2)) {
-          walk.count += 1;
-          if (walk.count > maxEntries) break;
-          const path = mode.startsWith('100') && toImportablePath(prefix + name);
-          if (path) walk.files.push([path, id]);
-          if (mode === '40000' && !toolFolders.has(name))
-            walk.folders.push([`${prefix}${name}/`, id]);
-        }
-        if (!trees.get(treeId) || walk.count > maxEntries) missing.add(prefix);
-      }
+async function listFiles(git: Git, trees: readonly string[]): Promise<Entry[][]> {
+  const folders = trees.map((id, index) => `040000 tree ${id}\t${index}\n`);
+  const combined = await git.text(['mktree'], folders.join(''));
+  const listings = trees.map((): Entry[] => []);
+  for (const { path: name, kind, id } of await listTree(git, combined)) {
+    const path = kind === 'file' && toImportablePath(name.slice(name.indexOf('/') + 1));
+    if (path) listings[Number.parseInt(name, 10)]!.push([path, id]);
   }
-  return { listings: walks.map(({ files }) => files.slice(0, intakeLimits.files)), missing };
-}
-
-const maxTotalEntries = 1_000_000;
-
-/** Each entry of a tree is `<mode> <name>`, a zero byte, and the id in binary. */
-function* parseTree(
-  tree: Buffer | null | undefined,
-  idBytes: number,
-): Generator<{ mode: string; name: string; id: string }> {
-  for (let start = 0; tree && start < tree.length; ) {
-    const [space, end] = [tree.indexOf(' ', start), tree.indexOf(0, start)];
-    if (space < 0 || end < space) return;
-    const [mode, name] = [
-      tree.toString('latin1', start, space),
-      tree.toString('utf8', space + 1, end),
-    ];
-    start = end + 1 + idBytes;
-    yield { mode, name, id: tree.toString('hex', end + 1, start) };
-  }
+  return listings.map((files) => files.slice(0, intakeLimits.files));
 }

@@ -10,9 +10,9 @@ export interface TreeEntry {
   readonly id: string;
 }
 
-/** Recursively lists a commit's entries. Throws IntakeProblem. */
-export async function listTree(git: Git, commit: string): Promise<TreeEntry[]> {
-  const output = await git.text(['ls-tree', '-r', '-z', commit]);
+/** Recursively lists the entries of a commit or a tree. Throws IntakeProblem. */
+export async function listTree(git: Git, root: string): Promise<TreeEntry[]> {
+  const output = await git.text(['ls-tree', '-r', '-z', root]);
   return [...output.matchAll(/(\d+) (\w+) (\w+)\t([^\0]*)\0/g)].map(([, mode, type, id, path]) => ({
     path: path!,
     kind: type === 'commit' ? 'submodule' : mode!.startsWith('100') ? 'file' : 'other',

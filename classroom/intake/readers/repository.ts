@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodePath } from '../file-name.ts';
 import { IntakeProblem } from '../intake-problem.ts';
@@ -63,7 +63,6 @@ async function openBundle(git: Git, path: string): Promise<Ref[]> {
   copyFileSync(encodePath(path), join(git.dir, bundle));
   const refs = parseRefs(await git.text(['bundle', 'list-heads', bundle]));
   git.init(getObjectFormat(refs[0]?.commit ?? ''));
-  mkdirSync(join(git.dir, 'objects'));
   writeFileSync(join(git.dir, 'HEAD'), 'ref: refs/heads/main\n');
   await git.run(['bundle', 'unbundle', bundle]);
   return refs;
