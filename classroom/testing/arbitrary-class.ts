@@ -7,7 +7,7 @@ import {
   createFakeTest,
   fakeExercise,
 } from '../../grader/verdict/testing/fake-record.ts';
-import type { KnownNames } from '../export/lms-table/known-names.ts';
+import type { KnownNames } from '../people/known-names.ts';
 import type { LineNotes } from '../export/notes.ts';
 import { computeGradebook, type Gradebook } from '../gradebook/gradebook.ts';
 import type { Feedback } from '../pages/feedback.ts';

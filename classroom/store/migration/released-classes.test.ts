@@ -44,11 +44,17 @@ async function query(address: string, sql: string) {
   return client.query(sql).finally(() => client.end());
 }
 
+interface ExportedLearner {
+  id: string;
+  total: number;
+  excused?: boolean;
+  exercises: { points: number }[];
+}
+
 function listGrades(json: string) {
-  return JSON.parse(json).learners.map(({ id, total, excused = false, exercises }: never) => {
-    const points = (exercises as { points: number }[]).map((one) => one.points);
-    return excused ? { id, excused } : { id, total, points };
-  });
+  return JSON.parse(json).learners.map(({ id, total, excused, exercises }: ExportedLearner) =>
+    excused ? { id, excused } : { id, total, points: exercises.map(({ points }) => points) },
+  );
 }
 
 async function restoreWeek(release: string, kind: string) {
