@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type ScoringMode, scoringModes } from '../../grader/index.ts';
 import { ClassInputError } from './class-input-error.ts';
-import { parseDateTime } from './parse-date-time.ts';
+import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
 import { inferZoneFromDeadline, isTimeZone } from './time-zone.ts';
 import { readTypedDate } from './typed-date.ts';
@@ -130,13 +130,13 @@ export function createDefaultAssignment(catalog: readonly Exercise[]): Assignmen
 /**
  * Parses an assignment.json. Throws a ClassInputError that names the field, its value and the fix.
  * `isLenient` is for a class that's already graded: its answer keys may be on another computer, and
- * earlier versions accepted duplicate keys.
+ * earlier versions accepted duplicate keys. `graded` is for a class's own copy of the file.
  */
 export function parseAssignment(
   text: string,
   path: string,
   catalog: readonly Exercise[],
-  { isLenient = false } = {},
+  { isLenient = false, graded }: { isLenient?: boolean; graded?: DateRules | undefined } = {},
 ): Assignment {
   const config = parseValidatedJson(AssignmentSchema, text, path);
   if (!isLenient) rejectDuplicateKeys(text, path);
@@ -153,7 +153,7 @@ export function parseAssignment(
     ),
     lessons: config.lessons && [...new Set(config.lessons)],
     goals: config.goals && [...new Set(config.goals)],
-    ...parseDeadline(config.due, path, timeZone),
+    ...parseDeadline(config.due, path, timeZone, graded),
     timeZone,
     late: config.late ?? null,
     feedback: config.feedback,
@@ -198,11 +198,18 @@ function parseDeadline(
   due: string | undefined,
   path: string,
   timeZone: string | null,
+  graded: DateRules | undefined,
 ): Pick<Assignment, 'dueMs' | 'clockZone'> {
   if (due === undefined) return { dueMs: null, clockZone: timeZone };
-  const dueMs = parseDateTime(due, `${path}: due`, timeZone);
-  const { days, timeMs } = readTypedDate(due, dueMs)!;
-  return { dueMs, clockZone: timeZone ?? inferZoneFromDeadline(due, dueMs, days[0]! + timeMs!) };
+  try {
+    const dueMs = parseDateTime(due, `${path}: due`, timeZone);
+    const { days, timeMs } = readTypedDate(due, dueMs)!;
+    return { dueMs, clockZone: timeZone ?? inferZoneFromDeadline(due, dueMs, days[0]! + timeMs!) };
+  } catch (error) {
+    // Earlier versions skipped unknown words. Such a class keeps its deadline until it's regraded.
+    if (!graded?.dueMs || !(error instanceof ClassInputError)) throw error;
+    return { dueMs: graded.dueMs, clockZone: graded.clockZone ?? timeZone };
+  }
 }
 
 function parseTimeZone(name: string | undefined, path: string): string | null {

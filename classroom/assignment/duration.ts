@@ -31,8 +31,8 @@ const tens = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ');
 /** A duration found in a string. */
 export interface FoundDuration {
   readonly length: Extension;
-  /** True if the string contains nothing but the duration. */
-  readonly isEntireText: boolean;
+  /** The rest of the string, which is empty if it contains nothing but the duration. */
+  readonly unknownWords: readonly string[];
 }
 
 /**
@@ -43,7 +43,7 @@ export interface FoundDuration {
 export function findDuration(text: string, unit?: DurationUnit): FoundDuration | null {
   const normalized = normalizeLetters(text);
   const informal = sumAmounts(respell(normalized), unit);
-  return informal?.isEntireText ? informal : sumAmounts(normalized, unit);
+  return informal?.unknownWords.length === 0 ? informal : sumAmounts(normalized, unit);
 }
 
 /** Rewrites "two and a half days" or "a 1-week extension" with only digits and units. */
@@ -77,14 +77,14 @@ function sumAmounts(text: string, unit?: DurationUnit): FoundDuration | null {
   for (const { unit: matchedUnit, amount } of patterns)
     rest = rest.replace(amount, (_, number: string) => {
       amounts.set(matchedUnit, Number(number.replace(',', '.')));
-      return '';
+      return ' ';
     });
   if (amounts.size === 0) return null;
   const hours = [...amounts].reduce((sum, [name, count]) => sum + count * units[name][1], 0);
   // Days aren't converted to hours, because a calendar day can have 23 or 25.
   const isDays = [...amounts.keys()].every((name) => name === 'weeks' || name === 'days');
   const days = 7 * (amounts.get('weeks') ?? 0) + (amounts.get('days') ?? 0);
-  return { length: isDays ? { days } : { hours }, isEntireText: /^[\s,]*$/.test(rest) };
+  return { length: isDays ? { days } : { hours }, unknownWords: rest.match(/[^\s,.:()]+/g) ?? [] };
 }
 
 /** Finds the unit in a header such as "Extension (days)". */

@@ -66,18 +66,42 @@ function buildMonthMap(): Map<string, number> {
   return names;
 }
 
-let weekdayFormats: readonly Intl.DateTimeFormat[] | undefined;
-const namesByWeekday: string[][] = [];
+/** The spellings that `Intl` lacks, from Sunday on. Finnish inflects a weekday before a date. */
+const otherWeekdayNames = [
+  'su sunnuntaina',
+  'mo maanantaina',
+  'tu tues tiistaina',
+  'we weds keskiviikkona',
+  'th thur thurs torstaina',
+  'fr perjantaina',
+  'sa sonnabend lauantaina',
+];
+let weekdayNames: readonly ReadonlySet<string>[] | undefined;
 
-/** Checks whether a word is the weekday of a UTC date, in full or abbreviated, in those languages. */
+/** Checks whether a word is the weekday of a UTC date, in full or abbreviated. */
 export function isWeekdayName(word: string, dayMs: number): boolean {
-  weekdayFormats ??= languages.map(
-    (language) => new Intl.DateTimeFormat(language, { weekday: 'long', timeZone: 'UTC' }),
+  return listWeekdays(word).includes(new Date(dayMs).getUTCDay());
+}
+
+/** Lists the weekdays that a word stands for in any language. Sunday is 0. */
+export function listWeekdays(word: string): number[] {
+  // CT, PT and UT are time zones more often than Czech, Polish or Slovak weekdays.
+  if (/^[a-z]t$/i.test(word)) return [];
+  weekdayNames ??= buildWeekdayNames();
+  return weekdayNames.flatMap((names, weekday) => (names.has(normalizeWord(word)) ? weekday : []));
+}
+
+function buildWeekdayNames(): Set<string>[] {
+  const formats = [...languages, 'ja', 'ko', 'zh', 'zh-TW'].flatMap((language) =>
+    (['long', 'short'] as const).map(
+      (weekday) => new Intl.DateTimeFormat(language, { weekday, timeZone: 'UTC' }),
+    ),
   );
-  const weekday = new Date(dayMs).getUTCDay();
-  namesByWeekday[weekday] ??= weekdayFormats.map((format) => normalizeWord(format.format(dayMs)));
-  const start = normalizeWord(word);
-  return start.length > 1 && namesByWeekday[weekday].some((name) => name.startsWith(start));
+  return otherWeekdayNames.map((others, weekday) => {
+    const dayMs = Date.UTC(2026, 0, 4 + weekday); // 4 January 2026 is a Sunday.
+    const names = formats.flatMap((format) => format.format(dayMs).match(/\p{L}+/u) ?? []);
+    return new Set([...names, ...others.split(' ')].map(normalizeWord));
+  });
 }
 
 function normalizeWord(word: string): string {

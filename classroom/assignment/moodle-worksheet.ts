@@ -63,15 +63,17 @@ export function createWorksheetParser(
     const wallMs = parseWallClock(text);
     return wallMs === null ? null : wallClockToEpochMs(wallMs, timeZone ?? 'UTC');
   };
+  // The extension is the last part of a status.
+  const parseExtension = (status = ''): number | null =>
+    parseTime(/^.*(?:: |：)(.*)$/s.exec(status)?.[1]);
   return (cells) => {
-    // Moodle joins the parts of a status with dashes.
     const statusColumn = cells.findIndex(
-      (cell, column) => column < gradeColumn && / - |: |：/.test(cell) && parseTime(cell),
+      (cell, column) => column < gradeColumn && parseExtension(cell),
     );
     const rowDueMs = parseTime(cells[dueColumn]);
     // Moodle doesn't show seconds.
     const hasOverride = rowDueMs !== null && Math.abs(rowDueMs - (dueMs ?? 0)) >= 60_000;
-    const untilMs = parseTime(cells[statusColumn]) ?? (hasOverride ? rowDueMs : null);
+    const untilMs = parseExtension(cells[statusColumn]) ?? (hasOverride ? rowDueMs : null);
     const isHandled = (column: number) => {
       if (column === submittedColumn || column === dueColumn)
         return isBlankValue(cells[column]!) || parseTime(cells[column]) !== null;

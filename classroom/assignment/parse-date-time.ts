@@ -4,7 +4,8 @@ import { ClassInputError } from './class-input-error.ts';
 import type { AssignmentTimeZones } from './format-date-time.ts';
 import { isWeekdayName } from './month-names.ts';
 import { getOffsetAt, wallClockToEpochMs } from './time-zone.ts';
-import { readTypedDate, type TypedDate } from './typed-date.ts';
+import { readTypedDate } from './typed-date.ts';
+import type { WrittenDate } from './written-date.ts';
 import { offsetsByAbbreviation } from './zone-abbreviations.ts';
 
 /** The parts of an assignment that supply a date's year and time zone, if it leaves them out. */
@@ -19,8 +20,8 @@ const dayMs = 86_400_000;
 
 /**
  * Parses a date and time into epoch ms. `rules` can also be just a time zone. The time of day is
- * required unless there's a `defaultTimeMs`. Never guesses: invalid or ambiguous input throws a
- * ClassInputError whose message starts with `label`.
+ * required unless there's a `defaultTimeMs`. Never guesses: invalid or ambiguous input, or a word
+ * that it doesn't know, throws a ClassInputError whose message starts with `label`.
  */
 export function parseDateTime(
   text: string,
@@ -53,10 +54,18 @@ export function createReject(text: string, label: string, defaultFix = formatHin
     new ClassInputError(`${label} is ${JSON.stringify(text)}, ${reason}.`, fix);
 }
 
-function requireDate(text: string, nearMs: number | null, reject: Reject): TypedDate {
+/** Creates the error about words that could change a time, such as "ET" or "evening". */
+export function unknownWordsError(words: readonly string[], reject: Reject): ClassInputError {
+  return reject(
+    `and it's unclear what "${words.join(' ')}" means there`,
+    `${formatHint} To name a time zone, add an offset such as -05:00 or a name such as America/New_York.`,
+  );
+}
+
+function requireDate(text: string, nearMs: number | null, reject: Reject): WrittenDate {
   const date = readTypedDate(text, nearMs ?? 0);
   if (!date) throw reject('which is not a date');
-  const { days, hasYear, timeMs, unknownWords } = date;
+  const { days, hasYear, unknownWords } = date;
   if (!hasYear && nearMs === null) throw reject('which has no year');
   if (days.length > 1)
     throw reject(
@@ -69,15 +78,12 @@ function requireDate(text: string, nearMs: number | null, reject: Reject): Typed
       `whose weekday doesn't fit the date: it could be ${formatDay(days[0]!)} or ${formatDay(otherDay)}`,
       'Correct the weekday or the date.',
     );
-  // Platforms surround a full timestamp with words in any language. Next to less than that, an
-  // unknown word may be the missing part, as in "5 Dec, morning".
-  if (unknownWords.length > 0 && !(hasYear && timeMs !== null))
-    throw reject(`and it's unclear what "${unknownWords.join(' ')}" means there`);
+  if (unknownWords.length > 0) throw unknownWordsError(unknownWords, reject);
   return date;
 }
 
 /** Returns the nearest day with the weekday that the text names, if that isn't the date's own. */
-function findOtherWeekday({ days, unknownWords }: TypedDate): number | undefined {
+function findOtherWeekday({ days, unknownWords }: WrittenDate): number | undefined {
   // Other languages' abbreviations are often ordinary words, such as "per".
   const words = unknownWords.filter((word) => /^(?:mon|tue|wed|thu|fri|sat|sun|.{5})/i.test(word));
   return [-3, -2, -1, 1, 2, 3]

@@ -57,7 +57,7 @@ const spellingsByDeadline = {
   '2026-12-07T23:59:00': ['1 week', 'a week', '1w', 'One Week', 'a 7-day extension', '1 Woche'],
   '2026-12-09T23:59:00': ['1 week 2 days', '1w2d', 'a week and two days'],
   '2026-12-02T23:59:00': ['two days', '+2d', '2 more days', 'forty-eight hours', '48:00:00'],
-  '2026-12-02T11:59:00': ['1d 12h', '1.5 days', '1,5 Tage', 'a day and a half'],
+  '2026-12-02T11:59:00': ['1d 12h', '1 day 12 hours', '1.5 days', '1,5 Tage', 'a day and a half'],
   '2026-12-01T01:29:00': ['90 min', '1h 30m', 'one and a half hours'],
 };
 
@@ -79,6 +79,8 @@ it.each([
   ['before 5 Dec', 'unclear what "before" means'],
   ['5 Dec or 6 Dec', 'unclear what'],
   ['5 Dec 5pm XT', 'unclear what "XT" means'],
+  ['5 Dec 2026 12:00 midnight', 'unclear what "midnight" means'],
+  ['5 Dec AT', 'unclear what "AT" means'],
   ...[
     'Friday',
     'tomorrow',

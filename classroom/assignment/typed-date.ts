@@ -1,15 +1,9 @@
 // Reads a value that is meant to be a date. `findDate` searches arbitrary text, so it can't take
-// "5 may" or "25/12" for a date, and it skips the words around one. Here those words matter.
-import { isWeekdayName, parseMonthName } from './month-names.ts';
-import { isTimeZone, parseOffsetMs } from './time-zone.ts';
+// "5 may" or "25/12" for a date.
+import { parseMonthName } from './month-names.ts';
+import { isSameZone, isTimeZone } from './time-zone.ts';
 import { findDate, type WrittenDate } from './written-date.ts';
 import { offsetsByAbbreviation } from './zone-abbreviations.ts';
-
-/** A date that someone typed. Its `zone` can also be a name, such as Europe/Berlin. */
-export interface TypedDate extends WrittenDate {
-  /** The words that aren't part of the date, including a weekday that doesn't fit it. */
-  readonly unknownWords: readonly string[];
-}
 
 /** Informal spellings, each with a replacement that `findDate` understands. */
 const spellings: readonly (readonly [RegExp, string])[] = [
@@ -20,7 +14,10 @@ const spellings: readonly (readonly [RegExp, string])[] = [
   [/(?<!\d\.? ?)(\d\d?)\. (\d\d?)\. (\d{4})/, '$1.$2.$3'],
   [/\b(?:12(?::00)? ?)?(?:noon|midday)\b/i, '12:00'],
   [/(?<=\d ?)([ap])\. ?m\b\.? ?/i, '$1m '],
-  [/(?<=\d)(?:ST|ND|RD|TH)\b/, ''],
+  [/(?<=(?<![\d:])\d\d?)(?:ST|ND|RD|TH)\b/, ''],
+  // JavaScript names the zone after its offset, and a quoted email names the sender after the time.
+  [/(?<=GMT[+-]\d{4}) \((?:\p{Lu}\p{Ll}+[ -]?){2,}\)$/u, ''],
+  [/(?<=^On .*:\d\d(?: [AP]M)?),?(?: \p{Lu}\p{Ll}[\p{L}'-]*)+(?: <\S+>)? wrote:$/u, ''],
   [/\(([A-Z]{3,4}|(?:UTC|GMT)[+-][\d:]+)\)/, '$1'],
   [/(?<=:\d\d(?: ?[ap]m)?) AoE\b/i, ' -12:00'],
 ];
@@ -30,25 +27,21 @@ const wordAfterTime = /(?<=(?::\d\d|\d ?[ap]m) )[a-z]{3,4}\b/i;
 const zoneName = /\b[A-Z][a-z]+(?:\/[A-Z][\w+-]+)+/;
 /** `25/12` and `5.12.`. Without its last dot, the second would be a number. */
 const numbersWithoutYear = /^\D*\d\d?(?:\/\d\d?|\.\d\d?\.)(?=[ ,]|$)/;
-const fillerWord =
-  /^(?:at|on|the|of|by|to|until|till?|through|due|date|sent|[ap]m|t|h|bis|um|uhr|le|à|日|号)$/i;
 
-/** Reads a date, or returns null. One without a year gets the year nearest to `nearMs`. */
-export function readTypedDate(text: string, nearMs: number): TypedDate | null {
+/**
+ * Reads a date, or returns null. One without a year gets the year nearest to `nearMs`. The result's
+ * `zone` can also be a name, such as Europe/Berlin.
+ */
+export function readTypedDate(text: string, nearMs: number): WrittenDate | null {
   const namedZone = zoneName.exec(text)?.find(isTimeZone) ?? '';
   const respelled = respell(text.replace(namedZone, ''));
   const date = findWithTime(respelled, nearMs) ?? findNumbersWithoutYear(respelled, nearMs);
-  if (!date) return null;
-  const isKnownZone = parseOffsetMs(date.zone) !== null || date.zone in offsetsByAbbreviation;
-  const rest = `${date.rest} ${isKnownZone ? '' : date.zone}`;
-  const words = (rest.match(/[\p{L}\d]+/gu) ?? []).filter((word) => !fillerWord.test(word));
-  const namedDays = date.days.filter((day) => words.some((word) => isWeekdayName(word, day)));
-  return {
-    ...date,
-    days: namedDays.length > 0 ? namedDays : date.days,
-    zone: isKnownZone ? date.zone : namedZone,
-    unknownWords: words.filter((word) => !namedDays.some((day) => isWeekdayName(word, day))),
-  };
+  if (!date || !namedZone) return date;
+  const wallMs = date.days[0]! + (date.timeMs ?? 0);
+  const offsets = offsetsByAbbreviation[date.zone]?.split(' ') ?? [date.zone];
+  return !date.zone || offsets.some((offset) => isSameZone(offset, namedZone, wallMs))
+    ? { ...date, zone: namedZone }
+    : { ...date, unknownWords: [...date.unknownWords, namedZone] };
 }
 
 function respell(text: string): string {
@@ -77,8 +70,14 @@ function findNumbersWithoutYear(text: string, nearMs: number): WrittenDate | nul
     const addYear = (start: string) => `${start}${start.endsWith('.') ? '' : '/'}${year}`;
     return findDate(text.replace(numbersWithoutYear, addYear)) ?? [];
   });
-  const days = dates
-    .flatMap(({ days }) => days)
-    .filter((ms) => Math.abs(ms - nearMs) <= halfYearMs);
-  return days.length > 0 ? { ...dates[0]!, days, hasYear: false } : null;
+  const near = dates
+    .map((date) => ({
+      ...date,
+      days: date.days.filter((ms) => Math.abs(ms - nearMs) <= halfYearMs),
+    }))
+    .filter(({ days }) => days.length > 0);
+  // A weekday only fits one of the years.
+  const understood = near.filter(({ unknownWords }) => unknownWords.length === 0);
+  const best = understood.length > 0 ? understood : near;
+  return best[0] ? { ...best[0], days: best.flatMap(({ days }) => days), hasYear: false } : null;
 }

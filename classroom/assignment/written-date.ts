@@ -1,4 +1,5 @@
-import { parseMonthName } from './month-names.ts';
+import { isWeekdayName, parseMonthName } from './month-names.ts';
+import { offsetsByAbbreviation } from './zone-abbreviations.ts';
 
 /** A date as written, before any time zone is applied. */
 export interface WrittenDate {
@@ -8,11 +9,14 @@ export interface WrittenDate {
   readonly days: readonly number[];
   /** The time since midnight, or null if the text has no time of day. */
   readonly timeMs: number | null;
-  /** An offset such as `+01:00`, an abbreviation such as `CET`, or empty. */
+  /** An offset such as `+01:00`, a known abbreviation such as `CET`, or empty. */
   readonly zone: string;
   readonly hasYear: boolean;
-  /** The text around the date, the time and the zone. */
-  readonly rest: string;
+  /**
+   * The words and symbols that aren't part of the date, including a weekday that doesn't fit it. Any
+   * of them could change the time, so a date that has some must not be used.
+   */
+  readonly unknownWords: readonly string[];
 }
 
 /** 23:59:59, as an offset from midnight. */
@@ -31,10 +35,10 @@ const withMonthName = [
 const withoutYear = [
   /(?<![\d:])(?<day>\d{1,2})(?:\.|st|nd|rd|th)? (?:of )?(?<month>\p{Lu}\p{L}+)/gu,
   /(?<month>\p{Lu}\p{L}+)\.? (?<day>\d{1,2})(?:st|nd|rd|th)?(?![\d:])/gu,
-  /(?<month>\d{1,2})月(?<day>\d{1,2})/gu,
+  /(?<month>\d{1,2})月(?<day>\d{1,2})[日号]?/gu,
 ];
 /** `2026-12-01`, `2026年12月1日`, `2026. 12. 1.` */
-const yearFirst = /(\d{4})[-/.年] ?(\d{1,2})[-/.月] ?(\d{1,2})/;
+const yearFirst = /(\d{4})[-/.年] ?(\d{1,2})[-/.月] ?(\d{1,2})[日号]?/;
 /** `01.12.2026`, `1/12/2026`, `12/1/26` */
 const yearLast = /(\d{1,2})([-/.])(\d{1,2})\2(\d{4}|\d\d)(?!\d)/;
 
@@ -55,11 +59,21 @@ const unixTime = /(?<![\d.])(1\d{9})(?:\d{3}|\.\d+)?(?!\d)/;
 /** `8:00`, `08h00`, `8.00`, `23:17:05.123`, `5pm`. Brightspace writes `1117` right after the date. */
 const timeOfDay =
   /(?<!\d)(?<hour>\d{1,2})(?:(?:[:h.]|(?<=^\W{0,3}\d{1,2}))(?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d{1,3})?)\d{0,6})?(?!\d)|(?= ?(?:[ap]\.?m|uhr)\b))/i;
-const afternoon = /(?<![a-z])p\.? ?m\b|午後|下午|오후|μ\.?μ/i;
-const morning = /(?<![a-z])a\.? ?m\b|午前|上午|오전|π\.?μ/i;
-/** The zone after a time of day: `+01:00`, ` -0800`, ` GMT+8`, `Z`, ` PM CET`. */
-const zoneAfterTime =
-  /^:?(?: ?[AaPp][Mm])? ?(?:(?:UTC|GMT)?(?<sign>[+-])(?<hours>\d\d?)(?::?(?<minutes>\d\d))?(?!\d)|(?![AP]M)(?<abbreviation>[A-Z]{1,5})\b)/;
+/** AM or PM, which only counts right next to the time. */
+const halfDayBefore = /(?:午前|上午|오전|(?<pm>午後|下午|오후)) ?$/;
+const halfDayAfter = /^:? ?(?:a\.? ?m\b|π\.?μ|(?<pm>p\.? ?m\b|μ\.?μ))\.?/i;
+/** The zone after a time of day: `+01:00`, ` -0800 PST`, ` GMT+8`, `Z`, ` Uhr MEZ`. */
+const zoneAfterTime = new RegExp(
+  `^:?(?: Uhr)? ?(?:(?:UTC|GMT)?(?<sign>[+-])(?<hours>0?\\d|1[0-4])(?::?(?<minutes>[0-5]\\d))?(?!\\d) ?)?(?:(?<abbreviation>${Object.keys(offsetsByAbbreviation).join('|')})(?!\\p{L}))?`,
+  'u',
+);
+/** Words that lead up to a date or a time. At the end, `AT` is more likely a zone. */
+const leadingWords =
+  /(?<![\p{L}\d])(?:at|on|the|of|by|to|until|till?|through|due|date|sent|t|den|bis(?: zum)?|um|om|le|à|às|el|a las?|alle(?: ore)?|klo?|feira)(?![\p{L}\d])|^ ?am(?= )/giu;
+/** "O'clock" in other languages, and the Russian abbreviation for "year". */
+const unitWords = /(?<![\p{L}\d])(?:h|uhr|uur|г)(?![\p{L}\d])/giu;
+/** A word, a number, or any symbol other than the punctuation in a date. */
+const token = /[\p{L}\p{M}\d]+|[^\s,.;:()[\]"'/@_、。–—-]/gu;
 
 /**
  * Finds a date anywhere in a string, in the formats used by people, spreadsheets and learning
@@ -82,18 +96,39 @@ export function findDate(text: string, nearMs?: number): WrittenDate | null {
   if (!foundDay) return null;
   const { days, match } = foundDay;
   const time = parseTime(normalized.slice(match.index + match[0].length));
+  if (!time) return null;
+  const { timeMs, zone, before, after } = time;
+  const words = listWords([normalized.slice(0, match.index), before], after);
   const hasYear = !match.groups || 'year' in match.groups;
-  const before = normalized.slice(0, match.index);
-  return time && { ...time, days, hasYear, rest: `${before} ${time.rest}` };
+  return { timeMs, zone, hasYear, ...matchWeekday(days, words) };
 }
 
 /**
  * Parses a wall-clock date and time into ms, as if in UTC. Returns null if it's incomplete or
- * ambiguous.
+ * ambiguous, or if the text has anything else, even a zone.
  */
 export function parseWallClock(text: string): number | null {
   const date = findDate(text);
-  return date?.days.length === 1 && date.timeMs !== null ? date.days[0]! + date.timeMs : null;
+  if (date?.timeMs == null || date.zone || date.unknownWords.length > 0) return null;
+  return date.days.length === 1 ? date.days[0]! + date.timeMs : null;
+}
+
+/** Lists the words in the text before and after the parsed parts, without the filler words. */
+function listWords(before: readonly string[], after: string): string[] {
+  const leading = before.join(' ').replace(leadingWords, ' ');
+  return `${leading} ${after}`.replace(unitWords, ' ').match(token) ?? [];
+}
+
+/** A weekday can settle which number is the month. One that fits no candidate stays unknown. */
+function matchWeekday(
+  candidates: readonly number[],
+  words: readonly string[],
+): Pick<WrittenDate, 'days' | 'unknownWords'> {
+  const named = candidates.filter((day) => words.some((word) => isWeekdayName(word, day)));
+  return {
+    days: named.length > 0 ? named : candidates,
+    unknownWords: words.filter((word) => !named.some((day) => isWeekdayName(word, day))),
+  };
 }
 
 interface FoundDay {
@@ -139,23 +174,44 @@ function toDay(year: number, month: number, day: number): number[] {
   return new Date(ms).getUTCMonth() === month - 1 && day > 0 ? [ms] : [];
 }
 
-/** Returns null for an invalid time, such as 25:00. */
-function parseTime(text: string): Omit<WrittenDate, 'days' | 'hasYear'> | null {
+/** A time of day, with the text that is left on either side. */
+interface FoundTime extends Pick<WrittenDate, 'timeMs' | 'zone'> {
+  readonly before: string;
+  readonly after: string;
+}
+
+/** Returns null for an invalid time, such as 25:00 or 13:00 AM. */
+function parseTime(text: string): FoundTime | null {
   const match = timeOfDay.exec(text);
-  if (!match) return { timeMs: null, zone: '', rest: text };
+  if (!match) {
+    const [after = ''] = /\p{L}+\W*$/u.exec(text) ?? [];
+    return { timeMs: null, zone: '', before: text.slice(0, text.length - after.length), after };
+  }
   const { hour, minute = 0, second = 0 } = match.groups!;
-  const pmHours = afternoon.test(text) ? 12 : 0;
-  const hours = pmHours > 0 || morning.test(text) ? (Number(hour) % 12) + pmHours : Number(hour);
-  if (hours > 23 || Number(minute) > 59) return null;
-  const after = text.slice(match.index + match[0].length);
+  const [before, after] = [text.slice(0, match.index), text.slice(match.index + match[0].length)];
+  const prefix = halfDayBefore.exec(before);
+  const suffix = prefix ? null : halfDayAfter.exec(after);
+  const hours = toHours(Number(hour), prefix ?? suffix);
+  if (hours === null || Number(minute) > 59 || Number(second) > 60) return null;
   return {
     timeMs: (hours * 60 + Number(minute)) * 60_000 + Math.round(Number(second) * 1000),
-    zone: parseZone(after),
-    rest: `${text.slice(0, match.index)} ${after.replace(zoneAfterTime, '')}`,
+    before: before.slice(0, prefix?.index),
+    ...parseZone(after.slice(suffix?.[0].length)),
   };
 }
 
-function parseZone(text: string): string {
-  const { sign, hours, minutes = '00', abbreviation = '' } = zoneAfterTime.exec(text)?.groups ?? {};
-  return sign ? `${sign}${hours!.padStart(2, '0')}:${minutes}` : abbreviation;
+function toHours(hour: number, halfDay: RegExpExecArray | null): number | null {
+  const isPm = halfDay?.groups?.pm !== undefined;
+  if (hour > (halfDay && !isPm ? 12 : 23)) return null;
+  return halfDay ? (hour % 12) + (isPm ? 12 : 0) : hour;
+}
+
+function parseZone(text: string): Pick<FoundTime, 'zone' | 'after'> {
+  const match = zoneAfterTime.exec(text)!;
+  const { sign, hours, minutes = '00', abbreviation = '' } = match.groups!;
+  const after = text.slice(match[0].length);
+  if (!sign) return { zone: abbreviation, after };
+  const zone = `${sign}${hours!.padStart(2, '0')}:${minutes}`;
+  const isSameZone = offsetsByAbbreviation[abbreviation]?.includes(zone);
+  return { zone, after: isSameZone ? after : `${abbreviation} ${after}` };
 }

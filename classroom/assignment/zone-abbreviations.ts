@@ -18,6 +18,7 @@ export const offsetsByAbbreviation: Readonly<Record<string, string>> = {
   EEST: '+03:00',
   MSK: '+03:00',
   AST: '-04:00 +03:00',
+  GST: '+04:00',
   IST: '+05:30 +02:00 +01:00',
   EST: '-05:00',
   EDT: '-04:00',

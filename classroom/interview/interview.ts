@@ -53,7 +53,8 @@ export class Interviews {
     // The saved copy is what the class was graded with, whatever the file holds now.
     const saved = (await readGradedInputs(course.store.data, course.out))?.setup.assignment;
     const text = saved && decodeFile(Buffer.from(saved.base64, 'base64'), saved.path);
-    const assigned = text ? parseAssignment(text, saved.path, catalog).exercises : [];
+    const graded = course.rules();
+    const assigned = text ? parseAssignment(text, saved.path, catalog, { graded }).exercises : [];
     return new Interviews(course, (await course.gradebook()).rows, assigned, seed);
   }
 

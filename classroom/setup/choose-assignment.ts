@@ -43,7 +43,8 @@ export function chooseAssignment(
 export function parseAssignmentFile(
   file: InputFile | undefined,
   catalog: readonly Exercise[],
+  graded?: PreviousRun['rules'],
 ): Assignment {
   if (!file) return createDefaultAssignment(catalog);
-  return parseAssignment(decodeFile(file.bytes, file.path), file.path, catalog);
+  return parseAssignment(decodeFile(file.bytes, file.path), file.path, catalog, { graded });
 }

@@ -6,7 +6,7 @@ import { readRoster } from '../assignment/read-roster.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import { parseWallClock } from '../assignment/written-date.ts';
+import { findDate } from '../assignment/written-date.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
@@ -214,5 +214,5 @@ function couldAffectGrade(
   if (isNumber && /\d/.test(label)) return false;
   if (mentions(`${label} ${text}`, 'excused', 'submitted', 'late', 'team', 'group')) return true;
   if (isNumber) return isPenalized && Boolean(findDurationUnit(label));
-  return isPenalized || mentions(text, 'void') || parseWallClock(text) !== null;
+  return isPenalized || mentions(text, 'void') || findDate(text)?.timeMs != null;
 }

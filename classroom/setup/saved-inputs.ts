@@ -23,7 +23,7 @@ export async function readSavedInputs(
   if (!inputs) throw olderClassError(out);
   const { setup, rules } = inputs;
   const file = setup.assignment ? readSavedCopy(setup.assignment) : undefined;
-  const parsed = parseAssignmentFile(file, catalog);
+  const parsed = parseAssignmentFile(file, catalog, rules);
   // If the assignment is the whole course, the course may have grown.
   const exercises = parsed.exercises.filter(({ exercise }) =>
     rules.exercises.some(({ id }) => id === exercise.id),

@@ -106,10 +106,11 @@ async function findAssignmentChanges(
   const { assignment: saved, submissions } = inputs.setup;
   const file = saved ? readSavedFile(saved, 'assignment') : findAssignmentFile([submissions]);
   if (!file) return [];
-  const parse = (bytes: Uint8Array) =>
-    parseAssignment(decodeFile(bytes, file.path), file.path, catalog, { isLenient: true });
-  const before = parse(saved ? Buffer.from(saved.base64, 'base64') : Buffer.from('{}'));
-  const now = parse(file.bytes);
+  const parse = (bytes: Uint8Array, graded?: GradedInputs['rules']) =>
+    parseAssignment(decodeFile(bytes, file.path), file.path, catalog, { isLenient: true, graded });
+  const savedBytes = saved ? Buffer.from(saved.base64, 'base64') : Buffer.from('{}');
+  const before = parse(savedBytes, inputs.rules);
+  const now = savedBytes.equals(file.bytes) ? before : parse(file.bytes);
   const [a, b] = [listRules(before), listRules(now)];
   const fields = Object.keys(a).filter(
     (field) => (field !== 'weight' || laterWeeks) && !isDeepStrictEqual(a[field], b[field]),

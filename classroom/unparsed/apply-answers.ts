@@ -5,7 +5,7 @@ import { orderAttempts } from '../discovery/numbered-attempts.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
-import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
+import { canApply, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
@@ -30,7 +30,7 @@ export function applyAnswers(
         meaning === 'excused' && isListed
           ? [excuse(learner, value)]
           : interpret(meaning, value, learner, assignment);
-      if (results.length !== 1 || (value.isShared && meaning !== 'ignore')) continue;
+      if (results.length !== 1 || !canApply(meaning, value)) continue;
       byId.set(value.learner, results[0]!);
       return { ...value, isResolved: true };
     }

@@ -12,7 +12,7 @@ import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { profileColumn } from './column-profile.ts';
 import { type GradeIssue, listLatePenalties, toQuestions } from './grade-issues.ts';
-import { describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
+import { canApply, describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import {
   type Candidate,
   type Concern,
@@ -140,7 +140,7 @@ function evaluateCandidate(candidate: Candidate, submissions: ClassSubmissions):
       meaning === 'excused'
         ? [excuse(learner, value)]
         : interpret(meaning, value, learner, assignment);
-    const isApplicable = results.length === 1 && !value.isShared;
+    const isApplicable = results.length === 1 && canApply(meaning, value);
     return { meaning, isApplicable, isDecisive: results.some(changesGrade) };
   });
   const decisive = trials.filter(({ isDecisive }) => isDecisive);

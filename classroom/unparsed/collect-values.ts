@@ -75,10 +75,10 @@ export function collectValues(
 
 function readRoster(
   learners: readonly LearnerSubmissions[],
-  { search, assignment }: Context,
+  { byId, search, assignment }: Context,
 ): UnparsedValue[] {
   const create = (learner: string, subject: string, label: string, text: string): UnparsedValue => {
-    const content = parseContent(label, text, assignment);
+    const content = parseContent(label, text, { person: byId.get(learner)!.person, assignment });
     return { subject, source: subject, origin: 'roster', label, text, learner, ...content };
   };
   const cells = learners.flatMap(({ person: { id, unparsedCells = {} } }) =>
@@ -141,7 +141,7 @@ function readLooseFile({ name, text }: SideFile, context: Context): UnparsedValu
   const source = toNamePattern(name);
   const label = source.replace(/\.\w+$/, '');
   const recognized = new Set(values.filter((one) => isRecognized(one, '')).map(learnerOf));
-  const content = parseContent('', label, context.assignment);
+  const content = parseContent('', label, context);
   // A platform's list of submissions also has a row for each student who submitted nothing.
   const listsSubmissions = !isNotes && recognized.size > 0 && !mentions(label, 'noGrade');
   const rows = [...groupBy(fields, rowOf)].flatMap(([row, cells]) => {
@@ -215,7 +215,7 @@ function readField(
     text,
     learner: learner.person.id,
     attempt: findAttempt(learner, [file, ...row]),
-    ...parseContent(key, text, assignment),
+    ...parseContent(key, text, { person: learner.person, assignment }),
   };
 }
 

@@ -215,6 +215,7 @@ describe('a time zone abbreviation', () => {
     ['PST', 'America/New_York', 'c'],
     ['PST', 'America/Halifax', 'asked'],
     ['CST', 'Europe/Berlin', 'asked'],
+    ['BRT', 'Europe/Berlin', 'asked'],
   ])('%s for a class in %s: %s', async (zone, timeZone, counts) => {
     expect((await importClass(receipt(zone), {}, { ...berlin, timeZone })).counts[2]).toBe(counts);
   });
@@ -222,6 +223,7 @@ describe('a time zone abbreviation', () => {
   it("is resolved by the teacher's answer", async () => {
     expect((await importClass(receipt('CST'), { CST: '+08:00' })).counts[2]).toBe('c');
     expect((await importClass(receipt('CST'), { CST: 'America/Chicago' })).counts[2]).toBe('c -10');
+    expect((await importClass(receipt('BRT'), { BRT: '-05:00' })).counts[2]).toBe('c -10');
     await expect(importClass(receipt('CST'), { CST: 'China' })).rejects.toThrow(
       '"China" isn\'t a known time zone',
     );

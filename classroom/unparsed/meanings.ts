@@ -87,6 +87,12 @@ export function interpret(
   }
 }
 
+/** Returns whether an answer may apply one of `interpret`'s results, which must be the only one. */
+export function canApply(meaning: Meaning, { isShared, hasUnknownWords }: UnparsedValue): boolean {
+  const isAboutTime = /^(?:submitted|late|extension|until|days|hours)$/.test(meaning);
+  return meaning === 'ignore' || !(isShared || (isAboutTime && hasUnknownWords));
+}
+
 /**
  * A value's own words override the answer for its column: "2 days late" isn't an extension, and
  * "extension until 3 May" isn't a submission time.

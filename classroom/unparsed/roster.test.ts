@@ -195,6 +195,28 @@ describe('an unknown column', () => {
     },
   );
 
+  it.each([
+    ['Agreed', '2020-11-22 23:00 ET', 'extension'],
+    ['Agreed', '22.11.2020 morgens', 'extension'],
+    ['Agreed', '2 hours after the exam', 'extension'],
+    ['Received', '2020-11-22 11:00 evening', 'submitted'],
+  ])("isn't applied if %s is only understood in part: %s", async (column, text, meaning) => {
+    const roster = rosterWith([column, `2020-11-19 10:00||${text}|`]);
+    expect((await grade(roster, { [column]: meaning })).totals).toBe('10 0 ? 10');
+  });
+
+  it.each([
+    ['Extension (days)', '||2 days or so|', '10 0 ? 10'],
+    ['Received', '2020-11-20 23:00 PT|||', '? 0 8 10'],
+  ])('raises a question if %s has an unknown word: %s', async (column, cells, totals) => {
+    expect((await grade(rosterWith([column, cells]))).totals).toBe(totals);
+  });
+
+  it('applies the name of a time zone', async () => {
+    const roster = rosterWith(['Agreed', '||2020-11-22 09:00 America/Chicago|']);
+    expect((await grade(roster, { Agreed: 'until' })).totals).toBe('10 0 10 10');
+  });
+
   it('is skipped by "*=ignore" unless its meaning is unambiguous', async () => {
     const text = rosterWith(['Extension (days)', '||1|'], ['Role', '|staff||']);
     expect((await grade(text, { '*': 'ignore' })).totals).toBe('10 0 9 10');

@@ -88,7 +88,7 @@ function meaningsFromFormat({ value, learner, column, assignment }: Candidate): 
       column.isSparse || !('hours' in duration.length && duration.length.hours < 24);
     return select({
       extension: isNotable,
-      late: isNotable && duration.isEntireText && !(isNumber && origin === 'roster'),
+      late: isNotable && duration.unknownWords.length === 0 && !(isNumber && origin === 'roster'),
     });
   }
   // A digit in the header, as in "HW1", marks a score.
@@ -197,6 +197,7 @@ export function findConcern(candidate: Candidate): Concern | undefined {
   if (mentions(label, 'chosenAttempt')) return isLastAttempt(text, learner) ? undefined : 'attempt';
   if (origin !== 'note' && mentions(text, 'void')) return 'work';
   if (isBlankValue(text) || isEnrollmentDetail(value)) return undefined;
+  if (isPartlyReadTime(candidate)) return 'time';
   if (isLate(learner, assignment)) return isRemark(candidate) ? 'remark' : undefined;
   return isUnparsedTime(candidate) ? 'time' : undefined;
 }
@@ -213,9 +214,18 @@ function isRemark({ value, column }: Candidate): boolean {
   if (mentions(text, 'extension')) return true;
   if (isInSubmission(value)) return !isParsed(value) && mentions(label, 'extension');
   if (mentions(text, 'noGrade')) return true;
-  if (isParsed(value) && !isSentence) return mentions(text, 'approval');
+  if (isParsed(value) && !isSentence && !value.hasUnknownWords) return mentions(text, 'approval');
   if (mentionsExtension(value) || mentions(label, 'allowance')) return !column.isConstant;
   return column.isSparse && !isOtherTopic(label) && hasWords(text);
+}
+
+/** Checks for a submission time with a word that could move it to either side of the deadline. */
+function isPartlyReadTime({ value, learner, assignment }: Candidate): boolean {
+  const { label, origin, date, isNearDeadline, hasUnknownWords } = value;
+  if (!assignment.late || !hasUnknownWords || !isNearDeadline || origin === 'note') return false;
+  const wouldCount =
+    origin === 'roster' || !isTrusted(listUploadTimes(learner, assignment).at(-1)!);
+  return date!.timeMs !== null && wouldCount && mentions(label, 'submitted');
 }
 
 /** Checks whether the label suggests a time or lateness but the value can't be parsed. */

@@ -1,10 +1,9 @@
-import type { Assignment } from '../assignment/assignment.ts';
 import { type FoundDuration, findDuration, findDurationUnit } from '../assignment/duration.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
-import { readTypedDate } from '../assignment/typed-date.ts';
 import { mentions, parseLateMark } from '../assignment/vocabulary.ts';
-import { findDate, type WrittenDate } from '../assignment/written-date.ts';
+import type { WrittenDate } from '../assignment/written-date.ts';
+import { readDate, isWholeDuration, type TimeContext } from './read-time.ts';
 import { thresholds } from './thresholds.ts';
 
 /**
@@ -45,6 +44,8 @@ export interface ParsedContent {
   readonly date: WrittenDate | null;
   readonly isNearDeadline: boolean;
   readonly duration: FoundDuration | null;
+  /** True if other words could change that date or duration, as in "23:00 ET" or "2 days or so". */
+  readonly hasUnknownWords: boolean;
   readonly isNumber: boolean;
   /** True if the value says "late", false if it says "on time". */
   readonly late: boolean | undefined;
@@ -55,9 +56,10 @@ const dayMs = 86_400_000;
 /** Bounds the time spent on a line of an untrusted file. */
 const maxParsedLength = 300;
 
-export function parseContent(label: string, value: string, { dueMs }: Assignment): ParsedContent {
+export function parseContent(label: string, value: string, context: TimeContext): ParsedContent {
+  const { dueMs } = context.assignment;
   const text = isBlankValue(value) ? '' : value.slice(0, maxParsedLength);
-  const date = /\d/.test(text) && dueMs !== null ? readDate(text, dueMs) : null;
+  const date = readDate(text, context);
   const nearDays = date?.days.filter(
     (ms) =>
       ms > dueMs! - thresholds.daysBeforeDeadline * dayMs &&
@@ -66,18 +68,16 @@ export function parseContent(label: string, value: string, { dueMs }: Assignment
   // AM, CET and the like are part of a time, so they don't count as words.
   const words = text.replace(/GMT.*|\b[A-Z]{2,4}\b/g, '').match(/\p{L}{2,}/gu) ?? [];
   const isNearDeadline = Boolean(nearDays?.length);
+  const duration = isNearDeadline ? null : findDuration(text, findDurationUnit(label));
   return {
     date: isNearDeadline ? { ...date!, days: nearDays! } : date,
     isNearDeadline,
-    duration: isNearDeadline ? null : findDuration(text, findDurationUnit(label)),
+    duration,
+    hasUnknownWords: date
+      ? date.unknownWords.length > 0
+      : duration !== null && !isWholeDuration(text, duration, context),
     isNumber: /^\+?\d{1,7}(?:[.,]\d+)?$|^\d+:\d\d$/.test(text),
     late: parseLateMark(text) ?? ((isYes(text) && mentions(label, 'late')) || undefined),
     isSentence: words.length > thresholds.maxPhraseWords,
   };
-}
-
-/** A value that is just a date is read as in a command. Digits alone, like 8/10, may be a score. */
-function readDate(text: string, dueMs: number): WrittenDate | null {
-  const typed = /\p{L}{2}/u.test(text) ? readTypedDate(text, dueMs) : null;
-  return typed?.unknownWords.length === 0 ? typed : findDate(text, dueMs);
 }

@@ -1,6 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { ClassInputError } from '../../assignment/class-input-error.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { EntryLabel, LabelContext, Owner } from './label.ts';
@@ -33,9 +34,20 @@ export function labelGradescope(
       owners,
       file: '',
       attemptKey: entry.name,
-      submittedMs: parsePlatformTime(String(metadata![':created_at'] ?? ''))?.ms ?? null,
+      submittedMs: parseCreatedAt(metadata![':created_at'], entry),
     };
   });
+}
+
+/** Gradescope writes an offset or `Z`. Throws ClassInputError if the time is anything else. */
+function parseCreatedAt(text: unknown, { name }: SubmissionEntry): number | null {
+  if (typeof text !== 'string' || text === '') return null;
+  const time = parsePlatformTime(text);
+  if (time && !time.zone?.othersMs.length) return time.ms;
+  throw new ClassInputError(
+    `submission_metadata.yml: the time of ${name} is "${text}", which isn't a valid time.`,
+    'Export the submissions again, or write the time like "2026-11-30 18:00:00 -05:00".',
+  );
 }
 
 const folderPattern = /^submission_\d+$/;

@@ -1,10 +1,12 @@
 import type { Answers } from '../../assignment/answers.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isTimeZone, parseOffsetMs, wallClockToEpochMs } from '../../assignment/time-zone.ts';
-import { findDate } from '../../assignment/written-date.ts';
+import { findDate, type WrittenDate } from '../../assignment/written-date.ts';
 import { offsetsByAbbreviation } from '../../assignment/zone-abbreviations.ts';
 
 const hourMs = 3_600_000;
+/** An unknown abbreviation could stand for any zone between these. */
+const farthestZones = ['-12:00', '+14:00'];
 
 /** The information available for determining a timestamp's zone. */
 export interface ZoneHints {
@@ -19,7 +21,7 @@ export interface ZoneAmbiguity {
   readonly subject: string;
   readonly statedZone: string;
   readonly likely: readonly string[];
-  /** The timestamp in epoch ms for each of the other candidate zones. Empty if it could be any. */
+  /** The timestamp in epoch ms for each of the other candidate zones. Empty if none is stated. */
   readonly othersMs: readonly number[];
 }
 
@@ -34,7 +36,7 @@ const sakaiPattern = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(\d{3})$/;
 
 /**
  * Parses a timestamp as learning platforms write it: `2026-11-02 10:11:12.123456 CET`. Returns null
- * if it's invalid.
+ * if it's invalid, or if the text has anything else.
  */
 export function parsePlatformTime(
   text: string,
@@ -42,28 +44,37 @@ export function parsePlatformTime(
 ): PlatformTime | null {
   const normalized = text.trim().replace(sakaiPattern, '$1-$2-$3 $4:$5:$6.$7 UTC');
   const date = /^\d{4}-.*$/.test(normalized) ? findDate(normalized) : null;
-  return date?.timeMs == null
-    ? null
-    : resolveTimeZone(date.days[0]! + date.timeMs, date.zone, hints);
+  return date && toPlatformTime(date, hints);
 }
 
 /**
- * Converts a wall-clock time to epoch ms. `zoneText` is an abbreviation, an offset or empty. The
- * class's time zone resolves ambiguities where possible.
+ * Returns null if the date has no time of day or has unknown words. One word in capitals is taken
+ * for a zone that the teacher may have to explain.
+ */
+export function toPlatformTime(date: WrittenDate, hints: ZoneHints): PlatformTime | null {
+  const unknown = date.unknownWords.join(' ');
+  const isUnderstood = unknown === '' || (date.zone === '' && /^[A-Z]{2,5}$/.test(unknown));
+  if (date.timeMs === null || !isUnderstood) return null;
+  return resolveTimeZone(date.days[0]! + date.timeMs, date.zone || unknown, hints);
+}
+
+/**
+ * Converts a wall-clock time to epoch ms. `zoneText` is an abbreviation, an offset, a name or empty.
+ * The class's time zone resolves ambiguities where possible.
  */
 export function resolveTimeZone(wallMs: number, zoneText: string, hints: ZoneHints): PlatformTime {
-  if (parseOffsetMs(zoneText) !== null) return { ms: wallClockToEpochMs(wallMs, zoneText) };
+  if (parseOffsetMs(zoneText) !== null || zoneText.includes('/'))
+    return { ms: wallClockToEpochMs(wallMs, zoneText) };
   const subject = zoneText || 'time zone';
+  const offsets = offsetsByAbbreviation[zoneText];
+  const isUnknown = !offsets && (zoneText !== '' || hints.timeZone === null);
+  const answer = isUnknown || offsets?.includes(' ') ? getAnsweredZone(subject, hints) : undefined;
+  if (answer) return { ms: wallClockToEpochMs(wallMs, answer) };
   const likely = listLikelyZones(wallMs, zoneText, hints.timeZone);
-  const isAssumed = hints.timeZone === null && !offsetsByAbbreviation[zoneText];
-  const answer =
-    isAssumed || offsetsByAbbreviation[zoneText]?.includes(' ')
-      ? getAnsweredZone(subject, hints)
-      : undefined;
-  const [ms, ...othersMs] = (answer ? [answer] : likely).map((zone) =>
-    wallClockToEpochMs(wallMs, zone),
+  const [ms, ...othersMs] = [...likely, ...(zoneText && !offsets ? farthestZones : [])].map(
+    (zone) => wallClockToEpochMs(wallMs, zone),
   );
-  if (answer || (!isAssumed && othersMs.length === 0)) return { ms: ms! };
+  if (!isUnknown && othersMs.length === 0) return { ms: ms! };
   return {
     ms: ms!,
     zone: { subject, statedZone: zoneText ? `"${zoneText}"` : 'none', likely, othersMs },
