@@ -1,6 +1,14 @@
 import { distance } from 'fastest-levenshtein';
-import { quoteShellArg } from '../../platform/index.ts';
+import { groupBy, quoteShellArg } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import {
+  addAnswer,
+  getValues,
+  listOtherValues,
+  listsValue,
+  normalize,
+  valueListPattern,
+} from './answer-syntax.ts';
 import { ClassInputError } from './class-input-error.ts';
 
 /**
@@ -15,9 +23,16 @@ export type Choices<Meaning extends string = string> = Readonly<Record<Meaning, 
  */
 export type StoredAnswers = Readonly<Record<string, string | readonly string[]>>;
 
-/** Matches an answer that only applies to specific values: `excused:withdrawn,assistant`. */
-const valueListPattern = /^([a-z]+):(.*)$/s;
+/** What became of an answer while the input was read. */
+interface Usage {
+  /** True if it was applied anywhere, or else the reason why the first attempt failed. */
+  outcome?: true | ClassInputError;
+  /** The values that it has matched, if it lists any. */
+  readonly matched: Set<string>;
+}
+
 const maxQuotedLength = 60;
+const wildcardChoice = { ignore: 'ignore everything that has no other answer' };
 
 /**
  * The teacher's `--answer SUBJECT=MEANING` options, which explain input that class grading can't
@@ -26,12 +41,12 @@ const maxQuotedLength = 60;
  *
  * An answer is either general (`Status=ignore`) or limited to listed values
  * (`Status=excused:withdrawn`). A listed value wins over the general answer, which wins over
- * `*=ignore`. Lookups are recorded, so that `rejectUnused` can catch misspelled answers.
+ * `*=ignore`. Its use is recorded, so that `rejectUnused` can catch an answer that has no effect.
  */
 export class Answers {
   readonly #queried = new Map<string, string>();
-  /** The value-specific answers that have matched at least one value. */
-  readonly #matched = new Set<string>();
+  /** Only has the answers that were returned to a caller. */
+  readonly #usage = new Map<string, Usage>();
 
   constructor(readonly bySubject: StoredAnswers = {}) {}
 
@@ -49,7 +64,33 @@ export class Answers {
 
   /** Returns the subject's general answer as free text, such as a time zone. */
   getText(subject: string): string | undefined {
-    return this.#getAll(subject).findLast((answer) => !valueListPattern.test(answer));
+    const answer = this.#getGeneral(subject);
+    if (answer !== undefined) this.#use(subject, answer);
+    return answer;
+  }
+
+  /**
+   * Parses the subject's general answer. If `parse` throws ClassInputError or returns undefined,
+   * there is no answer, because it may be an old one or be meant for a column of the same name.
+   */
+  tryParse<T>(subject: string, parse: (answer: string) => T | undefined): T | undefined {
+    const answer = this.#getGeneral(subject);
+    if (answer === undefined) return undefined;
+    try {
+      const result = parse(answer);
+      if (result !== undefined) this.recordOutcome(subject, answer, true);
+      return result;
+    } catch (error) {
+      if (!(error instanceof ClassInputError)) throw error;
+      this.recordOutcome(subject, answer, error);
+      return undefined;
+    }
+  }
+
+  /** Records that an answer was applied, or why it couldn't be. One success is enough. */
+  recordOutcome(subject: string, answer: string, outcome: true | ClassInputError): void {
+    const usage = this.#use(subject, answer);
+    if (outcome === true || !usage.outcome) usage.outcome = outcome;
   }
 
   has(subject: string): boolean {
@@ -64,21 +105,24 @@ export class Answers {
     subject: string,
     value: string,
     choices?: Choices<Meaning>,
-  ): { meaning: Meaning; isListed: boolean }[] {
-    const listed = this.#getAll(subject).flatMap((answer) => {
-      const [, meaning, values] = valueListPattern.exec(answer) ?? [];
-      const keys = meaning ? [value, abbreviate(value)] : [];
-      if (!keys.some((key) => normalizeList(values!).includes(normalizeList(key)))) return [];
-      this.#matched.add(`${normalize(subject)}=${answer}`);
-      return meaning!;
+  ): { answer: string; meaning: Meaning; isListed: boolean }[] {
+    const listed = this.#getAll(subject).filter((answer) => {
+      if (!valueListPattern.test(answer)) return false;
+      const key = [value, abbreviate(value)].find((one) => listsValue(getValues(answer), one));
+      if (key !== undefined) this.#use(subject, answer).matched.add(key);
+      return key !== undefined;
     });
     const general = [this.getText(subject), this.#getWildcard()].filter(
       (answer) => answer !== undefined,
     );
-    return [...listed.reverse(), ...general].map((answer, index) => ({
-      meaning: choices ? validateChoice(subject, answer, choices) : (answer as Meaning),
-      isListed: index < listed.length,
-    }));
+    return [...listed.reverse(), ...general].map((answer, index) => {
+      const meaning = valueListPattern.exec(answer)?.[1] ?? answer;
+      return {
+        answer,
+        meaning: choices ? validateChoice(subject, meaning, choices) : (meaning as Meaning),
+        isListed: index < listed.length,
+      };
+    });
   }
 
   /**
@@ -112,6 +156,16 @@ export class Answers {
     return key === undefined ? [] : [this.bySubject[key]!].flat();
   }
 
+  #getGeneral(subject: string): string | undefined {
+    return this.#getAll(subject).findLast((answer) => !valueListPattern.test(answer));
+  }
+
+  #use(subject: string, answer: string): Usage {
+    const key = `${normalize(subject)}=${answer}`;
+    if (!this.#usage.has(key)) this.#usage.set(key, { matched: new Set() });
+    return this.#usage.get(key)!;
+  }
+
   /** `*=ignore` is meant for scripts, which can't answer questions. */
   #getWildcard(): 'ignore' | undefined {
     return this.bySubject['*'] === 'ignore' ? 'ignore' : undefined;
@@ -138,8 +192,12 @@ export class Answers {
     const pick = (keys: string[]) =>
       Object.fromEntries(keys.map((subject) => [subject, this.bySubject[subject]!]));
     const remaining = new Answers(pick(without(forgotten)));
-    const changed = Object.entries(newer).map(([subject, answers]) => {
-      const merged = [answers].flat().reduce(addAnswer, remaining.#getAll(subject));
+    const bySubject = groupBy(new Answers(newer).list(), ([subject]) => normalize(subject));
+    const changed = [...bySubject.values()].map((given) => {
+      const [subject] = given[0]!;
+      const merged = given
+        .map(([, answer]) => answer)
+        .reduce(addAnswer, remaining.#getAll(subject));
       return [subject, merged.length === 1 ? merged[0] : merged];
     });
     const unchanged = pick(without([...forgotten, ...Object.keys(newer)]));
@@ -159,15 +217,30 @@ export class Answers {
    */
   rejectUnused(previous: Answers): void {
     for (const [subject, answer] of this.list()) {
-      if (subject === '*' || previous.#getAll(subject).includes(answer)) continue;
-      if (!this.wasQueried(subject)) throw this.#unknownSubjectError(subject);
-      const [, , values] = valueListPattern.exec(answer) ?? [];
-      if (values !== undefined && !this.#matched.has(`${normalize(subject)}=${answer}`))
-        throw new ClassInputError(
-          `No student has "${values}" in "${subject}".`,
-          'Copy the values from the question, and separate them with commas.',
-        );
+      const earlier = previous.#getAll(subject);
+      if (earlier.includes(answer)) continue;
+      if (subject === '*') validateChoice(subject, answer, wildcardChoice);
+      else this.#rejectIfUnused(subject, answer, earlier);
     }
+  }
+
+  #rejectIfUnused(subject: string, answer: string, earlier: readonly string[]): void {
+    if (!this.wasQueried(subject)) throw this.#unknownSubjectError(subject);
+    const usage = this.#usage.get(`${normalize(subject)}=${answer}`);
+    // A suggested list repeats the earlier one, whose values may be gone by now.
+    const known = [...(usage?.matched ?? []), ...earlier.map(getValues)];
+    const unmatched = listOtherValues(getValues(answer), known);
+    if (unmatched.length > 0)
+      throw new ClassInputError(
+        `No student has "${unmatched.join()}" in "${subject}".`,
+        'Copy the values from the question, and separate them with commas.',
+      );
+    if (usage?.outcome instanceof ClassInputError) throw usage.outcome;
+    if (!usage && answer !== 'ignore')
+      throw new ClassInputError(
+        `The answer "${subject}=${answer}" has no effect, because nothing in "${subject}" has that meaning.`,
+        'Remove this --answer, or copy one from a question.',
+      );
   }
 
   #unknownSubjectError(subject: string): ClassInputError {
@@ -182,19 +255,6 @@ export class Answers {
         : 'Remove this --answer.',
     );
   }
-}
-
-/**
- * Merges in an answer. Value lists accumulate, except that a new `excused` list replaces the old
- * one. A plain `ignore` replaces everything.
- */
-function addAnswer(earlier: string[], answer: string): string[] {
-  const getSlot = (text: string) =>
-    text.startsWith('excused:') ? 'excused' : valueListPattern.test(text) ? text : 'general';
-  return [
-    ...earlier.filter((existing) => answer !== 'ignore' && getSlot(existing) !== getSlot(answer)),
-    answer,
-  ];
 }
 
 function validateChoice<Meaning extends string>(
@@ -221,11 +281,6 @@ export function abbreviate(value: string): string {
     : line;
 }
 
-/** Normalizes a list for substring search. It can't be split, because values may contain commas. */
-function normalizeList(values: string): string {
-  return `,${normalize(values).replace(/ ?, ?/g, ',')},`;
-}
-
 /** Formats the instructions for answering a question, with one `--answer` line per choice. */
 export function formatAnswerInstructions(
   subject: string,
@@ -249,8 +304,4 @@ export function isSameSubject(a: string, b: string): boolean {
 
 function quoteAll(subjects: readonly string[]): string {
   return subjects.map((subject) => `"${subject}"`).join(', ');
-}
-
-function normalize(subject: string): string {
-  return escapeControlChars(subject).normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 }

@@ -9,9 +9,12 @@ import type { RosterLearner } from './roster-learner.ts';
  */
 export function formTeams(learners: readonly RosterLearner[], answers: Answers): RosterLearner[] {
   const getCellsMeaning = ({ unparsedCells = {} }: RosterLearner, meaning: string) =>
-    Object.entries(unparsedCells).flatMap(([column, text]) =>
-      answers.listForValue(column, text)[0]?.meaning === meaning && !isNoGroup(text) ? text : [],
-    );
+    Object.entries(unparsedCells).flatMap(([column, text]) => {
+      const [first] = answers.listForValue(column, text);
+      if (first?.meaning !== meaning || isNoGroup(text)) return [];
+      if (meaning === 'team') answers.recordOutcome(column, first.answer, true);
+      return text;
+    });
   const search = new NameSearch(learners.map((person) => ({ person })));
   const partners = new Map(learners.map(({ id }) => [id, [id]]));
   for (const learner of learners) {

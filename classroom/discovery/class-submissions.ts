@@ -83,7 +83,7 @@ export function hasAttempts({ attempts }: LearnerSubmissions): boolean {
   return attempts.length > 0;
 }
 
-/** A student with no submission who is named in the download alongside someone who submitted. */
+/** A student with no work who is named in the download alongside someone who submitted. */
 export interface Partner {
   readonly subject: string;
   readonly learner: string;

@@ -16,6 +16,7 @@ import { type MatchedLearner, matchLearners } from '../matching/match-learners.t
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
+import { findAssignedId, findAssignedLearner } from './assigned-entries.ts';
 import type {
   ClassSubmissions,
   GroupMeaning,
@@ -23,6 +24,7 @@ import type {
   LoadedAttempt,
 } from './class-submissions.ts';
 import { type AttemptUploads, readUploads } from './read-uploads.ts';
+import { dropRedundantStubs } from './split-uploads.ts';
 import { attachDocuments, isIgnored, isTeacherFile, listStrayEntries } from './stray-entries.ts';
 import { labelSharedWork, shareTeamFolders } from './team-folders.ts';
 
@@ -82,6 +84,7 @@ export async function discoverSubmissions(
     );
     allSubmissions.push({
       ...submission,
+      assignedId: findAssignedId(submission.names, roster, answers),
       signatures: [...new Set(allContents.flatMap(({ signatures }) => [...signatures]))],
       files: allContents.flatMap(({ files }) => [...files.keys()]),
       isDocument: submission.attempts.every((attempt) => uploadsByAttempt.get(attempt)!.isDocument),
@@ -108,7 +111,9 @@ export async function discoverSubmissions(
     { answers, groups: roster?.some(({ group }) => group) ? undefined : groups },
   ).map((learner): LearnerSubmissions => {
     const uploads = listAttempts(learner).map((attempt) => uploadsByAttempt.get(attempt)!);
-    const attempts = sortAttempts(uploads).map((attempt) => applyLateMark(attempt, learner));
+    const sorted = sortAttempts(uploads).map((attempt) => applyLateMark(attempt, learner));
+    // An untouched starter, such as a teammate's, must not replace the work in another entry.
+    const attempts = learner.submissions.length > 1 ? dropRedundantStubs(sorted) : sorted;
     return { ...learner, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
   });
   const strayNames = new Set(
@@ -158,6 +163,7 @@ async function labelAllEntries(
   for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
     const isWork = (entry: SubmissionEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
+      if (findAssignedLearner(entry.name, roster, answers)) return true;
       if (!directory.uncertain.includes(entry) && !isTeacherFile(entry.name, roster !== null))
         return true;
       return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;

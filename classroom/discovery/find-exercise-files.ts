@@ -1,6 +1,6 @@
 import { getFileKind } from '../intake/entry.ts';
 import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.ts';
-import type { LoadedAttempt } from './class-submissions.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /**
  * An exercise's file in an attempt. If there is none, `not-gradable` means that something else in
@@ -72,4 +72,47 @@ export function hasOnlyUnrelatedFiles(
       ),
     )
   );
+}
+
+/** Returns whether a student submitted stubs and nothing else, as in a new clone of the starter. */
+export function hasOnlyStubs(
+  attempts: readonly LoadedAttempt[],
+  exercises: readonly string[],
+): boolean {
+  const hasStub = attempts.some(({ matches }) => exercises.some((id) => matches.untouched.has(id)));
+  return hasStub && attempts.every((one) => listStartedExercises(one, exercises).length === 0);
+}
+
+/** Returns whether a student submitted anything but an untouched starter. */
+export function hasStartedWork(
+  { attempts }: LearnerSubmissions,
+  exercises: readonly string[],
+): boolean {
+  return attempts.length > 0 && !hasOnlyStubs(attempts, exercises);
+}
+
+/** Lists the exercises for which an attempt has more than the stub, or might have. */
+export function listStartedExercises(
+  attempt: LoadedAttempt,
+  exercises: readonly string[],
+): string[] {
+  return [...findExerciseFiles(attempt, exercises)].flatMap(([id, result]) => {
+    const isStarted =
+      'file' in result ? !attempt.matches.untouched.has(id) : result.missing === 'not-gradable';
+    return isStarted ? id : [];
+  });
+}
+
+/**
+ * Returns a key for comparing an exercise's content across attempts, or null if the attempt doesn't
+ * include it.
+ */
+export function getContentKey(
+  attempt: LoadedAttempt,
+  id: string,
+  exercises: readonly string[],
+): string | null {
+  const result = findExerciseFiles(attempt, exercises).get(id)!;
+  if ('file' in result) return attempt.matches.hashes.get(id)!;
+  return result.missing === 'not-gradable' ? 'unreadable' : null;
 }

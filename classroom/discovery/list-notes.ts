@@ -3,7 +3,7 @@ import { formatNameList } from '../pages/format-name-list.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
-import { findExerciseFiles } from './find-exercise-files.ts';
+import { hasOnlyStubs } from './find-exercise-files.ts';
 import { formatLearner } from './format-learner.ts';
 
 const sectionsNote =
@@ -31,15 +31,7 @@ function describeUntouchedStubs(
   learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
 ): string[] {
-  const untouched = learners.filter(({ attempts }) => {
-    const stubFlags = attempts.flatMap((attempt) =>
-      [...findExerciseFiles(attempt, exercises)].flatMap(([id, result]) => {
-        if ('missing' in result) return result.missing === 'not-submitted' ? [] : [false];
-        return [attempt.matches.untouched.has(id)];
-      }),
-    );
-    return stubFlags.length > 0 && stubFlags.every(Boolean);
-  });
+  const untouched = learners.filter(({ attempts }) => hasOnlyStubs(attempts, exercises));
   if (untouched.length === 0) return [];
   const names = formatNameList(untouched.map(formatLearner));
   return [`These students submitted only unchanged stubs, which earn no points: ${names}.`];

@@ -8,12 +8,12 @@ import { askAboutUngradedFiles } from '../unparsed/ask-about-ungraded-files.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
 import { askAboutPartners } from '../unparsed/partners.ts';
 import { askAboutGroups } from './ask-about-groups.ts';
+import { askAboutOwners } from './ask-about-owners.ts';
 import { askAboutMissingUpload, askAboutTimes } from './ask-about-times.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { askAboutEarlyExtensions } from './early-extensions.ts';
-import { findExerciseFiles } from './find-exercise-files.ts';
+import { getContentKey } from './find-exercise-files.ts';
 import { formatAttempt, formatLearner } from './format-learner.ts';
-import { createCopyOwnerFinder, createNameOwnerFinder } from './likely-owners.ts';
 import { areNumbered, numberedNamesQuestion } from './numbered-attempts.ts';
 import { askAboutTeamFolders } from './team-folders.ts';
 import { isDefinitelyNewer } from './upload-order.ts';
@@ -47,50 +47,6 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
     ...askAboutPartners(discovered, exercises),
     ...askAboutUngradedFiles(discovered, exercises),
   ];
-}
-
-/**
- * Asks whether an unmatched entry is a second upload from a known student: `ada (1).zip`,
- * `Late/ada.zip`.
- */
-function askAboutOwners(
-  { learners, hasRoster }: ClassSubmissions,
-  exercises: readonly string[],
-): Question[] {
-  const owners = learners.filter(
-    ({ inRoster, attempts }) => inRoster === hasRoster && attempts.length > 0,
-  );
-  const findOwners = hasRoster ? createNameOwnerFinder(owners) : createCopyOwnerFinder(owners);
-  const unmatchedAttempts = learners
-    .filter(({ inRoster }) => !inRoster)
-    .flatMap(({ attempts }) => attempts);
-  const formatFix = (name: string, entry: string) =>
-    `If so, put it in one folder with the student's other work and name that folder "${name}". If it belongs to another student, rename it or put its name in the roster's "entry" column. Then run \`class grade\` again. To skip it, add:\n  --answer ${quoteShellArg(`${entry}=ignore`)}`;
-  return unmatchedAttempts.flatMap((unmatched) =>
-    findOwners(unmatched).flatMap((owner): Question[] => {
-      const isNew = (id: string) => {
-        const content = getContentKey(unmatched, id, exercises);
-        return (
-          content !== null &&
-          owner.attempts.every((attempt) => getContentKey(attempt, id, exercises) !== content)
-        );
-      };
-      const text = `Is "${formatAttempt(unmatched)}" another upload from ${formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`;
-      const { id } = owner.person;
-      const affected = exercises.filter(isNew);
-      return affected.length > 0
-        ? [
-            {
-              about: 'owner',
-              learners: [id],
-              exercises: affected,
-              text,
-              remedy: formatFix(id, unmatched.name),
-            },
-          ]
-        : [];
-    }),
-  );
 }
 
 /**
@@ -148,18 +104,4 @@ function formatChoice(attempt: LoadedAttempt, exercise: string): string {
   return formatAttempt(
     isPacked ? attempt : { ...attempt, upload: attempt.matches.files.get(exercise) ?? '' },
   );
-}
-
-/**
- * Returns a key for comparing an exercise's content across attempts, or null if the attempt doesn't
- * include it.
- */
-function getContentKey(
-  attempt: LoadedAttempt,
-  id: string,
-  exercises: readonly string[],
-): string | null {
-  const result = findExerciseFiles(attempt, exercises).get(id)!;
-  if ('file' in result) return attempt.matches.hashes.get(id)!;
-  return result.missing === 'not-gradable' ? 'unreadable' : null;
 }

@@ -31,7 +31,7 @@ export function isTeacherFile(name: string, hasRoster: boolean): boolean {
 
 /** Returns whether the teacher answered `ignore` for an entry or a file type. */
 export function isIgnored(subject: string, answers: Answers): boolean {
-  return answers.getText(subject) === 'ignore';
+  return answers.tryParse(subject, (answer) => answer === 'ignore' || undefined) ?? false;
 }
 
 /**

@@ -8,6 +8,7 @@ import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
+import { getStub } from '../intake/exercise-files/stubs.ts';
 import { writeFiles, writeZip } from '../testing/write-archives.ts';
 import type { GroupMeaning } from './class-submissions.ts';
 
@@ -160,6 +161,70 @@ describe('team folders', () => {
       graded: 'ada:? ben:? cleo:C dev:C',
       reported: [expect.stringContaining('"Team 1" (separate submissions)')],
     });
+  });
+});
+
+describe('an answer that names a student', () => {
+  it('assigns an unmatched entry', async () => {
+    writePaths(['ada/lease.ts=A', 'k8s-otter/lease.ts=B']);
+    expect(await enroll({ answers: { 'k8s-otter': 'Ben Brandt' } })).toEqual({
+      graded: 'ada:A ben:B cleo:0 dev:0',
+      reported: [],
+    });
+  });
+
+  it("outranks the entry's name, even in a later run", async () => {
+    writePaths(['ada/lease.ts=A', 'cleo/lease.ts=B']);
+    await enroll();
+    expect((await enroll({ answers: { cleo: 'ben' } })).graded).toBe('ada:A ben:B cleo:0 dev:0');
+  });
+
+  it('is rejected if another one splits the same submission', async () => {
+    writePaths(['x_41001_900_lease.ts=A', 'x_41001_901_watch.ts=B']);
+    const answers = { 'x_41001_900_lease.ts': 'ada', 'x_41001_901_watch.ts': 'ben' };
+    await expect(enroll({ answers })).rejects.toThrow('Ada Abel (ada) and to Ben Brandt (ben)');
+  });
+});
+
+describe('a student with only stubs', () => {
+  const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;
+  const getAda = async (options?: Options) => (await enroll(options)).graded.split(' ben:')[0];
+  beforeEach(() => writeFiles(dir, { 'ada/lease.ts': stub, 'ben/lease.ts': 'B' }));
+
+  it('gets no zero until the teacher says whose the unmatched work is', async () => {
+    writePaths(['otter77/lease.ts=A']);
+    expect(await enroll()).toEqual({
+      graded: 'ada:? ben:B cleo:0 dev:0 otter77:A',
+      reported: [expect.stringMatching(/^Whose work is "otter77".*: Ada Abel \(ada\)\.$/)],
+    });
+    expect(await enroll({ answers: { otter77: 'ada' } })).toEqual({
+      graded: 'ada:A ben:B cleo:0 dev:0',
+      reported: [],
+    });
+  });
+
+  it.each([
+    ['has only stubs too', { 'otter77/lease.ts': stub }],
+    [
+      'is from someone that the platform names',
+      { 'Zoe Zink_7_assignsubmission_file_/lease.ts': 'Z' },
+    ],
+  ])('raises no question if the unmatched entry %s', async (_, files) => {
+    writeFiles(dir, files);
+    expect((await enroll()).reported).toEqual([]);
+  });
+
+  it("doesn't replace a teammate's work", async () => {
+    const teams = parseRoster('id,team\nada,Red\nben,Red', 'roster.csv');
+    await course.enroll(dir, parseAssignment(rules, 'a.json', catalog), teams, [], 'teams');
+    const cells = (await course.gradebook()).rows.map(({ cells }) => cells[0]!);
+    expect(cells.filter(({ held, isStub }) => held || isStub)).toEqual([]);
+  });
+
+  it("gets no zero if a classmate's work names them", async () => {
+    writePaths(['ben/lease.ts=// By Ada Abel and Ben Brandt']);
+    expect(await getAda()).toBe('ada:?');
+    expect(await getAda({ answers: { 'names in hand-ins': 'partner' } })).toContain('By Ada');
   });
 });
 

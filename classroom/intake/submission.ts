@@ -14,6 +14,8 @@ export interface Submission {
   readonly rows?: readonly string[];
   /** True if it belongs to its enclosing folder, such as a team's. */
   readonly isShared?: boolean;
+  /** The id of the student that the teacher's answer assigns it to. */
+  readonly assignedId?: string | undefined;
   /** True if it only has documents or notes. Set after reading. */
   readonly isDocument?: boolean;
   /** The paths of its TypeScript files. Set after reading. */

@@ -4,8 +4,8 @@ import type { RosterIndex } from './roster-index.ts';
 /**
  * Creates a function that picks the username out of a GitHub Classroom repository name. In
  * `week-1-ann-lee`, the user could be `ann-lee` or `lee`. Usernames start at the same position in
- * every entry, so the position with the most roster matches is used for all. If nothing matches,
- * the repositories follow another convention and their names are treated like any other entry's.
+ * every entry, so the position with the most roster matches is used for all. A repository
+ * without a known username follows another convention, so its name is treated like any other entry's.
  */
 export function createAccountResolver(
   index: RosterIndex,
@@ -17,17 +17,19 @@ export function createAccountResolver(
       hits[position] = (hits[position] ?? 0) + Number(index.findAccount(account).size > 0);
     });
   const best = hits.indexOf(Math.max(...hits));
-  const hasAnyMatch = owners.some(({ accounts = [] }) =>
-    accounts.some((one) => index.findAccount(one).size > 0),
-  );
   return (owner) => {
-    const [fullAccount] = owner.accounts ?? [];
-    if (!hasAnyMatch && fullAccount?.platform === 'GitHub')
-      return { ids: [fullAccount.name], name: fullAccount.name };
+    const name = getRepositoryName(owner);
+    if (name !== undefined && owner.accounts!.every((one) => index.findAccount(one).size === 0))
+      return { ids: [name], name };
     return isAmbiguous(owner)
       ? { ...owner, accounts: owner.accounts!.slice(best, best + 1) }
       : owner;
   };
+}
+
+/** Returns the repository's whole name, if the owner is only known from that. */
+export function getRepositoryName({ accounts: [account] = [] }: Owner): string | undefined {
+  return account?.platform === 'GitHub' ? account.name : undefined;
 }
 
 function isAmbiguous({ accounts = [] }: Owner): boolean {

@@ -1,7 +1,7 @@
 import type { Owner } from '../intake/downloads/label.ts';
 import { classifyFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
-import { createAccountResolver } from './account-resolver.ts';
+import { createAccountResolver, getRepositoryName } from './account-resolver.ts';
 import { applyStatement, type Statement } from './apply-statement.ts';
 import { ClueExtractor } from './clue-extractor.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
@@ -32,7 +32,7 @@ export function listClaims(
     // Several documents from one student would make that name look like a common word.
     submissions
       .flatMap((one) => (one.isDocument ? [] : one.owners))
-      .map((one) => resolveOwner(one).name),
+      .map((one) => getRepositoryName(one) ?? one.name),
   );
   const listStatements = createStatementReader(index, submissions, title);
   return submissions.flatMap((submission) => {
@@ -42,7 +42,7 @@ export function listClaims(
     );
     const partners = matches.length > 1 ? matches.flatMap((one) => one?.learners ?? []) : [];
     const statements = listStatements(submission);
-    return members.map((owner, position): Claim => {
+    const claims = members.map((owner, position): Claim => {
       const names = extractor.findNames(resolveOwner(owner).name || owner.ids.join(' '));
       // With several owners, a signature can't tell us which one an unmatched owner is.
       const applicable = matches.length > 1 && !matches[position] ? [] : statements;
@@ -52,7 +52,23 @@ export function listClaims(
       );
       return { submission, owner, match };
     });
+    return applyAssignment(claims, index);
   });
+}
+
+/** The teacher's answer replaces all clues, but the partners in a joint submission keep it too. */
+function applyAssignment(claims: readonly Claim[], index: RosterIndex): readonly Claim[] {
+  const id = claims[0]?.submission.assignedId;
+  const learners = id === undefined ? [] : index.learners.filter((one) => one.id === id);
+  if (learners.length === 0) return claims;
+  const match: Match = {
+    learners,
+    isCertain: true,
+    method: 'entry',
+    reason: 'your answer says so',
+  };
+  const partners = claims.length > 1 ? claims.filter((one) => one.match?.isCertain) : [];
+  return [...partners, { ...claims[0]!, match }];
 }
 
 /** Splits an owner such as "Team 1 - Ann Lee, Ben Ott" into its members. */

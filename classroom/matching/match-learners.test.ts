@@ -226,3 +226,12 @@ it('finds the username after an assignment name that contains hyphens', () => {
     2: 'week-1-example',
   });
 });
+
+it.each([
+  ['their name', 'week-1-ada-abel'],
+  ['their name and id', 'week-1-ada-abel-1001'],
+])("matches a repository by %s, whatever a classmate's is called", (_, name) => {
+  const roster = ['id,name', '1001,Ada Abel', 'bb21,Ben Brandt'];
+  for (const other of ['week-1-ben-brandt', 'week-1-bb21'])
+    expect(summarize([name, other], ...roster)).toEqual({ 1001: name, bb21: other });
+});

@@ -81,7 +81,9 @@ export function matchLearners(
 function getOwnClaims(person: RosterLearner, claims: readonly Claim[]): Claim[] {
   const certain = claims.filter(({ match }) => match?.isCertain && match.learners.includes(person));
   const groupClaims = certain.filter(({ match }) => match!.method === 'group');
-  const others = certain.filter(({ match }) => match!.method !== 'group');
+  // What the teacher has assigned adds to the student's other entries.
+  const assigned = certain.filter(({ submission }) => submission.assignedId === person.id);
+  const others = certain.filter((one) => !groupClaims.includes(one) && !assigned.includes(one));
   // A document never competes with the student's code.
   const documents = others.filter(({ submission }) => submission.isDocument);
   const personal = others.filter(({ submission }) => !submission.isDocument);
@@ -95,7 +97,7 @@ function getOwnClaims(person: RosterLearner, claims: readonly Claim[]): Claim[] 
     bestMethod === 'inner-id' ||
     best.length <= 1 ||
     areSignedById(best, person);
-  return isCertain ? [...groupClaims, ...best, ...documents] : groupClaims;
+  return [...groupClaims, ...(isCertain ? [...best, ...documents] : []), ...assigned];
 }
 
 /** Namesakes can sign alike, but a signature with a student's id or login is only theirs. */

@@ -29,7 +29,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 /**
  * Enrolls with a roster reader that asks about the "Status" column. Returns the answer it received
- * and the notes.
+ * and the findings.
  */
 async function enroll(request: Partial<RunRequest>, catalog = currentCatalog) {
   let status: string | undefined;
@@ -38,12 +38,12 @@ async function enroll(request: Partial<RunRequest>, catalog = currentCatalog) {
     catalog,
     async (file, _, answers) => {
       status = answers.getChoice('Status', { ignore: '', excused: '' });
-      return parseRoster(file.bytes, file.path);
+      return parseRoster(file.bytes, file.path, null, undefined, null, { answers });
     },
   );
   const course = await CourseClass.openOrCreate(inRoot('out'), catalog, request);
-  const { notes } = await run.enroll(course).finally(() => course.close());
-  return { run, status, notes: notes.join('\n') };
+  const { notes, notInRoster } = await run.enroll(course).finally(() => course.close());
+  return { run, status, notInRoster, notes: notes.join('\n') };
 }
 
 it('remembers an answer until it is replaced or forgotten', async () => {
@@ -57,6 +57,47 @@ it('remembers an answer until it is replaced or forgotten', async () => {
   expect((await enroll({})).status).toBe('excused');
   await enroll({ forget: ['STATUS'] });
   expect((await enroll({})).status).toBeUndefined();
+});
+
+it.each<[Record<string, string | string[]>, string]>([
+  [{ 'k8s-otter': 'Adda' }, 'The class has no student "Adda"'],
+  [{ 'k8s-otter': 'late' }, '"k8s-otter=late" has no effect'],
+  [{ '*.pdf': 'excused' }, '"excused" isn\'t a valid answer'],
+  [{ '*': 'late' }, '"late" isn\'t a valid answer for "*"'],
+  [{ Remark: 'days' }, 'fits none of the values, such as "withdrawn"'],
+  [{ Remark: 'until:withdrawn' }, 'fits none of the values'],
+  [{ Remark: 'excused:withdrawn,asistant' }, 'No student has "asistant"'],
+  [{ Remark: ['excused:withdrawn', 'excused:assistant'] }, 'a later --answer'],
+  [{ Remark: 'excused:withdrawn', remark: 'ignore' }, 'a later --answer'],
+  [{ roster: ['saved', 'current'] }, 'a later --answer'],
+])("rejects %j, which nothing would use, and doesn't remember it", async (answer, message) => {
+  writeFiles(root, {
+    'in/k8s-otter/watch.ts': 'export const b = 1;',
+    'in/k8s-otter/essay.pdf': '\0',
+    'roster.csv': 'id,name,Remark\nada,Ada,\nben,Ben,withdrawn\ncy,Cy,assistant\n',
+  });
+  await enroll(firstRequest());
+  await expect(enroll({ answer })).rejects.toThrow(message);
+  expect((await enroll({})).run.describe()).not.toContain('answer');
+});
+
+it('rejects an answer that keeps a saved file before there is one', async () => {
+  await expect(enroll({ ...firstRequest(), answer: { roster: 'saved' } })).rejects.toThrow(
+    'has no saved roster',
+  );
+});
+
+it('accepts the same answer again, even once its entry or its student is gone', async () => {
+  const roster = 'id,name\nada,Ada\n';
+  writeFiles(root, { 'in/k8s-otter/watch.ts': 'b', 'roster.csv': `${roster}ben,Ben Brandt\n` });
+  const request = { ...firstRequest(), answer: { 'k8s-otter': 'Ben Brandt' } };
+  expect((await enroll(request)).notInRoster).toEqual([]);
+  expect((await enroll(request)).notInRoster).toEqual([]);
+  writeFiles(root, { 'roster.csv': roster });
+  expect((await enroll(request)).notInRoster).toEqual(['k8s-otter']);
+  rmSync(inRoot('in/k8s-otter'), { recursive: true });
+  expect((await enroll(request)).notInRoster).toEqual([]);
+  expect((await enroll({})).notInRoster).toEqual([]);
 });
 
 it('leaves no class behind when the first run is rejected', async () => {

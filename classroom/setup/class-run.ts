@@ -9,6 +9,7 @@ import {
   type ResolvedRequest,
   resolveEarlyRequests,
 } from '../adjustments/early-requests.ts';
+import { rejectConflicts } from '../assignment/answer-syntax.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -35,7 +36,12 @@ import {
 import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
-import { assertNotRefilled, omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
+import {
+  assertNotRefilled,
+  omitFileAnswers,
+  rejectSavedAnswers,
+  resolveReusedFiles,
+} from './reused-files.ts';
 import { checkGroups, requireLegacyInputs } from './run-checks.ts';
 import type { RunRequest } from './run-request.ts';
 import {
@@ -75,7 +81,9 @@ export class ClassRun {
     catalog: readonly Exercise[],
     readRoster: ReadRoster,
   ): Promise<ClassRun> {
+    rejectConflicts(new Answers(request.answer).list());
     const previous = await loadPreviousRun(request.out, request);
+    if (!previous?.inputs) rejectSavedAnswers(request);
     const inputs = previous?.inputs
       ? await resolveReusedFiles(previous.inputs, request, catalog)
       : null;

@@ -90,6 +90,16 @@ export function omitFileAnswers(request: RunRequest): StoredAnswers {
   return Object.fromEntries(entries.filter(([subject]) => !answered.includes(subject)));
 }
 
+/** Throws ClassInputError if a class that has saved no files is asked to keep one. */
+export function rejectSavedAnswers(request: RunRequest): void {
+  const name = inputNames.find((one) => getAnswer(request, one) === 'saved');
+  if (name)
+    throw new ClassInputError(
+      `${shortenPath(request.out)} has no saved ${name} yet.`,
+      'Remove this --answer.',
+    );
+}
+
 function getAnswer({ answer }: RunRequest, name: InputName): string | undefined {
   return [answer?.[name] ?? []].flat().findLast((meaning) => Object.hasOwn(choices, meaning));
 }

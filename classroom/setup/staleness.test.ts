@@ -192,3 +192,19 @@ it.skipIf(!findPostgres())('checks a class in a database without opening its fol
     await server.destroy();
   }
 });
+
+it('keeps the grades of a class whose deadline an older version only read in part', async () => {
+  const files = assignment({ due: '2020-11-20 12:00 ET', timeZone: 'UTC' });
+  writeFiles(root, files);
+  const course = await CourseClass.open(inRoot('week-1'), catalog);
+  const inputs = (await readGradedInputs(course.store.data).finally(() => course.close()))!;
+  const base64 = Buffer.from(files['week.json']).toString('base64');
+  const setup = { ...inputs.setup, assignment: { ...inputs.setup.assignment!, base64 } };
+  expect(await checkStaleness({ ...inputs, setup }, catalog)).toEqual({
+    isStale: false,
+    remarks: [],
+  });
+  // The same deadline is invalid if it's new.
+  expect((await checkStaleness(inputs, catalog)).remarks.join()).toContain('unclear what "ET"');
+  await expect(enroll()).rejects.toThrow('unclear what "ET"');
+});

@@ -25,12 +25,13 @@ export function applyAnswers(
     const learner = byId.get(value.learner)!;
     const explicit = answers.listForValue(value.subject, value.text, meanings);
     const implied = answers.getText(value.subject) ? [] : getImpliedAnswer(value, learner);
-    for (const { meaning, isListed } of [...implied, ...explicit]) {
+    for (const { answer, meaning, isListed } of [...implied, ...explicit]) {
       const results =
         meaning === 'excused' && isListed
           ? [excuse(learner, value)]
           : interpret(meaning, value, learner, assignment);
       if (results.length !== 1 || !canApply(meaning, value)) continue;
+      answers.recordOutcome(value.subject, answer, true);
       byId.set(value.learner, results[0]!);
       return { ...value, isResolved: true };
     }
@@ -50,10 +51,10 @@ export function applyAnswers(
 function getImpliedAnswer(
   { origin, label, noteKind }: UnparsedValue,
   { person }: LearnerSubmissions,
-): { meaning: Meaning; isListed?: boolean }[] {
+): { answer: string; meaning: Meaning; isListed?: boolean }[] {
   if (origin !== 'roster' || noteKind || person.extension || !findDurationUnit(label)) return [];
   const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));
   const isUnambiguous =
     words.length === 2 && words.some((word) => getColumnKind(word) === 'extension');
-  return isUnambiguous ? [{ meaning: 'extension' }] : [];
+  return isUnambiguous ? [{ answer: 'extension', meaning: 'extension' }] : [];
 }

@@ -1,5 +1,9 @@
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
-import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
+import {
+  hasOnlyUnrelatedFiles,
+  hasStartedWork,
+  listStartedExercises,
+} from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { containsCode, isExpectedFile, type SideFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
@@ -33,7 +37,7 @@ export function askAboutUngradedFiles(
     );
     const files = [
       ...suspects.map(({ name }) => ({ name, subject: toExtensionPattern(name) })),
-      ...(learner.attempts.length === 0 ? strayFiles : []),
+      ...(hasStartedWork(learner, exercises) ? [] : strayFiles),
     ];
     return files.flatMap(({ name, subject }): GradeIssue[] => {
       if (answers.getChoice(subject, noWorkChoice) || zeros.get(learner)!.length === 0) return [];
@@ -74,15 +78,8 @@ function listZeros(
   exercises: readonly string[],
 ): string[] {
   if (possibleMatches.length > 0 || hasOnlyUnrelatedFiles(attempts, exercises)) return [];
-  const files = attempts.map((attempt) => findExerciseFiles(attempt, exercises));
-  return exercises.filter((id) =>
-    attempts.every((attempt, index) => {
-      const found = files[index]!.get(id)!;
-      return 'file' in found
-        ? attempt.matches.untouched.has(id)
-        : found.missing === 'not-submitted';
-    }),
-  );
+  const started = attempts.flatMap((attempt) => listStartedExercises(attempt, exercises));
+  return exercises.filter((id) => !started.includes(id));
 }
 
 /**

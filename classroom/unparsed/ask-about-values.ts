@@ -3,8 +3,9 @@
 // an excuse), and the teacher is only asked if one of them would change the grade. Values with the
 // same `subject` (column or field) share one question.
 import { groupBy } from '../../platform/index.ts';
-import { abbreviate } from '../assignment/answers.ts';
+import { type Answers, abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
@@ -50,6 +51,7 @@ interface ValueFinding {
 export function askAboutValues(submissions: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const findings = dropRedundant(listFindings(submissions, assignment), submissions);
+  for (const { value } of findings) recordUnfitAnswers(value, submissions.answers);
   const issues = [...groupBy(findings, ({ value }) => value.subject)].flatMap(
     ([subject, group]) => {
       const choices = Object.fromEntries(
@@ -75,6 +77,17 @@ export function askAboutValues(submissions: ClassSubmissions, assignment: Assign
     },
   );
   return toQuestions(issues);
+}
+
+/** An answer that explains no value and leaves its question open has had no effect. */
+function recordUnfitAnswers({ subject, text }: UnparsedValue, answers: Answers): void {
+  for (const { answer } of answers.listForValue(subject, text)) {
+    const error = new ClassInputError(
+      `The answer "${subject}=${answer}" has no effect, because it fits none of the values, such as "${abbreviate(text)}".`,
+      'Correct the value, or run the command without this --answer to see the answers that fit.',
+    );
+    answers.recordOutcome(subject, answer, error);
+  }
 }
 
 function describeValue({ text, noteKind }: UnparsedValue): string {

@@ -12,6 +12,7 @@ import type {
   LearnerSubmissions,
   Partner,
 } from '../discovery/class-submissions.ts';
+import { hasStartedWork } from '../discovery/find-exercise-files.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
@@ -40,8 +41,9 @@ export function findPartners(
   assignment: Assignment,
   trees: string,
 ): Partner[] {
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const withoutWork = learners.filter(
-    ({ attempts, possibleMatches }) => attempts.length + possibleMatches.length === 0,
+    (learner) => !hasStartedWork(learner, exercises) && learner.possibleMatches.length === 0,
   );
   if (withoutWork.length === 0) return [];
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
@@ -55,7 +57,7 @@ export function findPartners(
     search.inRow(row).length > 0 ? search.inRow(row) : search.inProse(row);
   const toPartners = (subject: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
-    const submitters = team.filter(({ attempts }) => attempts.length > 0);
+    const submitters = team.filter((one) => hasStartedWork(one, exercises));
     const distinctTrees = new Set(submitters.map(({ attempts }) => attempts.at(-1)!.contents.tree));
     if (distinctTrees.size !== 1 || team.length > thresholds.maxTeamSize) return [];
     const submitter = submitters[0]!.person.id;
@@ -171,7 +173,7 @@ export function askAboutPartners(
   const find = (id: string) => learners.find(({ person }) => person.id === id)!;
   const issues = partners.flatMap(({ subject, learner, submitter, text }): GradeIssue[] => {
     const answer = answers.getChoice(subject, choices);
-    if (answer === 'ignore' || find(learner).attempts.length > 0) return [];
+    if (answer === 'ignore' || hasStartedWork(find(learner), exercises)) return [];
     return [
       {
         subject,

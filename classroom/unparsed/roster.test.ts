@@ -231,6 +231,7 @@ describe('an unknown column', () => {
 
   it.each([
     [{ Days: 'weeks' }, /"weeks" isn't a valid answer for "Days"/],
+    [{ Days: 'days' }, /fits none of the values, such as "some"/],
     [{ Days: 'excused:all' }, /No student has "all" in "Days"/],
   ])('rejects the answer %j', (answerArgs, message) =>
     expect(grade(rosterWith(['Days', '||some|']), answerArgs)).rejects.toThrow(message),
@@ -495,7 +496,7 @@ describe('an answer', () => {
   });
 
   it.each<[Column, string, string]>([
-    [['Days', '||some|'], 'days', '10 0 ? 10'],
+    [['Days', '1||some|'], 'days', '10 0 ? 10'],
     [['When', 'Saturday at 9:00||2020-11-22 12:00|'], 'submitted', '? 0 8 10'],
     [['Status', '2 days late||extension until 23.11.2020|'], 'extension', '? 0 10 10'],
     [['Status', '2 days late||extension of 2 days|'], 'late', '8 0 ? 10'],

@@ -13,6 +13,7 @@ import {
   type LearnerSubmissions,
   listUploadTimes,
 } from '../discovery/class-submissions.ts';
+import { hasStartedWork } from '../discovery/find-exercise-files.ts';
 import { isTrusted } from '../times/upload-time.ts';
 import { notesFilePattern } from './collect-values.ts';
 import type { ColumnProfile } from './column-profile.ts';
@@ -148,15 +149,15 @@ function explainsAbsence({ value, column }: Candidate): boolean {
 
 /** Lists the students without work whom a roster cell links to someone who has work. */
 export function listLinkedLearners(
-  { value, learner, column }: Candidate,
+  { value, learner, column, assignment }: Candidate,
   byId: ReadonlyMap<string, LearnerSubmissions>,
 ): [Meaning, LearnerSubmissions][] {
   const { label, text, mentionedIds = [], peers = [] } = value;
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const link = (meaning: Meaning, ids: readonly string[]): [Meaning, LearnerSubmissions][] => {
     const team = ids.map((id) => byId.get(id)!);
-    return team.some(hasAttempts)
-      ? team.filter((one) => !hasAttempts(one)).map((one) => [meaning, one])
-      : [];
+    const withoutWork = team.filter((one) => !hasStartedWork(one, exercises));
+    return withoutWork.length < team.length ? withoutWork.map((one) => [meaning, one]) : [];
   };
   const words = `${label} ${text}`;
   const canBeTeam =

@@ -3,7 +3,7 @@ import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
 import { mentions, parseLateMark } from '../assignment/vocabulary.ts';
 import type { WrittenDate } from '../assignment/written-date.ts';
-import { readDate, isWholeDuration, type TimeContext } from './read-time.ts';
+import { isWholeDuration, readDate, type TimeContext } from './read-time.ts';
 import { thresholds } from './thresholds.ts';
 
 /**

@@ -15,7 +15,9 @@ const textEntryPattern = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(?:
  */
 export function labelCanvas(entries: readonly SubmissionEntry[]): (EntryLabel | null)[] {
   const labels = entries.map(labelEntry);
-  const serials = labels.flatMap((label) => label?.serial ?? []);
+  // A file that was saved twice, as `a.ts` and `a (1).ts`, only counts once.
+  const byName = new Map(labels.map((label) => [label?.entry.name.replace(/ \(\d+\)/, ''), label]));
+  const serials = [...byName.values()].flatMap((label) => label?.serial ?? []);
   // Canvas file ids are unique. If one repeats, the names only resemble Canvas's: `lab_3_2_ann`,
   // `lab_3_2_ben`.
   const isCanvas = new Set(serials).size === serials.length && hasOneNameEach(labels);

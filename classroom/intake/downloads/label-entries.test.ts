@@ -60,6 +60,11 @@ describe('Canvas', () => {
     ]);
   });
 
+  it("still recognizes the download if one student's file was saved twice", () => {
+    const names = ['ann_11_900_a.ts', 'ann_11_900_a (1).ts', 'ben_LATE_12_901_a.ts'];
+    expect(summarize(names)).toContainEqual(['12 ben', 'a.ts late']);
+  });
+
   it('handles anonymous grading', () => {
     expect(summarize(['anon_Ab1x9_678901_a.ts'])).toEqual([['anon_Ab1x9 ', 'a.ts']]);
   });
@@ -162,6 +167,22 @@ it('labels each Brightspace attempt, with the file name from older versions', ()
     ['70001 Ann Example', ' 2026-11-28T09:00:00.000Z', ' 2026-11-29T23:17:00.000Z'],
     ['N0123 Ben Muster', 'my - work.ts 2026-11-29T23:17:00.000Z'],
   ]);
+});
+
+it("reads a Brightspace time before a file's suffix, and rejects any other word there", () => {
+  const name = '70001-81001 - Ann Example - Nov 28, 2026 900';
+  expect(summarize([`${name} PM (1).zip`])).toEqual([
+    ['70001 Ann Example', ' 2026-11-28T21:00:00.000Z'],
+  ]);
+  expect(() => summarize([`${name} abends/a.ts`])).toThrow('unclear what "abends" means');
+});
+
+it('rejects a Gradescope time with an unknown zone', () => {
+  const metadata =
+    'submission_1:\n  :submitters:\n  - :name: Ann\n  :created_at: 2026-11-02 10:00:00 ET';
+  expect(() => summarize({ 'submission_metadata.yml': metadata, 'submission_1/a.ts': '' })).toThrow(
+    'the time of submission_1 is "2026-11-02 10:00:00 ET"',
+  );
 });
 
 it('labels single files that are named after a student and an exercise', () => {

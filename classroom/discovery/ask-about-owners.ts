@@ -1,0 +1,96 @@
+import { quoteShellArg } from '../../platform/index.ts';
+import { formatAnswerInstructions } from '../assignment/answers.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { getContentKey, hasOnlyStubs, listStartedExercises } from './find-exercise-files.ts';
+import { formatAttempt, formatLearner } from './format-learner.ts';
+import { createCopyOwnerFinder, createNameOwnerFinder } from './likely-owners.ts';
+
+/** Asks whether an unmatched entry is from a student who already has another one. */
+export function askAboutOwners(
+  { learners, hasRoster }: ClassSubmissions,
+  exercises: readonly string[],
+): Question[] {
+  const owners = learners.filter(
+    ({ inRoster, attempts }) => inRoster === hasRoster && attempts.length > 0,
+  );
+  const findOwners = hasRoster ? createNameOwnerFinder(owners) : createCopyOwnerFinder(owners);
+  const withStubs = owners.filter(
+    ({ inRoster, attempts }) => inRoster && hasOnlyStubs(attempts, exercises),
+  );
+  return learners
+    .filter(({ inRoster }) => !inRoster)
+    .flatMap((stranger) =>
+      stranger.attempts.flatMap((unmatched) => {
+        const named = findOwners(unmatched);
+        if (named.length > 0)
+          return named.flatMap((owner) => askAboutUpload(unmatched, owner, exercises));
+        return isIdentified(stranger) ? [] : askAboutStubs(unmatched, withStubs, exercises);
+      }),
+    );
+}
+
+/** Asks about an entry that names a student: `ada (1).zip`, `Late/ada.zip`. */
+function askAboutUpload(
+  unmatched: LoadedAttempt,
+  owner: LearnerSubmissions,
+  exercises: readonly string[],
+): Question[] {
+  const affected = exercises.filter((id) => {
+    const content = getContentKey(unmatched, id, exercises);
+    return (
+      content !== null &&
+      owner.attempts.every((attempt) => getContentKey(attempt, id, exercises) !== content)
+    );
+  });
+  if (affected.length === 0) return [];
+  const { id } = owner.person;
+  return [
+    {
+      about: 'owner',
+      learners: [id],
+      exercises: affected,
+      text: `Is "${formatAttempt(unmatched)}" another upload from ${formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`,
+      remedy: owner.inRoster
+        ? formatRemedy(unmatched, id, 'it counts as one of their uploads')
+        : `If so, put it in one folder with the student's other work and name that folder "${id}". If it belongs to another student, rename it. Then run \`class grade\` again. To skip it, add:\n  --answer ${quoteShellArg(`${unmatched.name}=ignore`)}`,
+    },
+  ];
+}
+
+/**
+ * Asks about work that names no one. A student who changes their username gets a new repository of
+ * stubs, and their work stays in the old one.
+ */
+function askAboutStubs(
+  unmatched: LoadedAttempt,
+  withStubs: readonly LearnerSubmissions[],
+  exercises: readonly string[],
+): Question[] {
+  const affected = listStartedExercises(unmatched, exercises);
+  if (affected.length === 0 || withStubs.length === 0) return [];
+  const ids = withStubs.map(({ person }) => person.id);
+  return [
+    {
+      about: 'owner',
+      learners: ids,
+      exercises: affected,
+      text: `Whose work is "${formatAttempt(unmatched)}"? It isn't matched to anyone, and these students would get 0 points for unchanged stubs: ${formatNameList(withStubs.map(formatLearner))}.`,
+      remedy: formatRemedy(unmatched, ids.length > 1 ? 'STUDENT' : ids[0]!, 'it is their work'),
+    },
+  ];
+}
+
+/** Returns whether a platform gives the full name of someone who isn't on the roster. */
+function isIdentified({ submissions, possibleMatches }: LearnerSubmissions): boolean {
+  const owners = submissions.flatMap((submission) => submission.owners);
+  return (
+    possibleMatches.length === 0 && owners.every(({ ids, name }) => name && !ids.includes(name))
+  );
+}
+
+function formatRemedy({ name }: LoadedAttempt, student: string, effect: string): string {
+  const choices = { [student]: effect, ignore: "it doesn't count for anyone" };
+  return `${formatAnswerInstructions(name, choices)}\nYou can also answer with any other student on the roster.`;
+}
