@@ -83,6 +83,7 @@ it.each([
   'am Dienstag, den 19. Januar 2027 um 15:00 Uhr',
   'tiistaina 19. tammikuuta 2027 klo 15.00',
   'вторник, 19 января 2027 г., 15:00',
+  'úterý 19. ledna 2027 v 15:00',
   'Tues 19 Jan 2027 3:00 p.m. CST',
   '19.1.2027 22:00 Uhr MEZ',
   '2027-01-19 16:00 America/New_York',

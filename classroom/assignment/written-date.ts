@@ -60,7 +60,7 @@ const unixTime = /(?<![\d.])(1\d{9})(?:\d{3}|\.\d+)?(?!\d)/;
 const timeOfDay =
   /(?<!\d)(?<hour>\d{1,2})(?:(?:[:h.]|(?<=^\W{0,3}\d{1,2}))(?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d{1,3})?)\d{0,6})?(?!\d)|(?= ?(?:[ap]\.?m|uhr)\b))/i;
 /** AM or PM, which only counts right next to the time. */
-const halfDayBefore = /(?:午前|上午|오전|(?<pm>午後|下午|오후)) ?$/;
+const halfDayBefore = /(?:午前|上午|오전|\bAM|(?<pm>午後|下午|오후|\bPM)) ?$/;
 const halfDayAfter = /^:? ?(?:a\.? ?m\b|π\.?μ|(?<pm>p\.? ?m\b|μ\.?μ))\.?/i;
 /** The zone after a time of day: `+01:00`, ` -0800 PST`, ` GMT+8`, `Z`, ` Uhr MEZ`. */
 const zoneAfterTime = new RegExp(
@@ -69,9 +69,9 @@ const zoneAfterTime = new RegExp(
 );
 /** Words that lead up to a date or a time. At the end, `AT` is more likely a zone. */
 const leadingWords =
-  /(?<![\p{L}\d])(?:at|on|the|of|by|to|until|till?|through|due|date|sent|t|den|bis(?: zum)?|um|om|le|à|às|el|a las?|alle(?: ore)?|klo?|feira)(?![\p{L}\d])|^ ?am(?= )/giu;
-/** "O'clock" in other languages, and the Russian abbreviation for "year". */
-const unitWords = /(?<![\p{L}\d])(?:h|uhr|uur|г)(?![\p{L}\d])/giu;
+  /(?<![\p{L}\d])(?:at|on|the|of|by|to|until|till?|through|due|date|sent|t|den|bis(?: zum)?|um|om|le|à|às|el|a las?|alle(?: ore)?|klo?|kell|feira|la|ob?|u|v|в|о|στις|pukul)(?![\p{L}\d])|^ ?am(?= )/giu;
+/** "O'clock" and "year" in other languages. */
+const unitWords = /(?<![\p{L}\d])(?:h|uhr|uur|г|р)(?![\p{L}\d])/giu;
 /** A word, a number, or any symbol other than the punctuation in a date. */
 const token = /[\p{L}\p{M}\d]+|[^\s,.;:()[\]"'/@_、。–—-]/gu;
 
