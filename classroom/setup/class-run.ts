@@ -9,6 +9,7 @@ import {
   type ResolvedRequest,
   resolveEarlyRequests,
 } from '../adjustments/early-requests.ts';
+import { rejectConflicts } from '../assignment/answer-syntax.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -35,7 +36,7 @@ import {
 import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
-import { assertNotRefilled, omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
+import { assertNotRefilled, omitFileAnswers, rejectSavedAnswers, resolveReusedFiles } from './reused-files.ts';
 import { emptyRosterCopies, findRosterCopies, isSavedWhole } from './roster-copies.ts';
 import { checkGroups, checkRosterPath } from './run-checks.ts';
 import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
@@ -80,7 +81,9 @@ export class ClassRun {
     catalog: readonly Exercise[],
     readRoster: ReadRoster,
   ): Promise<ClassRun> {
+    rejectConflicts(new Answers(request.answer).list());
     const previous = await loadPreviousRun(request.out, request);
+    if (!previous?.inputs) rejectSavedAnswers(request);
     const inputs = previous?.inputs
       ? await resolveReusedFiles(previous.inputs, request, catalog)
       : null;

@@ -9,7 +9,7 @@ import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
-import type { RosterNote } from '../assignment/roster-learner.ts';
+import type { RosterLearner, RosterNote } from '../assignment/roster-learner.ts';
 import { isIrrelevantField, mentions } from '../assignment/vocabulary.ts';
 import {
   type ClassSubmissions,
@@ -77,25 +77,25 @@ export function collectValues(
 export function collectRosterValues(
   learners: readonly Pick<LearnerSubmissions, 'person'>[],
   search: NameSearch,
-  assignment: Pick<Assignment, 'dueMs'>,
+  assignment: Assignment,
 ): UnparsedValue[] {
-  const create = (learner: string, subject: string, label: string, text: string): UnparsedValue => {
-    const content = parseContent(label, text, assignment);
-    return { subject, source: subject, origin: 'roster', label, text, learner, ...content };
+  const create = (person: RosterLearner, subject: string, label: string, text: string): UnparsedValue => {
+    const content = parseContent(label, text, { person, assignment });
+    return { subject, source: subject, origin: 'roster', label, text, learner: person.id, ...content };
   };
-  const cells = learners.flatMap(({ person: { id, unparsedCells = {} } }) =>
-    Object.entries(unparsedCells).map(([column, text]) => ({
-      ...create(id, column, column, text),
+  const cells = learners.flatMap(({ person }) =>
+    Object.entries(person.unparsedCells ?? {}).map(([column, text]) => ({
+      ...create(person, column, column, text),
       // A number below 100 is more often a score than a partner's id.
       mentionedIds: search
         .inCell(text, mentions(column, 'group', 'team'))
-        .filter((one) => one !== id),
+        .filter((one) => one !== person.id),
     })),
   );
   const byText = groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
   const notes = learners.flatMap(({ person }) =>
     (person.rosterNotes ?? []).map(({ kind, column = '', text, isShared }) => ({
-      ...create(person.id, noteSubjects[kind], column, text),
+      ...create(person, noteSubjects[kind], column, text),
       noteKind: kind,
       isShared,
     })),
@@ -143,7 +143,7 @@ function readLooseFile({ name, text }: SideFile, context: Context): UnparsedValu
   const source = toNamePattern(name);
   const label = source.replace(/\.\w+$/, '');
   const recognized = new Set(values.filter((one) => isRecognized(one, '')).map(learnerOf));
-  const content = parseContent('', label, context.assignment);
+  const content = parseContent('', label, context);
   // A platform's list of submissions also has a row for each student who submitted nothing.
   const listsSubmissions = !isNotes && recognized.size > 0 && !mentions(label, 'noGrade');
   const rows = [...groupBy(fields, rowOf)].flatMap(([row, cells]) => {
@@ -217,7 +217,7 @@ function readField(
     text,
     learner: learner.person.id,
     attempt: findAttempt(learner, [file, ...row]),
-    ...parseContent(key, text, assignment),
+    ...parseContent(key, text, { person: learner.person, assignment }),
   };
 }
 

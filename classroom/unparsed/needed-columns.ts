@@ -16,7 +16,7 @@ import type { UnparsedValue } from './unparsed-value.ts';
 export function listNeededColumns(
   roster: readonly RosterLearner[],
   enrolled: readonly Pick<StoredLearner, 'id' | 'entry'>[],
-  assignment: Pick<Assignment, 'dueMs'>,
+  assignment: Assignment,
   answers: Answers,
 ): string[] {
   const learners = roster.map((person) => ({ person }));

@@ -13,6 +13,7 @@ import {
   type LearnerSubmissions,
   listUploadTimes,
 } from '../discovery/class-submissions.ts';
+import { hasStartedWork } from '../discovery/find-exercise-files.ts';
 import { isTrusted } from '../times/upload-time.ts';
 import { notesFilePattern } from './collect-values.ts';
 import type { ColumnProfile } from './column-profile.ts';
@@ -105,7 +106,7 @@ function meaningsFromFormat({ value, learner, column, assignment }: Candidate): 
       column.isSparse || !('hours' in duration.length && duration.length.hours < 24);
     return select({
       extension: isNotable,
-      late: isNotable && duration.isEntireText && !(isNumber && origin === 'roster'),
+      late: isNotable && duration.unknownWords.length === 0 && !(isNumber && origin === 'roster'),
     });
   }
   return select({ extension: canBeExtraTime({ value, column }) });
@@ -169,15 +170,15 @@ function explainsAbsence({ value, column }: Cell): boolean {
 
 /** Lists the students without work whom a roster cell links to someone who has work. */
 export function listLinkedLearners(
-  { value, learner, column }: Candidate,
+  { value, learner, column, assignment }: Candidate,
   byId: ReadonlyMap<string, LearnerSubmissions>,
 ): [Meaning, LearnerSubmissions][] {
   const { mentionedIds = [], peers = [] } = value;
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const link = (meaning: Meaning, ids: readonly string[]): [Meaning, LearnerSubmissions][] => {
     const team = ids.map((id) => byId.get(id)!);
-    return team.some(hasAttempts)
-      ? team.filter((one) => !hasAttempts(one)).map((one) => [meaning, one])
-      : [];
+    const withoutWork = team.filter((one) => !hasStartedWork(one, exercises));
+    return withoutWork.length < team.length ? withoutWork.map((one) => [meaning, one]) : [];
   };
   const { id, team } = learner.person;
   // Only students on the roster can be partners. An unmatched entry is claimed by a team's name.
@@ -222,6 +223,7 @@ export function findConcern(candidate: Candidate): Concern | undefined {
   if (mentions(label, 'chosenAttempt')) return isLastAttempt(text, learner) ? undefined : 'attempt';
   if (origin !== 'note' && mentions(text, 'void')) return 'work';
   if (isBlankValue(text) || isEnrollmentDetail(value)) return undefined;
+  if (isPartlyReadTime(candidate)) return 'time';
   if (isLate(learner, assignment)) return isRemark(candidate) ? 'remark' : undefined;
   return isUnparsedTime(candidate) ? 'time' : undefined;
 }
@@ -238,9 +240,18 @@ function isRemark({ value, column }: Cell): boolean {
   if (mentions(text, 'extension')) return true;
   if (isInSubmission(value)) return !isParsed(value) && mentions(label, 'extension');
   if (mentions(text, 'noGrade')) return true;
-  if (isParsed(value) && !isSentence) return mentions(text, 'approval');
+  if (isParsed(value) && !isSentence && !value.hasUnknownWords) return mentions(text, 'approval');
   if (mentionsExtension(value) || mentions(label, 'allowance')) return !column.isConstant;
   return column.isSparse && !isOtherTopic(label) && hasWords(text);
+}
+
+/** Checks for a submission time with a word that could move it to either side of the deadline. */
+function isPartlyReadTime({ value, learner, assignment }: Candidate): boolean {
+  const { label, origin, date, isNearDeadline, hasUnknownWords } = value;
+  if (!assignment.late || !hasUnknownWords || !isNearDeadline || origin === 'note') return false;
+  const wouldCount =
+    origin === 'roster' || !isTrusted(listUploadTimes(learner, assignment).at(-1)!);
+  return date!.timeMs !== null && wouldCount && mentions(label, 'submitted');
 }
 
 /** Checks whether the label suggests a time or lateness but the value can't be parsed. */
