@@ -1,6 +1,6 @@
 import { resolveGroup } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { GradebookCell } from '../gradebook/cell.ts';
+import { type GradebookCell, listAllGroups } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerCell } from './find-learner-row.ts';
@@ -74,7 +74,7 @@ function convertPoints(
     return points === 100 ? maxPoints : roundPoints((points * maxPoints) / 100);
   if (group === null) return points;
   // Editing only the reason resends the rounded points, so keep the exact stored value.
-  const stored = cell.groups.find((override) => override.group === group)?.points;
+  const stored = listAllGroups(cell).find((override) => override.group === group)?.points;
   if (stored !== undefined && scalePoints(stored, cell.of) === points) return stored;
   return unscalePoints(points, cell.of, maxPoints);
 }

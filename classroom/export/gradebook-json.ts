@@ -1,3 +1,4 @@
+import { listAllGroups } from '../gradebook/cell.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { ReportedGoals } from '../gradebook/reported-goals.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
@@ -29,7 +30,7 @@ export function exportGradebookJson(
       total: typeof outcome === 'number' ? outcome : null,
       excused,
       exercises: cells.map((cell) => {
-        const { exercise, status, of, earned, override, aside, groups } = cell;
+        const { exercise, status, of, earned, override, aside } = cell;
         const points = getExportedPoints(row, cell, zeros);
         const late = { lateMs: cell.lateMs, percentOff: cell.percentOff };
         return {
@@ -40,7 +41,7 @@ export function exportGradebookJson(
           earned: points && earned,
           override,
           aside,
-          groups,
+          groups: listAllGroups(cell),
           ...late,
         };
       }),

@@ -37,8 +37,10 @@ export interface GradebookCell {
    */
   readonly earned: number;
   readonly override: Pick<Override, 'points' | 'reason' | 'beforeLateness'> | null;
-  /** The test groups whose points were set manually. */
+  /** The manual points for test groups that count toward `points`. */
   readonly groups: readonly GroupOverride[];
+  /** Those that don't, because of `override` or because the graded tests have no such group. */
+  readonly ignoredGroups?: readonly GroupOverride[];
   /** The unit that earns points. If omitted, each test does. */
   readonly count?: Exclude<ScoringMode, 'tests'>;
   readonly job: string | null;
@@ -128,6 +130,10 @@ export function computeCell(
   const earned = roundPoints(getShare(column.id, job, groups) * column.points);
   const lastOverride = input.overrides.findLast(({ group }) => !group);
   const manual = lastOverride && lastOverride.points !== null ? lastOverride : null;
+  const isScored = (group: GroupOverride) =>
+    getShare(column.id, job, [{ ...group, points: 0 }]) <
+    getShare(column.id, job, [{ ...group, points: 1 }]);
+  const ignoredGroups = groups.filter((group) => manual || !isScored(group));
   const stubs = selected && evidence?.attempts[getAttemptNumber(selected.work) - 1]?.stubs;
   const isAutomatic =
     rules.attempts === 'best' && chosen === null && !manual && groups.length === 0;
@@ -154,7 +160,8 @@ export function computeCell(
       reason: manual.reason,
       ...(manual.beforeLateness && { beforeLateness: true }),
     },
-    groups,
+    groups: groups.filter((group) => !ignoredGroups.includes(group)),
+    ...(ignoredGroups.length > 0 && { ignoredGroups }),
     ...(count !== 'tests' && { count }),
     job: selected?.work.job ?? null,
     aside: job?.aside ?? null,
@@ -167,6 +174,11 @@ export function computeCell(
     lateMs,
     percentOff,
   };
+}
+
+/** Returns a cell's manual points for test groups, whether they count or not. */
+export function listAllGroups({ groups, ignoredGroups = [] }: GradebookCell): GroupOverride[] {
+  return [...groups, ...ignoredGroups];
 }
 
 /** Returns the number of the attempt whose time a cell has, or 0 if nothing was submitted. */

@@ -15,7 +15,7 @@ import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
-import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
+import { type GradebookCell, isDecided, listAllGroups, takesPenalty } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import { listNameVariants } from '../matching/normalize.ts';
@@ -203,7 +203,7 @@ export async function getWorkView(
     causes: [
       ...describeCauses(row, cell, fullRecord),
       ...(code ? [] : [codeMissingMessage]),
-      ...(cell.override && cell.groups.length > 0 ? [groupPointsIgnoredMessage] : []),
+      ...(cell.override && cell.ignoredGroups ? [groupPointsIgnoredMessage] : []),
     ],
     upload: getUploadId(row, cell),
     marked: cell.marked ?? false,
@@ -229,7 +229,7 @@ export async function getWorkView(
     groups: record
       ? getGroupRows({ ...part, record }).map(
           ({ group, passedCount, testCount, earned, worth }) => {
-            const groupOverride = cell.groups.find((each) => each.group === group);
+            const groupOverride = listAllGroups(cell).find((each) => each.group === group);
             const override = groupOverride
               ? {
                   points: scalePoints(groupOverride.points, cell.of),

@@ -1,17 +1,30 @@
 // `class add STUDENT none` takes back the last addition without naming it, and another copy of the
 // class may have a different last addition.
 import { listActiveAdditions } from '../discovery/upload-history.ts';
-import type { AddedWork } from '../store/adjustments.ts';
-import type { Row } from '../store/database.ts';
+import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import type { AddedWork, Addition } from '../store/adjustments.ts';
 
-/** Returns the work that a row adds or takes back, given the student's earlier rows. */
-export function findAddedWork(
-  row: Row,
-  earlier: readonly Row[],
-): { readonly work: AddedWork | undefined; readonly isTakenBack: boolean } {
-  const log = earlier.map((one) => ({ learner: '', reason: '', atMs: 0, work: parseWork(one) }));
-  const work = parseWork(row);
-  return { work: work ?? listActiveAdditions(log).at(-1)?.work ?? undefined, isTakenBack: !work };
+export type AdditionRow = AdjustmentRow<'additions'>;
+
+/** Returns the work that a row adds, or null if the row takes work back. */
+export function parseWork({ upload }: AdditionRow): AddedWork | null {
+  return JSON.parse(upload);
+}
+
+/** Returns the row whose work a student's next `none` would take back. */
+export function findLastAddition(
+  log: readonly AdjustmentRow[],
+  learner: string,
+): AdditionRow | undefined {
+  const rows = log
+    .filter((row) => row.table === 'additions')
+    .filter((row) => row.learner === learner);
+  const additions: Addition[] = rows.map((row) => ({
+    ...row,
+    atMs: row.at_ms,
+    work: parseWork(row),
+  }));
+  return rows[additions.indexOf(listActiveAdditions(additions).at(-1)!)];
 }
 
 /**
@@ -19,21 +32,15 @@ export function findAddedWork(
  * from. If that work isn't the last addition here, adding it again makes it so.
  */
 export function replayAdditions(
-  log: readonly Row[],
-  incoming: readonly { readonly row: Row; readonly earlier: readonly Row[] }[],
-): Row[] {
+  log: readonly AdjustmentRow[],
+  incoming: readonly { readonly row: AdjustmentRow; readonly takenBack: AdditionRow | undefined }[],
+): AdjustmentRow[] {
   const rows = [...log];
-  for (const { row, earlier } of incoming) {
-    const { work } = findAddedWork(row, earlier);
-    if (!work) continue;
-    const own = rows.filter(({ learner }) => learner === row.learner);
-    if (findAddedWork(row, own).work?.source !== work.source)
-      rows.push(earlier.findLast((one) => parseWork(one)?.source === work.source)!);
+  const getSource = (row?: AdditionRow) => row && parseWork(row)!.source;
+  for (const { row, takenBack } of incoming) {
+    if (takenBack && getSource(findLastAddition(rows, row.learner)) !== getSource(takenBack))
+      rows.push(takenBack);
     rows.push(row);
   }
   return rows.slice(log.length);
-}
-
-function parseWork({ upload }: Row): AddedWork | null {
-  return JSON.parse(upload as string);
 }

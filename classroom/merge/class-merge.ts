@@ -2,18 +2,18 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { adjustmentTables, ConcurrentChangeError } from '../store/adjustment-log.ts';
+import { ConcurrentChangeError } from '../store/adjustment-log.ts';
+import type { AdjustmentRow } from '../store/adjustment-rows.ts';
 import { getAuthorName } from '../store/author.ts';
-import type { Row } from '../store/database.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
-import { adjustmentKinds } from './adjustment-kinds.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
-import { formatStudent } from './class-snapshot.ts';
-import { importCommentedFiles, placeComment } from './commented-jobs.ts';
-import { type Conflict, type LogMerge, mergeLogs, type Side } from './merge-logs.ts';
-import { askAboutRenamed, listCaveats, listMissingWork } from './merge-warnings.ts';
+import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
+import { importCommentedFiles } from './commented-jobs.ts';
+import { type Conflict, type LogMerge, listLatest, mergeLogs, type Side } from './merge-logs.ts';
+import { askAboutRenamed, listCaveats, listMissingWork, listOwnCaveats } from './merge-warnings.ts';
 import { type Entry, readEntries } from './read-entries.ts';
+import { describeSubject, describeValue } from './wording.ts';
 
 /** One side of a conflict, and the code that picks it. */
 interface Choice {
@@ -28,18 +28,21 @@ export interface MergeReport {
   readonly mergedCount: number;
   readonly authors: readonly string[];
   readonly settledCount: number;
-  readonly conflicts: readonly (Conflict<Choice> & { readonly subject: string })[];
-  /** Merged adjustments that deserve another look. */
+  readonly conflicts: readonly (Readonly<Record<Side, Choice>> & { readonly subject: string })[];
+  /** Either side's adjustments that deserve another look. */
   readonly warnings: readonly string[];
   readonly skipped: readonly string[];
   readonly questions: readonly Pick<Question, 'text' | 'remedy'>[];
 }
 
-interface TablePlan extends LogMerge<Entry> {
-  readonly table: string;
+interface Plan extends LogMerge<Entry> {
   /** The rows to append. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly AdjustmentRow[];
   readonly skipped: readonly string[];
+  /** My entries that still count afterwards, and that the copy doesn't have. */
+  readonly unsent: readonly Entry[];
+  /** The number of adjustments that the plan is based on. */
+  readonly version: number;
 }
 
 const sides: readonly Side[] = ['mine', 'theirs'];
@@ -47,9 +50,9 @@ const codeLength = 6;
 
 /** Merges the adjustments in a colleague's copy into a class: `plan`, `apply`, then `report`. */
 export class ClassMerge {
-  #plans: readonly TablePlan[] = [];
-  /** The number of adjustments that the plans are based on. */
-  #version = 0;
+  #plan!: Plan;
+  /** My class as it was before the merge. */
+  #before: ClassSnapshot | undefined;
   #settledCount = 0;
   /** The merged entries that count, by subject. */
   readonly #merged = new Map<string, Entry>();
@@ -64,92 +67,97 @@ export class ClassMerge {
   /** Works out what's new in the copy, without changing anything. Throws ClassInputError. */
   async plan(): Promise<{ readonly isEmpty: boolean; readonly needsEnrollment: boolean }> {
     const { data } = this.course.store;
-    this.#version = await data.adjustments.count();
+    const myRows = await data.raw.listAdjustments();
     const pair = await pairClasses(this.course, this.copy);
-    const plans: TablePlan[] = [];
-    for (const table of adjustmentTables) plans.push(await this.#planTable(pair, table));
-    this.#plans = plans;
-    const changed = plans.filter(({ rows }) => rows.length > 0);
+    const translated = translateRows(
+      pair,
+      myRows,
+      await this.copy.store.data.raw.listAdjustments(),
+    );
+    const mine = await readEntries(myRows, pair.mine, this.copy);
+    const theirs = await readEntries(translated.rows, pair.mine, this.copy);
+    const merge = mergeLogs(
+      mine,
+      theirs,
+      (conflict) =>
+        sides.find((side) => this.keep.includes(getCode(conflict, side))) ??
+        sides.find((side) => this.keep.includes(side)),
+    );
+    const attribution = { at_ms: Date.now(), author: getAuthorName() };
+    const settlements = [...merge.discarded.map(toRemoval), ...merge.repeated];
+    const entries = [
+      ...merge.added,
+      ...settlements.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
+    ];
+    const rows = replayAdditions(myRows, entries);
+    const theirIds = new Set(theirs.map(({ id }) => id));
+    const unsent = listLatest([...mine, ...entries]).filter(({ id }) => !theirIds.has(id));
+    this.#plan = { ...merge, rows, unsent, skipped: translated.skipped, version: myRows.length };
+    this.#before ??= pair.mine;
     // A leftover baseline means that a run was interrupted, perhaps right after it added work.
     const needsEnrollment =
-      changed.some(({ table }) => adjustmentKinds[table]!.needsEnrollment) ||
+      rows.some(({ table }) => table === 'additions') ||
       Boolean(await data.getMetadata('grades before'));
-    return { isEmpty: changed.length === 0, needsEnrollment };
+    return { isEmpty: rows.length === 0, needsEnrollment };
   }
 
   /** Appends the planned rows in one transaction. `takeChanges` then lists the changed grades. */
   async apply(): Promise<void> {
     const { course, copy } = this;
-    const rows = this.#plans.flatMap((plan) => plan.rows);
+    const { rows, version, added, repeated, discarded, settledCount } = this.#plan;
     const jobs = await importCommentedFiles(rows, course, copy);
     const baseline = JSON.stringify(await course.gradebook());
     try {
       await course.store.data.transaction(async (data) => {
-        if ((await data.adjustments.count()) !== this.#version) throw new ConcurrentChangeError();
+        if ((await data.adjustments.count()) !== version) throw new ConcurrentChangeError();
         if (!(await data.getMetadata('grades before')))
           await data.setMetadata('grades before', baseline);
         await data.raw.addJobs(jobs);
-        for (const plan of this.#plans) await data.raw.append(plan.table, plan.rows);
+        await data.raw.appendAdjustments(rows);
       });
     } catch (error) {
       if (!(error instanceof ConcurrentChangeError)) throw error;
       await this.plan();
       return this.apply();
     }
-    for (const { added, repeated, settledCount } of this.#plans) {
-      for (const entry of added) this.#merged.set(entry.subject, entry);
-      for (const { subject } of repeated) this.#merged.delete(subject);
-      this.#settledCount += settledCount;
-    }
+    for (const entry of added) this.#merged.set(entry.subject, entry);
+    for (const { subject } of [...repeated, ...discarded]) this.#merged.delete(subject);
+    this.#settledCount += settledCount;
   }
 
   /** Call this last, since added work changes which code the adjustments apply to. */
   async report(): Promise<MergeReport> {
     const pair = await pairClasses(this.course, this.copy);
-    const merged = [...this.#merged.values()];
-    const warnings: string[] = [];
-    for (const entry of merged) {
-      const caveats = await listCaveats(pair, entry);
-      if (caveats.length > 0) warnings.push(`${formatSubject(pair, entry)}: ${caveats.join('; ')}`);
-    }
-    const conflicts = this.#plans.flatMap((plan) => plan.conflicts);
-    const skipped = this.#plans.flatMap((plan) => plan.skipped);
+    const { conflicts, skipped } = this.#plan;
     return {
       isShared: shareStore(this.course.out, this.copy.out),
-      mergedCount: merged.length,
-      authors: [...new Set(merged.map(formatAuthor))],
+      mergedCount: this.#merged.size,
+      authors: [...new Set(Array.from(this.#merged.values(), formatAuthor))],
       settledCount: this.#settledCount,
       conflicts: await Promise.all(conflicts.map((conflict) => describeConflict(pair, conflict))),
-      warnings,
+      warnings: await this.#listWarnings(pair),
       questions: await askAboutRenamed(pair),
-      skipped: [...new Set(skipped), ...(await listMissingWork(pair))],
+      skipped: [...skipped, ...(await listMissingWork(pair))],
     };
   }
 
-  async #planTable(pair: ClassPair, table: string): Promise<TablePlan> {
-    const myRows = await this.course.store.data.raw.list(table);
-    const theirs = translateRows(pair, myRows, await this.copy.store.data.raw.list(table));
-    const context = {
-      rules: this.course.rules(),
-      uploads: pair.mine.uploads,
-      placeComment: (row: Row) => placeComment(row, pair.mine, this.copy),
+  /** Either side's adjustments can be outdated by what the other side did in the meantime. */
+  async #listWarnings(pair: ClassPair): Promise<string[]> {
+    const warnings: string[] = [];
+    const warn = (entry: Entry, caveats: readonly string[]) => {
+      if (caveats.length > 0) warnings.push(`${formatSubject(pair, entry)}: ${caveats.join('; ')}`);
     };
-    const merge = mergeLogs(
-      await readEntries(table, myRows, context),
-      await readEntries(table, theirs.rows, context),
-      (conflict) =>
-        sides.find((side) => this.keep.includes(getCode(conflict, side))) ??
-        sides.find((side) => this.keep.includes(side)),
-    );
-    const attribution = { at_ms: Date.now(), author: getAuthorName() };
-    const entries = [
-      ...merge.added,
-      ...merge.repeated.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
-    ];
-    const rows =
-      table === 'additions' ? replayAdditions(myRows, entries) : entries.map(({ row }) => row);
-    return { ...merge, table, rows, skipped: theirs.skipped };
+    for (const entry of this.#merged.values()) warn(entry, await listCaveats(pair, entry));
+    for (const entry of this.#plan.unsent)
+      warn(entry, await listOwnCaveats(this.#before!, pair.mine, entry));
+    return warnings;
   }
+}
+
+/** Only points can be discarded, because no other subject has a parent. */
+function toRemoval({ row, ...entry }: Entry): Entry {
+  const removal = row.table === 'overrides' ? { ...row, points: null, reason: '' } : row;
+  return { ...entry, value: null, row: removal };
 }
 
 /**
@@ -157,30 +165,35 @@ export class ClassMerge {
  * the teacher hasn't seen.
  */
 function getCode({ mine, theirs }: Conflict<Entry>, side: Side): string {
-  return hashBytes(side + (side === 'mine' ? theirs : mine).id).slice(0, codeLength);
+  const discarded = (side === 'mine' ? theirs : mine).map(({ id }) => id);
+  return hashBytes(side + discarded.join()).slice(0, codeLength);
 }
 
 async function describeConflict(
   pair: ClassPair,
   conflict: Conflict<Entry>,
 ): Promise<MergeReport['conflicts'][number]> {
-  const describe = (side: Side, caveats: readonly string[] = []): Choice => {
-    const entry = conflict[side];
-    const when = formatDateTime(entry.row.at_ms as number, pair.mine.course.rules());
-    const text = `${entry.text ?? 'removed'} (${formatAuthor(entry)}, ${when})`;
-    return { text: [text, ...caveats].join('; '), code: getCode(conflict, side) };
+  const entries = [...conflict.mine, ...conflict.theirs];
+  const main = entries.find(({ parent }) => !parent) ?? entries[0]!;
+  const rules = pair.mine.course.rules();
+  const describeEntry = async (entry: Entry, side: Side): Promise<string> => {
+    const label = entry.subject === main.subject ? '' : `${describeSubject(entry)}: `;
+    const author = `${formatAuthor(entry)}, ${formatDateTime(entry.row.at_ms, rules)}`;
+    const caveats = side === 'theirs' ? await listCaveats(pair, entry) : [];
+    return [`${label}${describeValue(entry, rules)} (${author})`, ...caveats].join('; ');
   };
-  return {
-    subject: formatSubject(pair, conflict.mine),
-    mine: describe('mine'),
-    theirs: describe('theirs', await listCaveats(pair, conflict.theirs)),
+  const describe = async (side: Side): Promise<Choice> => {
+    const texts = await Promise.all(conflict[side].map((entry) => describeEntry(entry, side)));
+    return { text: texts.join(', and '), code: getCode(conflict, side) };
   };
+  const subject = formatSubject(pair, main);
+  return { subject, mine: await describe('mine'), theirs: await describe('theirs') };
 }
 
-function formatSubject({ mine }: ClassPair, { row, label }: Entry): string {
-  return `${formatStudent(mine, row.learner as string)}, ${label}`;
+function formatSubject({ mine }: ClassPair, entry: Entry): string {
+  return `${formatStudent(mine, entry.row.learner)}, ${describeSubject(entry)}`;
 }
 
 function formatAuthor({ row }: Entry): string {
-  return (row.author as string | null) ?? 'name not recorded';
+  return row.author ?? 'name not recorded';
 }

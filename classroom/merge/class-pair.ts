@@ -1,14 +1,14 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Row } from '../store/database.ts';
+import type { AdjustmentRow } from '../store/adjustment-rows.ts';
 import {
   type ClassSnapshot,
   formatStudent,
   matchStudents,
   readSnapshot,
 } from './class-snapshot.ts';
-import { choosesAttempt, hashRow } from './read-entries.ts';
+import { type ChoiceRow, hashRow, isChoice } from './read-entries.ts';
 
 /** A class and a colleague's copy of it. */
 export interface ClassPair {
@@ -40,33 +40,35 @@ export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promi
 /** Gives their rows my student ids and attempt numbers, and explains the new ones that have none. */
 export function translateRows(
   pair: ClassPair,
-  myRows: readonly Row[],
-  theirRows: readonly Row[],
-): { readonly rows: Row[]; readonly skipped: string[] } {
+  myRows: readonly AdjustmentRow[],
+  theirRows: readonly AdjustmentRow[],
+): { readonly rows: AdjustmentRow[]; readonly skipped: string[] } {
   const known = new Set(myRows.map(hashRow));
-  const choices = theirRows.filter(({ about }) => about === 'attempt');
-  const lastChoices = new Map(choices.map((row) => [row.learner, row]));
-  const skipped: string[] = [];
-  const rows = theirRows.flatMap((row): Row[] => {
+  const lastChoices = new Map(theirRows.filter(isChoice).map((row) => [row.learner, row]));
+  const skipped = new Set<string>();
+  const rows = theirRows.flatMap((row): AdjustmentRow[] => {
     const skip = (reason: string) => {
       if (!known.has(hashRow(row)))
-        skipped.push(`${formatStudent(pair.theirs, row.learner as string)}: ${reason}`);
+        skipped.add(`${formatStudent(pair.theirs, row.learner)}: ${reason}`);
       return [];
     };
-    const learner = pair.ids.get(row.learner as string);
+    const learner = pair.ids.get(row.learner);
     if (learner === undefined) return skip("this student isn't in both classes");
-    if (row.about !== 'attempt') return [{ ...row, learner }];
+    if (!isChoice(row)) return [{ ...row, learner }];
     // Without the last choice, an earlier one would count.
     if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)
       return skip("the chosen attempt is an upload that you don't have");
     return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
   });
-  return { rows, skipped };
+  return { rows, skipped: [...skipped] };
 }
 
-function translateAttempt({ mine, theirs, ids }: ClassPair, row: Row): unknown {
-  if (!choosesAttempt(row)) return null;
-  const [theirId, myId] = [row.learner as string, ids.get(row.learner as string)!];
+function translateAttempt(
+  { mine, theirs, ids }: ClassPair,
+  row: ChoiceRow,
+): number | null | undefined {
+  if (row.value === null) return null;
+  const [theirId, myId] = [row.learner, ids.get(row.learner)!];
   const [my, their] = [mine.uploads.get(myId) ?? [], theirs.uploads.get(theirId) ?? []];
   // Older versions didn't remember uploads.
   if (my.length === 0 || their.length === 0)

@@ -1,17 +1,18 @@
 import { join } from 'node:path';
-import { loadUploadHistory, type UploadHistory } from '../discovery/upload-history.ts';
+import { loadUploadHistory } from '../discovery/upload-history.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity, type Owner } from '../people/identity.ts';
 import { readStoredPeople } from '../people/roster-change.ts';
 import { type RosterHistory, readRosterHistory } from '../people/roster-history.ts';
+import { type CorrectedUpload, readCorrectedUploads } from '../times/corrections.ts';
 
 /** The students and their work on one side of a merge. The maps are keyed by student id. */
 export interface ClassSnapshot {
   readonly course: OpenedClass;
   readonly rows: ReadonlyMap<string, GradebookRow>;
-  readonly uploads: ReadonlyMap<string, UploadHistory['learners'][number]['uploads']>;
+  readonly uploads: ReadonlyMap<string, readonly CorrectedUpload[]>;
   readonly owners: ReadonlyMap<string, Owner>;
   readonly history: RosterHistory;
 }
@@ -19,11 +20,12 @@ export interface ClassSnapshot {
 export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> {
   const { store, out } = course;
   const { previous } = await readStoredPeople(store.data);
-  const { learners } = await loadUploadHistory(store, join(out, 'submissions'));
+  // This restores the files of added work, which comments may refer to.
+  await loadUploadHistory(store, join(out, 'submissions'));
   return {
     course,
     rows: new Map((await course.gradebook()).rows.map((row) => [row.learner.id, row])),
-    uploads: new Map(learners.map(({ id, uploads }) => [id, uploads])),
+    uploads: (await readCorrectedUploads(store.data)) ?? new Map(),
     owners: previous,
     history: await readRosterHistory(store.data),
   };
@@ -31,10 +33,10 @@ export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> 
 
 export function findCell(
   { rows }: ClassSnapshot,
-  id: unknown,
-  exercise: unknown,
+  id: string,
+  exercise: string,
 ): GradebookCell | undefined {
-  return rows.get(id as string)?.cells.find((cell) => cell.exercise === exercise);
+  return rows.get(id)?.cells.find((cell) => cell.exercise === exercise);
 }
 
 export function formatStudent({ owners }: ClassSnapshot, id: string): string {

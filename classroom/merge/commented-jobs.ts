@@ -4,19 +4,19 @@ import { findLine } from '../adjustments/find-line.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { packTree, unpackTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Row } from '../store/database.ts';
+import type { AdjustmentRow } from '../store/adjustment-rows.ts';
 import type { NewJob } from '../store/job-queue.ts';
 import { type ClassSnapshot, findCell } from './class-snapshot.ts';
 
 /** Returns the line that either side's comment is on in my file that counts, if it's still there. */
 export async function placeComment(
-  { learner, exercise, job, line }: Row,
+  { learner, exercise, job, line }: AdjustmentRow<'comments'>,
   mine: ClassSnapshot,
   copy: OpenedClass,
 ): Promise<number | null> {
   const current = findCell(mine, learner, exercise)?.job;
-  if (current === job) return line as number;
-  const source = (await mine.course.store.data.raw.getJob(job as string)) ? mine.course : copy;
+  if (current === job) return line;
+  const source = (await mine.course.store.data.raw.getJob(job)) ? mine.course : copy;
   const read = (course: OpenedClass, id: string) =>
     course.readSubmittedFile(id).catch(() => {
       throw new ClassInputError(
@@ -24,8 +24,8 @@ export async function placeComment(
         'Restore its submissions folder, and merge again.',
       );
     });
-  const commented = await read(source, job as string);
-  return current ? findLine(commented, await read(mine.course, current), line as number) : null;
+  const commented = await read(source, job);
+  return current ? findLine(commented, await read(mine.course, current), line) : null;
 }
 
 /**
@@ -33,13 +33,13 @@ export async function placeComment(
  * has jobs of its own after `class add` or a regrade. Its results are never taken over.
  */
 export async function importCommentedFiles(
-  rows: readonly Row[],
+  rows: readonly AdjustmentRow[],
   { store, out }: OpenedClass,
   copy: OpenedClass,
 ): Promise<NewJob[]> {
   const jobs: NewJob[] = [];
   const trees = join(out, 'submissions');
-  for (const id of new Set(rows.flatMap(({ job }) => (job as string | undefined) ?? []))) {
+  for (const id of new Set(rows.flatMap((row) => (row.table === 'comments' ? row.job : [])))) {
     if (await store.data.raw.getJob(id)) continue;
     const job = (await copy.store.data.raw.getJob(id))!;
     const packed = packTree((await copy.locateSubmittedFile(id)).root);

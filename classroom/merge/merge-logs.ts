@@ -6,22 +6,26 @@ import { groupBy } from '../../platform/index.ts';
 export interface LogEntry {
   /** The same in every log that has this entry. */
   readonly id: string;
-  /** What the entry sets, such as one student's points for one exercise. */
+  /** What the entry sets, such as one student's points for one test group. */
   readonly subject: string;
-  /** Entries with equal values agree. */
-  readonly value: string;
+  /** A subject that hides this one while it has a value, such as the points for the exercise. */
+  readonly parent?: string | undefined;
+  /** Entries with equal values agree. Null removes an earlier value. */
+  readonly value: string | number | null;
 }
 
 export type Side = 'mine' | 'theirs';
 
-/** The last entries about a subject that both sides changed differently. */
-export type Conflict<Entry> = Readonly<Record<Side, Entry>>;
+/** The last entries on which the sides disagree, about one subject or a parent and its children. */
+export type Conflict<Entry> = Readonly<Record<Side, readonly Entry[]>>;
 
 export interface LogMerge<Entry> {
   /** Their entries to append, in order. */
   readonly added: readonly Entry[];
   /** The winners of conflicts that must then be appended as new entries, in order to count. */
   readonly repeated: readonly Entry[];
+  /** The losers that no winner replaces. Each needs a new entry that removes it. */
+  readonly discarded: readonly Entry[];
   readonly settledCount: number;
   /** Nothing is appended for these, so the next merge finds them again. */
   readonly conflicts: readonly Conflict<Entry>[];
@@ -34,30 +38,82 @@ export function mergeLogs<Entry extends LogEntry>(
   settle: (conflict: Conflict<Entry>) => Side | undefined,
 ): LogMerge<Entry> {
   const myIds = new Set(mine.map(({ id }) => id));
-  const myLatest = new Map(mine.map((entry) => [entry.subject, entry]));
-  const accepted = new Set<string>();
+  const isNew = ({ id }: Entry) => !myIds.has(id);
+  const accepted = new Set(
+    listLatest(theirs)
+      .filter(isNew)
+      .map(({ subject }) => subject),
+  );
   const repeated: Entry[] = [];
+  const discarded: Entry[] = [];
   const conflicts: Conflict<Entry>[] = [];
-  let settledCount = 0;
-  for (const [subject, entries] of groupBy(theirs, (entry) => entry.subject)) {
-    const [my, their] = [myLatest.get(subject), entries.at(-1)!];
-    const haveTheirs = myIds.has(their.id);
-    const haveMine = entries.some(({ id }) => id === my?.id);
-    // If each has the other's last entry, they settled one conflict in opposite ways.
-    if (!my || my.value === their.value || haveTheirs !== haveMine) {
-      if (!haveTheirs) accepted.add(subject);
-      continue;
-    }
-    const conflict = { mine: my, theirs: their };
+  const found = findConflicts(mine, theirs);
+  for (const conflict of found) {
     const winner = settle(conflict);
     if (!winner) {
       conflicts.push(conflict);
+      for (const { subject } of conflict.theirs) accepted.delete(subject);
       continue;
     }
-    settledCount += 1;
-    accepted.add(subject);
-    if (winner === 'mine' || haveTheirs) repeated.push(conflict[winner]);
+    for (const { subject } of conflict.theirs) accepted.add(subject);
+    const [won, lost] = [conflict[winner], conflict[winner === 'mine' ? 'theirs' : 'mine']];
+    const unreplaced = lost.filter((entry) => entry.value !== null && !findLatest(won, entry));
+    discarded.push(...unreplaced);
+    // Two logs that only discarded each other's entries would later merge to no value at all.
+    repeated.push(...won.filter((entry) => !isNew(entry) || unreplaced.length > 0));
   }
-  const added = theirs.filter(({ id, subject }) => accepted.has(subject) && !myIds.has(id));
-  return { added, repeated, settledCount, conflicts };
+  const added = theirs.filter((entry) => accepted.has(entry.subject) && isNew(entry));
+  return { added, repeated, discarded, conflicts, settledCount: found.length - conflicts.length };
+}
+
+/** Returns the entries that count, which are the last one about each subject. */
+export function listLatest<Entry extends LogEntry>(log: readonly Entry[]): Entry[] {
+  return [...new Map(log.map((entry) => [entry.subject, entry])).values()];
+}
+
+function findConflicts<Entry extends LogEntry>(
+  mine: readonly Entry[],
+  theirs: readonly Entry[],
+): Conflict<Entry>[] {
+  const getFamily = ({ parent, subject }: Entry) => parent ?? subject;
+  const myFamilies = groupBy(mine, getFamily);
+  return [...groupBy(theirs, getFamily)].flatMap(([family, their]) => {
+    const my = myFamilies.get(family) ?? [];
+    const all = { mine: listDifferences(my, their), theirs: listDifferences(their, my) };
+    if (hides(my, their) || hides(their, my)) return [all];
+    return all.theirs.flatMap((entry) => {
+      const own = findLatest(my, entry);
+      // If each has the other's last entry, they settled one conflict in opposite ways.
+      return own && has(my, entry) === has(their, own) ? { mine: [own], theirs: [entry] } : [];
+    });
+  });
+}
+
+/** Returns whether a new value for a family's parent would hide a new one that counts in `other`. */
+function hides(log: readonly LogEntry[], other: readonly LogEntry[]): boolean {
+  const listNew = (a: readonly LogEntry[], b: readonly LogEntry[]) =>
+    listDifferences(a, b).filter((entry) => entry.value !== null && !has(b, entry));
+  return (
+    listNew(log, other).some(({ parent }) => !parent) &&
+    listNew(other, log).length > 0 &&
+    listLatest(other).every(({ parent, value }) => parent || value === null)
+  );
+}
+
+function listDifferences<Entry extends LogEntry>(
+  log: readonly Entry[],
+  other: readonly Entry[],
+): Entry[] {
+  return listLatest(log).filter((entry) => findLatest(other, entry)?.value !== entry.value);
+}
+
+function findLatest<Entry extends LogEntry>(
+  log: readonly Entry[],
+  { subject }: Entry,
+): Entry | undefined {
+  return log.findLast((entry) => entry.subject === subject);
+}
+
+function has(log: readonly LogEntry[], { id }: LogEntry): boolean {
+  return log.some((entry) => entry.id === id);
 }

@@ -2,35 +2,75 @@ import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { getSubject } from '../people/roster-history.ts';
 import { describeDoubt, listChoices } from '../people/wording.ts';
+import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import { type AdditionRow, parseWork } from './additions.ts';
 import type { ClassPair } from './class-pair.ts';
 import { type ClassSnapshot, findCell, formatStudent } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
-import { choosesAttempt, type Entry } from './read-entries.ts';
+import { type Entry, isChoice } from './read-entries.ts';
 
 /**
- * Says how my class differs from what the colleague saw when they made an adjustment. It counts all
- * the same, as the teacher's own adjustments do after a regrade.
+ * Says how my class differs from `theirs`, which is what the author of an entry saw. The entry
+ * stays all the same, as the teacher's own adjustments do after a regrade.
  */
-export async function listCaveats(pair: ClassPair, { table, row, text }: Entry): Promise<string[]> {
+export async function listCaveats(pair: ClassPair, { row, value }: Entry): Promise<string[]> {
   const { mine, theirs, ids } = pair;
-  const myId = row.learner as string;
-  const theirId = [...ids].find(([, id]) => id === myId)?.[0];
-  if (text === null || theirId === undefined) return [];
-  if (choosesAttempt(row) || table === 'overall_comments')
-    return hasExtraUploads(mine, myId, theirs, theirId) ? ['the copy lacks a newer upload'] : [];
-  if (table !== 'overrides' && table !== 'comments') return [];
-  const [my, their] = [findCell(mine, myId, row.exercise), findCell(theirs, theirId, row.exercise)];
+  const theirId = [...ids].find(([, id]) => id === row.learner)?.[0] ?? '';
+  const [my, their] = [mine.rows.get(row.learner), theirs.rows.get(theirId)];
+  if (value === null || !my || !their) return [];
+  const isExcused = my.excused && !their.excused;
+  if (isExcused && (row.table === 'overrides' || row.table === 'additions'))
+    return ['this has no effect while the student is excused'];
+  if (row.table === 'overrides' || row.table === 'comments')
+    return listCellCaveats(pair, row, theirId);
+  if (row.table === 'additions')
+    return isRetimed(mine, row.learner, row) && !isRetimed(theirs, theirId, row)
+      ? ['the time that was set with `class attempt` counts instead of this one']
+      : [];
+  const isAboutAllWork = isChoice(row) || row.table === 'overall_comments';
+  return isAboutAllWork && hasExtraUploads(mine, row.learner, theirs, theirId)
+    ? ["there's an upload that its author hadn't seen"]
+    : [];
+}
+
+async function listCellCaveats(
+  { mine, theirs }: ClassPair,
+  row: AdjustmentRow<'overrides' | 'comments'>,
+  theirId: string,
+): Promise<string[]> {
+  const my = findCell(mine, row.learner, row.exercise);
+  const their = findCell(theirs, theirId, row.exercise);
   if (!my) return ['the exercise no longer counts'];
-  const markedJob = (row.job as string | undefined) ?? their?.job ?? null;
+  const isComment = row.table === 'comments';
+  const markedJob = isComment ? row.job : (their?.job ?? null);
   const isOtherWork =
     my.job !== markedJob && (await hashCode(mine, my.job)) !== (await hashCode(theirs, markedJob));
-  const isHidden = table === 'comments' && (await placeComment(row, mine, theirs.course)) === null;
-  const isRescaled = table === 'overrides' && !row.part && their && their.of !== my.of;
+  const isGone = isComment && (await placeComment(row, mine, theirs.course)) === null;
+  const isHidden = !isComment && row.part && my.override && !their?.override;
+  const isRescaled = !isComment && !row.part && their && their.of !== my.of;
   return [
     ...(isOtherWork ? ['this is about older or other work than what counts now'] : []),
-    ...(isHidden ? ["the line is gone, so the student won't see the comment"] : []),
+    ...(isGone ? ["the line is gone, so the student won't see the comment"] : []),
+    ...(isHidden ? ["this can't count together with points for the whole exercise"] : []),
     ...(isRescaled ? [`given out of ${their.of}, but the exercise is now worth ${my.of}`] : []),
   ];
+}
+
+/** Says what a merge has changed for one of my own entries. */
+export async function listOwnCaveats(
+  before: ClassSnapshot,
+  after: ClassSnapshot,
+  entry: Entry,
+): Promise<string[]> {
+  const ids = new Map([[entry.row.learner, entry.row.learner]]);
+  const known = await listCaveats({ mine: before, theirs: before, ids }, entry);
+  const caveats = await listCaveats({ mine: after, theirs: before, ids }, entry);
+  return caveats.filter((caveat) => !known.includes(caveat));
+}
+
+function isRetimed({ uploads }: ClassSnapshot, id: string, row: AdditionRow): boolean {
+  const { source } = parseWork(row)!;
+  return uploads.get(id)?.find(({ key }) => key === source)?.correctedMs !== undefined;
 }
 
 function hasExtraUploads(a: ClassSnapshot, aId: string, b: ClassSnapshot, bId: string): boolean {
@@ -41,8 +81,7 @@ function hasExtraUploads(a: ClassSnapshot, aId: string, b: ClassSnapshot, bId: s
 
 /** Lists the students for whom the colleague graded code that my class has never had. */
 export async function listMissingWork({ mine, theirs, ids }: ClassPair): Promise<string[]> {
-  const enrollments = await mine.course.store.data.raw.listEnrollments();
-  const knownJobs = new Set(enrollments.map(({ job }) => job));
+  const knownJobs = new Set(await mine.course.store.data.raw.listEnrolledJobs());
   return [...ids]
     .filter(([theirId, myId]) => hasExtraUploads(theirs, theirId, mine, myId))
     .filter(([id]) => theirs.rows.get(id)!.cells.some(({ job }) => job && !knownJobs.has(job)))

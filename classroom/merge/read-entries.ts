@@ -1,56 +1,119 @@
+import { resolveGroup } from '../../exercises/index.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import type { Row } from '../store/database.ts';
-import { adjustmentKinds, type RowContext } from './adjustment-kinds.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import { getLocation } from '../times/corrections.ts';
+import { findUpload, type UploadId } from '../times/upload-record.ts';
+import { type AdditionRow, findLastAddition, parseWork } from './additions.ts';
+import type { ClassSnapshot } from './class-snapshot.ts';
+import { placeComment } from './commented-jobs.ts';
 import type { LogEntry } from './merge-logs.ts';
 
-/** A row of an adjustment table, ready to be merged. */
-export interface Entry extends LogEntry {
-  readonly table: string;
+/** An adjustment, ready to be merged. */
+export interface Entry<Row extends AdjustmentRow = AdjustmentRow> extends LogEntry {
   readonly row: Row;
-  /** The student's earlier rows in the same table. */
-  readonly earlier: readonly Row[];
-  readonly label: string;
-  readonly text: string | null;
+  /** If the row takes back work, the row that added it. */
+  readonly takenBack: AdditionRow | undefined;
+  /** If the row is a comment, its line in my file that counts, or null if the line is gone. */
+  readonly line: number | null;
 }
 
 /**
- * Turns a table's rows into log entries. Rows have no ids of their own, so a row is recognized by
- * its student, its content, and the number of identical rows before it.
+ * Turns either side's rows into log entries. Rows have no ids of their own, so a row is recognized
+ * by its subject, its content, and the number of identical rows before it.
  */
 export async function readEntries(
-  table: string,
-  rows: readonly Row[],
-  context: Omit<RowContext, 'earlier'>,
+  rows: readonly AdjustmentRow[],
+  mine: ClassSnapshot,
+  copy: OpenedClass,
 ): Promise<Entry[]> {
   const entries: Entry[] = [];
-  const rowsByLearner = new Map<unknown, readonly Row[]>();
   const counts = new Map<string, number>();
-  for (const row of rows) {
-    const earlier = rowsByLearner.get(row.learner) ?? [];
-    rowsByLearner.set(row.learner, [...earlier, row]);
-    const setting = await adjustmentKinds[table]!.read(row, { ...context, earlier });
-    const { label, owner = row.learner, key = label, text, value = text } = setting;
-    const subject = JSON.stringify([table, owner, key]);
+  const lastContents = new Map<string, string>();
+  for (const [index, row] of rows.entries()) {
+    const takesBack = row.table === 'additions' && !parseWork(row);
+    const takenBack = takesBack ? findLastAddition(rows.slice(0, index), row.learner) : undefined;
+    if (takesBack && !takenBack) continue;
+    const line = row.table === 'comments' ? await placeComment(row, mine, copy) : null;
+    const identify = (one: AdjustmentRow) =>
+      JSON.stringify([one.table, ...getSubject({ row: one, takenBack, line }, mine)]);
+    const subject = identify(row);
+    const parent =
+      row.table === 'overrides' && row.part ? identify({ ...row, part: null }) : undefined;
     const content = subject + hashRow(row);
-    if (!isRenumbering(row, earlier)) counts.set(content, (counts.get(content) ?? 0) + 1);
+    // A regrade repeats a choice if its attempt gets another number. That's still the same entry.
+    const isRenumbering = isChoice(row) && lastContents.get(subject) === content;
+    if (!isRenumbering) counts.set(content, (counts.get(content) ?? 0) + 1);
+    lastContents.set(subject, content);
     const id = `${content} ${counts.get(content)}`;
-    entries.push({ id, subject, value: JSON.stringify(value), table, row, earlier, label, text });
+    entries.push({ id, subject, parent, value: getValue(row), row, takenBack, line });
   }
   return entries;
 }
 
-/** A regrade repeats a choice if its attempt gets another number. That's still the same entry. */
-function isRenumbering(row: Row, earlier: readonly Row[]): boolean {
-  const previous = choosesAttempt(row) && earlier.findLast(({ about }) => about === row.about);
-  return previous ? hashRow(previous) === hashRow(row) : false;
+/** Identifies what a row sets, within its table. */
+function getSubject(
+  { row, takenBack, line }: Omit<Entry, keyof LogEntry>,
+  mine: ClassSnapshot,
+): unknown[] {
+  switch (row.table) {
+    case 'overrides':
+      return [row.learner, row.exercise, row.part ? resolveGroup(row.exercise, row.part) : null];
+    case 'decisions':
+      return [row.learner, row.about];
+    case 'comments':
+      return [row.learner, row.exercise, line ?? [row.job, row.line]];
+    case 'marks':
+      return [row.learner, row.exercise, row.upload];
+    case 'overall_comments':
+    case 'extensions':
+      return [row.learner];
+    case 'additions':
+      return [row.learner, parseWork(takenBack ?? row)!.source];
+    case 'time_corrections': {
+      const id: UploadId = JSON.parse(row.upload);
+      const upload = findUpload(mine.uploads.get(row.learner) ?? [], id);
+      // A team shares its uploads.
+      return upload ? [getLocation(upload)] : [row.learner, id];
+    }
+  }
+}
+
+/**
+ * Returns what a row sets its subject to, or null if it removes it. A reason that only teachers see
+ * is never part of that, so two markers who excuse the same student agree.
+ */
+function getValue(row: AdjustmentRow): LogEntry['value'] {
+  switch (row.table) {
+    case 'overrides':
+      return row.points === null
+        ? null
+        : JSON.stringify([row.points, row.part === null, row.reason]);
+    case 'decisions':
+      return row.value;
+    case 'comments':
+    case 'overall_comments':
+      return row.text;
+    case 'marks':
+      return row.marked;
+    case 'extensions':
+      return row.extension;
+    case 'additions':
+      return parseWork(row)?.submittedMs ?? null;
+    case 'time_corrections':
+      return row.submitted_ms;
+  }
 }
 
 /** Hashes a row without its student's id and its attempt number, which can differ between copies. */
-export function hashRow(row: Row): string {
-  const content = { ...row, learner: null, ...(choosesAttempt(row) && { value: 'chosen' }) };
+export function hashRow(row: AdjustmentRow): string {
+  const content = { ...row, learner: null, ...(isChoice(row) && { value: row.value !== null }) };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }
 
-export function choosesAttempt({ about, value }: Row): boolean {
-  return about === 'attempt' && value !== null;
+/** A row that chooses the attempt that counts, or takes the choice back. */
+export type ChoiceRow = AdjustmentRow<'decisions'> & { readonly about: 'attempt' };
+
+export function isChoice(row: AdjustmentRow): row is ChoiceRow {
+  return row.table === 'decisions' && row.about === 'attempt';
 }

@@ -23,7 +23,7 @@ export const adjustmentTables = [
   'extensions',
   'additions',
   'time_corrections',
-];
+] as const;
 
 /**
  * The `part` column's value for a whole-exercise override that the late penalty applies to. Null

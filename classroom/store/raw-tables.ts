@@ -1,3 +1,6 @@
+import { groupBy } from '../../platform/index.ts';
+import { adjustmentTables } from './adjustment-log.ts';
+import type { AdjustmentRow } from './adjustment-rows.ts';
 import { type Database, insertRows, type Row } from './database.ts';
 import type { NewJob } from './job-queue.ts';
 import { putJobs } from './jobs.ts';
@@ -6,25 +9,28 @@ import { putJobs } from './jobs.ts';
 export class RawTables {
   constructor(private readonly database: Database) {}
 
-  /** Returns the rows of one of the `adjustmentTables`, oldest first. */
-  async list(table: string): Promise<Row[]> {
-    const rows = await this.database.all(`select * from ${table} order by rowid`);
-    return rows.map(({ rowid: _rowid, ...row }) => row);
+  /** Returns the rows of all `adjustmentTables`, oldest first within each table. */
+  async listAdjustments(): Promise<AdjustmentRow[]> {
+    const tables: Row[][] = [];
+    for (const table of adjustmentTables) {
+      const rows = await this.database.all(`select * from ${table} order by rowid`);
+      tables.push(rows.map(({ rowid: _rowid, ...row }) => ({ ...row, table })));
+    }
+    return tables.flat() as AdjustmentRow[];
   }
 
-  async append(table: string, rows: readonly Row[]): Promise<void> {
-    if (rows.length === 0) return;
-    const columns = Object.keys(rows[0]!);
-    const values = rows.map((row) => columns.map((column) => row[column]));
-    await insertRows(this.database, table, columns, values);
+  async appendAdjustments(adjustments: readonly AdjustmentRow[]): Promise<void> {
+    for (const [table, rows] of groupBy(adjustments, (row) => row.table)) {
+      const columns = Object.keys(rows[0]!).filter((column) => column !== 'table');
+      const values = rows.map((row: Row) => columns.map((column) => row[column]));
+      await insertRows(this.database, table, columns, values);
+    }
   }
 
-  /** Returns all work that was ever enrolled, and when. No command takes anything off this list. */
-  listEnrollments(): Promise<Row[]> {
-    const columns = 'learner, exercise, job, since_ms';
-    return this.database.all(
-      `select ${columns} from works union select ${columns} from former_works`,
-    );
+  /** Returns the jobs of all work that was ever enrolled. */
+  async listEnrolledJobs(): Promise<(string | null)[]> {
+    const sql = 'select job from works union select job from former_works';
+    return (await this.database.all(sql)).map(({ job }) => job as string | null);
   }
 
   /** Returns when the class was first graded. A class has no id, but every copy inherits this. */

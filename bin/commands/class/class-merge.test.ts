@@ -11,14 +11,14 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { adjustmentKinds } from '../../../classroom/merge/adjustment-kinds.ts';
-import { adjustmentTables } from '../../../classroom/store/adjustment-log.ts';
 import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { RawTables } from '../../../classroom/store/raw-tables.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -54,9 +54,7 @@ const readRows = (out = 'teacher') =>
   withClass(join(folder, out), async (course) => (await course.gradebook()).rows);
 const readTotals = async (out?: string) => (await readRows(out)).map(({ total }) => total);
 const readTables = (out: string) =>
-  withClass(join(folder, out), ({ store }) =>
-    Promise.all(adjustmentTables.map((table) => store.data.raw.list(table))),
-  );
+  withClass(join(folder, out), ({ store }) => store.data.raw.listAdjustments());
 const readCode = async (out = 'teacher') => {
   const { job } = (await readRows(out))[0]!.cells[0]!;
   return withClass(join(folder, out), (course) => course.readSubmittedFile(job!));
@@ -83,10 +81,6 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
-
-it('knows how to merge every table of adjustments', () => {
-  expect(Object.keys(adjustmentKinds).sort()).toEqual([...adjustmentTables].sort());
-});
 
 it.each(['Week 1', 'Week 1: warm-up'])(
   "doesn't let a term count both a week and its copy, titled %s",
@@ -153,14 +147,111 @@ it('shows conflicts until they are settled, whatever the clocks say', async () =
   expect((await run('teacher', 'history', '1001')).out).toContain('from 9 to 5');
 });
 
+const [group] = Object.keys(readCatalog(courseRoot).find(({ id }) => id === exercise)!.points);
+const setGroup = (out: string, points: string) =>
+  run(out, 'override', '1001', exercise, points, '--group', group!, '--reason', 'Tidy');
+
+it.each([
+  ['teacher', 'kim', 'mine'],
+  ['teacher', 'kim', 'theirs'],
+  ['kim', 'teacher', 'mine'],
+  ['kim', 'teacher', 'theirs'],
+])(
+  "disputes %s's points for an exercise and %s's for one of its groups, then keeps %s",
+  async (whole, part, side) => {
+    await setPoints(whole, '1001', '9.5');
+    await setGroup(part, '50%');
+    const [winner, loser] = side === 'mine' ? ['teacher', 'kim'] : ['kim', 'teacher'];
+    const [before, feedback] = [await readTotals(), read(`${winner}/feedback/1001.md`)];
+    expect(read(`${loser}/feedback/1001.md`)).not.toBe(feedback);
+    const { code, out } = await merge();
+    expect(out).toMatch(/1 conflict.*Ada Abel \(1001\), points for start\/warm-up:/s);
+    for (const text of ['9.5, "Read"', `points for "${group}"`]) expect(out).toContain(text);
+    expect([code, await readTotals()]).toEqual([1, before]);
+    const choice = new RegExp(`\\[(\\w+)\\] ${side}`).exec(out)![1]!;
+    expect((await merge('--keep', choice)).code).toBe(0);
+    expect((await merge()).out).toContain('Nothing new');
+    expect((await run('kim', 'merge', 'teacher')).code).toBe(0);
+    for (const out of [winner, loser]) expect(read(`${out}/feedback/1001.md`)).toBe(feedback);
+  },
+);
+
+it('disputes overlapping points again if the copies settled them in opposite ways', async () => {
+  await setPoints('teacher', '1001', '9');
+  await setGroup('kim', '50%');
+  copy('teacher', 'sent');
+  await merge('--keep', 'mine');
+  await run('kim', 'merge', 'sent', '--keep', 'mine');
+  expect(await merge()).toMatchObject({ code: 1, out: expect.stringContaining('1 conflict') });
+});
+
+it("lets a marker replace a group's points that they've seen, and leaves those out of the feedback", async () => {
+  await setGroup('teacher', '50%');
+  await run('kim', 'merge', 'teacher');
+  expect((await setPoints('kim', '1001', '9')).out).toContain("test groups don't count");
+  expect([(await merge()).code, (await readTotals())[0]]).toEqual([0, 9]);
+  const csv = (await run('teacher', 'export', '--format', 'csv')).out;
+  for (const text of [read('teacher/feedback/1001.md'), read('teacher/feedback/1001.html'), csv]) {
+    expect(text).toContain('Read');
+    expect(text).not.toContain('Tidy');
+  }
+  await setPoints('teacher', '1001', 'none');
+  expect(read('teacher/feedback/1001.md')).toContain('Tidy');
+});
+
+it('leaves the points for a group that the tests no longer have out of the feedback', async () => {
+  const points = { learner: '1001', exercise, group: 'Removed', points: 5, reason: 'Tidy' };
+  await withClass(join(folder, 'teacher'), ({ store }) => store.data.adjustments.override(points));
+  await run('teacher', 'report');
+  expect(read('teacher/feedback/1001.md')).not.toContain('Tidy');
+});
+
+const hidingPairs: Record<string, [hider: string[], hidden: string[], warning: RegExp]> = {
+  'an excuse hides points': [
+    ['excuse', '1001'],
+    ['override', '1001', exercise, '7', '--reason', 'Read'],
+    /points for .*no effect while the student is excused/,
+  ],
+  'a chosen attempt hides added work': [
+    ['attempt', '1001', '1'],
+    ['add', '1001', 'second', '--submitted', '2020-03-09T12:00:00Z'],
+    /choice of attempt: there's an upload/,
+  ],
+  "a group's points hide added work": [
+    ['override', '1001', exercise, '50%', '--group', group!, '--reason', 'Tidy'],
+    ['add', '1001', 'second', '--submitted', '2020-03-09T12:00:00Z'],
+    /points for .*older or other work/,
+  ],
+  'a corrected time hides the time of added work': [
+    ['attempt', '1001', '2', '--submitted', '2020-03-08T12:00:00Z'],
+    ['add', '1001', 'first', '--submitted', '2020-03-09T12:00:00Z'],
+    /added work "first": the time that was set/,
+  ],
+};
+
+it.each(Object.keys(hidingPairs))('warns once, on either side, if %s', async (name) => {
+  const [[hide, ...hider], [command, ...hidden], warning] = hidingPairs[name]!;
+  await add('teacher', 'first', 1);
+  await run('kim', 'merge', 'teacher');
+  await run('teacher', hide!, ...hider);
+  await run('kim', command!, ...hidden);
+  copy('teacher', 'sent');
+  expect((await merge()).out).toMatch(warning);
+  expect((await merge()).out).not.toContain('check these');
+  expect((await run('kim', 'merge', 'sent')).out).toMatch(warning);
+});
+
 it('merges nothing if a write fails', async () => {
   await setPoints('kim', '1001', '7');
-  const { append } = RawTables.prototype;
-  vi.spyOn(RawTables.prototype, 'append').mockImplementation(function (this: RawTables, ...args) {
-    return args[0] === 'marks' ? Promise.reject(new Error('disk full')) : append.apply(this, args);
+  const { appendAdjustments } = RawTables.prototype;
+  const append = vi.spyOn(RawTables.prototype, 'appendAdjustments');
+  append.mockImplementation(async function (this: RawTables, rows) {
+    await appendAdjustments.call(this, rows);
+    throw new Error('disk full');
   });
   await merge().catch(() => {});
-  expect((await readTables('teacher')).flat()).toEqual([]);
+  expect(append).toHaveBeenCalled();
+  expect(await readTables('teacher')).toEqual([]);
 });
 
 it("follows a corrected id, and doesn't give a student's marks to whoever has their id now", async () => {

@@ -65,11 +65,7 @@ function validateKeep(keep: readonly string[]): void {
 
 function printReport(report: MergeReport, command: string): void {
   printText(`\n${formatSummary(report)} The feedback pages are up to date.\n`);
-  printSection(
-    'Merged, but check these',
-    report.warnings,
-    'They count as they are. To change them, use `class mark`.',
-  );
+  printSection('Merged, but check these', report.warnings, 'To change them, use `class mark`.');
   printSection(
     'Not merged',
     report.skipped,

@@ -65,10 +65,14 @@ export async function classOverride(
     group === undefined || unit || number === null || scalePoints(number, of) === number
       ? ''
       : `That's ${number} on the exercise's own 100-point scale, so the pages show ${scalePoints(number, of)}. To award a share of the group's points, pass a percentage such as 50%.\n`;
+  const ignoredNote =
+    cell.override && cell.ignoredGroups
+      ? "Points for test groups don't count while the whole exercise has manual points.\n"
+      : '';
   printText(
     number === null
       ? `${name} is back to the automatic score for ${target}. Total: ${total}.\n`
-      : `${name} has ${unit ? `${points} of the` : number} points for ${target}: ${reason}\n${scaleNote}${penalty}Total: ${total}.\n`,
+      : `${name} has ${unit ? `${points} of the` : number} points for ${target}: ${reason}\n${scaleNote}${ignoredNote}${penalty}Total: ${total}.\n`,
   );
 }
 
