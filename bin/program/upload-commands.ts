@@ -6,9 +6,9 @@ import { classGroups } from './help-groups.ts';
 /** Adds the `course class` commands that change a student's uploads. */
 export function addUploadCommands(classCommand: Command, setExitCode: SetExitCode): void {
   classCommand
-    .command('add <student> <work>')
+    .command('add <student> <work...>')
     .helpGroup(classGroups.manual)
-    .description('add and grade a file or folder that arrived by email (none takes it back)')
+    .description('add and grade the files or folders from one email (none takes them back)')
     .addOption(outOption())
     .option('--submitted <time>', 'the date and time when the work arrived')
     .option('--reason <text>', 'the reason, visible only to you', '')

@@ -1,13 +1,6 @@
-import { existsSync, realpathSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
-import type { Exercise } from '../../exercises/index.ts';
-import { Answers } from '../assignment/answers.ts';
+import { join, sep } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { LoadedAttempt } from '../discovery/class-submissions.ts';
-import { describeAttemptProblems } from '../discovery/describe-attempt.ts';
-import { readUploads } from '../discovery/read-uploads.ts';
 import { loadUploadHistory } from '../discovery/upload-history.ts';
-import { getEntryKind } from '../intake/entry.ts';
 import { packTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
@@ -16,17 +9,13 @@ import { readCorrectedUploads } from '../times/corrections.ts';
 import { identifyUpload } from '../times/upload-record.ts';
 import { parseSubmitted } from './correct-time.ts';
 import { findLearnerRow } from './find-learner-row.ts';
+import { readWork, type Storage } from './read-work.ts';
 
 /** Work that arrived outside the download. Null `work` takes back the student's last addition. */
 export interface AddWorkOptions {
   readonly learner: string;
-  readonly work: { readonly path: string; readonly submitted: string } | null;
+  readonly work: { readonly paths: readonly string[]; readonly submitted: string } | null;
   readonly reason: string;
-}
-
-interface Storage {
-  readonly trees: string;
-  readonly catalog: readonly Exercise[];
 }
 
 /**
@@ -54,15 +43,16 @@ export async function addWork(
     return `Took back "${last.work!.name}" for ${formatLearnerName(row.learner)}.`;
   }
   const submittedMs = parseSubmitted(work.submitted, row, course.rules());
+  const paths = [...new Set(work.paths)].sort();
   const {
     name,
     kind,
     goalReports,
     recordedScores,
     contents: { tree, files },
-  } = await readWork(course, work.path, storage);
+  } = await readWork(paths, course.rules(), storage);
   const isFolder = ['folder', 'clone', 'repository'].includes(kind);
-  const source = isFolder ? tree : await hashArchive(work.path);
+  const source = isFolder ? tree : await hashArchive(paths[0]!);
   const base64 = packTree(join(storage.trees, tree)).toString('base64');
   const uploads =
     learners
@@ -70,11 +60,13 @@ export async function addWork(
       ?.uploads.filter(({ origin }) => origin !== 'commit') ?? [];
   const knownUploads = uploads.map(({ key }) => key);
   const takenFrom = [
-    ...uploads
-      .filter(({ path }) => (work.path + sep).startsWith(path + sep))
-      .filter((one) => one.files.some(([, hash]) => [...files.values()].includes(hash)))
-      .filter((one, _, all) => all.length === 1 || work.path.endsWith(one.upload))
-      .map(({ key }) => key),
+    ...paths.flatMap((given) =>
+      uploads
+        .filter(({ path }) => (given + sep).startsWith(path + sep))
+        .filter((one) => one.files.some(([, hash]) => [...files.values()].includes(hash)))
+        .filter((one, _, all) => all.length === 1 || given.endsWith(one.upload))
+        .map(({ key }) => key),
+    ),
     ...additions.flatMap((one) => (one.work!.source === source ? one.work!.takenFrom : [])),
   ];
   await resetTime(course, learner, source);
@@ -115,29 +107,4 @@ async function resetTime(
     submittedMs: null,
     reason: '',
   });
-}
-
-async function readWork(
-  course: OpenedClass,
-  given: string,
-  storage: Storage,
-): Promise<LoadedAttempt> {
-  if (!existsSync(given))
-    throw new ClassInputError(`There is no file or folder ${given}.`, 'Check the path.');
-  const [path, name] = [realpathSync(given), basename(given)];
-  const entry = { name, stem: name, path, kind: getEntryKind(path, name), modifiedMs: 0 };
-  const exercises = course.rules().exercises.map(({ id }) => id);
-  const { combined, uploads } = await readUploads(
-    { path, parts: [{ entry, file: '' }] },
-    { ...storage, dir: path, answers: new Answers() },
-    exercises,
-  );
-  const problems = describeAttemptProblems(combined, exercises);
-  if (uploads.length > 1) problems.push('It contains several versions of the work.');
-  if (problems.length === 0 && exercises.some((id) => combined.matches.files.has(id)))
-    return combined;
-  throw new ClassInputError(
-    `Can't add "${name}": ${problems.join(' ') || "it has none of the assignment's exercises."}`,
-    "Pass one zip file or folder with the student's work, or a .ts file named after its exercise.",
-  );
 }

@@ -86,7 +86,7 @@ it('keeps the goals of an earlier download, and adds those from `class add`', as
   await handIn('later/ada.zip', 'Goals not reached: bakery, bank', late);
   await handIn('email.zip', onlyBakery, '2020-11-18T10:00Z');
   const course = await CourseClass.open(inRoot('out'), catalog);
-  const work = { path: inRoot('email.zip'), submitted: onTime };
+  const work = { paths: [inRoot('email.zip')], submitted: onTime };
   await course.addWork({ learner: 'ben', work, reason: '' }).finally(() => course.close());
   expect((await enroll('later')).goals).toEqual([
     ['reached', 'not reached'],

@@ -16,15 +16,18 @@ export interface ClassAddOptions extends Pick<ClassGradeOptions, 'out' | 'sandbo
 /** Adds one more upload for a student and grades it. `none` takes back their last addition. */
 export async function classAdd(
   learner: string,
-  path: string,
+  paths: readonly string[],
   { out, sandbox, submitted, reason }: ClassAddOptions,
 ): Promise<ExitCode> {
-  if (path !== 'none' && submitted === undefined)
+  const takesBack = paths.length === 1 && paths[0] === 'none';
+  if (!takesBack && submitted === undefined)
     throw new ClassInputError(
-      `The submission time of ${path} is missing.`,
+      `The submission time of ${paths.join(', ')} is missing.`,
       'Add the time when it arrived, such as --submitted "2026-12-04 18:00".',
     );
-  const work = path === 'none' ? null : { path: resolve(path), submitted: submitted! };
+  const work = takesBack
+    ? null
+    : { paths: paths.map((path) => resolve(path)), submitted: submitted! };
   return changeClass(out, (course) =>
     gradeAdditions(course, { sandbox }, async () => {
       printText(`${escapeControlChars(await course.addWork({ learner, work, reason }))}\n`);
