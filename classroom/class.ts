@@ -61,6 +61,8 @@ import type { ClassRequirements } from './workers/compatibility.ts';
 export interface GradeClassOptions {
   readonly concurrency: number;
   readonly sandbox: SandboxPolicy;
+  /** Set to false to leave alone the jobs that were set aside after internal errors. */
+  readonly retry?: boolean | undefined;
   readonly progress?: (progress: ClassProgress) => void;
   readonly signal?: AbortSignal;
 }
@@ -194,7 +196,7 @@ export class CourseClass extends OpenedClass {
     if (submissions) await this.publishRequirements(options.sandbox);
     // With a shared store, only the lease shows whether an owner is alive. It may run on another
     // host, or in a container with the same host name.
-    await queue.startRun(submissions ? () => true : isOwnerAlive);
+    await queue.startRun(submissions ? () => true : isOwnerAlive, options.retry);
     let { all, done } = await data.progress();
     options.progress?.({ all, done });
     const stop = submissions && pollProgress(data, options.progress ?? (() => {}), 'teacher');

@@ -3,11 +3,12 @@ import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
 import { describeOlderAddition } from './discovery/list-notes.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
-import { rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
+import { listTakenFrom, rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
 import { collectEvidence, readEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
+import { keepDates, keepResults } from './keep-results.ts';
 import { olderClassError } from './setup/saved-inputs.ts';
 import type { ClassStore } from './store/class-store.ts';
 
@@ -19,7 +20,8 @@ export interface EnrolledAdditions {
 
 /**
  * Enrolls the work that was added or taken back since the last run. Only its students' rows are
- * replaced, so that neither new input nor a newer grader can change anyone else's grade.
+ * replaced, and those keep their results, so neither new input nor a newer grader can change the
+ * grade for any other solution.
  */
 export async function enrollAdditions(
   store: ClassStore,
@@ -35,7 +37,7 @@ export async function enrollAdditions(
     await readStoredTimes(data, assignment),
     (options) => rediscoverSubmissions(options, assignment, learners, stored.uploads),
   );
-  const changed = submitted.learners.filter(hasNewAdditions);
+  const changed = submitted.learners.filter(hasNewAdditions).map(keepDates);
   const ids = new Set(changed.map(({ person }) => person.id));
   const lacksEarlierWork = ({ person, history, submissions }: LearnerSubmissions): boolean =>
     !history?.uploads.length &&
@@ -43,7 +45,14 @@ export async function enrollAdditions(
     works.some(({ learner, job }) => learner === person.id && job !== null);
   if (changed.some(lacksEarlierWork)) throw olderClassError(dirname(trees));
 
-  const rows = await createRows(changed, assignment);
+  // Undated work has its student's time, which the addition is about to change.
+  const times = new Map(learners.map(({ id, submittedMs }) => [id, submittedMs]));
+  const enrolled = works.map((one) => ({
+    ...one,
+    submittedMs: one.submittedMs ?? times.get(one.learner) ?? null,
+  }));
+  const options = { ...inputs, data, enrolled, takenFrom: listTakenFrom(stored.uploads) };
+  const rows = await keepResults(await createRows(changed, assignment), changed, options);
   await store.queue.put(rows.jobs);
   await data.enroll(
     learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),

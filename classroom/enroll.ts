@@ -84,11 +84,17 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   return { learners: learners.length, ...findings, notes };
 }
 
-/** Returns what to store for these learners, and the jobs that grade their work. */
+/** What to store for some learners, and the jobs that grade their work. */
+export interface EnrollmentRows {
+  readonly learners: readonly StoredLearner[];
+  readonly works: readonly StoredWork[];
+  readonly jobs: readonly NewJob[];
+}
+
 export async function createRows(
   submitted: readonly LearnerSubmissions[],
   assignment: Assignment,
-): Promise<{ learners: StoredLearner[]; works: StoredWork[]; jobs: NewJob[] }> {
+): Promise<EnrollmentRows> {
   const suites = await loadSuiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
@@ -250,10 +256,12 @@ function createWorks(
   });
 }
 
-/**
- * Creates a job whose id is a hash of everything that determines the verdict, so identical files
- * are only graded once. A `tree` is the hash of all of an attempt's files.
- */
+/** Hashes everything that determines a verdict, so that identical files are only graded once. */
+export function getJobId(solutionHash: string, exercise: string, suite: string): string {
+  return hashBytes([solutionHash, exercise, suite, graderVersion].join('\n')).slice(0, 32);
+}
+
+/** A job's `tree` is the hash of all of an attempt's files. */
 function createJob(
   exercise: Exercise,
   { contents, matches }: LoadedAttempt,
@@ -261,7 +269,7 @@ function createJob(
   suite: string,
 ): NewJob {
   const submission = matches.hashes.get(exercise.id)!;
-  const id = hashBytes([submission, exercise.id, suite, graderVersion].join('\n')).slice(0, 32);
+  const id = getJobId(submission, exercise.id, suite);
   return { id, exercise: exercise.id, tree: contents.tree, file, suite };
 }
 

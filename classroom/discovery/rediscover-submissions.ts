@@ -23,12 +23,11 @@ export async function rediscoverSubmissions(
   const found = await discoverIfPossible(options, assignment);
   const foundById = new Map(found?.learners.map((one) => [one.person.id, one]));
   const uploadsById = new Map(history.learners.map(({ id, uploads }) => [id, uploads]));
-  // `class add` hides the uploads that it took its work from, so those have no record.
-  const hidden = new Set(history.additionLog.flatMap(({ work }) => work?.takenFrom ?? []));
+  const hidden = listTakenFrom(history);
   const learners = enrolled.map((stored) => {
     const [current, uploads = []] = [foundById.get(stored.id), uploadsById.get(stored.id)];
     return current && isUnchanged(current, stored, uploads, hidden)
-      ? current
+      ? withoutNewCommits(current, uploads, hidden)
       : restoreLearner(stored, uploads, options);
   });
   if (found) return { ...found, learners };
@@ -39,6 +38,24 @@ export async function rediscoverSubmissions(
     assignment,
     trees,
   );
+}
+
+/** Lists the uploads that `class add` took its work from. It hides them, so they may have no record. */
+export function listTakenFrom({ additionLog }: UploadHistory): Set<string> {
+  return new Set(additionLog.flatMap(({ work }) => work?.takenFrom ?? []));
+}
+
+/** The earlier commits that the last run didn't count as attempts must wait for the next one. */
+function withoutNewCommits(
+  learner: LearnerSubmissions,
+  uploads: readonly UploadRecord[],
+  hidden: ReadonlySet<string>,
+): LearnerSubmissions {
+  const isKnown = (commit: LoadedAttempt) => uploads.some(({ key }) => key === commit.key);
+  const attempts = learner.attempts.map((one) =>
+    hidden.has(getUploadKey(one)) ? one : { ...one, commits: one.commits?.filter(isKnown) ?? [] },
+  );
+  return { ...learner, attempts };
 }
 
 async function discoverIfPossible(

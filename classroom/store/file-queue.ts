@@ -16,12 +16,12 @@ export class FileQueue implements JobQueue {
     return putJobs(this.#database, jobs);
   }
 
-  async startRun(isAlive: (owner: string) => boolean): Promise<void> {
+  async startRun(isAlive: (owner: string) => boolean, retry = true): Promise<void> {
     const claimed = "select distinct owner from jobs where state = 'claimed'";
     for (const { owner } of await this.#database.all(claimed))
       if (!isAlive(owner as string))
         await this.#database.run(`${releaseSql} where state = 'claimed' and owner = ?`, owner);
-    await retryFailedJobs(this.#database);
+    if (retry) await retryFailedJobs(this.#database);
   }
 
   claim(owner: string, leaseMs: number): Promise<Job[]> {

@@ -46,10 +46,10 @@ export interface JobQueue {
   /** Adds jobs, leaving existing ones unchanged. */
   put(jobs: readonly NewJob[]): Promise<void>;
   /**
-   * Starts a run. Retries jobs that were set aside after internal errors, and immediately releases
-   * the claims of owners for which `isAlive` returns false.
+   * Starts a run. Immediately releases the claims of owners for which `isAlive` returns false.
+   * Unless `retry` is false, it also retries jobs that were set aside after internal errors.
    */
-  startRun(isAlive: (owner: string) => boolean): Promise<void>;
+  startRun(isAlive: (owner: string) => boolean, retry?: boolean): Promise<void>;
   /**
    * Claims the next jobs that are waiting or whose lease expired, untried ones first. Takes all
    * jobs of one submission, because they can share a sandbox. Returns an empty array if none are

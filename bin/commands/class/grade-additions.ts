@@ -19,7 +19,8 @@ export async function gradeAdditions(
 ): Promise<ExitCode> {
   await requireGrader(options.sandbox);
   const { assignment, ids, notes } = await course.enrollAdditions(add);
-  if (!(await gradeSubmissions(course, assignment, options))) return exitCode.notPassed;
+  if (!(await gradeSubmissions(course, assignment, { ...options, retry: false })))
+    return exitCode.notPassed;
   await printGradeChanges(course, false);
   const all = await course.gradebook();
   const own = {

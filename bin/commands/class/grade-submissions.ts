@@ -7,13 +7,15 @@ import { listenForStop } from './stop-signal.ts';
 export interface GradingOptions {
   readonly jobs?: number;
   readonly sandbox: 'required' | 'auto';
+  /** See `GradeClassOptions`. */
+  readonly retry?: boolean;
 }
 
 /** Grades the submissions. Returns false if Ctrl+C interrupted it. */
 export async function gradeSubmissions(
   course: CourseClass,
   assignment: Assignment,
-  { jobs, sandbox }: GradingOptions,
+  { jobs, sandbox, retry }: GradingOptions,
 ): Promise<boolean> {
   await printWorkerHint(course);
   const stop = listenForStop();
@@ -21,6 +23,7 @@ export async function gradeSubmissions(
   const { done, all } = await course.grade(assignment, {
     concurrency: jobs ?? availableParallelism(),
     sandbox,
+    retry,
     progress: progress.show,
     signal: stop.signal,
   });

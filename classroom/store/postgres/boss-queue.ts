@@ -48,9 +48,9 @@ export class BossQueue implements JobQueue {
    * Prepares the queue when the teacher starts grading: requeues jobs that hit internal errors or
    * whose owner is dead, then rebuilds the messages from the `jobs` table.
    */
-  startRun(isAlive: (owner: string) => boolean): Promise<void> {
+  startRun(isAlive: (owner: string) => boolean, retry = true): Promise<void> {
     return this.#database.exclusiveTransaction(async (transaction) => {
-      await retryFailedJobs(transaction);
+      if (retry) await retryFailedJobs(transaction);
       const claimed = await transaction.all(
         "select distinct owner from jobs where state = 'claimed'",
       );
