@@ -57,7 +57,12 @@ beforeAll(async () => {
     'in/ben/start/warm-up.ts': wrong,
     'mail/warm-up.ts': warmUp,
     'mail/taints-tolerations.ts': `// Updated\n${taints}`,
-    'week.json': JSON.stringify({ title: 'Week 1', exercises: points, due: '2020-03-10T12:00Z' }),
+    'week.json': JSON.stringify({
+      title: 'Week 1',
+      exercises: points,
+      due: '2020-03-10T12:00Z',
+      late: { percentPerDay: 10 },
+    }),
   });
   const saved = new Date('2020-03-01T12:00Z');
   for (const path of readdirSync(folder, { recursive: true }))
