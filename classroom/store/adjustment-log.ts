@@ -1,3 +1,8 @@
+import { AddedWorkSchema } from './adjustments.ts';
+import { UploadIdSchema } from '../times/upload-record.ts';
+import { ExtensionSchema } from '../assignment/late-policy.ts';
+import { parseStored } from './stored-json.ts';
+import * as v from 'valibot';
 import { resolveGroup } from '../../exercises/index.ts';
 import type {
   Addition,
@@ -23,7 +28,7 @@ export const adjustmentTables = [
   'extensions',
   'additions',
   'time_corrections',
-];
+] as const;
 
 /**
  * The `part` column's value for a whole-exercise override that the late penalty applies to. Null
@@ -140,7 +145,7 @@ export class AdjustmentLog {
       'select learner, extension, text, reason, at_ms as "atMs", author from extensions order by rowid',
     );
     return rows.map(
-      (row) => ({ ...row, extension: JSON.parse(String(row.extension)) }) as ManualExtension,
+      (row) => ({ ...row, extension: parseStored(v.nullable(ExtensionSchema), row.extension, 'extensions') }) as ManualExtension,
     );
   }
 
@@ -154,7 +159,7 @@ export class AdjustmentLog {
       'select learner, upload, reason, at_ms as "atMs", author from additions order by rowid',
     );
     return rows.map(
-      ({ upload, ...row }) => ({ ...row, work: JSON.parse(String(upload)) }) as Addition,
+      ({ upload, ...row }) => ({ ...row, work: parseStored(v.nullable(AddedWorkSchema), upload, 'added work') }) as Addition,
     );
   }
 
@@ -170,7 +175,7 @@ export class AdjustmentLog {
       'select learner, upload, submitted_ms as "submittedMs", reason, at_ms as "atMs", author from time_corrections order by rowid',
     );
     return rows.map(
-      (row) => ({ ...row, upload: JSON.parse(String(row.upload)) }) as TimeCorrection,
+      (row) => ({ ...row, upload: parseStored(UploadIdSchema, row.upload, 'corrected times') }) as TimeCorrection,
     );
   }
 

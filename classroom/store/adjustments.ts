@@ -1,7 +1,9 @@
+import { listOf, pairOf } from './stored-json.ts';
+import * as v from 'valibot';
 import type { Extension } from '../assignment/late-policy.ts';
-import type { EntryKind } from '../intake/entry.ts';
-import type { GoalReport } from '../intake/goal-report.ts';
-import type { RecordedScore } from '../intake/recorded-scores.ts';
+import { entryKinds } from '../intake/entry.ts';
+import { GoalReportSchema } from '../intake/goal-report.ts';
+import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
 import type { UploadId } from '../times/upload-record.ts';
 
 /** When an adjustment was made, and by whom. The author may be unknown. */
@@ -51,24 +53,27 @@ export interface ManualExtension extends Attribution {
   readonly reason: string;
 }
 
-/** An upload that arrived outside the download. Stored as JSON. */
-export interface AddedWork {
-  readonly name: string;
-  readonly kind: EntryKind;
-  readonly submittedMs: number;
-  /** The hash of the file or folder that the teacher passed. */
-  readonly source: string;
-  readonly tree: string;
-  readonly files: readonly (readonly [path: string, hash: string])[];
+export const AddedWorkSchema = v.object({
+  name: v.string(),
+  kind: v.picklist(entryKinds),
+  submittedMs: v.number(),
+  /** The hash of what the teacher passed. */
+  source: v.string(),
+  tree: v.string(),
+  /** The path and the hash of each file. */
+  files: listOf(pairOf(v.string())),
   /** The output of `packTree`. No download has these files, so the store keeps them. */
-  readonly base64: string;
+  base64: v.string(),
   /** The keys of the student's uploads at the time. */
-  readonly knownUploads: readonly string[];
+  knownUploads: listOf(v.string()),
   /** The keys of the uploads whose entry the teacher took this work from. */
-  readonly takenFrom: readonly string[];
-  readonly goalReports?: readonly GoalReport[] | undefined;
-  readonly recordedScores?: readonly RecordedScore[] | undefined;
-}
+  takenFrom: listOf(v.string()),
+  goalReports: v.optional(listOf(GoalReportSchema)),
+  recordedScores: v.optional(listOf(RecordedScoreSchema)),
+});
+
+/** An upload that arrived outside the download. */
+export type AddedWork = Readonly<v.InferOutput<typeof AddedWorkSchema>>;
 
 /** Work that a teacher added for a student. Null `work` takes back their last addition. */
 export interface Addition extends Attribution {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Database } from './database.ts';
+import { type Database, sanitizeValue } from './database.ts';
 import { type Fact, type FactName, factSchemas } from './fact-schemas.ts';
 import { type FactSource, factMigrations } from './migration/migrate-facts.ts';
 import { parseLearnerRow } from './parse-rows.ts';
@@ -41,7 +41,8 @@ export class Facts {
   /** Stores the fields that the fact's schema names, and no others. */
   async set<Name extends FactName>(name: Name, value: Fact<Name>): Promise<void> {
     const valid = v.parse(factSchemas[name], value);
-    const text = name === plainTextFact ? valid : JSON.stringify(valid);
+    // A student's id must be spelled the same here as in the other tables.
+    const text = name === plainTextFact ? valid : JSON.stringify(valid, (_, one) => sanitizeValue(one));
     const sql =
       'insert into facts values (?, ?) on conflict (name) do update set value = excluded.value';
     await this.#database.run(sql, name, text ?? '');

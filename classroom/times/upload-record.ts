@@ -2,6 +2,7 @@
 // and a roster only has one time per student, so neither can tell on its own which time belongs to
 // which work.
 
+import { GoalReportSchema } from '../intake/goal-report.ts';
 import * as v from 'valibot';
 import { entryKinds } from '../intake/entry.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
@@ -40,9 +41,7 @@ const UploadRecordSchema = v.object({
   ),
   /** For each exercise that has no new work, the number of the attempt that first had its code. */
   unchangedSince: v.optional(v.record(v.string(), v.number())),
-  goalReports: v.optional(
-    listOf(v.object({ reached: names, notReached: names, from: v.optional(v.string()) })),
-  ),
+  goalReports: v.optional(listOf(GoalReportSchema)),
   recordedScores: v.optional(listOf(RecordedScoreSchema)),
 });
 

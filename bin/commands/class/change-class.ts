@@ -12,7 +12,13 @@ export async function readClass<T>(
   use: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
   const course = await openClassToRead(resolve(out), readCatalog(courseRoot), { log: logStatus });
-  return use(course).finally(() => course.close());
+  try {
+    // In a shared database, a colleague's marks arrive without anyone updating this folder's pages.
+    if (course.store.database) await (await course.snapshotPages()).catchUp(logStatus);
+    return await use(course);
+  } finally {
+    await course.close();
+  }
 }
 
 /**
