@@ -9,8 +9,8 @@ import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
 import { collectEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
-import { olderClassError } from './store/migration/unsaved-setup.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { olderClassError } from './store/migration/unsaved-setup.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */
 export interface EnrolledAdditions {

@@ -1,5 +1,5 @@
-import { listOf } from '../store/stored-json.ts';
 import * as v from 'valibot';
+import { listOf } from '../store/stored-json.ts';
 import { countColumnNames, findColumn, identityKinds } from '../tables/column-kinds.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { unwrapMarkdown } from '../tables/markdown.ts';

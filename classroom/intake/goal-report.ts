@@ -1,13 +1,18 @@
+import * as v from 'valibot';
+import { listOf } from '../store/stored-json.ts';
+
+export const GoalReportSchema = v.object({
+  reached: listOf(v.string()),
+  notReached: listOf(v.string()),
+  /** The signature of the same file. */
+  from: v.optional(v.string()),
+});
+
 /**
  * What a hand-in.txt says about the assignment's goals. It names the unreached ones too, so that a
- * goal which was assigned later doesn't look unreached. Stored as JSON.
+ * goal which was assigned later doesn't look unreached.
  */
-export interface GoalReport {
-  readonly reached: readonly string[];
-  readonly notReached: readonly string[];
-  /** The signature of the same file. */
-  readonly from?: string | undefined;
-}
+export type GoalReport = Readonly<v.InferOutput<typeof GoalReportSchema>>;
 
 const labels = { reached: 'Goals reached', notReached: 'Goals not reached' } as const;
 

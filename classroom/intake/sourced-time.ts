@@ -6,7 +6,6 @@ import * as v from 'valibot';
  * whenever someone copies or unpacks them.
  */
 export const timeSources = ['platform', 'commit', 'archive', 'files'] as const;
-export type TimeSource = (typeof timeSources)[number];
 
 const entries = {
   ms: v.number(),

@@ -6,7 +6,8 @@ import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity, type Owner } from '../people/identity.ts';
 import { readStoredPeople } from '../people/roster-change.ts';
 import { type RosterHistory, readRosterHistory } from '../people/roster-history.ts';
-import { type CorrectedUpload, readCorrectedUploads } from '../times/corrections.ts';
+import { readCorrectedUploads } from '../times/corrections.ts';
+import type { CorrectedUpload } from '../times/decide-time.ts';
 
 /** The students and their work on one side of a merge. The maps are keyed by student id. */
 export interface ClassSnapshot {
@@ -25,7 +26,7 @@ export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> 
   return {
     course,
     rows: new Map((await course.gradebook()).rows.map((row) => [row.learner.id, row])),
-    uploads: (await readCorrectedUploads(store.data)) ?? new Map(),
+    uploads: await readCorrectedUploads(store.data),
     owners: previous,
     history: await readRosterHistory(store.data),
   };

@@ -22,6 +22,7 @@ import type { Findings } from '../discovery/findings.ts';
 import { type Preview, previewClass } from '../discovery/preview.ts';
 import { teamFolderSubject } from '../discovery/team-folders.ts';
 import type { Enrolled, EnrollmentData } from '../enroll.ts';
+import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
 import { type AssignmentFile, chooseAssignment, parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { applyTimeZone } from './download-times.ts';
@@ -36,10 +37,14 @@ import {
 import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
-import { assertNotRefilled, omitFileAnswers, rejectSavedAnswers, resolveReusedFiles } from './reused-files.ts';
+import {
+  assertNotRefilled,
+  omitFileAnswers,
+  rejectSavedAnswers,
+  resolveReusedFiles,
+} from './reused-files.ts';
 import { emptyRosterCopies, findRosterCopies, isSavedWhole } from './roster-copies.ts';
 import { checkGroups, checkRosterPath } from './run-checks.ts';
-import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
 import type { RunRequest } from './run-request.ts';
 import {
   downloadFolder,

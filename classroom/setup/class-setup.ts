@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import * as v from 'valibot';
-import { listOf } from '../store/stored-json.ts';
 import { TrimmedSchema } from '../assignment/roster-sheet.ts';
+import { listOf } from '../store/stored-json.ts';
 
 const RememberedFileSchema = v.object({
   path: v.string(),

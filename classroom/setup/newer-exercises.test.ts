@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
+import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import type { PreviousRun } from './previous-run.ts';
-import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
 
 const catalog = readCatalog(courseRoot);
 const wholeCourse = createDefaultAssignment(catalog);

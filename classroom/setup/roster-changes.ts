@@ -160,10 +160,11 @@ function createComparer(
     decisions.filter(({ about }) => about === 'excused').map((one) => [one.learner, one.value]),
   );
   const areSections = roster.some(({ group }) => group) && !learners.some(({ group }) => group);
+  const assignment = { ...rules, exercises: rules.exercises.map((exercise) => ({ exercise })) };
   // The class's copy lacks the columns that it didn't need, so those only count if it needs them now.
   const columns = new Set([
     ...roster.flatMap(({ unparsedCells = {} }) => Object.keys(unparsedCells)),
-    ...listNeededColumns(edited, learners, rules, answers),
+    ...listNeededColumns(edited, learners, assignment, answers),
   ]);
   const needsClues = hasUnmatchedWork(inputs);
   const listFacts = (id: string, row: RosterLearner): Record<string, unknown> => {

@@ -1,7 +1,7 @@
 // A roster is often a registrar's list or a whole gradebook, and a week's folder gets passed around.
 // So the class's copy only has the cells that it needs. It's still a table, which every run parses
 // again, because its meaning depends on the time zone and on the teacher's answers.
-import { quoteCsvCell } from '../tables/format-csv.ts';
+
 import { parseAccount } from '../assignment/account.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -15,6 +15,7 @@ import { findRosterSheet } from '../assignment/roster-sheet.ts';
 import type { EnrollmentData } from '../enroll.ts';
 import { findScoreColumns, isExcusedScore } from '../tables/canvas-gradebook.ts';
 import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
+import { quoteCsvCell } from '../tables/format-csv.ts';
 import { listNeededColumns } from '../unparsed/needed-columns.ts';
 import { hashOriginal, type RosterInput } from './input-files.ts';
 

@@ -1,9 +1,7 @@
-import { AddedWorkSchema } from './adjustments.ts';
-import { UploadIdSchema } from '../times/upload-record.ts';
-import { ExtensionSchema } from '../assignment/late-policy.ts';
-import { parseStored } from './stored-json.ts';
 import * as v from 'valibot';
 import { resolveGroup } from '../../exercises/index.ts';
+import { ExtensionSchema } from '../assignment/late-policy.ts';
+import { UploadIdSchema } from '../times/upload-record.ts';
 import type {
   Addition,
   Attribution,
@@ -15,8 +13,10 @@ import type {
   Override,
   TimeCorrection,
 } from './adjustments.ts';
+import { AddedWorkSchema } from './adjustments.ts';
 import { getAuthorName } from './author.ts';
 import type { Database, Row } from './database.ts';
+import { parseStored } from './stored-json.ts';
 
 /** The tables of manual adjustments. Each has the columns `learner`, `at_ms` and `author`. */
 export const adjustmentTables = [
@@ -145,7 +145,11 @@ export class AdjustmentLog {
       'select learner, extension, text, reason, at_ms as "atMs", author from extensions order by rowid',
     );
     return rows.map(
-      (row) => ({ ...row, extension: parseStored(v.nullable(ExtensionSchema), row.extension, 'extensions') }) as ManualExtension,
+      (row) =>
+        ({
+          ...row,
+          extension: parseStored(v.nullable(ExtensionSchema), row.extension, 'extensions'),
+        }) as ManualExtension,
     );
   }
 
@@ -159,7 +163,11 @@ export class AdjustmentLog {
       'select learner, upload, reason, at_ms as "atMs", author from additions order by rowid',
     );
     return rows.map(
-      ({ upload, ...row }) => ({ ...row, work: parseStored(v.nullable(AddedWorkSchema), upload, 'added work') }) as Addition,
+      ({ upload, ...row }) =>
+        ({
+          ...row,
+          work: parseStored(v.nullable(AddedWorkSchema), upload, 'added work'),
+        }) as Addition,
     );
   }
 
@@ -175,7 +183,11 @@ export class AdjustmentLog {
       'select learner, upload, submitted_ms as "submittedMs", reason, at_ms as "atMs", author from time_corrections order by rowid',
     );
     return rows.map(
-      (row) => ({ ...row, upload: parseStored(UploadIdSchema, row.upload, 'corrected times') }) as TimeCorrection,
+      (row) =>
+        ({
+          ...row,
+          upload: parseStored(UploadIdSchema, row.upload, 'corrected times'),
+        }) as TimeCorrection,
     );
   }
 

@@ -1,10 +1,10 @@
-import { listOf, pairOf } from './stored-json.ts';
 import * as v from 'valibot';
 import type { Extension } from '../assignment/late-policy.ts';
 import { entryKinds } from '../intake/entry.ts';
 import { GoalReportSchema } from '../intake/goal-report.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
 import type { UploadId } from '../times/upload-record.ts';
+import { listOf, pairOf } from './stored-json.ts';
 
 /** When an adjustment was made, and by whom. The author may be unknown. */
 export interface Attribution {

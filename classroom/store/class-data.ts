@@ -2,6 +2,7 @@ import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
+import { type FactName, factSchemas } from './fact-schemas.ts';
 import { Facts } from './facts.ts';
 import type { ClassProgress } from './job-queue.ts';
 import { countProgress, hasUnfinishedJobs, listPendingTrees } from './jobs.ts';
@@ -65,6 +66,18 @@ export class ClassData {
     this.adjustments = new AdjustmentLog(database, now);
     this.facts = new Facts(database);
     this.raw = new RawTables(database);
+  }
+
+  /**
+   * Reads everything that's stored as JSON, except the test results, so that a command fails before
+   * it changes anything. Throws ClassInputError.
+   */
+  async validate(): Promise<void> {
+    for (const name of Object.keys(factSchemas)) await this.facts.get(name as FactName);
+    await this.learners();
+    await this.adjustments.extensions();
+    await this.adjustments.additions();
+    await this.adjustments.timeCorrections();
   }
 
   /** Applies all changes that `callback` makes to the data that's passed to it, or none. */

@@ -1,5 +1,4 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { type FileStore, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';

@@ -42,15 +42,11 @@ export class Facts {
   async set<Name extends FactName>(name: Name, value: Fact<Name>): Promise<void> {
     const valid = v.parse(factSchemas[name], value);
     // A student's id must be spelled the same here as in the other tables.
-    const text = name === plainTextFact ? valid : JSON.stringify(valid, (_, one) => sanitizeValue(one));
+    const text =
+      name === plainTextFact ? valid : JSON.stringify(valid, (_, one) => sanitizeValue(one));
     const sql =
       'insert into facts values (?, ?) on conflict (name) do update set value = excluded.value';
     await this.#database.run(sql, name, text ?? '');
-  }
-
-  /** Reads every fact, so that a command fails before it changes anything. Throws ClassInputError. */
-  async validate(): Promise<void> {
-    for (const name of Object.keys(factSchemas)) await this.get(name as FactName);
   }
 
   get #source(): FactSource {

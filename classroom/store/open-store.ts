@@ -94,8 +94,7 @@ async function openUnchanged(
 /** Throws ClassInputError, and closes the store, if its data can't be read. */
 async function validate(store: ClassStore): Promise<ClassStore> {
   try {
-    await store.data.facts.validate();
-    await store.data.learners();
+    await store.data.validate();
     return store;
   } catch (error) {
     await store.close();

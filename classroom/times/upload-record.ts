@@ -2,9 +2,9 @@
 // and a roster only has one time per student, so neither can tell on its own which time belongs to
 // which work.
 
-import { GoalReportSchema } from '../intake/goal-report.ts';
 import * as v from 'valibot';
 import { entryKinds } from '../intake/entry.ts';
+import { GoalReportSchema } from '../intake/goal-report.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
 import { SourcedTimeSchema } from '../intake/sourced-time.ts';
 import { OwnerSchema } from '../people/identity.ts';

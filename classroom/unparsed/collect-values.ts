@@ -3,6 +3,7 @@
 // `receipt` (a file that the platform added to most submissions) or a student's own `note`. An
 // entry is a submitted file or folder, which a team may share, and an attempt is one upload of a
 // student's work.
+
 import { basename } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
@@ -24,6 +25,7 @@ import { normalizeId } from '../matching/normalize.ts';
 import { listUngradedFiles } from './ask-about-ungraded-files.ts';
 import { toNamePattern } from './file-patterns.ts';
 import { type Field, readFields, readSubmittedFields, rowOf } from './read-fields.ts';
+import type { TimeContext } from './read-time.ts';
 import { mayBeRemark } from './remarks.ts';
 import { thresholds } from './thresholds.ts';
 import { parseContent, type UnparsedValue } from './unparsed-value.ts';
@@ -77,11 +79,24 @@ export function collectValues(
 export function collectRosterValues(
   learners: readonly Pick<LearnerSubmissions, 'person'>[],
   search: NameSearch,
-  assignment: Assignment,
+  assignment: TimeContext['assignment'],
 ): UnparsedValue[] {
-  const create = (person: RosterLearner, subject: string, label: string, text: string): UnparsedValue => {
+  const create = (
+    person: RosterLearner,
+    subject: string,
+    label: string,
+    text: string,
+  ): UnparsedValue => {
     const content = parseContent(label, text, { person, assignment });
-    return { subject, source: subject, origin: 'roster', label, text, learner: person.id, ...content };
+    return {
+      subject,
+      source: subject,
+      origin: 'roster',
+      label,
+      text,
+      learner: person.id,
+      ...content,
+    };
   };
   const cells = learners.flatMap(({ person }) =>
     Object.entries(person.unparsedCells ?? {}).map(([column, text]) => ({

@@ -1,11 +1,11 @@
 import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
-import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { collectRosterValues } from './collect-values.ts';
 import { profileColumn } from './column-profile.ts';
+import type { TimeContext } from './read-time.ts';
 import { couldRaiseQuestion } from './rules.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
@@ -16,7 +16,7 @@ import type { UnparsedValue } from './unparsed-value.ts';
 export function listNeededColumns(
   roster: readonly RosterLearner[],
   enrolled: readonly Pick<StoredLearner, 'id' | 'entry'>[],
-  assignment: Assignment,
+  assignment: TimeContext['assignment'],
   answers: Answers,
 ): string[] {
   const learners = roster.map((person) => ({ person }));

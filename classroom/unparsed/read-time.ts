@@ -14,7 +14,9 @@ import { normalizeId } from '../matching/normalize.ts';
 /** The student that a value is about, and their assignment. */
 export interface TimeContext {
   readonly person?: RosterLearner | undefined;
-  readonly assignment: Assignment;
+  readonly assignment: Pick<Assignment, 'title' | 'dueMs'> & {
+    readonly exercises: readonly { readonly exercise: { readonly id: string } }[];
+  };
 }
 
 /** The words that introduce a time: "Extension for Ada until", "Ada gets", "Doctor's note:". */

@@ -9,11 +9,7 @@ import { pollProgress } from '../grading/poll-progress.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
 import { ClassDatabase, type ClassInfo } from '../store/postgres/class-database.ts';
-import {
-  checkJobSuite,
-  checkRequirements,
-  IncompatibleWorkerError,
-} from './compatibility.ts';
+import { checkJobSuite, checkRequirements, IncompatibleWorkerError } from './compatibility.ts';
 import { createWorkFolder } from './work-folder.ts';
 
 export interface WorkerOptions {

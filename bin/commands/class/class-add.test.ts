@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GradingProcess } from '../../../classroom/grading/grading-process.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
-import { readUploadRecords, writeUploadRecords } from '../../../classroom/times/upload-record.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
@@ -118,10 +117,10 @@ describe('after an upgrade of the course', () => {
       await withClass(join(folder, 'out'), async ({ store: { data } }) => {
         const late = Date.parse('2020-03-11T12:00Z');
         const evidence = { found: { ms: late, source: 'archive' } } as const;
-        const records = (await readUploadRecords(data))!.map((one) =>
+        const records = (await data.facts.get('uploads')).map((one) =>
           one.id === 'cleo' ? { ...one, uploads: [{ ...one.uploads[0]!, evidence }] } : one,
         );
-        await writeUploadRecords(data, record === 'with' ? records : []);
+        await data.facts.set('uploads', record === 'with' ? records : []);
         const works = (await data.works()).map((one) =>
           one.learner === 'cleo' ? { ...one, submittedMs: late } : one,
         );

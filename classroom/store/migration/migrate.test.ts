@@ -1,4 +1,3 @@
-import { openFileCopy, openFileStore } from '../file-store.ts';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +6,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { CourseClass } from '../../class.ts';
+import { openFileCopy, openFileStore } from '../file-store.ts';
 import { StoreFile } from '../store-file.ts';
 import { decemberGrades } from '../testing/december-grades.ts';
 
@@ -58,7 +58,11 @@ it.each([
   ['uploads', '[{"version":2,"id":"ada","uploads":[]}]', /at 0\.version: .* 2/],
   ['uploads', '[{"id":', /record of uploads can't be read/],
   ['uploads', '{}', /record of uploads can't be read/],
-  ['rules', '{"title":"W","exercises":[],"dueMs":"soon"}', /rules can't be read at dueMs: .*"soon"/],
+  [
+    'rules',
+    '{"title":"W","exercises":[],"dueMs":"soon"}',
+    /rules can't be read at dueMs: .*"soon"/,
+  ],
   ['questions', '[{"about":"the weather"}]', /questions can't be read at 0\.about/],
   ['groups', 'pairs', /groups can't be read: .*"pairs"/],
   ['set-up', '[]', /set-up can't be read/],
@@ -77,7 +81,10 @@ it("rejects an extension that it can't read instead of ignoring it", async () =>
 
 it('keeps the stored warnings about times until the uploads are recorded', async () => {
   await store('unsure times', '{"unknown":["ada"],"byFiles":[]}');
-  await store('notes', JSON.stringify(['Put the time in the roster\'s "submitted" column.', 'A note']));
+  await store(
+    'notes',
+    JSON.stringify(['Put the time in the roster\'s "submitted" column.', 'A note']),
+  );
   const course = await CourseClass.read(out, readCatalog(courseRoot));
   expect(course.listTimeWarnings(await course.gradebook())).toEqual([
     expect.stringMatching(/^Submission time unknown.*\(ada\)/),

@@ -20,11 +20,14 @@ reuseGradings();
 // adjustment that it offered. Its folder has the inputs, the week without its pages, that release's
 // JSON export as grades.json and, for PostgreSQL, the output of `pg_dump --no-owner --inserts`.
 const archive = join(import.meta.dirname, '../testing/released-classes.tar.gz');
-const releases = 'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(' ');
+const releases = 'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(
+  ' ',
+);
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 
 const hasPostgres = findPostgres() !== undefined;
-if (!hasPostgres) reportSkipped('released classes in a database, because PostgreSQL is not installed');
+if (!hasPostgres)
+  reportSkipped('released classes in a database, because PostgreSQL is not installed');
 
 const root = mkdtempSync(join(tmpdir(), 'released classes '));
 let server: TestPostgres;
@@ -59,7 +62,10 @@ function listGrades(json: string) {
 
 async function restoreWeek(release: string, kind: string) {
   const dir = createTempDir('released class ');
-  cpSync(join(root, 'weeks', `${release}-${kind}`), dir, { recursive: true, preserveTimestamps: true });
+  cpSync(join(root, 'weeks', `${release}-${kind}`), dir, {
+    recursive: true,
+    preserveTimestamps: true,
+  });
   const read = (path: string) => readFileSync(join(dir, path), 'utf8');
   const address = kind === 'postgres' && server.address.replace(/\w+$/, `week${++databaseCount}`);
   const location = address && { ...JSON.parse(read('week/database.json')), database: address };
@@ -122,15 +128,19 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
       expect(await week.run('history --out week')).toContain(history);
     });
 
-    it('can be previewed without a change, and then regraded', nightlyUnless(release === stored[0]), async () => {
-      const week = await restoreWeek(release, kind);
-      const before = await week.snapshot();
-      expect(await week.run(`${regrade} --preview`)).toContain('would change');
-      expect(await week.snapshot()).toEqual(before);
-      await week.run(regrade);
-      // The others have partial points, which depend on the tests of the day.
-      expect((await week.exportGrades()).slice(0, 2)).toEqual(week.released.slice(0, 2));
-    });
+    it(
+      'can be previewed without a change, and then regraded',
+      nightlyUnless(release === stored[0]),
+      async () => {
+        const week = await restoreWeek(release, kind);
+        const before = await week.snapshot();
+        expect(await week.run(`${regrade} --preview`)).toContain('would change');
+        expect(await week.snapshot()).toEqual(before);
+        await week.run(regrade);
+        // The others have partial points, which depend on the tests of the day.
+        expect((await week.exportGrades()).slice(0, 2)).toEqual(week.released.slice(0, 2));
+      },
+    );
   });
 
   it.skipIf(isMissing)('loses nothing if its migration stops at the last step', async () => {
