@@ -14,6 +14,12 @@ it('explains a full disk and how to fix it', () => {
   );
 });
 
+it("explains that a class's directory is read-only", () => {
+  expect(describeSystemError(createSystemError('UNKNOWN_SQLITE_ERROR_1544'))).toMatch(
+    /^Can't write to the class's directory\./,
+  );
+});
+
 it('returns undefined for other errors, which may be our own bugs', () => {
   expect(describeSystemError(new TypeError('x is undefined'))).toBeUndefined();
   expect(describeSystemError(createSystemError('ENOENT'))).toBeUndefined();

@@ -12,6 +12,11 @@ const systemErrors: Readonly<Record<string, readonly [problem: string, fix: stri
   EACCES: ['Permission denied for this file.', 'Change its permissions'],
   EPERM: ['Permission denied for this file.', 'Change its permissions'],
   SQLITE_READONLY: ["Can't write to the class database.", 'Change its owner or permissions'],
+  // libsql has no name for SQLITE_READONLY_DIRECTORY.
+  UNKNOWN_SQLITE_ERROR_1544: [
+    "Can't write to the class's directory.",
+    'Change its owner or permissions',
+  ],
   SQLITE_CANTOPEN: ["Can't open the class database.", 'Change its owner or permissions'],
   SQLITE_IOERR: ['A disk I/O error occurred.', 'Check the disk and its free space'],
   ELOOP: ['This path is a symbolic link loop.', 'Choose another path'],
