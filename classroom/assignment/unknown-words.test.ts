@@ -116,3 +116,10 @@ it.each(readers)('never reads a time from %s with an unknown word in it', (_, re
     { seed: 1, numRuns: 1000 },
   );
 });
+
+// 11 December 2026 is a Friday, which is "P" in Hungarian or Lithuanian and "pet" in Croatian.
+it.each(['11:59p', '11:59 PET'])("doesn't take the end of %s for a weekday", (time) => {
+  const parse = (text: string) => parseDateTime(`2026-12-11 ${text}`, 'due', 'UTC');
+  expect(() => parse(time)).toThrow(ClassInputError);
+  expect(parse('11:59 Fri')).toBe(Date.parse('2026-12-11T11:59Z'));
+});

@@ -72,6 +72,8 @@ const leadingWords =
   /(?<![\p{L}\d])(?:at|on|the|of|by|to|until|till?|through|due|date|sent|t|den|bis(?: zum)?|um|om|le|à|às|el|a las?|alle(?: ore)?|klo?|kell|feira|la|ob?|u|v|в|о|στις|pukul)(?![\p{L}\d])|^ ?am(?= )/giu;
 /** "O'clock" and "year" in other languages. */
 const unitWords = /(?<![\p{L}\d])(?:h|uhr|uur|г|р)(?![\p{L}\d])/giu;
+/** After a time, a short word such as `p` or `PET` is more likely about it than a foreign weekday. */
+const timeSuffix = /^(?!mon|tue|wed|thu|fri|sat|sun)[a-z]{1,3}$/i;
 /** A word, a number, or any symbol other than the punctuation in a date. */
 const token = /[\p{L}\p{M}\d]+|[^\s,.;:()[\]"'/@_、。–—-]/gu;
 
@@ -100,7 +102,9 @@ export function findDate(text: string, nearMs?: number): WrittenDate | null {
   const { timeMs, zone, before, after } = time;
   const words = listWords([normalized.slice(0, match.index), before], after);
   const hasYear = !match.groups || 'year' in match.groups;
-  return { timeMs, zone, hasYear, ...matchWeekday(days, words) };
+  const doubtful =
+    timeMs === null ? [] : listWords([], after).filter((one) => timeSuffix.test(one));
+  return { timeMs, zone, hasYear, ...matchWeekday(days, words, doubtful) };
 }
 
 /**
@@ -119,15 +123,20 @@ function listWords(before: readonly string[], after: string): string[] {
   return `${leading} ${after}`.replace(unitWords, ' ').match(token) ?? [];
 }
 
-/** A weekday can settle which number is the month. One that fits no candidate stays unknown. */
+/**
+ * A weekday can settle which number is the month. One that fits no candidate stays unknown, and so
+ * do the `doubtful` words.
+ */
 function matchWeekday(
   candidates: readonly number[],
   words: readonly string[],
+  doubtful: readonly string[],
 ): Pick<WrittenDate, 'days' | 'unknownWords'> {
-  const named = candidates.filter((day) => words.some((word) => isWeekdayName(word, day)));
+  const names = (word: string, day: number) => !doubtful.includes(word) && isWeekdayName(word, day);
+  const named = candidates.filter((day) => words.some((word) => names(word, day)));
   return {
     days: named.length > 0 ? named : candidates,
-    unknownWords: words.filter((word) => !named.some((day) => isWeekdayName(word, day))),
+    unknownWords: words.filter((word) => !named.some((day) => names(word, day))),
   };
 }
 
