@@ -48,6 +48,8 @@ export class Answers {
   /** Only has the answers that were returned to a caller. */
   readonly #usage = new Map<string, Usage>();
 
+  readonly #restated = new Map<string, string>();
+
   constructor(readonly bySubject: StoredAnswers = {}) {}
 
   /**
@@ -91,6 +93,21 @@ export class Answers {
   recordOutcome(subject: string, answer: string, outcome: true | ClassInputError): void {
     const usage = this.#use(subject, answer);
     if (outcome === true || !usage.outcome) usage.outcome = outcome;
+  }
+
+  /** Has the subject's general answer remembered in words that can't come to mean something else. */
+  restate(subject: string, answer: string): void {
+    this.#restated.set(normalize(subject), answer);
+  }
+
+  /** Returns the answers to remember for later runs. */
+  toStored(): StoredAnswers {
+    return Object.fromEntries(
+      Object.entries(this.bySubject).map(([subject, answers]) => [
+        subject,
+        this.#restated.get(normalize(subject)) ?? answers,
+      ]),
+    );
   }
 
   has(subject: string): boolean {

@@ -1,8 +1,10 @@
 // Applies answers such as `--answer 'k8s-ben=Ben Brandt'`, which say whose work an entry is.
+
 import type { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { resolveLearner } from '../matching/resolve-learner.ts';
+import { formatIdentity } from '../people/identity.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { meanings } from '../unparsed/meanings.ts';
 
@@ -14,11 +16,17 @@ export function findAssignedLearner(
 ): RosterLearner | undefined {
   return answers.tryParse(entry, (answer) => {
     if (Object.hasOwn(meanings, answer)) return undefined;
-    if (roster) return resolveLearner(roster, (learner) => learner, answer);
-    throw new ClassInputError(
-      `"${entry}" can't be assigned to "${answer}", because the class has no roster.`,
-      'Add --roster, or rename the entry after its student.',
-    );
+    if (!roster)
+      throw new ClassInputError(
+        `"${entry}" can't be assigned to "${answer}", because the class has no roster.`,
+        'Add --roster, or rename the entry after its student.',
+      );
+    // A part of a name could match someone else on a later roster, so remember the name and the id.
+    const isNamed = (row: RosterLearner) =>
+      [row, ...(row.former ?? [])].some((one) => formatIdentity(one) === answer);
+    const learner = roster.find(isNamed) ?? resolveLearner(roster, (one) => one, answer);
+    answers.restate(entry, formatIdentity(learner));
+    return learner;
   });
 }
 

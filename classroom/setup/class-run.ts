@@ -318,7 +318,7 @@ export class ClassRun {
       download: this.#submissions.download,
       roster: roster ? { ...toSavedFile(roster), sheet: roster.sheet } : null,
       assignment: assignment ? { ...toSavedFile(assignment), isNamed: assignment.isNamed } : null,
-      answers: this.#answers.bySubject,
+      answers: this.#answers.toStored(),
     };
   }
 }

@@ -31,7 +31,7 @@ export function printFindings(
     'Not in the roster, so each gets its own row',
     notInRoster,
     noSubmission.length > 0
-      ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster.'
+      ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster, or add `--answer NAME=STUDENT`.'
       : '',
   );
   printSection(
