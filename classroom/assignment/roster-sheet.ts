@@ -20,6 +20,8 @@ export const TrimmedSchema = v.object({
   /** The SHA-256 hash of the teacher's file. */
   hash: v.string(),
   extras: listOf(LearnerExtrasSchema),
+  /** The hashes of the cells that were left out, but could raise a question about later work. */
+  omitted: listOf(v.string()),
 });
 
 /** Marks a class's copy of a roster, whose bytes are a CSV table of only the cells that it needs. */

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../platform/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
-import { readRoster } from '../assignment/read-roster.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
@@ -11,10 +10,11 @@ import { normalizeId } from '../matching/normalize.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { parseNumber } from '../tables/numbers.ts';
-import { listNeededColumns } from '../unparsed/needed-columns.ts';
+import { listRelevantColumns } from '../unparsed/needed-columns.ts';
 import type { GradedInputs, GradeUse, InputChange, WeekInputs } from './graded-inputs.ts';
-import { readSavedCopy, readSavedFile } from './input-files.ts';
+import { readSavedFile, shortenPath } from './input-files.ts';
 import { isLaterWeek, listOtherWeeks } from './other-weeks.ts';
+import { parseForWeek, readSavedRoster } from './saved-roster.ts';
 
 /** A difference between the roster and the class's copy that could affect a student. */
 interface RosterEdit {
@@ -39,12 +39,13 @@ export async function listRosterEdits(
   otherWeeks: readonly WeekInputs[],
   use: GradeUse = {},
 ): Promise<RosterEdit[]> {
-  const [before, now] = [await parse(inputs), await parse(inputs, bytes)];
+  const before = await readSavedRoster(inputs);
+  const now = await parseForWeek(inputs, { path: shortenPath(inputs.setup.roster!.path), bytes });
   const [findBefore, findNow] = [createFinder(before), createFinder(now)];
   const others = await Promise.all(
     otherWeeks
       .filter(({ setup }) => setup.roster?.path === inputs.setup.roster!.path)
-      .map(async (week) => ({ week, find: createFinder(await parse(week)) })),
+      .map(async (week) => ({ week, find: createFinder(await readSavedRoster(week)) })),
   );
   // Whoever had joined or left by an earlier week had also done so by this one.
   const later = others.filter(({ week }) => isLaterWeek(week, inputs));
@@ -111,16 +112,6 @@ export async function findRosterChanges(
   ];
 }
 
-/** Parses a roster as this class would. `bytes` defaults to its saved copy. */
-function parse({ setup, rules }: WeekInputs, bytes?: Uint8Array): Promise<RosterLearner[]> {
-  const file = {
-    ...readSavedCopy(setup.roster!),
-    sheet: setup.roster!.sheet,
-    ...(bytes && { bytes, trimmed: undefined }),
-  };
-  return readRoster(file, rules, new Answers(setup.answers));
-}
-
 /** Finds a student in another version of the roster, by the first identifier that's unique there. */
 function createFinder(
   roster: readonly RosterLearner[],
@@ -164,7 +155,7 @@ function createComparer(
   // The class's copy lacks the columns that it didn't need, so those only count if it needs them now.
   const columns = new Set([
     ...roster.flatMap(({ unparsedCells = {} }) => Object.keys(unparsedCells)),
-    ...listNeededColumns(edited, learners, assignment, answers),
+    ...listRelevantColumns(edited, learners, assignment, answers).doubtful,
   ]);
   const needsClues = hasUnmatchedWork(inputs);
   const listFacts = (id: string, row: RosterLearner): Record<string, unknown> => {

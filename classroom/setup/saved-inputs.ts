@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { checkSuites } from '../assignment/check-suites.ts';
-import { readRoster } from '../assignment/read-roster.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { olderClassError } from '../store/migration/unsaved-setup.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import { readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy } from './input-files.ts';
+import { readSavedRoster } from './saved-roster.ts';
 import { findGradedFolder } from './submissions.ts';
 
 /**
@@ -31,11 +31,10 @@ export async function readSavedInputs(
   const assignment = { ...parsed, exercises };
   await checkSuites(assignment, catalog);
   const answers = new Answers(setup.answers);
-  const roster = setup.roster && { ...readSavedCopy(setup.roster), sheet: setup.roster.sheet };
   return {
     dir: findGradedFolder(setup),
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
-    roster: roster && (await readRoster(roster, assignment, answers)),
+    roster: setup.roster && (await readSavedRoster(inputs, answers)),
     groups: await data.facts.get('groups'),
     timeZone: assignment.clockZone,
     trees: join(out, 'submissions'),

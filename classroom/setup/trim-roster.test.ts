@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
@@ -114,6 +115,11 @@ it.each<[string, string | Uint8Array, Partial<RunRequest>?]>([
   ['a list with an answer', withColumn('Quiz|1|3'), { answer: { Quiz: 'days' } }],
   ['a list with an ignored column', people.join('\n'), { answer: { Passport: 'ignore' } }],
   ['a list with a repeated title', withColumn('Passport|in hospital')],
+  [
+    'a list with a remark about a student who is on time',
+    withColumn('Disability||SECRET dyslexia'),
+  ],
+  ['a list with shared values', withColumn('Nationality|SECRET|SECRET-x|SECRET|SECRET')],
   ['a list with accounts', withColumn('Canvas ID|41001|41002')],
   ['a Canvas gradebook', canvas],
   ['a Moodle worksheet', moodle],
@@ -129,8 +135,8 @@ it.each<[string, string | Uint8Array, Partial<RunRequest>?]>([
 
 describe('without the roster file', () => {
   it.each([
-    ['a remark', 'Remark|||in hospital'],
-    ['a number of days', 'Bonus|||2'],
+    ['an extension', 'Remark|||has an extension'],
+    ['a number of days', 'Bonus|||2 days'],
     ['a date', 'Agreed|2020-11-19|2020-11-18|2020-11-29|2020-11-17'],
   ])('asks about %s once late work makes it matter', async (_, column) => {
     const roster = withColumn(column).replace('Cem Can,', 'Cem Can,2020-11-22 10:00');
@@ -166,6 +172,29 @@ it("doesn't take the columns that it left out for changes", async () => {
   expect(await checkStaleness()).toMatchObject({ isStale: false });
   writeFiles(root, { 'roster.csv': people.join('\n').replace('SECRET-a', 'extension granted') });
   expect((await checkStaleness()).remarks.join()).toContain('has changed: "Passport" for ada');
+});
+
+describe.each(['Remark||in hospital', 'Bonus||2'])('with the unused column %s', (column) => {
+  const roster = withColumn(column);
+  beforeEach(async () => {
+    expect((await enrollWith(roster)).questions).toEqual([]);
+    expect(atob((await readSavedRoster()).base64)).not.toContain(column.split('|')[0]);
+  });
+
+  it('asks about it once added work is late, even if the file has changed since', async () => {
+    writeFiles(root, {
+      'roster.csv': `${roster}\neve,Eve Eck`,
+      'warm-up.ts': 'export const b = 2;',
+    });
+    const args = 'class add ben warm-up.ts --submitted 2020-11-23T10:00Z --sandbox auto --out out';
+    const { out } = await runCourseInProcess(root, args.split(' '));
+    expect(out).toContain(`"${column.split('|')[0]}" column`);
+  });
+
+  it("doesn't take it for a change", async () => {
+    writeFiles(root, { 'roster.csv': `${roster}\neve,Eve Eck` });
+    expect(await checkStaleness()).toMatchObject({ isStale: false });
+  });
 });
 
 it('leaves a whole copy as it is', async () => {

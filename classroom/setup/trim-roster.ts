@@ -16,8 +16,9 @@ import type { EnrollmentData } from '../enroll.ts';
 import { findScoreColumns, isExcusedScore } from '../tables/canvas-gradebook.ts';
 import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
 import { quoteCsvCell } from '../tables/format-csv.ts';
-import { listNeededColumns } from '../unparsed/needed-columns.ts';
+import { listRelevantColumns } from '../unparsed/needed-columns.ts';
 import { hashOriginal, type RosterInput } from './input-files.ts';
+import { hashCell } from './saved-roster.ts';
 
 /** These headers identify a Moodle worksheet, but nothing reads the marks below them. */
 const markKinds: readonly ColumnKind[] = ['grade', 'highestGrade', 'graded', 'scale', 'comments'];
@@ -30,9 +31,10 @@ export async function trimRoster(
   assignment: Assignment,
   answers: Answers,
 ): Promise<RosterInput> {
+  const columns = listRelevantColumns(roster, learners, assignment, answers);
   const needed = new Set([
     ...findings.questions.flatMap(({ subject }) => subject ?? []),
-    ...listNeededColumns(roster, learners, assignment, answers),
+    ...columns.needed,
   ]);
   const neededCells = roster.map(
     ({ unparsedCells = {} }) =>
@@ -60,10 +62,15 @@ export async function trimRoster(
     const cells = [...neededCells[row]!].filter(([column]) => !names.includes(column));
     return cells.length > 0 || notes.length > 0 ? [{ id, cells, notes }] : [];
   });
+  const omitted = roster.flatMap(({ id, unparsedCells = {} }) =>
+    Object.entries(unparsedCells)
+      .filter(([column]) => columns.doubtful.includes(column) && !needed.has(column))
+      .map(([column, text]) => hashCell(id, column, text)),
+  );
   return {
     ...file,
     bytes: formatCsv([trimHeader(header, trimmedRows), ...trimmedRows]),
-    trimmed: { hash: hashOriginal(file), extras },
+    trimmed: { hash: hashOriginal(file), extras, omitted: omitted.sort() },
   };
 }
 

@@ -6,19 +6,23 @@ import type { StoredLearner } from '../store/parse-rows.ts';
 import { collectRosterValues } from './collect-values.ts';
 import { profileColumn } from './column-profile.ts';
 import type { TimeContext } from './read-time.ts';
-import { couldRaiseQuestion } from './rules.ts';
+import { couldRaiseQuestion, isAboutDeadline } from './rules.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
-/**
- * Lists the roster's unparsed columns that an answer applies to, or that could raise a question.
- * That includes questions about work that arrives later, when the roster file may be out of reach.
- */
-export function listNeededColumns(
+/** The roster's unparsed columns that matter to a class. */
+export interface RosterColumns {
+  /** Those that an answer applies to, or that say something about the deadline. */
+  readonly needed: readonly string[];
+  /** Those that could raise a question if a student's work were late, undated or missing. */
+  readonly doubtful: readonly string[];
+}
+
+export function listRelevantColumns(
   roster: readonly RosterLearner[],
   enrolled: readonly Pick<StoredLearner, 'id' | 'entry'>[],
   assignment: TimeContext['assignment'],
   answers: Answers,
-): string[] {
+): RosterColumns {
   const learners = roster.map((person) => ({ person }));
   const everyone = new Set(roster.map(({ id }) => id));
   const submitters = new Set(
@@ -29,13 +33,20 @@ export function listNeededColumns(
   const cells = collectRosterValues(learners, new NameSearch(learners), assignment).filter(
     ({ noteKind }) => !noteKind,
   );
-  return [...groupBy(cells, ({ subject }) => subject)]
-    .filter(
-      ([, values]) =>
-        values.some(isAnswered) ||
-        [submitters, everyone].some((ids) => hasDoubtfulValue(values, ids, roster.length)),
-    )
-    .map(([subject]) => subject);
+  const columns = [...groupBy(cells, ({ subject }) => subject)];
+  const select = (test: (values: readonly UnparsedValue[]) => boolean) =>
+    columns.filter(([, values]) => test(values)).map(([subject]) => subject);
+  const doubtful = select(
+    (values) =>
+      values.some(isAnswered) ||
+      [submitters, everyone].some((ids) => hasDoubtfulValue(values, ids, roster.length)),
+  );
+  const needed = select(
+    (values) =>
+      doubtful.includes(values[0]!.subject) &&
+      values.some((value) => isAnswered(value) || isAboutDeadline(value)),
+  );
+  return { needed, doubtful };
 }
 
 function hasDoubtfulValue(

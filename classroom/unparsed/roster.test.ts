@@ -18,7 +18,7 @@ import type { Question } from '../gradebook/questions.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/write-archives.ts';
 import { listLatePenalties } from './grade-issues.ts';
-import { listNeededColumns } from './needed-columns.ts';
+import { listRelevantColumns } from './needed-columns.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {
@@ -83,7 +83,7 @@ async function grade(
 }
 
 /**
- * Checks that a class would have kept each column that's asked about, even if it had been graded
+ * Checks that a class would have kept track of each column that's asked about, even if it had been graded
  * before Rin's work arrived, or before Piet's was taken back.
  */
 function expectColumnsKept(
@@ -96,8 +96,8 @@ function expectColumnsKept(
     .filter((column) => questions.some(({ subject }) => subject === column));
   for (const ids of ['nholt tobi', 'nholt rsato tobi', 'nholt pvance rsato tobi']) {
     const enrolled = ids.split(' ').map((id) => ({ id, entry: id }));
-    const needed = listNeededColumns(roster, enrolled, assignment, new Answers());
-    expect(needed, ids).toEqual(expect.arrayContaining(asked));
+    const { doubtful } = listRelevantColumns(roster, enrolled, assignment, new Answers());
+    expect(doubtful, ids).toEqual(expect.arrayContaining(asked));
   }
 }
 

@@ -35,7 +35,7 @@ type Cell = Pick<Candidate, 'value' | 'column'>;
 
 /**
  * Returns whether any rule in this file could apply to a roster cell, if its student's work were
- * late, undated or missing. A class doesn't keep the columns where none could, so a new rule for
+ * late, undated or missing. A class forgets the columns where none could, so a new rule for
  * roster cells has to be covered here too.
  */
 export function couldRaiseQuestion(cell: Cell): boolean {
@@ -43,8 +43,12 @@ export function couldRaiseQuestion(cell: Cell): boolean {
   if (explainsAbsence(cell) || canBeTeam(cell) || value.mentionedIds?.length) return true;
   if (mentions(value.text, 'void', 'hasWork') || mentions(value.label, 'chosenAttempt'))
     return true;
-  const hasTime = value.isNearDeadline || value.duration !== null || canBeExtraTime(cell);
-  return hasTime || meaningsFromKeywords(value).length > 0 || isRemark(cell);
+  return isAboutDeadline(value) || canBeExtraTime(cell) || isRemark(cell);
+}
+
+/** Checks for a time near the deadline, a duration, or a word such as "extension" or "excused". */
+export function isAboutDeadline(value: UnparsedValue): boolean {
+  return value.isNearDeadline || value.duration !== null || meaningsFromKeywords(value).length > 0;
 }
 
 /**

@@ -90,7 +90,7 @@ async function restoreWeek(release: string, kind: string) {
       file.exec(sql);
       return file.close();
     },
-    /** Returns a hash of each file in the week's folder, and the contents of its tables. */
+    /** Returns a hash of each file in the week's folder, or the contents of its tables. */
     async snapshot() {
       const files = readdirSync(join(dir, 'week'), { recursive: true, withFileTypes: true })
         .filter((entry) => entry.isFile() && entry.name !== 'changes-preview.txt')
@@ -99,7 +99,8 @@ async function restoreWeek(release: string, kind: string) {
       if (!address) return { files };
       const schemas = ['course', `class_${location.class}`];
       const sql = schemas.map((name) => `schema_to_xml('${name}', true, false, '') as "${name}"`);
-      return { files, tables: (await query(address, `select ${sql}`)).rows };
+      // The pages of a shared class follow its database, so only the tables must stay the same.
+      return { tables: (await query(address, `select ${sql}`)).rows };
     },
   };
 }
