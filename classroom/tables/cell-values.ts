@@ -3,13 +3,7 @@ import { type CellStyle, parseStyles } from './cell-styles.ts';
 import { decodeText, joinRuns, parseRichText, type TextRun } from './rich-text.ts';
 import type { StoredCell } from './sheet-cells.ts';
 import { attribute, isTrue, listContents, listElements } from './sheet-xml.ts';
-import {
-  damagedWorkbookError,
-  findMainPart,
-  readLinkedPart,
-  readPart,
-  type Workbook,
-} from './workbook-parts.ts';
+import { damagedWorkbookError, readLinkedPart, type Workbook } from './workbook-parts.ts';
 
 /** A cell's displayed value. */
 export interface CellValue {
@@ -29,11 +23,11 @@ const epoch1904 = Date.UTC(1904, 0, 1);
 const maxDurationMs = 367 * dayMs;
 
 /** Returns a function that reads the cells of this workbook. */
-export function createCellReader({ parts, path }: Workbook): (cell: StoredCell) => CellValue {
-  const styles = parseStyles(readLinkedPart(parts, findMainPart(parts), 'styles'));
-  const strings = listContents(readLinkedPart(parts, findMainPart(parts), 'sharedStrings'), 'si');
+export function createCellReader({ parts, path, main }: Workbook): (cell: StoredCell) => CellValue {
+  const styles = parseStyles(readLinkedPart(parts, main.path, 'styles'));
+  const strings = listContents(readLinkedPart(parts, main.path, 'sharedStrings'), 'si');
   const parsedStrings = new Map<number, TextRun[]>();
-  const [properties = ''] = listElements(readPart(parts, findMainPart(parts)), 'workbookPr');
+  const [properties = ''] = listElements(main.xml, 'workbookPr');
   const epoch = isTrue(attribute(properties, 'date1904')) ? epoch1904 : epoch1900;
 
   function readSharedString(index: number, cell: StoredCell): TextRun[] {

@@ -8,7 +8,7 @@ import {
 import { decodeText } from './rich-text.ts';
 import type { StoredCell } from './sheet-cells.ts';
 import { attribute, elements, listElements, type Position, unescapeXml } from './sheet-xml.ts';
-import { findMainPart, listRelationships, type Parts, readPart } from './workbook-parts.ts';
+import { listRelationships, type Parts, readPart, type Workbook } from './workbook-parts.ts';
 import type { Worksheet } from './worksheets.ts';
 
 /** Cells that a formula reads. Without a `sheet`, they may be on any sheet. */
@@ -30,17 +30,17 @@ const anyCell: Input = { range: parseRange('A:XFD') };
  * Finds the formulas in an .xlsx workbook that depend, directly or indirectly, on the `changed`
  * cells of `sheet`, so that their cached results can be cleared. Each formula's references are
  * resolved to ranges, and formulas that read a changed cell are marked as changed until no more are
- * found. When in doubt, a formula is included. `parts` are the files in the workbook's archive.
+ * found. When in doubt, a formula is included.
  */
 export function findDependentCells(
-  parts: Parts,
+  workbook: Workbook,
   sheets: readonly Worksheet[],
   sheet: Worksheet,
   changed: readonly Position[],
 ): Set<StoredCell> {
   const dirty = new DirtyCells();
   for (const cell of changed) dirty.add(sheet, cell);
-  const listInputs = createInputResolver(parts, sheets);
+  const listInputs = createInputResolver(workbook, sheets);
   let pending = sheets.flatMap((formulaSheet) =>
     formulaSheet.cells.flatMap((cell) =>
       cell.formula === undefined
@@ -84,12 +84,12 @@ class DirtyCells {
 }
 
 function createInputResolver(
-  parts: Parts,
+  { parts, main }: Workbook,
   sheets: readonly Worksheet[],
 ): (formula: string, formulaSheet: Worksheet) => Input[] {
   const tables = sheets.flatMap((sheet) => listTables(parts, sheet));
   const definitions = Array.from(
-    readPart(parts, findMainPart(parts)).matchAll(elements('definedName')),
+    main.xml.matchAll(elements('definedName')),
     ([, , attributes, formula = '']) => ({
       name: readName(attributes!, 'name'),
       formula: unescapeXml(formula),

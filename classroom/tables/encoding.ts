@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CodePage } from './code-pages.ts';
 import { type Decoding, decodeAs, listLikelyDecodings } from './likely-decodings.ts';
@@ -95,10 +96,6 @@ function undecodableError(bytes: Uint8Array, path: string): ClassInputError {
     `${path} has unreadable characters, starting on line ${findFirstInvalidLine(bytes)}: it isn't UTF-8, and no known code page fits its text.`,
     saveAsUtf8Hint,
   );
-}
-
-function isUtf8(bytes: Uint8Array): boolean {
-  return decodeAs({ decoder: { label: 'utf-8' } } as CodePage, bytes) !== null;
 }
 
 function detectCodePage(bytes: Uint8Array, path: string): Encoding {

@@ -5,7 +5,7 @@ import { type CellStyle, parseStyles } from './cell-styles.ts';
 import { findDependentCells } from './dependent-cells.ts';
 import { clearResult, type StoredCell } from './sheet-cells.ts';
 import { attribute, elements, isTrue, listElements, withoutAttribute } from './sheet-xml.ts';
-import { findMainPart, readLinkedPart, readPart, type Workbook } from './workbook-parts.ts';
+import { readLinkedPart, type Workbook } from './workbook-parts.ts';
 import type { Worksheet } from './worksheets.ts';
 
 /** The properties of a cell other than its text. */
@@ -42,9 +42,7 @@ export class SheetEditor {
     this.#arrays = listElements(sheet.xml, 'f')
       .filter((f) => attribute(f, 't') === 'array')
       .map(toRange);
-    this.#styles = parseStyles(
-      readLinkedPart(workbook.parts, findMainPart(workbook.parts), 'styles'),
-    );
+    this.#styles = parseStyles(readLinkedPart(workbook.parts, workbook.main.path, 'styles'));
     for (const cell of sheet.cells) addToGroup(this.#rows, cell.row, cell);
   }
 
@@ -62,10 +60,10 @@ export class SheetEditor {
    * cached results unless they depend on these cells.
    */
   write(column: number, numbers: ReadonlyMap<number, number>): Uint8Array {
-    const { parts, bytes } = this.#workbook;
+    const { parts, bytes, main } = this.#workbook;
     if (numbers.size === 0) return bytes;
     const changed = [...numbers.keys()].map((row) => ({ row, column }));
-    const dependents = findDependentCells(parts, this.#sheets, this.#sheet, changed);
+    const dependents = findDependentCells(this.#workbook, this.#sheets, this.#sheet, changed);
     // A formula without a result may still hold a placeholder value, which LibreOffice would use in
     // calculations.
     const isOutdated = (cell: StoredCell) =>
@@ -79,10 +77,7 @@ export class SheetEditor {
         for (const [row, number] of numbers) edits.push(this.#putNumber(row, column, number));
       if (edits.length > 0) files.set(sheet.part, Buffer.from(applyEdits(sheet.xml, edits)));
     }
-    files.set(
-      findMainPart(parts),
-      Buffer.from(calculateOnLoad(readPart(parts, findMainPart(parts)))),
-    );
+    files.set(main.path, Buffer.from(calculateOnLoad(main.xml)));
     return zipSync(Object.fromEntries(files));
   }
 

@@ -1,4 +1,5 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { countColumnNames } from './column-kinds.ts';
 import { detectEncoding, type Encoding } from './encoding.ts';
 import { type CellSpan, type ScannedRow, type ScanResult, scanCells } from './scan-cells.ts';
 
@@ -42,7 +43,11 @@ export type CountKnownColumns = (cells: readonly string[]) => number;
  * above the header. The header is the row near the top with the most known column names. Throws
  * ClassInputError with the line, the value and a fix.
  */
-export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnownColumns): Table {
+export function readTable(
+  bytes: Uint8Array,
+  path: string,
+  countKnown: CountKnownColumns = countColumnNames,
+): Table {
   const encoding = detectEncoding(bytes, path);
   const { unitBytes, bomBytes } = encoding;
   const content = bytes.subarray(bomBytes);

@@ -13,6 +13,8 @@ export interface Workbook {
   readonly path: string;
   readonly bytes: Uint8Array;
   readonly parts: Parts;
+  /** The part that lists the sheets and the workbook's settings. */
+  readonly main: { readonly path: string; readonly xml: string };
 }
 
 /** A link from one part to another. `type` is the last word of its URI, which is the same in strict and transitional files. */
@@ -40,7 +42,7 @@ export async function unpackWorkbook(bytes: Uint8Array, path: string): Promise<W
     // yauzl stops as soon as an entry turns out to be larger than the directory says.
     for (const entry of await listEntries(zip, path))
       parts.set(entry.fileName, await buffer(await zip.openReadStreamPromise(entry)));
-    return { path, bytes, parts };
+    return { path, bytes, parts, main: readMainPart(parts) };
   } catch (error) {
     if (error instanceof ClassInputError) throw error;
     throw Object.assign(damagedWorkbookError(path, (error as Error).message), { cause: error });
@@ -119,10 +121,11 @@ export function listRelationships(parts: Parts, from: string): Relationship[] {
   });
 }
 
-/** Returns the path of the part that lists the sheets, which `_rels/.rels` names. */
-export function findMainPart(parts: Parts): string {
+/** `_rels/.rels` names the main part. */
+function readMainPart(parts: Parts): Workbook['main'] {
   const link = listRelationships(parts, '').find(({ type }) => type === 'officeDocument');
-  return link?.path ?? 'xl/workbook.xml';
+  const path = link?.path ?? 'xl/workbook.xml';
+  return { path, xml: readPart(parts, path) };
 }
 
 /** The names of parts are case-insensitive. */

@@ -3,7 +3,6 @@ import { parseCells, type StoredCell } from './sheet-cells.ts';
 import { attribute, isTrue, listElements, unescapeXml } from './sheet-xml.ts';
 import {
   damagedWorkbookError,
-  findMainPart,
   listRelationships,
   maxCells,
   readPart,
@@ -48,11 +47,9 @@ export function readWorksheets(workbook: Workbook): Worksheet[] {
   return sheets.map((sheet) => ({ ...sheet, cells: sheet.cells.map(withoutResult) }));
 }
 
-function listWorksheets({ parts, path }: Workbook): Omit<Worksheet, 'xml' | 'cells'>[] {
-  const links = new Map(
-    listRelationships(parts, findMainPart(parts)).map((link) => [link.id, link]),
-  );
-  const sheets = listElements(readPart(parts, findMainPart(parts)), 'sheet').flatMap((sheet) => {
+function listWorksheets({ parts, path, main }: Workbook): Omit<Worksheet, 'xml' | 'cells'>[] {
+  const links = new Map(listRelationships(parts, main.path).map((link) => [link.id, link]));
+  const sheets = listElements(main.xml, 'sheet').flatMap((sheet) => {
     const link = links.get(attribute(sheet, 'id') ?? '');
     if (link?.type !== 'worksheet') return [];
     const name = unescapeXml(attribute(sheet, 'name') ?? '');
@@ -68,8 +65,8 @@ function listWorksheets({ parts, path }: Workbook): Omit<Worksheet, 'xml' | 'cel
  * Detects files from XlsxWriter (used by pandas), which can't calculate. It stores 0 for every
  * formula and always writes these settings.
  */
-function hasPlaceholderResults({ parts }: Workbook, sheets: readonly Worksheet[]): boolean {
-  const [settings = ''] = listElements(readPart(parts, findMainPart(parts)), 'calcPr');
+function hasPlaceholderResults({ main }: Workbook, sheets: readonly Worksheet[]): boolean {
+  const [settings = ''] = listElements(main.xml, 'calcPr');
   return (
     attribute(settings, 'calcId') === '124519' &&
     isTrue(attribute(settings, 'fullCalcOnLoad')) &&
