@@ -1,7 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { pluralize } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
-import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
+import { type GradebookCell, isDecided } from '../gradebook/cell.ts';
 import {
   countFailed,
   type ExerciseSummary,
@@ -12,10 +12,11 @@ import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { ReportedGoals } from '../gradebook/reported-goals.ts';
 import type { Copies } from '../similarity/copies.ts';
+import { describeLatePenalties } from './feedback.ts';
 import { renderGoalTable } from './goal-table.ts';
 import { renderLearnerLink } from './learner-link.ts';
 import { type AttentionData, renderNeedsAttention } from './needs-attention.ts';
-import { renderPage, renderStats } from './page.ts';
+import { formatMean, renderPage, renderStats } from './page.ts';
 import { renderPenaltyTables } from './penalty-tables.ts';
 import { renderInlineCode } from './question-item.ts';
 import { sortScript } from './sort-script.ts';
@@ -82,10 +83,8 @@ function renderSummary({ rows, of }: Gradebook): Markup {
 }
 
 /** Lateness is only shown if it reduced a grade. */
-function hasLatePenalty({ excused, cells }: GradebookRow): boolean {
-  return (
-    !excused && cells.some((cell) => cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell))
-  );
+function hasLatePenalty(row: GradebookRow): boolean {
+  return describeLatePenalties(row).length > 0;
 }
 
 function renderCopies({ copies = [], gradebook, links }: ClassPageData): Markup | null {
@@ -199,9 +198,4 @@ function renderCell({ excused }: GradebookRow, cell: GradebookCell, isInProgress
 function formatLateness(ms: number): string {
   const lateHours = ms / 3_600_000;
   return lateHours < 48 ? `${lateHours.toFixed(1)} h` : `${(lateHours / 24).toFixed(1)} d`;
-}
-
-function formatMean(numbers: readonly number[]): string {
-  if (numbers.length === 0) return '–';
-  return (numbers.reduce((sum, number) => sum + number, 0) / numbers.length).toFixed(1);
 }

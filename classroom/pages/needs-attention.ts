@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { LostComment } from '../adjustments/commented-files.ts';
-import { isDecided } from '../gradebook/cell.ts';
+import { type GradebookCell, isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { RunFailure } from '../gradebook/run-failures.ts';
@@ -69,7 +69,7 @@ function renderIssueRows({
     ...stopped
       .filter(({ isResolved }) => !isResolved)
       .map((work) => renderRow(work, work.exercise, `No points. ${work.cause}`)),
-    ...rows.flatMap((row) => listIssues(row).map((remark) => renderRow(row, ...remark))),
+    ...rows.flatMap((row) => Array.from(listIssues(row), (issue) => renderRow(row, ...issue))),
     ...lostComments.map(({ learner, exercise, text }) =>
       renderRow(rows.find((row) => row.learner.id === learner)!, exercise, words.lostComment(text)),
     ),
@@ -79,68 +79,45 @@ function renderIssueRows({
   ];
 }
 
-/**
- * Returns the issues for one student as `[exercise, text]` pairs. The exercise is empty for a
- * general issue.
- */
-function listIssues(row: GradebookRow): (readonly [string, string])[] {
-  const { learner, cells, excused, choice } = row;
-  const aside = cells
-    .filter((cell) => cell.aside !== null)
-    .map((cell) => [cell.exercise, `Set aside: ${cell.aside}.`] as const);
-  const overrides = cells
-    .filter((cell) => cell.override !== null)
-    .map(
-      (cell) =>
-        [
-          cell.exercise,
-          [
-            ...describeManualPenalty(cell),
-            words.override(cell.override!.points, cell.override!.reason),
-          ].join(' '),
-        ] as const,
-    );
-  const groups = cells.flatMap((cell) =>
-    cell.groups.map(
-      ({ group, points, reason }) =>
-        [
-          cell.exercise,
-          `${group}: ${words.override(scalePoints(points, cell.of), reason)}`,
-        ] as const,
-    ),
-  );
-  if (excused) return [];
-  const problem = learner.problem ? [['', `Can't be read: ${learner.problem}.`] as const] : [];
-  const empty =
-    learner.entry !== null &&
-    !learner.problem &&
-    cells.every(({ status }) => status === 'not-submitted')
-      ? [['', 'The entry contains no exercise files.'] as const]
-      : [];
-  return [
-    ...problem,
-    ...empty,
-    ...learner.remarks.map((text) => ['', text] as const),
-    ...aside,
-    ...describeUngraded(row),
-    ...overrides,
-    ...groups,
-    ...(choice?.value ? [['', words.isChosen(choice.value, choice.reason)] as const] : []),
-  ];
+/** The exercise is empty for an issue with the submission as a whole. */
+type Issue = readonly [exercise: string, text: string];
+
+function* listIssues({ learner, cells, excused, choice }: GradebookRow): Generator<Issue> {
+  if (excused) return;
+  if (learner.problem) yield ['', `Can't be read: ${learner.problem}.`];
+  else if (learner.entry !== null && cells.every(({ status }) => status === 'not-submitted'))
+    yield ['', 'The entry contains no exercise files.'];
+  for (const remark of learner.remarks) yield ['', remark];
+  for (const { exercise, aside } of cells)
+    if (aside !== null) yield [exercise, `Set aside: ${aside}.`];
+  yield* describeUngraded(cells, learner.problem !== null || learner.remarks.length > 0);
+  yield* describeManualPoints(cells);
+  if (choice?.value) yield ['', words.isChosen(choice.value, choice.reason)];
 }
 
 /** Describes ungraded work that no other line explains. */
-function describeUngraded({ learner, cells }: GradebookRow): (readonly [string, string])[] {
+function* describeUngraded(
+  cells: readonly GradebookCell[],
+  isExplained: boolean,
+): Generator<Issue> {
   const ungraded = cells.filter((cell) => !isDecided(cell) && !cell.held && cell.aside === null);
-  const isExplained = learner.problem !== null || learner.remarks.length > 0;
-  return [
-    ...(ungraded.some(({ status }) => status === 'waiting')
-      ? [['', "Grading isn't finished. Run `class grade` again."] as const]
-      : []),
-    ...ungraded
-      .filter(({ status, job }) => status === 'not-gradable' && (job !== null || !isExplained))
-      .map(
-        ({ exercise }) => [exercise, 'Could not be graded. Run `class mark` to see why.'] as const,
-      ),
-  ];
+  if (ungraded.some(({ status }) => status === 'waiting'))
+    yield ['', "Grading isn't finished. Run `class grade` again."];
+  for (const { exercise, status, job } of ungraded)
+    if (status === 'not-gradable' && (job !== null || !isExplained))
+      yield [exercise, 'Could not be graded. Run `class mark` to see why.'];
+}
+
+function* describeManualPoints(cells: readonly GradebookCell[]): Generator<Issue> {
+  for (const cell of cells) {
+    if (cell.override === null) continue;
+    const { points, reason } = cell.override;
+    yield [
+      cell.exercise,
+      [...describeManualPenalty(cell), words.override(points, reason)].join(' '),
+    ];
+  }
+  for (const { exercise, groups, of } of cells)
+    for (const { group, points, reason } of groups)
+      yield [exercise, `${group}: ${words.override(scalePoints(points, of), reason)}`];
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../platform/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 
 export interface PageOptions {
@@ -31,6 +32,12 @@ export function renderPage(title: string, body: Markup, options: PageOptions = {
 /** Renders a row of large figures, each above its label. */
 export function renderStats(stats: readonly (readonly [string, string | number])[]): Markup {
   return markup`<ul class="facts">${stats.map(([name, value]) => markup`<li><b>${value}</b>${name}</li>`)}</ul>`;
+}
+
+/** Formats the mean of the known values with one decimal, or a dash if there are none. */
+export function formatMean(values: readonly (number | null)[], unit = ''): string {
+  const known = values.filter((value) => value !== null);
+  return known.length === 0 ? '–' : `${(sum(known) / known.length).toFixed(1)}${unit}`;
 }
 
 const style = `

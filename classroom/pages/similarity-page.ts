@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { LineRange } from '../similarity/comparison.ts';
-import type { Similarities, SimilarPair } from '../similarity/find-similarities.ts';
+import type { SharedFile, Similarities, SimilarPair } from '../similarity/find-similarities.ts';
 import { renderPage } from './page.ts';
 
 const maxPassageLines = 60;
@@ -26,7 +26,7 @@ ${pairs.length === 0 ? markup`<p>None.</p>` : pairs.map(renderPair)}`;
   return renderPage(`${title}: similar submissions`, body);
 }
 
-function renderSets(sets: Similarities['equal']): Markup {
+function renderSets(sets: readonly SharedFile[]): Markup {
   if (sets.length === 0) return markup`<p>None.</p>`;
   const rows = sets.map(
     ({ exercise, learners }) =>
@@ -53,6 +53,6 @@ function formatPassage(text: string, { from, to }: LineRange): string {
 }
 
 /** Formats a ratio as a whole percentage: 0.914 becomes `91%`. */
-export function formatPercent(ratio: number): string {
+function formatPercent(ratio: number): string {
   return `${Math.round(ratio * 100)}%`;
 }

@@ -37,7 +37,6 @@ export const words = {
     `${points} of ${of} points so far. Another ${undecided} points are still pending.`,
   excused: "You're excused from this assignment and won't get a grade for it.",
   excusedShort: 'excused',
-  isExcused: (reason: string) => `Excused, so no grade${reason ? `: ${reason}` : '.'}`,
   isChosen: (attempt: number, reason: string) =>
     `Attempt ${attempt} was chosen manually${reason ? `: ${reason}` : '.'}`,
   lostComment: (text: string) => `The line you commented on no longer exists: ${text}`,

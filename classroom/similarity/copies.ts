@@ -72,7 +72,8 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
   return current;
 }
 
-function listJobs({ rows }: Gradebook, exercise: string): [StoredLearner, job: string][] {
+/** Lists the students who have a file for an exercise, each with the job that counts. */
+export function listJobs({ rows }: Gradebook, exercise: string): [StoredLearner, job: string][] {
   return rows.flatMap(({ learner, cells }): [StoredLearner, string][] => {
     const job = cells.find((cell) => cell.exercise === exercise)?.job;
     return job ? [[learner, job]] : [];

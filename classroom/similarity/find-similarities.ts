@@ -6,7 +6,7 @@ import { listNormalizedTokens } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
-import { countTeams } from './copies.ts';
+import { countTeams, listJobs } from './copies.ts';
 
 /** Two distinct submitted files with substantial overlap. */
 export interface SimilarPair {
@@ -18,21 +18,18 @@ export interface SimilarPair {
   readonly texts: readonly [left: string, right: string];
 }
 
+/** The students who submitted the same file for an exercise. */
+export interface SharedFile {
+  readonly exercise: string;
+  readonly learners: readonly string[];
+}
+
 /** The identical and similar submissions in a class. */
 export interface Similarities {
-  /**
-   * Students with identical files, by exercise. Excludes stubs, the reference solution and members
-   * of the same group.
-   */
-  readonly equal: readonly { readonly exercise: string; readonly learners: readonly string[] }[];
-  /**
-   * Students who submitted the reference solution, by exercise. Comments and whitespace are
-   * ignored.
-   */
-  readonly references: readonly {
-    readonly exercise: string;
-    readonly learners: readonly string[];
-  }[];
+  /** Identical files. Excludes stubs, the reference solution and members of the same group. */
+  readonly equal: readonly SharedFile[];
+  /** Copies of the reference solution. Comments and whitespace are ignored. */
+  readonly references: readonly SharedFile[];
   /** Most similar first. */
   readonly pairs: readonly SimilarPair[];
 }
@@ -52,14 +49,13 @@ export async function findSimilarities(
   compare: CompareFiles,
   minSimilarity: number,
 ): Promise<Similarities> {
-  const equal: { exercise: string; learners: readonly string[] }[] = [];
-  const references: { exercise: string; learners: readonly string[] }[] = [];
+  const equal: SharedFile[] = [];
+  const references: SharedFile[] = [];
   const pairs: SimilarPair[] = [];
   const grades = await course.gradebook();
   const byId = new Map(grades.rows.map(({ learner }) => [learner.id, learner]));
   for (const { id } of course.rules().exercises) {
     const { stub, reference } = readProvidedFiles(course, id);
-    const template = [stub, reference];
     const all = await listDistinctFiles(course, grades, id);
     const copies = all.filter(({ text }) => reference !== '' && isSameCode(text, reference));
     if (copies.length > 0)
@@ -68,38 +64,27 @@ export async function findSimilarities(
     for (const { learners } of candidates)
       if (countTeams(learners.map((one) => byId.get(one)!)) > 1)
         equal.push({ exercise: id, learners });
-    pairs.push(
-      ...(await findSimilarPairs(id, candidates, {
-        compare,
-        minSimilarity,
-        template: template.join('\n'),
-      })),
-    );
+    pairs.push(...(await comparePairs(id, candidates, compare, `${stub}\n${reference}`)));
   }
   pairs.sort((a, b) => b.comparison.similarity - a.comparison.similarity);
-  return { equal, references, pairs };
+  const similar = pairs.filter(({ comparison }) => comparison.similarity >= minSimilarity);
+  return { equal, references, pairs: similar };
 }
 
-async function findSimilarPairs(
+async function comparePairs(
   exercise: string,
   candidates: readonly DistinctFile[],
-  options: {
-    readonly compare: CompareFiles;
-    readonly minSimilarity: number;
-    readonly template: string;
-  },
+  compare: CompareFiles,
+  template: string,
 ): Promise<SimilarPair[]> {
   if (candidates.length < 2) return [];
-  const files = candidates.map(({ text }, index) => ({ name: `${index}.ts`, text }));
-  const byName = new Map(candidates.map((one, index) => [`${index}.ts`, one]));
-  const comparisons = await options.compare(files, options.template);
-  return comparisons
-    .filter(({ similarity }) => similarity >= options.minSimilarity)
-    .map((comparison) => {
-      const [left, right] = [byName.get(comparison.left)!, byName.get(comparison.right)!];
-      const texts = [left.text, right.text] as const;
-      return { exercise, left: left.learners, right: right.learners, comparison, texts };
-    });
+  const files = candidates.map((file, index) => ({ ...file, name: `${index}.ts` }));
+  const byName = new Map(files.map((file) => [file.name, file]));
+  return (await compare(files, template)).map((comparison) => {
+    const [left, right] = [byName.get(comparison.left)!, byName.get(comparison.right)!];
+    const texts = [left.text, right.text] as const;
+    return { exercise, left: left.learners, right: right.learners, comparison, texts };
+  });
 }
 
 /**
@@ -123,16 +108,12 @@ function isSameCode(a: string, b: string): boolean {
 
 async function listDistinctFiles(
   course: OpenedClass,
-  { rows }: Gradebook,
+  grades: Gradebook,
   exercise: string,
 ): Promise<DistinctFile[]> {
   const learners = new Map<string, string[]>();
-  for (const { learner, cells } of rows) {
-    const { job } = cells.find((cell) => cell.exercise === exercise)!;
-    if (job === null) continue;
-    const text = normalizeLineEndings(await course.readSolutionText(job));
-    addToGroup(learners, text, learner.id);
-  }
+  for (const [learner, job] of listJobs(grades, exercise))
+    addToGroup(learners, normalizeLineEndings(await course.readSolutionText(job)), learner.id);
   return [...learners].map(([text, ids]) => ({ text, learners: ids }));
 }
 

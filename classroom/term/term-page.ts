@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import { renderPage, renderStats } from '../pages/page.ts';
+import { formatMean, renderPage, renderStats } from '../pages/page.ts';
 import { renderInlineCode, renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
@@ -77,7 +77,13 @@ function renderSummary({ term: { rows, weeks }, atRisk }: TermPageData): Markup 
   return renderStats([
     ['students', enrolled.length],
     ['weeks graded', `${weeks.filter(({ grades }) => grades).length} of ${weeks.length}`],
-    ['mean so far', formatMean(enrolled.map(({ soFar }) => soFar))],
+    [
+      'mean so far',
+      formatMean(
+        enrolled.map(({ soFar }) => soFar),
+        '%',
+      ),
+    ],
     ['falling behind', atRisk.length],
   ]);
 }
@@ -91,7 +97,10 @@ function renderWeekRow({ term, linkTo }: TermPageData, week: Week): Markup {
   const cells = term.rows.map(({ cells }) => cells[index]!);
   const count = (...wanted: WeekStatus[]) =>
     cells.filter(({ status }) => wanted.includes(status)).length || '';
-  const mean = formatMean(cells.map(({ row, percent }) => row && percent));
+  const mean = formatMean(
+    cells.map(({ row, percent }) => row && percent),
+    '%',
+  );
   const title = week.grades ? markup`<a href="${linkTo(week)}">${week.title}</a>` : week.title;
   const counts = [count('not-submitted'), count('excused'), count('ungraded', 'unknown', 'ahead')];
   return markup`<tr><td class="text" data-sort="${index}">${title}</td><td class="number">${week.weight}</td><td class="number" data-sort="${Number.parseFloat(mean) || 0}">${mean}</td>${counts.map((n) => markup`<td class="number" data-sort="${n || 0}">${n}</td>`)}</tr>`;
@@ -103,7 +112,10 @@ function renderMarkTables({ tables, rows }: Term): Markup | null {
     const marks = rows.map((row) => row.marks[index]!);
     const count = (wanted: Mark['status']) =>
       marks.filter(({ status }) => status === wanted).length;
-    const mean = formatMean(marks.map(({ percent }) => percent));
+    const mean = formatMean(
+      marks.map(({ percent }) => percent),
+      '%',
+    );
     const numbers = [weight, mean, count('graded'), count('excused'), count('no-mark')];
     return markup`<tr><td class="text">${title}</td>${numbers.map((n) => markup`<td class="number" data-sort="${Number.parseFloat(`${n}`) || 0}">${n}</td>`)}</tr>`;
   });
@@ -129,10 +141,4 @@ function renderCell({ linkTo }: TermPageData, cell: TermCell): Markup {
   const number = dropped ? markup`<span class="dropped">${text}</span>` : text;
   const linked = row ? markup`<a href="${linkTo(week, row.learner.id)}">${number}</a>` : number;
   return markup`<td class="number" data-sort="${percent ?? -1}">${linked}<small>${listCellNotes(cell).join(', ')}</small></td>`;
-}
-
-function formatMean(percents: readonly (number | null)[]): string {
-  const known = percents.filter((percent) => percent !== null);
-  if (known.length === 0) return '–';
-  return `${(known.reduce((sum, percent) => sum + percent, 0) / known.length).toFixed(1)}%`;
 }
