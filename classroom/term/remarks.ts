@@ -71,18 +71,18 @@ export function listNotes({ rules, rows, weeks, tables, unenrolled, linkNotes }:
     ...(unknown.length > 0
       ? [`Not in any roster, so not graded: ${formatNameList(unknown)}.`]
       : []),
-    ...weeks.flatMap(({ folder, shortfalls = [] }) =>
-      shortfalls.length > 0
-        ? [
-            `${folder}: some work earns less than its archive recorded. That week's report says why.`,
-          ]
-        : [],
-    ),
-    ...weeks.flatMap(({ folder, grades }) =>
-      grades && describeUncertainGrades(grades).length > 0
-        ? [`${folder}: some submission times are uncertain. That week's report lists them.`]
-        : [],
-    ),
+    ...weeks
+      .filter(({ shortfalls = [] }) => shortfalls.length > 0)
+      .map(
+        ({ folder }) =>
+          `${folder}: some work earns less than its archive recorded. That week's report says why.`,
+      ),
+    ...weeks
+      .filter(({ grades }) => grades && describeUncertainGrades(grades).length > 0)
+      .map(
+        ({ folder }) =>
+          `${folder}: some submission times are uncertain. That week's report lists them.`,
+      ),
   ];
 }
 

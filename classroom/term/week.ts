@@ -10,7 +10,6 @@ import type { Identity } from '../people/identity.ts';
 import { createNameLookup, type KnownNames } from '../people/known-names.ts';
 import { readRosterHistory } from '../people/roster-history.ts';
 import { type GradedInputs, isCopy, readGradedInputs } from '../setup/graded-inputs.ts';
-import type { ClassData } from '../store/class-data.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 
@@ -99,29 +98,24 @@ async function readWeek(
   try {
     const grades = await course.gradebook();
     const { title, weight } = grades.rules;
-    const namesOf = createNameLookup(await course.store.data.facts.get('names'));
-    const inputs = await readGradedInputs(course.store.data, course.out);
+    const { data } = course.store;
+    const history = await readRosterHistory(data);
     return {
       folder,
       title: title === defaultTitle ? folder : title,
       weight,
       grades,
-      namesOf,
-      ...(await readLinks(course.store.data)),
+      namesOf: createNameLookup(await data.facts.get('names')),
+      formerOf: ({ id }) => history.listFormer(id),
+      links: new Map(await data.facts.get('links')),
       copies: await course.listCopies(grades),
       shortfalls: await course.listShortfalls(grades),
-      inputs,
+      inputs: await readGradedInputs(data, course.out),
       hasOutdatedPages: !(await course.snapshotPages()).isCurrent(),
     };
   } finally {
     await course.close();
   }
-}
-
-async function readLinks(data: ClassData): Promise<Pick<Week, 'formerOf' | 'links'>> {
-  const history = await readRosterHistory(data);
-  const links = new Map(await data.facts.get('links'));
-  return { formerOf: ({ id }) => history.listFormer(id), links };
 }
 
 /** Stores a week's `links` in its class, since a term has no store of its own. */
