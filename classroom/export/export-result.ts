@@ -11,28 +11,23 @@ export interface ExportResult {
 
 /**
  * Creates an export result, adding remarks about the `ungraded` students who were left out although
- * they submitted work, or may have.
+ * they submitted work, or may have. A remark that doesn't apply can be passed as `false`.
  */
 export function createExportResult(
   data: string | Uint8Array,
-  ungraded: readonly GradebookRow[],
-  remarks: readonly string[] = [],
+  ungraded: readonly GradebookRow[] = [],
+  remarks: readonly (string | false)[] = [],
 ): ExportResult {
   const formatIds = (rows: readonly GradebookRow[]) =>
     rows.map(({ learner }) => learner.id).join(', ');
   const unmatched = ungraded.filter(({ cells }) => hasNoWork(cells));
   const rest = ungraded.filter(({ cells }) => !hasNoWork(cells));
-  const omissions = [
-    ...(rest.length > 0
-      ? [
-          `Left out because their work was submitted but not graded: ${formatIds(rest)}. Grade it (class grade), set their points manually (class override), or add --zeros to count it as 0.`,
-        ]
-      : []),
-    ...(unmatched.length > 0
-      ? [
-          `Left out because no work was found for them: ${formatIds(unmatched)}. A submission that wasn't matched to the roster may be theirs; class grade lists those and explains what to do. If they submitted nothing, add --zeros to count it as 0.`,
-        ]
-      : []),
-  ];
-  return { data, remarks: [...remarks, ...omissions], complete: ungraded.length === 0 };
+  const allRemarks = [
+    ...remarks,
+    rest.length > 0 &&
+      `Left out because their work was submitted but not graded: ${formatIds(rest)}. Grade it (class grade), set their points manually (class override), or add --zeros to count it as 0.`,
+    unmatched.length > 0 &&
+      `Left out because no work was found for them: ${formatIds(unmatched)}. A submission that wasn't matched to the roster may be theirs; class grade lists those and explains what to do. If they submitted nothing, add --zeros to count it as 0.`,
+  ].filter((remark) => remark !== false);
+  return { data, remarks: allRemarks, complete: ungraded.length === 0 };
 }

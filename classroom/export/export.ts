@@ -19,21 +19,21 @@ import { exportGradebookCsv } from './gradebook-csv.ts';
 import { exportGradebookJson } from './gradebook-json.ts';
 import { exportGradescope } from './gradescope.ts';
 import { listExerciseResults } from './list-exercise-results.ts';
-import { fillCanvas } from './lms-table/canvas.ts';
+import { fillCanvas, noCanvasGradebookError } from './lms-table/canvas.ts';
 import { fillTable } from './lms-table/fill-table.ts';
 import { exportMoodleCsv, fillMoodle } from './lms-table/moodle.ts';
-import type { FillOptions, TableFile } from './lms-table/table-file.ts';
+import type { FillOptions } from './lms-table/table-file.ts';
 import { readLineNotes } from './notes.ts';
-import { getExportedPoints, getOutcome } from './outcome.ts';
+import { getExportedPoints, listUngraded } from './outcome.ts';
 
 export interface ExportOptions extends FillOptions {
-  /** The table to fill in. `path` is only used in messages. */
-  readonly into?: { readonly bytes: Uint8Array; readonly path: string } | undefined;
   /** Exports only this student. */
   readonly learner?: string | undefined;
   /** Counts submitted but ungraded work as 0. */
   readonly zeros?: boolean | undefined;
 }
+
+const formatsWithNotes: readonly ExportFormat[] = ['csv', 'json', 'moodle', 'gradescope', 'mail'];
 
 /**
  * Exports a class's grades or feedback in the given format. With `into`, table formats fill in the
@@ -47,16 +47,19 @@ export async function exportClass(
   options: ExportOptions,
 ): Promise<ExportResult> {
   const grades = await course.gradebook();
-  const exported = await exportGrades(course, grades, format, options);
   const isPerLearner = ['junit', 'gradescope', 'github', ...archiveFormats].includes(format);
-  const rows = isPerLearner ? await selectRows(course, grades, options) : grades.rows;
+  const chosen =
+    isPerLearner && options.learner !== undefined
+      ? await findLearnerRow(course, options.learner, grades.rows)
+      : undefined;
+  const rows = chosen ? [chosen] : grades.rows;
+  const exported = await exportGrades(course, grades, rows, format, options);
   const questions = grades.questions.filter((question) => isQuestionOpen(question, rows));
   const usesEmail = format === 'mail' || (format === 'moodle' && !options.into);
   const staleness = await course.checkStaleness({ usesEmail });
-  const isNamed =
-    isPerLearner && options.learner !== undefined && options.learner !== rows[0]!.learner.id;
+  const isNamed = chosen && options.learner !== chosen.learner.id;
   const remarks = [
-    ...(isNamed ? [`This export is for ${formatLearnerName(rows[0]!.learner)}.`] : []),
+    ...(isNamed ? [`This export is for ${formatLearnerName(chosen.learner)}.`] : []),
     ...exported.remarks,
     ...questions.map(({ text, remedy }) => `${text} ${remedy}`),
     ...describeUncertainGrades({ ...grades, rows }),
@@ -70,63 +73,44 @@ export async function exportClass(
   };
 }
 
+/** `rows` are the students to export, which is all of them for a table. */
 async function exportGrades(
   course: OpenedClass,
   grades: Gradebook,
+  rows: readonly GradebookRow[],
   format: ExportFormat,
   options: ExportOptions,
 ): Promise<ExportResult> {
   const { zeros } = options;
-  const getLineNotes = (rows = grades.rows) => readLineNotes(course, rows);
+  const lineNotes = await readLineNotes(course, formatsWithNotes.includes(format) ? rows : []);
+  const getNames = createNameLookup(await course.store.data.facts.get('names'));
+  const into = options.into && { ...options, ...options.into, getNames, lineNotes };
   switch (format) {
     case 'csv':
-      if (options.into)
-        return fillTable(grades, await toTableFile(course, options), await getLineNotes());
-      return exportGradebookCsv(grades, zeros, await getLineNotes());
+      return into ? fillTable(grades, into) : exportGradebookCsv(grades, zeros, lineNotes);
     case 'json': {
       const goals = await readReportedGoals(course.store.data, grades);
-      return exportGradebookJson(grades, zeros, await getLineNotes(), goals);
+      return exportGradebookJson(grades, zeros, lineNotes, goals);
     }
     case 'canvas':
-      if (options.into) return fillCanvas(grades, await toTableFile(course, options));
-      throw new ClassInputError(
-        'Canvas can only import a gradebook that it exported.',
-        "Pass your course's gradebook export: --into grades.csv",
-      );
+      if (!into) throw noCanvasGradebookError();
+      return fillCanvas(grades, into);
     case 'moodle':
-      if (options.into)
-        return fillMoodle(grades, await toTableFile(course, options), await getLineNotes());
-      return exportMoodleCsv(grades, zeros, await getLineNotes());
+      return into ? fillMoodle(grades, into) : exportMoodleCsv(grades, zeros, lineNotes);
     case 'junit':
-      return exportJunit(course, await selectRows(course, grades, options), zeros);
+      return exportJunit(course, rows, zeros);
     case 'gradescope': {
-      const row = await requireSingleRow(course, grades, options);
-      return exportGradescope(
-        row,
-        await listExerciseResults(course, row),
-        zeros,
-        await getLineNotes([row]),
-      );
+      const row = requireSingleRow(rows, options);
+      return exportGradescope(row, await listExerciseResults(course, row), zeros, lineNotes);
     }
-    case 'github':
-      return exportGithub(course, grades, await requireSingleRow(course, grades, options), zeros);
-    default: {
-      const into = options.into && (await toTableFile(course, options));
-      return exportFeedbackArchive(course, grades, {
-        format,
-        into,
-        chosen: await selectRows(course, grades, options),
-      });
+    case 'github': {
+      // A GitHub Actions job summary is Markdown.
+      const feedback = await gatherFeedback(course, grades, requireSingleRow(rows, options));
+      return createExportResult(formatFeedbackMarkdown(feedback), listUngraded(rows, zeros));
     }
+    default:
+      return exportFeedbackArchive(course, grades, { format, chosen: rows, into, lineNotes });
   }
-}
-
-async function toTableFile(
-  course: OpenedClass,
-  { into, ...options }: ExportOptions,
-): Promise<TableFile> {
-  const getNames = createNameLookup(await course.store.data.facts.get('names'));
-  return { ...options, ...into!, getNames };
 }
 
 async function exportJunit(
@@ -151,37 +135,10 @@ async function exportJunit(
         })),
     });
   }
-  const ungraded = rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
-  return createExportResult(formatJunitXml(sections), ungraded);
+  return createExportResult(formatJunitXml(sections), listUngraded(rows, zeros));
 }
 
-/** Exports a student's feedback as Markdown for a GitHub Actions job summary. */
-async function exportGithub(
-  course: OpenedClass,
-  grades: Gradebook,
-  row: GradebookRow,
-  zeros?: boolean,
-): Promise<ExportResult> {
-  const ungraded = getOutcome(row, zeros) === 'ungraded' ? [row] : [];
-  return createExportResult(
-    formatFeedbackMarkdown(await gatherFeedback(course, grades, row)),
-    ungraded,
-  );
-}
-
-async function selectRows(
-  course: OpenedClass,
-  { rows }: Gradebook,
-  { learner }: ExportOptions,
-): Promise<readonly GradebookRow[]> {
-  return learner === undefined ? rows : [await findLearnerRow(course, learner, rows)];
-}
-
-async function requireSingleRow(
-  course: OpenedClass,
-  grades: Gradebook,
-  options: ExportOptions,
-): Promise<GradebookRow> {
-  if (options.learner !== undefined) return (await selectRows(course, grades, options))[0]!;
+function requireSingleRow(rows: readonly GradebookRow[], { learner }: ExportOptions): GradebookRow {
+  if (learner !== undefined) return rows[0]!;
   throw new ClassInputError('This format covers a single student.', 'Choose one: --learner ID');
 }

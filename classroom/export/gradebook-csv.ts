@@ -2,7 +2,7 @@ import type { Gradebook } from '../gradebook/gradebook.ts';
 import { formatCsv } from '../tables/format-csv.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import { getGradeNotes, type LineNotes } from './notes.ts';
-import { getExportedPoints, getOutcome } from './outcome.ts';
+import { getExportedPoints, getOutcome, listUngraded } from './outcome.ts';
 
 /**
  * Exports the gradebook as CSV with one row per student: identity, submission time, lateness,
@@ -39,9 +39,6 @@ export function exportGradebookCsv(
       ),
     ];
   });
-  const ungraded = rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
-  return createExportResult(
-    formatCsv([[...leadingColumns, 'total', 'of', ...exerciseColumns, ...noteColumns], ...lines]),
-    ungraded,
-  );
+  const header = [...leadingColumns, 'total', 'of', ...exerciseColumns, ...noteColumns];
+  return createExportResult(formatCsv([header, ...lines]), listUngraded(rows, zeros));
 }

@@ -3,7 +3,7 @@ import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { ReportedGoals } from '../gradebook/reported-goals.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import type { LineNotes } from './notes.ts';
-import { getExportedPoints, getOutcome } from './outcome.ts';
+import { getExportedPoints, getOutcome, listUngraded } from './outcome.ts';
 
 /**
  * Exports the gradebook in the `course/gradebook/v1` format. Ungraded points are null, so that they
@@ -51,7 +51,7 @@ export function exportGradebookJson(
     };
   });
   const { title, exercises } = rules;
-  const ungraded = rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
+  const ungraded = listUngraded(rows, zeros);
   const data = { format: 'course/gradebook/v1', title, of, exercises, learners };
   // The export is always complete, because it includes the status of every exercise.
   return { ...createExportResult(`${JSON.stringify(data, null, 2)}\n`, ungraded), complete: true };

@@ -5,7 +5,7 @@ import { words } from '../pages/wording.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import type { ExerciseResult } from './list-exercise-results.ts';
 import { formatComments, getGradeNotes, type LineNotes } from './notes.ts';
-import { getOutcome } from './outcome.ts';
+import { getOutcome, listUngraded } from './outcome.ts';
 
 /** A stored problem can end with a sentence that is meant for the teacher. */
 const teacherAdvice = /\. (?:Ask for|Download it again).*/;
@@ -48,7 +48,7 @@ export function exportGradescope(
           tests: counted.flatMap((exercise) => toTestCases(exercise, tests)),
         };
   const data = `${JSON.stringify(results, null, 2)}\n`;
-  return createExportResult(data, outcome === 'ungraded' ? [row] : []);
+  return createExportResult(data, listUngraded([row], zeros));
 }
 
 /** No teacher reads an upload before the student sees its result, so say what to do about it. */

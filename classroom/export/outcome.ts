@@ -10,6 +10,11 @@ export function getOutcome(row: GradebookRow, zeros = false): Outcome {
   return zeros || hasGrade(row) ? row.total : 'ungraded';
 }
 
+/** Lists the students whom an export has to leave out, because their grade is still pending. */
+export function listUngraded(rows: readonly GradebookRow[], zeros = false): GradebookRow[] {
+  return rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
+}
+
 /** Returns the points for one exercise, or null if the student is excused or it's ungraded. */
 export function getExportedPoints(
   { excused }: GradebookRow,

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { couldBeSamePerson } from '../matching/name-words.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { listOf } from '../store/stored-json.ts';
 
@@ -31,4 +32,12 @@ export function createNameLookup(names: StoredNames): (learner: StoredLearner) =
     const { logins = [], section = '', group = team } = namesById.get(id) ?? {};
     return { logins: [...new Set([id, email, ...logins])].filter(Boolean), section, group };
   };
+}
+
+/** Checks whether a name rules a student out. Ids can match by coincidence, such as across systems. */
+export function isSomeoneElse(
+  text: string,
+  { id, name, aliases = [name] }: Pick<RosterLearner, 'id' | 'name' | 'aliases'>,
+): boolean {
+  return name !== id && !aliases.some((alias) => couldBeSamePerson(text, alias));
 }

@@ -1,9 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { ExportOptions } from '../export/export.ts';
-import type { ExportResult } from '../export/export-result.ts';
-import { fillCanvas } from '../export/lms-table/canvas.ts';
+import { createExportResult, type ExportResult } from '../export/export-result.ts';
+import { fillCanvas, noCanvasGradebookError } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';
 import { exportMoodleCsv, fillMoodle } from '../export/lms-table/moodle.ts';
 import type { FillOptions, TableFile } from '../export/lms-table/table-file.ts';
@@ -13,28 +12,6 @@ import { formatCsv } from '../tables/format-csv.ts';
 import type { TermFormat } from './formats.ts';
 import type { Term, TermRow } from './term.ts';
 
-type TargetOptions = Pick<ExportOptions, 'into'> & FillOptions;
-type Writer = (term: Term, options: TargetOptions) => ExportResult | Promise<ExportResult>;
-
-const writers: Readonly<Record<TermFormat, Writer>> = {
-  csv: (term, options) =>
-    options.into
-      ? fillTable(asGradebook(term), toTargetFile(term, options))
-      : { data: formatTermCsv(term), remarks: [], complete: true },
-  json: (term) => ({ data: formatTermJson(term), remarks: [], complete: true }),
-  canvas: (term, options) => {
-    if (options.into) return fillCanvas(asGradebook(term), toTargetFile(term, options));
-    throw new ClassInputError(
-      'Canvas can only import a gradebook that it exported.',
-      "Pass your course's gradebook export: --into grades.csv",
-    );
-  },
-  moodle: (term, options) =>
-    options.into
-      ? fillMoodle(asGradebook(term), toTargetFile(term, options))
-      : exportMoodleCsv(asGradebook(term)),
-};
-
 /**
  * Exports the grades of a term (a series of weekly assignments). With `options.into`, the table
  * formats fill in the school's existing gradebook file instead of creating a new one. Throws
@@ -43,9 +20,17 @@ const writers: Readonly<Record<TermFormat, Writer>> = {
 export async function exportTerm(
   term: Term,
   format: TermFormat,
-  options: TargetOptions = {},
+  options: FillOptions = {},
 ): Promise<ExportResult> {
-  return writers[format](options.into ? withUniqueIds(term) : term, options);
+  if (format === 'json') return createExportResult(formatTermJson(term));
+  if (options.into) {
+    const fill = { csv: fillTable, canvas: fillCanvas, moodle: fillMoodle }[format];
+    const unique = withUniqueIds(term);
+    return fill(asGradebook(unique), toTargetFile(unique, options));
+  }
+  if (format === 'canvas') throw noCanvasGradebookError();
+  if (format === 'moodle') return exportMoodleCsv(asGradebook(term));
+  return createExportResult(formatTermCsv(term));
 }
 
 /** Matching a table needs distinct ids, but a student may have taken over that of one who left. */
@@ -159,7 +144,7 @@ function asRow({ learner, status, total }: TermRow): GradebookRow {
   return { learner, excused: status === 'excused', total: total ?? 0, ...rest };
 }
 
-function toTargetFile({ rows }: Term, { into, column, sheet, outOf }: TargetOptions): TableFile {
+function toTargetFile({ rows }: Term, { into, column, sheet, outOf }: FillOptions): TableFile {
   const names = new Map(rows.map((row) => [row.learner, row.names]));
   const others = rows.filter((row) => !isFinal(row)).map(asRow);
   return { ...into!, column, sheet, outOf, others, getNames: (learner) => names.get(learner)! };

@@ -1,14 +1,10 @@
 // Decides whose mark each row of a table is. A gradebook's columns each hold one kind of
-// identifier, which `matchRows` relies on. A table that was typed by hand can name each student in
+// identifier, which `findRows` relies on. A table that was typed by hand can name each student in
 // another way, so the remaining rows are read like the student in a command.
 import { addToGroup } from '../../platform/index.ts';
-import { matchRows, noStudentsError } from '../export/lms-table/find-rows.ts';
-import {
-  fitsLearner,
-  type LearnerNames,
-  listMatchingLearners,
-  suggestLearners,
-} from '../matching/resolve-learner.ts';
+import { findRows, noStudentsError } from '../export/lms-table/find-rows.ts';
+import { fitsLearner, listMatchingLearners, suggestLearners } from '../matching/resolve-learner.ts';
+import type { KnownNames } from '../people/known-names.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { getColumnKind, identityKinds } from '../tables/column-kinds.ts';
@@ -21,7 +17,7 @@ export type MarkOwner =
   | { readonly learner: StoredLearner; readonly shortName?: string }
   | { readonly learner?: undefined; readonly shortName?: undefined; readonly problem: string };
 
-type Student = LearnerNames & { readonly learner: StoredLearner };
+type Student = StoredLearner & KnownNames & { readonly learner: StoredLearner };
 
 /**
  * Returns the columns that name students, and each row's owner. Throws ClassInputError if no
@@ -33,18 +29,17 @@ export function findMarkOwners(
   markColumn: number,
 ): { columns: number[]; owners: MarkOwner[] } {
   const { rows } = withUniqueIds(term);
-  const names = new Map(rows.map((row) => [row.learner, row.names]));
-  const found = matchRows(rows, table, { getNames: (learner) => names.get(learner)! }, markColumn);
   const students = rows.map((row, index): Student => {
     return { ...row.learner, ...row.names, learner: term.rows[index]!.learner };
   });
+  const found = findRows(students, table, markColumn);
   const candidates = new Map<number, Student[]>();
   for (const student of students)
     for (const row of found.rows.get(student.id) ?? []) addToGroup(candidates, row, student);
   const labeled = listLabeledColumns(table);
   const columns = [...new Set(found.rows.size > 0 ? found.columns : labeled)];
   if (columns.length === 0) columns.push(...findNameColumn(students, table));
-  if (columns.length === 0) throw noStudentsError(rows, table);
+  if (columns.length === 0) throw noStudentsError(students, table);
   const hasIds = columns.some((column) =>
     identityKinds.includes(getColumnKind(table.header[column]!)!),
   );

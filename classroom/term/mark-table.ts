@@ -98,7 +98,11 @@ async function readMarks(source: string, term: Term) {
       `Can't use the marks in ${table.path}, column "${table.header[column]}":\n${problems.join('\n')}`,
       'Correct the table, then run the command again.',
     );
-  if (!owners.some(({ learner }) => learner)) throw noStudentsError(term.rows, table);
+  if (!owners.some(({ learner }) => learner))
+    throw noStudentsError(
+      term.rows.map(({ learner }) => learner),
+      table,
+    );
   const labels = skipped.flatMap(({ cells }) => cells.find(Boolean) ?? []);
   return { column: table.header[column]!, marks, skipped: labels, shortNames };
 }

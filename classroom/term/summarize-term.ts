@@ -2,8 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { ExportOptions } from '../export/export.ts';
-import type { ExportResult } from '../export/export-result.ts';
+import { createExportResult, type ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/table-file.ts';
 import { checkTermStaleness } from '../setup/staleness.ts';
 import type { StoreOptions } from '../store/open-store.ts';
@@ -19,7 +18,7 @@ import { describeRules } from './wording.ts';
 import { writeTermPage } from './write-page.ts';
 
 /** The options of `class term`. */
-export interface TermRequest extends TermRules, FillOptions, Pick<ExportOptions, 'into'> {
+export interface TermRequest extends TermRules, FillOptions {
   /** The weeks' folders, and any tables of marks. */
   readonly folders: readonly string[];
   readonly weights: readonly WeightOverride[];
@@ -53,9 +52,9 @@ export async function summarizeTerm(
   const tables = await readMarkTables(sources, weights, homework);
   const term = tables.length > 0 ? computeTerm(request, weeks, linked, tables) : homework;
   const atRisk = listAtRisk(term, request.behind);
-  const { data, remarks, complete } = format
+  const exported = format
     ? await exportTerm(term, format, request)
-    : { data: formatSummary(term, atRisk.length), remarks: [], complete: true };
+    : createExportResult(formatSummary(term, atRisk.length));
   for (const [week, links] of linked.answered)
     await saveLinks({ ...week, links }, catalog, options);
   const page =
@@ -67,19 +66,16 @@ export async function summarizeTerm(
     ...term.questions.flatMap(({ text, remedy }) => [text, ...remedy.split('\n')]),
   ];
   const staleness = await checkTermStaleness(weeks, catalog);
-  const allRemarks = [
+  const remarks = [
     ...page,
     ...waiting.map((folder) => `${folder} isn't graded yet, so it doesn't count.`),
-    ...remarks,
+    ...exported.remarks,
     ...listNotes(term),
     ...unresolved,
     ...staleness.remarks,
   ];
-  return {
-    data,
-    remarks: allRemarks,
-    complete: complete && unresolved.length === 0 && !staleness.isStale,
-  };
+  const complete = exported.complete && unresolved.length === 0 && !staleness.isStale;
+  return { data: exported.data, remarks, complete };
 }
 
 function describeOutdatedPages(weeks: readonly Week[]): string[] {

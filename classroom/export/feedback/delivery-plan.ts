@@ -1,5 +1,6 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { Feedback } from '../../pages/feedback.ts';
+import type { Obstacle } from '../lms-table/grade-problems.ts';
 import type { TableFile } from '../lms-table/table-file.ts';
 import type { LineNotes } from '../notes.ts';
 import type { ArchiveFile } from './pack.ts';
@@ -29,15 +30,6 @@ export interface DeliveryPlan {
   getObstacle(row: GradebookRow): Obstacle;
   /** Creates additional files for the archive, based on the feedback that it contains. */
   createExtraFiles?(sent: readonly Feedback[]): ArchiveFile[];
-}
-
-/**
- * The reason why some students get no file, and the fix. Both are sentences, but `reason` has no
- * final period.
- */
-export interface Obstacle {
-  readonly reason: string;
-  readonly fix: string;
 }
 
 export type FeedbackPlanner = (input: PlannerInput) => DeliveryPlan;

@@ -1,4 +1,4 @@
-import { addToGroup } from '../../../platform/index.ts';
+import { groupBy } from '../../../platform/index.ts';
 import { CommentedFiles } from '../../adjustments/commented-files.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
@@ -7,15 +7,13 @@ import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
 import type { ExportResult } from '../export-result.ts';
 import type { ArchiveFormat } from '../formats.ts';
-import type { TableFile } from '../lms-table/table-file.ts';
-import { readLineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { planCanvasFeedback } from './canvas.ts';
 import {
   type DeliveryPlan,
   type FeedbackPlanner,
-  type Obstacle,
   obstacles,
+  type PlannerInput,
 } from './delivery-plan.ts';
 import { planMailFeedback } from './mail.ts';
 import { planMoodleFeedback } from './moodle.ts';
@@ -27,10 +25,9 @@ const planners: Record<ArchiveFormat, FeedbackPlanner> = {
   mail: planMailFeedback,
 };
 
-export interface FeedbackExportOptions {
+export interface FeedbackExportOptions extends Pick<PlannerInput, 'into' | 'lineNotes'> {
   readonly format: ArchiveFormat;
   readonly chosen: readonly GradebookRow[];
-  readonly into: TableFile | undefined;
 }
 
 /**
@@ -43,10 +40,9 @@ export interface FeedbackExportOptions {
 export async function exportFeedbackArchive(
   course: OpenedClass,
   grades: Gradebook,
-  { format, chosen, into }: FeedbackExportOptions,
+  { format, chosen, into, lineNotes }: FeedbackExportOptions,
 ): Promise<ExportResult> {
   const entryNames = new Map(await course.store.data.facts.get('entries'));
-  const lineNotes = await readLineNotes(course, format === 'mail' ? chosen : []);
   const plan = planners[format]({ rows: grades.rows, entryNames, lineNotes, into });
   const { files, sent, reached } = await renderFiles(course, grades, plan, new Set(chosen));
   const unreached = chosen.filter((row) => !reached.has(row));
@@ -115,14 +111,13 @@ function isUngraded(row: GradebookRow): boolean {
  * them some other way.
  */
 function describeUnreached(unreached: readonly GradebookRow[], plan: DeliveryPlan): string[] {
-  const idsByObstacle = new Map<Obstacle, string[]>();
-  for (const row of unreached) {
+  const byObstacle = groupBy(unreached, (row) => {
+    if (isUngraded(row)) return obstacles.ungraded;
     const hasDelivery = plan.deliveries.some(({ recipients }) => recipients.includes(row));
-    const planObstacle = hasDelivery ? obstacles.team : plan.getObstacle(row);
-    const obstacle = isUngraded(row) ? obstacles.ungraded : planObstacle;
-    addToGroup(idsByObstacle, obstacle, row.learner.id);
-  }
-  return [...idsByObstacle].map(
-    ([{ reason, fix }, learnerIds]) => `No file for ${learnerIds.join(', ')}. ${reason}. ${fix}`,
+    return hasDelivery ? obstacles.team : plan.getObstacle(row);
+  });
+  return [...byObstacle].map(
+    ([{ reason, fix }, rows]) =>
+      `No file for ${rows.map(({ learner }) => learner.id).join(', ')}. ${reason}. ${fix}`,
   );
 }

@@ -1,4 +1,4 @@
-import { addToGroup } from '../../../platform/index.ts';
+import { addToGroup, groupBy } from '../../../platform/index.ts';
 import type { Platform } from '../../assignment/account.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';
@@ -9,6 +9,7 @@ import { listNameVariants } from '../../matching/normalize.ts';
 
 /** An entry in a platform's download, which identifies the account to send feedback to. */
 export interface Upload {
+  readonly entry: string;
   /** The platform's id for a person or a team. */
   readonly account: string;
   /** The name as the platform writes it. Empty with anonymous grading. */
@@ -40,45 +41,32 @@ export function findMailboxes(
   rows: readonly GradebookRow[],
   entryNames: ReadonlyMap<string, readonly string[]>,
 ): Mailboxes {
-  const accounts = new Map<string, { uploads: Upload[]; rows: Set<GradebookRow> }>();
-  const entries = groupRowsByEntry(rows, entryNames);
-  for (const [name, upload] of readUploads(platform, [...entries.keys()])) {
-    const existing = accounts.get(upload.account) ?? { uploads: [], rows: new Set() };
-    existing.uploads.push(upload);
-    for (const row of entries.get(name)!) existing.rows.add(row);
-    accounts.set(upload.account, existing);
-  }
+  const rowsByEntry = new Map<string, GradebookRow[]>();
+  for (const row of rows)
+    for (const name of entryNames.get(row.learner.id) ?? []) addToGroup(rowsByEntry, name, row);
+  const allUploads = readUploads(platform, [...rowsByEntry.keys()]);
+  const mailboxes: Mailbox[] = [];
   const misnamed: GradebookRow[] = [];
-  const mailboxes = [...accounts].flatMap(([account, { uploads, rows: sharing }]) => {
-    const recipients = chooseRecipients(uploads[0]!.name, [...sharing]);
-    if (recipients.length === 0) misnamed.push(...sharing);
-    return recipients.length === 0 ? [] : [{ account, uploads, recipients }];
-  });
+  for (const [account, uploads] of groupBy(allUploads, (upload) => upload.account)) {
+    const sharing = [...new Set(uploads.flatMap(({ entry }) => rowsByEntry.get(entry)!))];
+    const recipients = chooseRecipients(uploads[0]!.name, sharing);
+    if (recipients.length > 0) mailboxes.push({ account, uploads, recipients });
+    else misnamed.push(...sharing);
+  }
   return { mailboxes, misnamed };
 }
 
-/** Maps each entry name to the students it counts for. */
-function groupRowsByEntry(
-  rows: readonly GradebookRow[],
-  entryNames: ReadonlyMap<string, readonly string[]>,
-) {
-  const entries = new Map<string, GradebookRow[]>();
-  for (const row of rows)
-    for (const name of entryNames.get(row.learner.id) ?? []) addToGroup(entries, name, row);
-  return entries;
-}
-
-function readUploads(platform: Platform, names: readonly string[]): [string, Upload][] {
+function readUploads(platform: Platform, names: readonly string[]): Upload[] {
   const entries = names.map(
     (name): SubmissionEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }),
   );
   const [moodle, canvas] = [labelMoodle(entries), labelCanvas(entries)];
-  return names.flatMap((entry, index): [string, Upload][] => {
+  return names.flatMap((entry, index): Upload[] => {
     const label = moodle[index] ?? canvas[index];
     const owner = label?.owners[0];
     const account = owner?.accounts?.find((candidate) => candidate.platform === platform)?.name;
     if (!label || !owner || account === undefined) return [];
-    return [[entry, { account, name: owner.name, file: label.file, serial: label.serial }]];
+    return [{ entry, account, name: owner.name, file: label.file, serial: label.serial }];
   });
 }
 

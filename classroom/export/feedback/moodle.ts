@@ -3,7 +3,6 @@ import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { listNameVariants } from '../../matching/normalize.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
-import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';
 import { uploadOrderAdvice } from '../lms-table/moodle-rules.ts';
@@ -82,14 +81,14 @@ function mailboxesOverlap(a: Mailbox, b: Mailbox): boolean {
  * cells like `Participant 4711` count.
  */
 function readWorksheet(rows: readonly GradebookRow[], file: TableFile): Mailbox[] {
-  const table = readTable(file.bytes, file.path, countColumnNames);
+  const table = readTable(file.bytes, file.path);
   const numbers = table.rows.map(({ cells }) => cells.map(parseParticipantNumber).find(Boolean));
   if (!numbers.some(Boolean))
     throw new ClassInputError(
       `${file.path} is not an offline grading worksheet: it has no cell such as "Participant 4711".`,
       'In Moodle, open the assignment and choose Submissions > Actions > Download grading worksheet.',
     );
-  const { learners } = matchLearners(rows, file, table, [...table.rows.keys()]);
+  const { learners } = matchLearners(rows, file, table);
   return [...learners].flatMap(([rowIndex, row]) => {
     const account = numbers[rowIndex];
     return account === undefined ? [] : [{ account, uploads: [], recipients: [row] }];

@@ -5,15 +5,15 @@ import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import {
   findScoreColumns,
   isCanvasMetadataRow,
+  isExcusedScore,
   isPointsRow,
   listPartialMatches,
 } from '../../tables/canvas-gradebook.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
-import { countColumnNames } from '../../tables/column-kinds.ts';
 import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
-import { getOutcome } from '../outcome.ts';
+import { getOutcome, listUngraded } from '../outcome.ts';
 import { type GradeProblem, type Obstacle, scaleOutcome, withProblems } from './grade-problems.ts';
 import { matchLearners } from './match-learners.ts';
 import type { TableFile } from './table-file.ts';
@@ -45,25 +45,27 @@ const obstacles = {
  * Upstream: lib/gradebook_importer.rb.
  */
 export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult {
-  const table = readTable(file.bytes, file.path, countColumnNames);
+  const table = readTable(file.bytes, file.path);
   requireCanvasGradebook(table);
-  const rowIndexes = table.rows.flatMap(({ cells }, rowIndex) =>
-    isCanvasMetadataRow(cells) ? [] : [rowIndex],
+  const { learners, unmatched, remarks } = matchLearners(
+    gradebook.rows,
+    file,
+    table,
+    isCanvasMetadataRow,
   );
-  const { learners, unmatched, remarks } = matchLearners(gradebook.rows, file, table, rowIndexes);
-  const column = findScoreColumn(table, gradebook.rules.title, file.column);
+  const { title } = gradebook.rules;
+  const name = file.column ?? title;
+  const column = findScoreColumn(table, name, file.column !== undefined);
   const getGrade = (row: GradebookRow) =>
     scaleOutcome(getOutcome(row, file.zeros), gradebook.of, column.maxPoints ?? gradebook.of);
   const problems: GradeProblem[] = unmatched.map((one) => ({ ...one, grade: getGrade(one.row) }));
   const usesDecimalComma = hasDecimalCommas(
     table.rows.find(({ cells }) => isPointsRow(cells))?.cells ?? [],
   );
-  const ungraded: GradebookRow[] = [];
   const changes = [...learners].flatMap(([rowIndex, row]): CellChange[] => {
     const current = table.rows[rowIndex]!.cells[column.index] ?? '';
     const grade = getGrade(row);
     const obstacle = findCellObstacle(current);
-    if (grade === 'ungraded') ungraded.push(row);
     if (obstacle && typeof grade === 'number') problems.push({ row, grade, obstacle });
     if (obstacle || grade === 'ungraded') return [];
     if (grade === 'excused') return [{ row: rowIndex, column: column.index, text: 'EX' }];
@@ -71,27 +73,33 @@ export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult 
     if (parseNumber(current) === parseNumber(score)) return [];
     return [{ row: rowIndex, column: column.index, text: score }];
   });
-  const { title } = gradebook.rules;
   const isNew = column.maxPoints === null;
   const points = formatTableNumber(gradebook.of, usesDecimalComma);
   const data = changeCells(
     table,
     isNew ? addColumn(table, changes, column.index, title, points) : changes,
   );
-  const isPartial = listPartialMatches(table.header, file.column ?? title).includes(column.index);
+  const isPartial = listPartialMatches(table.header, name).includes(column.index);
   const rejection = describeRejection(table, file, table.header[column.index] ?? title);
   const added = `${file.path} has no column "${title}", so one was added. Canvas will create a new assignment for it, worth ${gradebook.of} points.`;
-  const result = createExportResult(data, ungraded, [
-    ...(isPartial ? [`The grades are in the column "${table.header[column.index]}".`] : []),
+  const result = createExportResult(data, listUngraded([...learners.values()], file.zeros), [
+    isPartial && `The grades are in the column "${table.header[column.index]}".`,
     ...remarks,
-    ...(rejection ? [rejection] : isNew ? [added] : []),
+    rejection ?? (isNew && added),
   ]);
   return withProblems({ ...result, complete: result.complete && !rejection }, problems);
 }
 
+export function noCanvasGradebookError(): ClassInputError {
+  return new ClassInputError(
+    'Canvas can only import a gradebook that it exported.',
+    "Pass your course's gradebook export: --into grades.csv",
+  );
+}
+
 function findCellObstacle(text: string): Obstacle | undefined {
   if (/^n\/a$/i.test(text)) return obstacles.unavailable;
-  return /^ex$/i.test(text) ? obstacles.excused : undefined;
+  return isExcusedScore(text) ? obstacles.excused : undefined;
 }
 
 /** Returns why Canvas would import none of the grades in the column with this name. */
@@ -123,26 +131,23 @@ function requireCanvasGradebook({ header, path }: Table): void {
  * Finds the assignment's column. Throws instead of guessing if the title matches several columns,
  * or only nearly matches one.
  */
-function findScoreColumn(table: Table, title: string, column: string | undefined): ScoreColumn {
+function findScoreColumn(table: Table, name: string, isExplicit: boolean): ScoreColumn {
   const { header, path } = table;
   const formatColumns = (indexes: readonly number[]) =>
     indexes.map((i) => `"${header[i]}"`).join(', ');
-  const matches =
-    column === undefined ? findScoreColumns(header, title) : findScoreColumns(header, column);
+  const matches = findScoreColumns(header, name);
   if (matches.length > 1)
     throw new ClassInputError(
-      `${path} has ${matches.length} columns for "${column ?? title}": ${formatColumns(matches)}.`,
+      `${path} has ${matches.length} columns for "${name}": ${formatColumns(matches)}.`,
       `Choose one: --column '${header[matches[0]!]}'`,
     );
   if (matches.length === 1)
     return { index: matches[0]!, maxPoints: getPointsPossible(table, matches[0]!) };
-  const similar = header.flatMap((name, index) =>
-    isSimilarTitle(name, column ?? title) ? [index] : [],
-  );
-  const near = [...new Set([...similar, ...listPartialMatches(header, column ?? title)])];
-  if (near.length > 0 || column !== undefined)
+  const similar = [...header.keys()].filter((index) => isSimilarTitle(header[index]!, name));
+  const near = [...new Set([...similar, ...listPartialMatches(header, name)])];
+  if (near.length > 0 || isExplicit)
     throw new ClassInputError(
-      `${path} has no column "${column ?? title}"${near.length > 0 ? `, but it does have ${formatColumns(near)}` : ''}.`,
+      `${path} has no column "${name}"${near.length > 0 ? `, but it does have ${formatColumns(near)}` : ''}.`,
       `Use the column's name as it appears in the header row: --column ${near.length > 0 ? `'${header[near[0]!]}'` : 'NAME'}`,
     );
   return { index: header.length, maxPoints: null };

@@ -11,10 +11,9 @@ import { isXlsx } from '../../tables/encoding.ts';
 import { parseNumber } from '../../tables/numbers.ts';
 import { calculateAdvice } from '../../tables/workbook.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
-import type { LineNotes } from '../notes.ts';
-import { getOutcome } from '../outcome.ts';
+import { getOutcome, listUngraded } from '../outcome.ts';
 import { fillCanvas } from './canvas.ts';
-import { findRows, type RowMatches } from './find-rows.ts';
+import { findRows, noStudentsError, type RowMatches } from './find-rows.ts';
 import {
   findGradeColumn,
   findScaleLabel,
@@ -22,12 +21,19 @@ import {
   listScales,
   type Scale,
 } from './grade-column.ts';
-import { formatSection, type GradeProblem, withProblems } from './grade-problems.ts';
+import {
+  duplicatedRows,
+  formatSection,
+  type GradeProblem,
+  listExcusedNames,
+  scaleOutcome,
+  withProblems,
+} from './grade-problems.ts';
 import { fillMoodle } from './moodle.ts';
 import { createWorksheetCheck } from './moodle-rules.ts';
 import { type EditableTable, openTable } from './open-table.ts';
-import type { TableFile } from './table-file.ts';
-import { explainUncalculated } from './uncalculated.ts';
+import { listStudents, type TableFile } from './table-file.ts';
+import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 
 /** The reasons why a grade can't be written, each with its fix. */
 const obstacles = {
@@ -40,10 +46,7 @@ const obstacles = {
     reason: "Skipped because the id and name don't clearly identify their row",
     fix: 'Correct the id or name in the table, or add a column of ids.',
   },
-  duplicated: {
-    reason: 'Skipped because they appear in several rows',
-    fix: 'Keep one row for each student.',
-  },
+  duplicated: duplicatedRows,
   formula: {
     reason: 'Skipped because their cell contains a formula',
     fix: 'Clear the cell so that the grade can be filled in.',
@@ -69,23 +72,23 @@ interface FillTarget extends EditableTable {
  * unchanged. Canvas gradebooks and Moodle worksheets get platform-specific handling. Throws
  * ClassInputError if the sheet, column or scale is ambiguous.
  */
-export async function fillTable(
-  grades: Gradebook,
-  file: TableFile,
-  lineNotes?: LineNotes,
-): Promise<ExportResult> {
+export async function fillTable(grades: Gradebook, file: TableFile): Promise<ExportResult> {
   const name = file.column ?? grades.rules.title;
   const opened = await openTable(file, name);
-  const platformResult = fillForPlatform(opened.table.header, grades, file, lineNotes);
+  const platformResult = fillForPlatform(opened.table.header, grades, file);
   if (platformResult) return platformResult;
-  const { table, uncalculated } = opened;
+  const { table } = opened;
+  const uncalculated = listUncalculated(opened);
   const aboveRows = uncalculated.filter(({ line }) => line < (table.rows[0]?.line ?? Infinity));
   const column = explainUncalculated(aboveRows, () =>
     findGradeColumn(table, name, file.column !== undefined),
   );
-  const found = explainUncalculated(uncalculated, () =>
-    findRows([...grades.rows, ...(file.others ?? [])], table, file, column),
-  );
+  const students = listStudents(grades.rows, file);
+  const found = explainUncalculated(uncalculated, () => {
+    const matches = findRows(students, table, column);
+    if (matches.rows.size === 0) throw noStudentsError(students, table);
+    return matches;
+  });
   if (found.columns.includes(column))
     throw new ClassInputError(
       `The column "${table.header[column]}" in ${table.path} contains the students' names.`,
@@ -98,7 +101,6 @@ function fillForPlatform(
   header: readonly string[],
   grades: Gradebook,
   file: TableFile,
-  lineNotes?: LineNotes,
 ): ExportResult | undefined {
   if (isXlsx(file.bytes) || file.outOf !== undefined) return undefined;
   const withRemark = (filled: ExportResult, kind: string, scale: string) => {
@@ -108,7 +110,7 @@ function fillForPlatform(
   if (isCanvasGradebook(header) && header.some((name) => name.startsWith('SIS ')))
     return withRemark(fillCanvas(grades, file), 'a Canvas gradebook', '"Points Possible" row');
   if (findColumn(header, 'graded') < 0 || file.column !== undefined) return undefined;
-  return withRemark(fillMoodle(grades, file, lineNotes), 'a Moodle worksheet', 'maximum grade');
+  return withRemark(fillMoodle(grades, file), 'a Moodle worksheet', 'maximum grade');
 }
 
 /**
@@ -125,9 +127,8 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
   const replaced: string[] = [];
   let unchangedCount = 0;
   for (const row of grades.rows) {
-    const outcome = getOutcome(row, file.zeros);
-    if (typeof outcome === 'string') continue;
-    const grade = roundPoints(grades.of === 0 ? outcome : (outcome * outOf) / grades.of);
+    const grade = scaleOutcome(getOutcome(row, file.zeros), grades.of, outOf);
+    if (typeof grade === 'string') continue;
     const cell = findGradeCell(target, row);
     if ('obstacle' in cell) {
       problems.push({ row, grade, ...cell, obstacle: obstacles[cell.obstacle] });
@@ -144,24 +145,17 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
         replaced.push(`${formatLearnerName(row.learner)}: ${cell.before} is now ${grade}`);
     }
   }
-  const rowsWithOutcome = (outcome: string) =>
-    grades.rows.filter((row) => getOutcome(row, file.zeros) === outcome);
+  const ungraded = listUngraded(grades.rows, file.zeros);
   const unknownRows = [...found.unknown].filter(([rowIndex]) => !isMetadataRow(target, rowIndex));
-  const filled = createExportResult(target.write(column, written), rowsWithOutcome('ungraded'), [
+  const filled = createExportResult(target.write(column, written), ungraded, [
     `${table.path}: the column "${table.header[column]}" has ${pluralize(written.size + unchangedCount, 'grade')} from this class.`,
     `They are out of ${outOf}, ${source}`,
     `Students were matched by ${[...new Set(found.columns)].map((index) => `"${table.header[index]}"`).join(', ')}.`,
     ...formatSection('Replaced', replaced),
     ...formatSection('Above the maximum, so check that your gradebook accepts them', aboveMax),
-    ...formatSection(
-      'Excused, so their cells are unchanged',
-      rowsWithOutcome('excused').map(({ learner }) => formatLearnerName(learner)),
-    ),
-    ...(unknownRows.length > 0
-      ? [
-          `Not in the class, so their rows are unchanged: ${formatNameList(unknownRows.map(([, name]) => name))}.`,
-        ]
-      : []),
+    ...formatSection('Excused, so their cells are unchanged', listExcusedNames(grades)),
+    unknownRows.length > 0 &&
+      `Not in the class, so their rows are unchanged: ${formatNameList(unknownRows.map(([, name]) => name))}.`,
   ]);
   return withProblems(filled, problems);
 }
@@ -174,11 +168,9 @@ function findGradeCell(
   const rowIndexes = found.rows.get(learner.id) ?? [];
   const [rowIndex, ...others] = rowIndexes.filter((candidate) => !found.ambiguous.has(candidate));
   const detail = rowIndexes.map((candidate) => `line ${table.rows[candidate]!.line}`).join(', ');
-  if (
-    rowIndexes.length === 0 &&
-    target.uncalculated.some((cell) => found.columns.includes(cell.column))
-  )
-    return { obstacle: 'uncalculated' };
+  const hasBlankIds = () =>
+    listUncalculated(target).some((cell) => found.columns.includes(cell.column));
+  if (rowIndexes.length === 0 && hasBlankIds()) return { obstacle: 'uncalculated' };
   if (rowIndex === undefined)
     return { obstacle: rowIndexes.length > 0 ? 'ambiguous' : 'missing', detail };
   if (others.length > 0) return { obstacle: 'duplicated', detail };

@@ -2,13 +2,12 @@ import { addToGroup } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
-import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { couldBeSamePerson } from '../../matching/name-words.ts';
 import { normalizeId } from '../../matching/normalize.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
+import { isSomeoneElse } from '../../people/known-names.ts';
 import { findColumn, getColumnKind, identityKinds } from '../../tables/column-kinds.ts';
 import type { Table } from '../../tables/table.ts';
-import type { TableFile } from './table-file.ts';
+import type { Student } from './table-file.ts';
 
 /** The result of matching a class to a table's rows. Rows are identified by index. */
 export interface RowMatches {
@@ -35,46 +34,29 @@ interface IdentifierSource {
   readonly people: readonly (readonly RosterLearner[])[];
 }
 
-/**
- * Finds the class's students in any table. Every column that might hold ids, logins, email
- * addresses or names is looked up in the roster, and the columns that match enough students become
- * the identifier sources. A row belongs to a student if all of its identifiers agree, and is
- * ambiguous if they don't. Throws ClassInputError if no one is found.
- */
-export function findRows(
-  gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
-  table: Table,
-  file: TableFile,
-  gradeColumn: number,
-): RowMatches {
-  const matches = matchRows(gradebookRows, table, file, gradeColumn);
-  if (matches.rows.size === 0) throw noStudentsError(gradebookRows, table);
-  return matches;
-}
-
 export function noStudentsError(
-  gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
+  students: readonly { readonly id: string }[],
   table: Table,
 ): ClassInputError {
   return new ClassInputError(
     `No student from this class appears in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
-    `Is this table from the same course? It needs a column of ids (such as "${gradebookRows[0]?.learner.id}"), email addresses or full names.`,
+    `Is this table from the same course? It needs a column of ids (such as "${students[0]?.id}"), email addresses or full names.`,
   );
 }
 
-/** Like `findRows`, but it's no error if no one is found. */
-export function matchRows(
-  gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
+/**
+ * Finds the class's students in any table. Every column that might hold ids, logins, email
+ * addresses or names is looked up in the roster, and the columns that match enough students become
+ * the identifier sources. A row belongs to a student if all of its identifiers agree, and is
+ * ambiguous if they don't.
+ */
+export function findRows(
+  students: readonly Omit<Student, 'row'>[],
   table: Table,
-  { getNames }: Pick<TableFile, 'getNames'>,
   gradeColumn: number,
 ): RowMatches {
   const index = new RosterIndex(
-    gradebookRows.map(({ learner }) => {
-      const { id, name, email, group } = learner;
-      const rest = { entry: id, extension: null, submittedMs: null };
-      return { id, name, email, group, ...getNames(learner), ...rest };
-    }),
+    students.map((student) => ({ ...student, entry: student.id, extension: null })),
   );
   const sources = chooseSources([
     ...listIdSources(index, table, gradeColumn),
@@ -113,10 +95,7 @@ function matchRow(sources: readonly IdentifierSource[], rowIndex: number, sectio
   const isContradicted = filled.some(({ kind, texts }) =>
     kind === 'id'
       ? matching.every((source) => source.kind === 'name')
-      : people.some(
-          ({ id, name, aliases = [name] }) =>
-            name !== id && !aliases.some((alias) => couldBeSamePerson(texts[rowIndex]!, alias)),
-        ),
+      : people.some((person) => isSomeoneElse(texts[rowIndex]!, person)),
   );
   return { people, isSure: agreed.length > 0 && people.length === 1 && !isContradicted };
 }

@@ -1,17 +1,22 @@
 import { groupBy } from '../../../platform/index.ts';
-import type { GradebookRow } from '../../gradebook/gradebook.ts';
+import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
 import { formatLearnerName } from '../../people/learner-name.ts';
 import type { ExportResult } from '../export-result.ts';
 import type { Outcome } from '../outcome.ts';
 
-/** Why a grade won't reach the gradebook as it is, and what to do. `reason` is a heading. */
+/** Why a grade or feedback won't reach the platform, and what to do. `reason` has no final period. */
 export interface Obstacle {
   readonly reason: string;
   readonly fix: string;
   /** True if the export still counts as complete. */
   readonly isExpected?: boolean;
 }
+
+export const duplicatedRows: Obstacle = {
+  reason: 'Skipped because they appear in several rows',
+  fix: 'Keep one row for each student.',
+};
 
 /** A grade that we skip, or that the platform would reject or ignore. */
 export interface GradeProblem {
@@ -41,6 +46,10 @@ export function withProblems(
 export function scaleOutcome(outcome: Outcome, from: number, to: number): Outcome {
   if (typeof outcome === 'string') return outcome;
   return roundPoints(from === 0 ? outcome : (outcome * to) / from);
+}
+
+export function listExcusedNames({ rows }: Gradebook): string[] {
+  return rows.filter(({ excused }) => excused).map(({ learner }) => formatLearnerName(learner));
 }
 
 function formatProblem({ row, grade, detail }: GradeProblem): string {

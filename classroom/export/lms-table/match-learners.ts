@@ -1,19 +1,28 @@
+import { groupBy } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { couldBeSamePerson } from '../../matching/name-words.ts';
-import type { KnownNames } from '../../people/known-names.ts';
-import { type ColumnKind, getColumnKind, identityKinds } from '../../tables/column-kinds.ts';
+import { isSomeoneElse } from '../../people/known-names.ts';
+import {
+  type ColumnKind,
+  findColumn,
+  getColumnKind,
+  identityKinds,
+} from '../../tables/column-kinds.ts';
 import { createNameFinder, isSameName } from '../../tables/name-finder.ts';
 import type { Table } from '../../tables/table.ts';
-import type { Obstacle } from './grade-problems.ts';
-import type { TableFile } from './table-file.ts';
+import { duplicatedRows, type Obstacle } from './grade-problems.ts';
+import { listStudents, type Student, type TableFile } from './table-file.ts';
 
-/** A gradebook row with the student's identifiers from the roster. */
-interface NamedRow {
-  readonly row: GradebookRow;
-  readonly names: KnownNames;
+/** A person as the table lists them. */
+interface Listing {
+  readonly rowIndex: number;
+  readonly cells: readonly string[];
+  readonly name: string;
+  readonly section: string;
 }
+
+type Match = readonly [Listing, Student];
 
 /** The result of matching a class to the rows of an LMS table. */
 export interface LearnerMatches {
@@ -24,10 +33,6 @@ export interface LearnerMatches {
 }
 
 const obstacles = {
-  duplicated: {
-    reason: 'Skipped because they appear in several rows',
-    fix: 'Keep one row for each student.',
-  },
   misnamed: {
     reason: 'Skipped because the row with their id has a different name',
     fix: 'Correct their id or name in the roster, then run class grade again.',
@@ -51,83 +56,83 @@ const obstacles = {
  */
 export function matchLearners(
   rows: readonly GradebookRow[],
-  { getNames, others = [] }: TableFile,
+  file: TableFile,
   table: Table,
-  rowIndexes: readonly number[],
+  isMetadataRow: (cells: readonly string[]) => boolean = () => false,
 ): LearnerMatches {
-  const namedRows = [...rows, ...others].map((row) => ({ row, names: getNames(row.learner) }));
-  const byId = matchIds(namedRows, table, rowIndexes);
-  const namedByRow = new Map(namedRows.map((named) => [named.row, named]));
-  const nameMismatches = byId.filter(([rowIndex, row]) =>
-    hasDifferentName(namedByRow.get(row)!, table, rowIndex),
-  );
+  const students = listStudents(rows, file);
+  const listings = readListings(table).filter(({ cells }) => !isMetadataRow(cells));
+  const byId = matchIds(students, listings, table);
   const matches =
     byId.length > 0
-      ? byId.filter((match) => !nameMismatches.includes(match))
-      : matchNames(namedRows, table, rowIndexes);
-  if (matches.length === 0) throw noMatchError(namedRows, table, rowIndexes);
-  const rowCounts = new Map<GradebookRow, number>();
-  for (const [, row] of matches) rowCounts.set(row, (rowCounts.get(row) ?? 0) + 1);
-  const taken = new Set(matches.map(([rowIndex]) => rowIndex));
-  const freeNames = rowIndexes
-    .filter((rowIndex) => !taken.has(rowIndex))
-    .map((rowIndex) => getNameAndSection(table, rowIndex).name);
-  const findByName = createNameFinder(freeNames, (name) => [name]);
+      ? byId.filter(([{ name }, student]) => !isSomeoneElse(name, student))
+      : matchNames(students, listings);
+  if (matches.length === 0) throw noMatchError(students, listings, table);
+  const byRow = groupBy(matches, ([, { row }]) => row);
+  const taken = new Set(matches.map(([listing]) => listing));
+  const free = listings.filter((listing) => !taken.has(listing));
+  const findByName = createNameFinder(free, ({ name }) => [name]);
   const explain = (row: GradebookRow): Obstacle => {
-    if (rowCounts.has(row)) return obstacles.duplicated;
-    if (nameMismatches.some(([, misnamed]) => misnamed === row)) return obstacles.misnamed;
+    if (byRow.has(row)) return duplicatedRows;
+    if (byId.some(([, student]) => student.row === row)) return obstacles.misnamed;
     return findByName(toFirstLast(row.learner.name)).length > 0
       ? obstacles.unclear
       : obstacles.missing;
   };
+  const hasOneRow = (row: GradebookRow) => byRow.get(row)?.length === 1;
+  const usable = matches.filter(([, { row }]) => hasOneRow(row) && !file.others?.includes(row));
+  const byNameOnly = `Students were matched by name only, because ${table.path} and the class have no ids in common.`;
   return {
-    learners: new Map(
-      matches.filter(([, row]) => rowCounts.get(row) === 1 && !others.includes(row)),
-    ),
+    learners: new Map(usable.map(([{ rowIndex }, { row }]) => [rowIndex, row])),
     unmatched: rows
-      .filter((row) => rowCounts.get(row) !== 1)
+      .filter((row) => !hasOneRow(row))
       .map((row) => ({ row, obstacle: explain(row) })),
-    remarks:
-      byId.length > 0
-        ? []
-        : [
-            `Students were matched by name only, because ${table.path} and the class have no ids in common.`,
-          ],
+    remarks: byId.length > 0 ? [] : [byNameOnly],
   };
 }
 
-type RowPairs = (readonly [place: number, row: GradebookRow])[];
+function readListings({ header, rows }: Table): Listing[] {
+  return rows.map(({ cells }, rowIndex) => {
+    const cell = (kind: ColumnKind) => cells[findColumn(header, kind)] ?? '';
+    const name = toFirstLast(cell('name') || `${cell('firstName')} ${cell('lastName')}`);
+    return { rowIndex, cells, name, section: cell('section') };
+  });
+}
 
 function matchIds(
-  namedRows: readonly NamedRow[],
+  students: readonly Student[],
+  listings: readonly Listing[],
   table: Table,
-  rowIndexes: readonly number[],
-): RowPairs {
-  const find = createNameFinder(namedRows, ({ names }) => names.logins);
-  const getCell = (rowIndex: number, column: number) => table.rows[rowIndex]!.cells[column]!;
-  const columns = table.header
-    .flatMap((name, column) => (identityKinds.includes(getColumnKind(name)!) ? [column] : []))
+): Match[] {
+  const find = createNameFinder(students, ({ logins }) => logins);
+  const columns = listIdColumns(table)
     .map((column) => {
-      const found = rowIndexes.map((rowIndex) => {
-        const candidates = find(stripParticipantPrefix(getCell(rowIndex, column))).filter(
-          (named, _, all) => all.length === 1 || !hasDifferentName(named, table, rowIndex),
+      const found = listings.map(({ cells, name }) => {
+        const candidates = find(stripParticipantPrefix(cells[column]!)).filter(
+          (student, _, all) => all.length === 1 || !isSomeoneElse(name, student),
         );
-        return candidates.length === 1 ? candidates[0]!.row : null;
+        return candidates.length === 1 ? candidates[0]! : null;
       });
       return { column, found, hits: found.filter(Boolean).length };
     })
     .filter(({ hits }) => hits > 0)
     .sort((a, b) => b.hits - a.hits);
   rejectTie(table, columns);
-  return rowIndexes.flatMap((rowIndex, index) => {
-    const row = columns.find(({ column }) => getCell(rowIndex, column) !== '')?.found[index];
-    return row ? [[rowIndex, row] as const] : [];
+  return listings.flatMap((listing, index): Match[] => {
+    const student = columns.find(({ column }) => listing.cells[column] !== '')?.found[index];
+    return student ? [[listing, student]] : [];
   });
+}
+
+function listIdColumns({ header }: Table): number[] {
+  return [...header.keys()].filter((index) =>
+    identityKinds.includes(getColumnKind(header[index]!)!),
+  );
 }
 
 interface IdColumn {
   readonly column: number;
-  readonly found: readonly (GradebookRow | null)[];
+  readonly found: readonly (Student | null)[];
   readonly hits: number;
 }
 
@@ -136,9 +141,9 @@ interface IdColumn {
  */
 function rejectTie({ header, path }: Table, [first, second]: readonly IdColumn[]): void {
   if (!first || !second || first.hits > second.hits) return;
-  const disagree = first.found.some((row, index) => {
+  const disagree = first.found.some((student, index) => {
     const other = second.found[index];
-    return row && other && row !== other;
+    return student && other && student !== other;
   });
   if (disagree)
     throw new ClassInputError(
@@ -148,51 +153,18 @@ function rejectTie({ header, path }: Table, [first, second]: readonly IdColumn[]
 }
 
 /** Matches by name, if the name is unique. Sections must also match if both sides have one. */
-function matchNames(
-  namedRows: readonly NamedRow[],
-  table: Table,
-  rowIndexes: readonly number[],
-): RowPairs {
-  const learners = namedRows.map(({ row, names }) => {
-    return { row, name: toFirstLast(row.learner.name), section: names.section };
+function matchNames(students: readonly Student[], listings: readonly Listing[]): Match[] {
+  const fits = ({ name, section }: Listing, student: Student) =>
+    student.name !== '' &&
+    isSameName(name, toFirstLast(student.name)) &&
+    (section === '' || student.section === '' || isSameName(section, student.section));
+  return listings.flatMap((listing): Match[] => {
+    const [student, ...others] = students.filter((candidate) => fits(listing, candidate));
+    if (!student || others.length > 0) return [];
+    return listings.filter((other) => fits(other, student)).length === 1
+      ? [[listing, student]]
+      : [];
   });
-  const tableRows = rowIndexes.map((rowIndex) => ({
-    place: rowIndex,
-    ...getNameAndSection(table, rowIndex),
-  }));
-  const isSame = (a: { name: string; section: string }, b: { name: string; section: string }) =>
-    a.name !== '' &&
-    isSameName(a.name, b.name) &&
-    (a.section === '' || b.section === '' || isSameName(a.section, b.section));
-  return tableRows.flatMap((tableRow) => {
-    const [learner, ...others] = learners.filter((candidate) => isSame(candidate, tableRow));
-    const isUnique =
-      learner &&
-      others.length === 0 &&
-      tableRows.filter((candidate) => isSame(learner, candidate)).length === 1;
-    return isUnique ? [[tableRow.place, learner.row] as const] : [];
-  });
-}
-
-/**
- * Returns whether the row has someone else's name. Ids can match by coincidence, for example across
- * systems.
- */
-function hasDifferentName(
-  { row: { learner }, names }: NamedRow,
-  table: Table,
-  rowIndex: number,
-): boolean {
-  const { name } = getNameAndSection(table, rowIndex);
-  const { aliases = [learner.name] } = names;
-  return learner.name !== learner.id && !aliases.some((alias) => couldBeSamePerson(name, alias));
-}
-
-function getNameAndSection({ header, rows }: Table, rowIndex: number) {
-  const cell = (kind: ColumnKind) =>
-    rows[rowIndex]!.cells[header.findIndex((name) => getColumnKind(name) === kind)] ?? '';
-  const name = cell('name') || `${cell('firstName')} ${cell('lastName')}`;
-  return { name: toFirstLast(name), section: cell('section') };
 }
 
 /** Converts `Lee, Ann` to `Ann Lee`. */
@@ -202,20 +174,15 @@ function toFirstLast(name: string): string {
 }
 
 function noMatchError(
-  namedRows: readonly NamedRow[],
-  { path, header, rows }: Table,
-  rowIndexes: readonly number[],
+  [student]: readonly Student[],
+  [listing]: readonly Listing[],
+  table: Table,
 ): ClassInputError {
-  const first = rows[rowIndexes[0] ?? -1];
-  const column = header.findIndex((name) => identityKinds.includes(getColumnKind(name)!));
-  const tableExample = first
-    ? `, whose first student is "${first.cells[Math.max(0, column)]}"`
-    : '';
-  const classExample = namedRows[0]
-    ? ` The first student in the class is "${namedRows[0].row.learner.id}".`
-    : '';
+  const [column = 0] = listIdColumns(table);
+  const tableExample = listing ? `, whose first student is "${listing.cells[column]}"` : '';
+  const classExample = student ? ` The first student in the class is "${student.id}".` : '';
   return new ClassInputError(
-    `No student from this class appears in ${path}${tableExample}.${classExample}`,
+    `No student from this class appears in ${table.path}${tableExample}.${classExample}`,
     'Is this export from the same course? If so, add a "login" or "number" column to the roster with the identifiers that the file uses, then run class grade again.',
   );
 }

@@ -1,19 +1,25 @@
 import { markup } from '../../../text/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { createWorksheetParser } from '../../assignment/moodle-worksheet.ts';
-import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
+import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
 import { formatNameList } from '../../pages/format-name-list.ts';
 import { words } from '../../pages/wording.ts';
-import { formatLearnerName } from '../../people/learner-name.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
-import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';
+import { findColumn } from '../../tables/column-kinds.ts';
 import { formatCsv } from '../../tables/format-csv.ts';
 import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
-import { getOutcome } from '../outcome.ts';
-import { formatSection, type GradeProblem, scaleOutcome, withProblems } from './grade-problems.ts';
+import { getOutcome, listUngraded } from '../outcome.ts';
+import {
+  formatSection,
+  type GradeProblem,
+  listExcusedNames,
+  type Obstacle,
+  scaleOutcome,
+  withProblems,
+} from './grade-problems.ts';
 import { matchLearners } from './match-learners.ts';
 import { createWorksheetCheck, moodleObstacles, uploadOrderAdvice } from './moodle-rules.ts';
 import type { TableFile } from './table-file.ts';
@@ -23,14 +29,10 @@ import type { TableFile } from './table-file.ts';
  * Moodle's scale. Every other byte is preserved. Throws ClassInputError for any other file.
  * Upstream: mod/assign/feedback/offline/importgradeslib.php.
  */
-export function fillMoodle(
-  gradebook: Gradebook,
-  file: TableFile,
-  lineNotes?: LineNotes,
-): ExportResult {
-  const table = readTable(file.bytes, file.path, countColumnNames);
+export function fillMoodle(gradebook: Gradebook, file: TableFile): ExportResult {
+  const table = readTable(file.bytes, file.path);
   const columns = findColumns(table);
-  const match = matchLearners(gradebook.rows, file, table, [...table.rows.keys()]);
+  const match = matchLearners(gradebook.rows, file, table);
   const checkWorksheet = createWorksheetCheck(table, columns.grade);
   const parseRow = createWorksheetParser(table, null, null);
   const [firstIndex = 0] = match.learners.keys();
@@ -43,58 +45,40 @@ export function fillMoodle(
     grade: getGrade(one.row),
   }));
   const usesDecimalComma = hasDecimalCommas(table.rows.map(({ cells }) => cells[columns.highest]!));
-  const ungraded: GradebookRow[] = [];
-  const excused: string[] = [];
   const keptCommentIds: string[] = [];
-  const changes = [...match.learners].flatMap(([rowIndex, row]): CellChange[] => {
+  const changes: CellChange[] = [];
+  for (const [rowIndex, row] of match.learners) {
     const { cells } = table.rows[rowIndex]!;
-    const outcome = getGrade(row);
-    if (outcome === 'ungraded') ungraded.push(row);
-    if (outcome === 'excused') excused.push(row.learner.id);
-    if (outcome === 'excused' && parseNumber(cells[columns.grade]!) >= 0)
-      problems.push({ row, grade: outcome, obstacle: moodleObstacles.keepsGrade });
-    if (typeof outcome === 'string') return [];
-    if (hasNoWork(row) && parseRow(cells).submittedMs !== null)
-      problems.push({ row, grade: outcome, obstacle: moodleObstacles.hasNewWork });
-    const obstacle = checkWorksheet(rowIndex, outcome);
+    const grade = getGrade(row);
+    const report = (obstacle: Obstacle) => problems.push({ row, grade, obstacle });
+    const write = (column: number, text: string) => changes.push({ row: rowIndex, column, text });
+    if (grade === 'excused' && parseNumber(cells[columns.grade]!) >= 0)
+      report(moodleObstacles.keepsGrade);
+    if (typeof grade === 'string') continue;
+    // A term grade has no cells.
+    if (row.cells.length > 0 && hasNoWork(row.cells) && parseRow(cells).submittedMs !== null)
+      report(moodleObstacles.hasNewWork);
+    const obstacle = checkWorksheet(rowIndex, grade);
     // Without the cap, the best students would be the ones without a grade.
     const isCapped = obstacle === moodleObstacles.tooHigh;
-    if (obstacle)
-      problems.push({
-        row,
-        grade: outcome,
-        obstacle: isCapped ? moodleObstacles.capped : obstacle,
-      });
-    if (obstacle === moodleObstacles.locked) return [];
-    const grade = {
-      row: rowIndex,
-      column: columns.grade,
-      text: formatTableNumber(isCapped ? maxGrade : outcome, usesDecimalComma),
-    };
-    if (columns.comments < 0) return [grade];
+    if (obstacle) report(isCapped ? moodleObstacles.capped : obstacle);
+    if (obstacle === moodleObstacles.locked) continue;
+    write(columns.grade, formatTableNumber(isCapped ? maxGrade : grade, usesDecimalComma));
+    if (columns.comments < 0) continue;
     const comment = cells[columns.comments]!;
     if (comment === '' || isGeneratedComment(comment))
-      return [
-        grade,
-        {
-          row: rowIndex,
-          column: columns.comments,
-          text: formatFeedbackComment(gradebook, row, lineNotes),
-        },
-      ];
-    keptCommentIds.push(row.learner.id);
-    return [grade];
-  });
+      write(columns.comments, formatFeedbackComment(gradebook, row, file.lineNotes));
+    else keptCommentIds.push(row.learner.id);
+  }
+  const matched = [...match.learners.values()];
+  const excused = matched.filter((row) => row.excused).map(({ learner }) => learner.id);
+  const ungraded = listUngraded(matched, file.zeros);
   const result = createExportResult(changeCells(table, changes), ungraded, [
     ...match.remarks,
-    ...(excused.length > 0
-      ? [
-          `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${excused.join(', ')}.`,
-        ]
-      : []),
-    ...(keptCommentIds.length > 0
-      ? [`Your existing comments were kept for: ${formatNameList(keptCommentIds)}.`]
-      : []),
+    excused.length > 0 &&
+      `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${excused.join(', ')}.`,
+    keptCommentIds.length > 0 &&
+      `Your existing comments were kept for: ${formatNameList(keptCommentIds)}.`,
     uploadOrderAdvice,
   ]);
   return withProblems(result, problems);
@@ -110,40 +94,29 @@ export function exportMoodleCsv(
   lineNotes?: LineNotes,
 ): ExportResult {
   const header = ['ID number', 'Email address', 'Full name', gradebook.rules.title, 'Feedback'];
-  const ungraded = gradebook.rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
-  const lines = gradebook.rows.flatMap((row) => {
-    const outcome = getOutcome(row, zeros);
-    const { id, email, name } = row.learner;
-    return typeof outcome === 'string'
-      ? []
-      : [[id, email, name, outcome, formatFeedbackComment(gradebook, row, lineNotes)]];
-  });
-  // The file doesn't show the grade item's maximum, which may leave room for a bonus, so don't cap.
-  const problems = gradebook.rows.flatMap((row): GradeProblem[] => {
+  const lines: (string | number)[][] = [];
+  const problems: GradeProblem[] = [];
+  for (const row of gradebook.rows) {
     const grade = getOutcome(row, zeros);
-    const isTooHigh = typeof grade === 'number' && grade > gradebook.of;
-    return isTooHigh
-      ? [{ row, grade, obstacle: moodleObstacles.tooHigh, detail: `of ${gradebook.of}` }]
-      : [];
-  });
-  const excused = gradebook.rows
-    .filter((row) => row.excused)
-    .map(({ learner }) => formatLearnerName(learner));
+    if (typeof grade === 'string') continue;
+    const { id, email, name } = row.learner;
+    lines.push([id, email, name, grade, formatFeedbackComment(gradebook, row, lineNotes)]);
+    // The file doesn't show the grade item's maximum, which may leave room for a bonus, so don't cap.
+    if (grade > gradebook.of)
+      problems.push({
+        row,
+        grade,
+        obstacle: moodleObstacles.tooHigh,
+        detail: `of ${gradebook.of}`,
+      });
+  }
   const remarks = formatSection(
     'Excused and left out, so delete any grade that they have in Moodle',
-    excused,
+    listExcusedNames(gradebook),
   );
-  return withProblems(
-    createExportResult(formatCsv([header, ...lines]), ungraded, remarks),
-    problems,
-  );
-}
-
-function hasNoWork({ cells }: GradebookRow): boolean {
-  return (
-    cells.length > 0 &&
-    cells.every(({ status, override }) => status === 'not-submitted' && override === null)
-  );
+  const data = formatCsv([header, ...lines]);
+  const result = createExportResult(data, listUngraded(gradebook.rows, zeros), remarks);
+  return withProblems(result, problems);
 }
 
 function findColumns({ header, path }: Table) {

@@ -15,8 +15,6 @@ import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 /** A text table or a workbook sheet that grades can be written to. Rows are identified by index. */
 export interface EditableTable {
   readonly table: Table;
-  /** The formulas that look empty in `table`, because the file has no cached results for them. */
-  readonly uncalculated: readonly CellAnnotation[];
   /** Undefined for a text file. */
   readonly annotations?: readonly CellAnnotation[];
   describe(rowIndex: number, column: number): CellInfo;
@@ -62,7 +60,7 @@ export async function openTable(
   );
   const editor = new SheetEditor(workbook, worksheets, worksheets[sheets.indexOf(sheet)]!);
   const { annotations = [] } = sheet;
-  return { ...openSheet(read(sheet), editor), annotations, uncalculated: listUncalculated(sheet) };
+  return { ...openSheet(read(sheet), editor), annotations };
 }
 
 /** Returns the sheet that `--sheet` names, or else the one with the highest rank. */
@@ -94,12 +92,12 @@ function openText(table: Table): EditableTable {
   // Spreadsheet programs separate cells with semicolons in locales that use a decimal comma.
   const usesDecimalComma =
     hasDecimalCommas(texts) || (!hasDecimalPoints && table.separator === ';');
-  const getPercentSuffix = (column: number) =>
-    table.rows.map(({ cells }) => /\d( ?%)$/.exec(cells[column]!)?.[1]).find(Boolean) ?? '';
-  const percentSuffixes = table.header.map((_, column) => getPercentSuffix(column));
+  const percentSuffixes = table.header.map(
+    (_, column) =>
+      table.rows.map(({ cells }) => /\d( ?%)$/.exec(cells[column]!)?.[1]).find(Boolean) ?? '',
+  );
   return {
     table,
-    uncalculated: [],
     describe: (rowIndex, column) => ({
       isFormula: table.rows[rowIndex]!.cells[column]!.startsWith('='),
       isMerged: false,
@@ -119,7 +117,7 @@ function openText(table: Table): EditableTable {
   };
 }
 
-function openSheet(table: Table, editor: SheetEditor): Omit<EditableTable, 'uncalculated'> {
+function openSheet(table: Table, editor: SheetEditor): EditableTable {
   const getLine = (rowIndex: number) => table.rows[rowIndex]!.line;
   const describe = (rowIndex: number, column: number) =>
     editor.describe(getLine(rowIndex), column + 1);

@@ -122,7 +122,7 @@ for (const [seed, options] of textSeeds)
       check(async (texts, dialect) => {
         const { grades, lineNotes } = createClass(texts);
         const file = toFile(toCsv(listMoodleRows(texts), dialect));
-        const rows = readCsv(fillMoodle(grades, file, lineNotes).data, dialect.separator);
+        const rows = readCsv(fillMoodle(grades, { ...file, lineNotes }).data, dialect.separator);
         const withoutComments = (table: Rows) => table.map((cells) => cells.slice(0, -1));
         const before = readCsv(file.bytes, dialect.separator);
         expectFilled(withoutComments(before), withoutComments(rows), 3, totals);

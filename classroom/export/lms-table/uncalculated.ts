@@ -3,7 +3,9 @@ import { formatNameList } from '../../pages/format-name-list.ts';
 import { type CellAnnotation, calculateAdvice, type Sheet } from '../../tables/workbook.ts';
 
 /** Lists the formula cells that have no cached result. */
-export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {
+export function listUncalculated({
+  annotations = [],
+}: Pick<Sheet, 'annotations'>): CellAnnotation[] {
   return annotations.filter(({ kind }) => kind === 'uncalculated');
 }
 
