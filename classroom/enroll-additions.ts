@@ -66,7 +66,7 @@ export async function enrollAdditions(
   await saveQuestions(data, replaceQuestions(asked, findings.questions, changed));
   const notes = [
     ...changed.flatMap(describeOlderAddition),
-    ...describeOutdatedOverrides(await data.adjustments.overrides(), works, rows.works),
+    ...describeOutdatedOverrides(await data.adjustments.list('overrides'), works, rows.works),
   ];
   return { ids, notes };
 }

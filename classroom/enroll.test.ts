@@ -142,11 +142,14 @@ it("moves an override saved under an entry's full name to that entry's learner",
   await writeZip(join(dir, 'exampleann_12345_678901_work.zip'), allFiles);
   const before = openFileStore(join(root, 'out'));
   const override = { exercise: 'etcd/lease', points: 5, reason: 'by hand' };
-  await before.data.adjustments.override({ learner: 'exampleann_12345_678901_work', ...override });
+  await before.data.adjustments.append('overrides', {
+    learner: 'exampleann_12345_678901_work',
+    ...override,
+  });
   await before.close();
   const { statuses } = await enrollClass();
   const store = openFileStore(join(root, 'out'));
-  expect((await store.data.adjustments.overrides()).map(({ learner }) => learner)).toEqual([
+  expect((await store.data.adjustments.list('overrides')).map(({ learner }) => learner)).toEqual([
     statuses[0]![0],
   ]);
   expect(statuses[0]![0]).toBe('12345');

@@ -76,7 +76,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await saveUploadHistory(store.data, submitted.learners, history);
   await saveQuestions(store.data, findings.questions);
   await store.data.facts.set('not matched', findings.notMatched);
-  const overrides = await store.data.adjustments.overrides();
+  const overrides = await store.data.adjustments.list('overrides');
   const notes = [...findings.notes, ...describeOutdatedOverrides(overrides, previousWorks, works)];
   await store.data.facts.set('notes', notes);
   return { learners: learners.length, ...findings, notes };
@@ -131,7 +131,7 @@ export async function saveQuestions(
   questions: readonly Question[],
 ): Promise<void> {
   const before = await data.facts.get('questions');
-  const decisions = (await data.adjustments.decisions()).length;
+  const decisions = (await data.adjustments.list('decisions')).length;
   await data.facts.set('questions', toStoredQuestions(questions, before, decisions));
 }
 

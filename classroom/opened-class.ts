@@ -55,7 +55,7 @@ export class OpenedClass {
     // during marking.
     this.cachedRules = (await data.facts.get('rules')) ?? this.cachedRules;
     const works = await data.works();
-    const overrides = await data.adjustments.overrides();
+    const overrides = await data.adjustments.list('overrides');
     const records = await this.loadRecordsForScoring(works, overrides);
     const { count } = this.rules();
     const grades = computeGradebook(this.rules(), {
@@ -67,8 +67,8 @@ export class OpenedClass {
       evidence: new Map(await data.facts.get('evidence')),
       learners: await data.learners(),
       jobs: await data.jobs(),
-      decisions: await data.adjustments.decisions(),
-      extensions: getActiveExtensions(await data.adjustments.extensions()),
+      decisions: await data.adjustments.list('decisions'),
+      extensions: getActiveExtensions(await data.adjustments.list('extensions')),
       getShare: (id, job, groupOverrides) => {
         const record = (job?.done && records.get(job.id)) || null;
         const usesJobPoints = groupOverrides.length === 0 && (count === 'tests' || !record);

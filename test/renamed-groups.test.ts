@@ -87,8 +87,8 @@ it("reads a teacher's stored marks under the current title", async () => {
   const course = await CourseClass.open(out, catalog);
   const { adjustments } = course.store.data;
   const mark = { learner: 'ada', exercise: replicaSet.id, points: 5, reason: 'close' };
-  await adjustments.override({ ...mark, group: 'Waking up' });
-  const marks = await adjustments.overrides();
+  await adjustments.append('overrides', { ...mark, group: 'Waking up' });
+  const marks = await adjustments.list('overrides');
   await course.close();
   expect(marks.at(-1)).toMatchObject({ ...mark, group: 'Event handlers' });
 });

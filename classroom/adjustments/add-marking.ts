@@ -20,11 +20,9 @@ export async function addMarking(
   grades: Gradebook,
   adjustments: AdjustmentLog,
 ): Promise<Gradebook> {
-  const comments = new Map(
-    (await adjustments.overallComments()).map((entry) => [entry.learner, entry.text]),
-  );
+  const comments = await adjustments.getOverallComments();
   const marks = new Map(
-    (await adjustments.marks()).map((entry) => [
+    (await adjustments.list('marks')).map((entry) => [
       `${entry.learner}\n${entry.exercise}\n${entry.upload}`,
       entry.marked,
     ]),

@@ -39,7 +39,7 @@ export async function addWork(
         'Run `class history` to see what was added, and for whom.',
       );
     await resetTime(course, learner, last.work!.source);
-    await adjustments.add({ learner, work: null, reason });
+    await adjustments.append('additions', { learner, work: null, reason });
     return `Took back "${last.work!.name}" for ${formatLearnerName(row.learner)}.`;
   }
   const submittedMs = parseSubmitted(work.submitted, row, course.rules());
@@ -70,7 +70,7 @@ export async function addWork(
     ...additions.flatMap((one) => (one.work!.source === source ? one.work!.takenFrom : [])),
   ];
   await resetTime(course, learner, source);
-  await adjustments.add({
+  await adjustments.append('additions', {
     learner,
     reason,
     work: {
@@ -101,7 +101,7 @@ async function resetTime(
 ): Promise<void> {
   const upload = (await readCorrectedUploads(data)).get(learner)?.find((one) => one.key === key);
   if (upload?.correctedMs === undefined) return;
-  await data.adjustments.correctTime({
+  await data.adjustments.append('time_corrections', {
     learner,
     upload: identifyUpload(upload),
     submittedMs: null,

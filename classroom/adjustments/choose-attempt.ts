@@ -30,7 +30,8 @@ export async function chooseAttempt(
         ? 'Nothing was submitted.'
         : `The attempts are ${attempts.join(', ')}, oldest first.`,
     );
-  await course.store.data.adjustments.decide(
+  await course.store.data.adjustments.append(
+    'decisions',
     { learner, about: 'attempt', value: attempt, reason },
     options.since,
   );

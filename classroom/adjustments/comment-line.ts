@@ -38,8 +38,9 @@ export async function commentLine(
       `The file has no line ${line}: it ends at line ${lines.length}.`,
       'Line numbers start at 1, as in an editor.',
     );
-  await course.store.data.adjustments.comment(
-    { ...options, learner: id, exercise, job },
+  await course.store.data.adjustments.append(
+    'comments',
+    { learner: id, exercise, job, line, text: options.text },
     options.since,
   );
   return code;

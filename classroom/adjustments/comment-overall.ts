@@ -21,6 +21,6 @@ export async function commentOverall(
   // Normalize the text as a browser's text field does, so that merely viewing it doesn't count as a
   // change.
   const text = options.text?.replace(/\r\n?/g, '\n').trim() || null;
-  await course.store.data.adjustments.commentOverall({ learner, text }, options.since);
+  await course.store.data.adjustments.append('overall_comments', { learner, text }, options.since);
   return learner;
 }

@@ -22,7 +22,7 @@ export class CommentedFiles {
   ) {}
 
   static async read(course: OpenedClass): Promise<CommentedFiles> {
-    const all = await course.store.data.adjustments.comments();
+    const all = await course.store.data.adjustments.list('comments');
     const comments = groupBy(all, ({ learner, exercise }) => `${learner}\n${exercise}`);
     return new CommentedFiles(course, comments);
   }

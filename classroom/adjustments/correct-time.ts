@@ -52,7 +52,7 @@ export async function correctTime(
       (await describeAttempts(course, row)).join('\n'),
     );
   const submittedMs = submitted === null ? null : parseSubmitted(submitted, row, course.rules());
-  await course.store.data.adjustments.correctTime({
+  await course.store.data.adjustments.append('time_corrections', {
     learner: id,
     upload: identifyUpload(upload),
     submittedMs,

@@ -108,16 +108,15 @@ function resolveRequest(
   rules: DateRules,
 ): ResolvedRequest {
   const student = resolveLearner(learners, (one) => one, request.learner);
-  const { extension: text, reason } = request;
+  const { extension: text, reason, atMs, author } = request;
+  const fields = { learner: student.id, reason, atMs, author };
   const extension = text === null ? null : parseExtension(text, rules);
   return {
     description: describe(request, formatLearnerName(student)),
     apply: (adjustments) =>
       extension
-        ? adjustments.attributedTo(request).extend({ learner: student.id, extension, text, reason })
-        : adjustments
-            .attributedTo(request)
-            .decide({ learner: student.id, about: 'excused', value: 1, reason }),
+        ? adjustments.append('extensions', { ...fields, extension, text })
+        : adjustments.append('decisions', { ...fields, about: 'excused', value: 1 }),
   };
 }
 

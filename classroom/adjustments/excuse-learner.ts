@@ -22,7 +22,8 @@ export async function excuseLearner(
   { excused, reason, ...options }: ExcuseOptions,
 ): Promise<string> {
   const learner = (await findLearnerRow(course, options.learner)).learner.id;
-  await course.store.data.adjustments.decide(
+  await course.store.data.adjustments.append(
+    'decisions',
     { learner, about: 'excused', value: Number(excused), reason },
     options.since,
   );

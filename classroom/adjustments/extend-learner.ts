@@ -26,7 +26,11 @@ export async function extendLearner(
 ): Promise<string> {
   const learner = (await findLearnerRow(course, options.learner)).learner.id;
   const extension = text === null ? null : parseExtension(text, course.rules());
-  await course.store.data.adjustments.extend({ learner, extension, text, reason }, options.since);
+  await course.store.data.adjustments.append(
+    'extensions',
+    { learner, extension, text, reason },
+    options.since,
+  );
   return learner;
 }
 

@@ -56,7 +56,8 @@ export async function setPoints(course: OpenedClass, options: SetPointsOptions):
       `The late penalty applies to all of ${exercise}, not to a single test group.`,
       'Remove --group and set the points for the whole exercise.',
     );
-  await course.store.data.adjustments.override(
+  await course.store.data.adjustments.append(
+    'overrides',
     { learner: id, exercise, group, points, reason, beforeLateness: latePenalty },
     options.since,
   );

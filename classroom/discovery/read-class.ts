@@ -22,7 +22,7 @@ export async function loadStoredClass(store: ClassStore, trees: string): Promise
   return {
     people: await readStoredPeople(store.data),
     uploads: await loadUploadHistory(store, trees),
-    extensions: await store.data.adjustments.extensions(),
+    extensions: await store.data.adjustments.list('extensions'),
   };
 }
 

@@ -55,7 +55,7 @@ export async function loadUploadHistory(
     ...one,
     chosen: one.uploads.find(({ number }) => number === choices.get(one.id)?.value),
   }));
-  const additionLog = await data.adjustments.additions();
+  const additionLog = await data.adjustments.list('additions');
   const additions = listActiveAdditions(additionLog);
   const isMissing = (tree: string) => !existsSync(join(trees, tree));
   for (const { work } of additions.filter(({ work }) => isMissing(work!.tree))) {
@@ -73,8 +73,8 @@ export async function loadUploadHistory(
 }
 
 /** Adding the same file again corrects its time, and `none` takes back a student's last addition. */
-export function listActiveAdditions(log: readonly Addition[]): Addition[] {
-  return log.reduce<Addition[]>((active, next) => {
+export function listActiveAdditions<T extends Addition>(log: readonly T[]): T[] {
+  return log.reduce<T[]>((active, next) => {
     const replaced = active.findLast(
       ({ learner, work }) =>
         learner === next.learner && (!next.work || work!.source === next.work.source),
@@ -84,7 +84,7 @@ export function listActiveAdditions(log: readonly Addition[]): Addition[] {
 }
 
 async function readChoices({ adjustments }: ClassData): Promise<ReadonlyMap<string, Decision>> {
-  const choices = (await adjustments.decisions()).filter(({ about }) => about === 'attempt');
+  const choices = (await adjustments.list('decisions')).filter(({ about }) => about === 'attempt');
   return new Map(choices.map((choice) => [choice.learner, choice]));
 }
 
@@ -112,17 +112,19 @@ async function followRenumbering(
   learners: readonly LearnerSubmissions[],
 ): Promise<void> {
   const choices = await readChoices(data);
-  const marks = groupBy(await data.adjustments.marks(), ({ learner }) => learner);
+  const marks = groupBy(await data.adjustments.list('marks'), ({ learner }) => learner);
   for (const { person, attempts, history } of learners)
     for (const upload of history?.uploads ?? []) {
       const { number } = findUpload(attempts, identifyUpload(upload)) ?? upload;
       if (number === upload.number) continue;
       const choice = choices.get(person.id);
-      if (choice?.value === upload.number) await data.adjustments.renumber(choice, number!);
+      // The repeated choice keeps its author and time.
+      if (choice?.value === upload.number)
+        await data.adjustments.append('decisions', { ...choice, value: number! });
       const { tree } = attempts.at(-1)!.contents;
-      for (const mark of marks.get(person.id) ?? [])
+      for (const { atMs: _atMs, author: _author, ...mark } of marks.get(person.id) ?? [])
         if (mark.upload === `${tree} ${upload.number}`)
-          await data.adjustments.mark({ ...mark, upload: `${tree} ${number}` });
+          await data.adjustments.append('marks', { ...mark, upload: `${tree} ${number}` });
     }
 }
 

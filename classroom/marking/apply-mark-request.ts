@@ -150,9 +150,15 @@ async function saveChange(
     case 'overall':
       await commentOverall(course, { ...request, since: seenVersion });
       break;
-    case 'marked':
-      await course.store.data.adjustments.mark({ ...request, upload: request.was }, seenVersion);
+    case 'marked': {
+      const { learner, exercise, marked, was: upload } = request;
+      await course.store.data.adjustments.append(
+        'marks',
+        { learner, exercise, upload, marked },
+        seenVersion,
+      );
       break;
+    }
     case 'points':
       await setPoints(course, {
         ...request,

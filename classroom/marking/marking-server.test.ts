@@ -72,7 +72,7 @@ it('accepts points based on the current value, and rejects a stale update with 4
   expect(stale.status).toBe(409);
   expect(JSON.parse(stale.body)).toMatchObject({ override: { points: 9 } });
   expect(await send(9, 3)).toMatchObject({ status: 200 });
-  const { overrides } = { overrides: await course.store.data.adjustments.overrides() };
+  const { overrides } = { overrides: await course.store.data.adjustments.list('overrides') };
   expect(overrides.map(({ points }) => points).slice(-2)).toEqual([9, 3]);
 });
 

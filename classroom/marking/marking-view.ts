@@ -176,7 +176,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
       })),
     })),
     of,
-    phrases: listCommonPhrases(await adjustments.comments()),
+    phrases: listCommonPhrases(await adjustments.list('comments')),
     version,
   };
 }

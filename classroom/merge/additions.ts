@@ -1,30 +1,17 @@
 // `class add STUDENT none` takes back the last addition without naming it, and another copy of the
 // class may have a different last addition.
 import { listActiveAdditions } from '../discovery/upload-history.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
-import type { AddedWork, Addition } from '../store/adjustments.ts';
-
-export type AdditionRow = AdjustmentRow<'additions'>;
-
-/** Returns the work that a row adds, or null if the row takes work back. */
-export function parseWork({ upload }: AdditionRow): AddedWork | null {
-  return JSON.parse(upload);
-}
+import type { Adjustment } from '../store/adjustments.ts';
 
 /** Returns the row whose work a student's next `none` would take back. */
 export function findLastAddition(
-  log: readonly AdjustmentRow[],
+  log: readonly Adjustment[],
   learner: string,
-): AdditionRow | undefined {
+): Adjustment<'additions'> | undefined {
   const rows = log
     .filter((row) => row.table === 'additions')
     .filter((row) => row.learner === learner);
-  const additions: Addition[] = rows.map((row) => ({
-    ...row,
-    atMs: row.at_ms,
-    work: parseWork(row),
-  }));
-  return rows[additions.indexOf(listActiveAdditions(additions).at(-1)!)];
+  return listActiveAdditions(rows).at(-1);
 }
 
 /**
@@ -32,11 +19,14 @@ export function findLastAddition(
  * from. If that work isn't the last addition here, adding it again makes it so.
  */
 export function replayAdditions(
-  log: readonly AdjustmentRow[],
-  incoming: readonly { readonly row: AdjustmentRow; readonly takenBack: AdditionRow | undefined }[],
-): AdjustmentRow[] {
+  log: readonly Adjustment[],
+  incoming: readonly {
+    readonly row: Adjustment;
+    readonly takenBack: Adjustment<'additions'> | undefined;
+  }[],
+): Adjustment[] {
   const rows = [...log];
-  const getSource = (row?: AdditionRow) => row && parseWork(row)!.source;
+  const getSource = (row?: Adjustment<'additions'>) => row?.work!.source;
   for (const { row, takenBack } of incoming) {
     if (takenBack && getSource(findLastAddition(rows, row.learner)) !== getSource(takenBack))
       rows.push(takenBack);

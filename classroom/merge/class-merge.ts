@@ -2,8 +2,8 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { ConcurrentChangeError } from '../store/adjustment-log.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import { adjustmentTables, ConcurrentChangeError } from '../store/adjustment-log.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import { getAuthorName } from '../store/author.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
@@ -37,7 +37,7 @@ export interface MergeReport {
 
 interface Plan extends LogMerge<Entry> {
   /** The rows to append. */
-  readonly rows: readonly AdjustmentRow[];
+  readonly rows: readonly Adjustment[];
   readonly skipped: readonly string[];
   /** My entries that still count afterwards, and that the copy doesn't have. */
   readonly unsent: readonly Entry[];
@@ -67,12 +67,12 @@ export class ClassMerge {
   /** Works out what's new in the copy, without changing anything. Throws ClassInputError. */
   async plan(): Promise<{ readonly isEmpty: boolean; readonly needsEnrollment: boolean }> {
     const { data } = this.course.store;
-    const myRows = await data.raw.listAdjustments();
+    const myRows = await data.adjustments.listAll(adjustmentTables);
     const pair = await pairClasses(this.course, this.copy);
     const translated = translateRows(
       pair,
       myRows,
-      await this.copy.store.data.raw.listAdjustments(),
+      await this.copy.store.data.adjustments.listAll(adjustmentTables),
     );
     const mine = await readEntries(myRows, pair.mine, this.copy);
     const theirs = await readEntries(translated.rows, pair.mine, this.copy);
@@ -83,7 +83,7 @@ export class ClassMerge {
         sides.find((side) => this.keep.includes(getCode(conflict, side))) ??
         sides.find((side) => this.keep.includes(side)),
     );
-    const attribution = { at_ms: Date.now(), author: getAuthorName() };
+    const attribution = { atMs: Date.now(), author: getAuthorName() };
     const settlements = [...merge.discarded.map(toRemoval), ...merge.repeated];
     const entries = [
       ...merge.added,
@@ -113,7 +113,7 @@ export class ClassMerge {
         if ((await data.facts.get('grades before')) === undefined)
           await data.facts.set('grades before', baseline);
         await data.raw.addJobs(jobs);
-        await data.raw.appendAdjustments(rows);
+        await data.adjustments.appendAll(rows);
       });
     } catch (error) {
       if (!(error instanceof ConcurrentChangeError)) throw error;
@@ -178,7 +178,7 @@ async function describeConflict(
   const rules = pair.mine.course.rules();
   const describeEntry = async (entry: Entry, side: Side): Promise<string> => {
     const label = entry.subject === main.subject ? '' : `${describeSubject(entry)}: `;
-    const author = `${formatAuthor(entry)}, ${formatDateTime(entry.row.at_ms, rules)}`;
+    const author = `${formatAuthor(entry)}, ${formatDateTime(entry.row.atMs, rules)}`;
     const caveats = side === 'theirs' ? await listCaveats(pair, entry) : [];
     return [`${label}${describeValue(entry, rules)} (${author})`, ...caveats].join('; ');
   };

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import {
   type ClassSnapshot,
   formatStudent,
@@ -40,13 +40,13 @@ export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promi
 /** Gives their rows my student ids and attempt numbers, and explains the new ones that have none. */
 export function translateRows(
   pair: ClassPair,
-  myRows: readonly AdjustmentRow[],
-  theirRows: readonly AdjustmentRow[],
-): { readonly rows: AdjustmentRow[]; readonly skipped: string[] } {
+  myRows: readonly Adjustment[],
+  theirRows: readonly Adjustment[],
+): { readonly rows: Adjustment[]; readonly skipped: string[] } {
   const known = new Set(myRows.map(hashRow));
   const lastChoices = new Map(theirRows.filter(isChoice).map((row) => [row.learner, row]));
   const skipped = new Set<string>();
-  const rows = theirRows.flatMap((row): AdjustmentRow[] => {
+  const rows = theirRows.flatMap((row): Adjustment[] => {
     const skip = (reason: string) => {
       if (!known.has(hashRow(row)))
         skipped.add(`${formatStudent(pair.theirs, row.learner)}: ${reason}`);

@@ -4,13 +4,13 @@ import { findLine } from '../adjustments/find-line.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { packTree, unpackTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import type { NewJob } from '../store/job-queue.ts';
 import { type ClassSnapshot, findCell } from './class-snapshot.ts';
 
 /** Returns the line that either side's comment is on in my file that counts, if it's still there. */
 export async function placeComment(
-  { learner, exercise, job, line }: AdjustmentRow<'comments'>,
+  { learner, exercise, job, line }: Adjustment<'comments'>,
   mine: ClassSnapshot,
   copy: OpenedClass,
 ): Promise<number | null> {
@@ -33,7 +33,7 @@ export async function placeComment(
  * has jobs of its own after `class add` or a regrade. Its results are never taken over.
  */
 export async function importCommentedFiles(
-  rows: readonly AdjustmentRow[],
+  rows: readonly Adjustment[],
   { store, out }: OpenedClass,
   copy: OpenedClass,
 ): Promise<NewJob[]> {

@@ -2,8 +2,7 @@ import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { getSubject } from '../people/roster-history.ts';
 import { describeDoubt, listChoices } from '../people/wording.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
-import { type AdditionRow, parseWork } from './additions.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import type { ClassPair } from './class-pair.ts';
 import { type ClassSnapshot, findCell, formatStudent } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
@@ -35,7 +34,7 @@ export async function listCaveats(pair: ClassPair, { row, value }: Entry): Promi
 
 async function listCellCaveats(
   { mine, theirs }: ClassPair,
-  row: AdjustmentRow<'overrides' | 'comments'>,
+  row: Adjustment<'overrides' | 'comments'>,
   theirId: string,
 ): Promise<string[]> {
   const my = findCell(mine, row.learner, row.exercise);
@@ -46,8 +45,8 @@ async function listCellCaveats(
   const isOtherWork =
     my.job !== markedJob && (await hashCode(mine, my.job)) !== (await hashCode(theirs, markedJob));
   const isGone = isComment && (await placeComment(row, mine, theirs.course)) === null;
-  const isHidden = !isComment && row.part && my.override && !their?.override;
-  const isRescaled = !isComment && !row.part && their && their.of !== my.of;
+  const isHidden = !isComment && row.group && my.override && !their?.override;
+  const isRescaled = !isComment && !row.group && their && their.of !== my.of;
   return [
     ...(isOtherWork ? ['this is about older or other work than what counts now'] : []),
     ...(isGone ? ["the line is gone, so the student won't see the comment"] : []),
@@ -68,8 +67,8 @@ export async function listOwnCaveats(
   return caveats.filter((caveat) => !known.includes(caveat));
 }
 
-function isRetimed({ uploads }: ClassSnapshot, id: string, row: AdditionRow): boolean {
-  const { source } = parseWork(row)!;
+function isRetimed({ uploads }: ClassSnapshot, id: string, row: Adjustment<'additions'>): boolean {
+  const { source } = row.work!;
   return uploads.get(id)?.find(({ key }) => key === source)?.correctedMs !== undefined;
 }
 

@@ -1,19 +1,20 @@
-import { resolveGroup } from '../../exercises/index.ts';
+import { isFinal } from '../gradebook/overrides.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
+import { toAdjustmentRow } from '../store/adjustment-rows.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import { getLocation } from '../times/corrections.ts';
-import { findUpload, type UploadId } from '../times/upload-record.ts';
-import { type AdditionRow, findLastAddition, parseWork } from './additions.ts';
+import { findUpload } from '../times/upload-record.ts';
+import { findLastAddition } from './additions.ts';
 import type { ClassSnapshot } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
 import type { LogEntry } from './merge-logs.ts';
 
 /** An adjustment, ready to be merged. */
-export interface Entry<Row extends AdjustmentRow = AdjustmentRow> extends LogEntry {
-  readonly row: Row;
+export interface Entry extends LogEntry {
+  readonly row: Adjustment;
   /** If the row takes back work, the row that added it. */
-  readonly takenBack: AdditionRow | undefined;
+  readonly takenBack: Adjustment<'additions'> | undefined;
   /** If the row is a comment, its line in my file that counts, or null if the line is gone. */
   readonly line: number | null;
 }
@@ -23,7 +24,7 @@ export interface Entry<Row extends AdjustmentRow = AdjustmentRow> extends LogEnt
  * by its subject, its content, and the number of identical rows before it.
  */
 export async function readEntries(
-  rows: readonly AdjustmentRow[],
+  rows: readonly Adjustment[],
   mine: ClassSnapshot,
   copy: OpenedClass,
 ): Promise<Entry[]> {
@@ -31,15 +32,15 @@ export async function readEntries(
   const counts = new Map<string, number>();
   const lastContents = new Map<string, string>();
   for (const [index, row] of rows.entries()) {
-    const takesBack = row.table === 'additions' && !parseWork(row);
+    const takesBack = row.table === 'additions' && !row.work;
     const takenBack = takesBack ? findLastAddition(rows.slice(0, index), row.learner) : undefined;
     if (takesBack && !takenBack) continue;
     const line = row.table === 'comments' ? await placeComment(row, mine, copy) : null;
-    const identify = (one: AdjustmentRow) =>
+    const identify = (one: Adjustment) =>
       JSON.stringify([one.table, ...getSubject({ row: one, takenBack, line }, mine)]);
     const subject = identify(row);
     const parent =
-      row.table === 'overrides' && row.part ? identify({ ...row, part: null }) : undefined;
+      row.table === 'overrides' && row.group ? identify({ ...row, group: null }) : undefined;
     const content = subject + hashRow(row);
     // A regrade repeats a choice if its attempt gets another number. That's still the same entry.
     const isRenumbering = isChoice(row) && lastContents.get(subject) === content;
@@ -58,7 +59,7 @@ function getSubject(
 ): unknown[] {
   switch (row.table) {
     case 'overrides':
-      return [row.learner, row.exercise, row.part ? resolveGroup(row.exercise, row.part) : null];
+      return [row.learner, row.exercise, row.group];
     case 'decisions':
       return [row.learner, row.about];
     case 'comments':
@@ -69,12 +70,11 @@ function getSubject(
     case 'extensions':
       return [row.learner];
     case 'additions':
-      return [row.learner, parseWork(takenBack ?? row)!.source];
+      return [row.learner, (takenBack ?? row).work!.source];
     case 'time_corrections': {
-      const id: UploadId = JSON.parse(row.upload);
-      const upload = findUpload(mine.uploads.get(row.learner) ?? [], id);
+      const upload = findUpload(mine.uploads.get(row.learner) ?? [], row.upload);
       // A team shares its uploads.
-      return upload ? [getLocation(upload)] : [row.learner, id];
+      return upload ? [getLocation(upload)] : [row.learner, row.upload];
     }
   }
 }
@@ -83,37 +83,36 @@ function getSubject(
  * Returns what a row sets its subject to, or null if it removes it. A reason that only teachers see
  * is never part of that, so two markers who excuse the same student agree.
  */
-function getValue(row: AdjustmentRow): LogEntry['value'] {
+function getValue(row: Adjustment): LogEntry['value'] {
   switch (row.table) {
     case 'overrides':
-      return row.points === null
-        ? null
-        : JSON.stringify([row.points, row.part === null, row.reason]);
+      return row.points === null ? null : JSON.stringify([row.points, isFinal(row), row.reason]);
     case 'decisions':
       return row.value;
     case 'comments':
     case 'overall_comments':
       return row.text;
     case 'marks':
-      return row.marked;
+      return Number(row.marked);
     case 'extensions':
-      return row.extension;
+      return row.extension && JSON.stringify(row.extension);
     case 'additions':
-      return parseWork(row)?.submittedMs ?? null;
+      return row.work?.submittedMs ?? null;
     case 'time_corrections':
-      return row.submitted_ms;
+      return row.submittedMs;
   }
 }
 
 /** Hashes a row without its student's id and its attempt number, which can differ between copies. */
-export function hashRow(row: AdjustmentRow): string {
-  const content = { ...row, learner: null, ...(isChoice(row) && { value: row.value !== null }) };
+export function hashRow(row: Adjustment): string {
+  const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
+  const content = { ...toAdjustmentRow(row), table: row.table, ...varying };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }
 
 /** A row that chooses the attempt that counts, or takes the choice back. */
-export type ChoiceRow = AdjustmentRow<'decisions'> & { readonly about: 'attempt' };
+export type ChoiceRow = Adjustment<'decisions'> & { readonly about: 'attempt' };
 
-export function isChoice(row: AdjustmentRow): row is ChoiceRow {
+export function isChoice(row: Adjustment): row is ChoiceRow {
   return row.table === 'decisions' && row.about === 'attempt';
 }

@@ -1,16 +1,13 @@
-import { resolveGroup } from '../../exercises/index.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { scalePoints } from '../gradebook/points.ts';
-import type { AdjustmentRow } from '../store/adjustment-rows.ts';
-import { parseWork } from './additions.ts';
+import { getShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { Entry } from './read-entries.ts';
 
 /** Names what an entry sets for its student, such as `points for etcd/lease`. */
 export function describeSubject({ row, takenBack, line }: Entry): string {
   switch (row.table) {
     case 'overrides':
-      return `points for ${row.part ? `"${resolveGroup(row.exercise, row.part)}" in ` : ''}${row.exercise}`;
+      return `points for ${row.group ? `"${row.group}" in ` : ''}${row.exercise}`;
     case 'decisions':
       return row.about === 'excused' ? 'excuse' : 'choice of attempt';
     case 'comments':
@@ -22,9 +19,9 @@ export function describeSubject({ row, takenBack, line }: Entry): string {
     case 'extensions':
       return 'extension';
     case 'additions':
-      return `added work ${JSON.stringify(parseWork(takenBack ?? row)!.name)}`;
+      return `added work ${JSON.stringify((takenBack ?? row).work!.name)}`;
     case 'time_corrections':
-      return `time of ${JSON.stringify(JSON.parse(row.upload).name)}`;
+      return `time of ${JSON.stringify(row.upload.name)}`;
   }
 }
 
@@ -33,26 +30,17 @@ export function describeValue({ row, value }: Entry, rules: GradingRules): strin
   if (value === null) return row.table === 'time_corrections' ? "the upload's own time" : 'removed';
   switch (row.table) {
     case 'overrides':
-      return describePoints(row, rules);
+      return `${getShownPoints(row, rules)}${isFinal(row) ? ' with no late penalty' : ''}, ${JSON.stringify(row.reason)}`;
     case 'decisions':
       if (row.about === 'attempt') return `attempt ${row.value}`;
       return row.value ? 'excused' : 'not excused';
     case 'marks':
       return row.marked ? 'marked' : 'not marked';
     case 'additions':
-      return `submitted ${formatDateTime(parseWork(row)!.submittedMs, rules)}`;
+      return `submitted ${formatDateTime(row.work!.submittedMs, rules)}`;
     case 'time_corrections':
-      return formatDateTime(row.submitted_ms!, rules);
+      return formatDateTime(row.submittedMs!, rules);
     default:
       return JSON.stringify(row.text);
   }
-}
-
-function describePoints(
-  { exercise, part, points, reason }: AdjustmentRow<'overrides'>,
-  rules: GradingRules,
-): string {
-  const column = rules.exercises.find(({ id }) => id === exercise);
-  const shown = part && column ? scalePoints(points!, column.points) : points;
-  return `${shown}${part === null ? ' with no late penalty' : ''}, ${JSON.stringify(reason)}`;
 }

@@ -67,7 +67,7 @@ export async function readGradedInputs(
   return {
     ...week,
     learners: await data.learners(),
-    decisions: await data.adjustments.decisions(),
+    decisions: await data.adjustments.list('decisions'),
     works: await data.works(),
     suites: await data.listSuites(),
   };

@@ -1,25 +1,76 @@
-import type { adjustmentTables } from './adjustment-log.ts';
+// Converts between adjustments and the rows of their tables. Most fields are columns as they are.
+import * as v from 'valibot';
+import { resolveGroup } from '../../exercises/index.ts';
+import { ExtensionSchema } from '../assignment/late-policy.ts';
+import { UploadIdSchema } from '../times/upload-record.ts';
+import { AddedWorkSchema, type Adjustment, type AdjustmentTable } from './adjustments.ts';
+import type { Row } from './database.ts';
+import { parseStored } from './stored-json.ts';
 
-type AdjustmentTable = (typeof adjustmentTables)[number];
+/**
+ * The `part` column's value for a whole-exercise override that the late penalty applies to. Null
+ * there means the points are final.
+ */
+const wholeBeforeLateness = '';
 
-/** The columns that are specific to each table. `adjustments.ts` explains what they mean. */
-interface Columns {
-  /** For the whole exercise, `part` is null, or empty if the late penalty applies. */
-  overrides: { exercise: string; part: string | null; points: number | null; reason: string };
-  decisions: { about: 'excused' | 'attempt'; value: number | null; reason: string };
-  comments: { exercise: string; job: string; line: number; text: string | null };
-  overall_comments: { text: string | null };
-  marks: { exercise: string; upload: string; marked: number };
-  extensions: { extension: string | null; text: string | null; reason: string };
-  /** `upload` is the JSON of an `AddedWork`, or of null. */
-  additions: { upload: string; reason: string };
-  /** `upload` is the JSON of an `UploadId`. */
-  time_corrections: { upload: string; submitted_ms: number | null; reason: string };
+export function toAdjustmentRow(adjustment: Adjustment): Row {
+  const { table: _table, atMs, author = null, ...columns } = toColumns(adjustment);
+  return { ...columns, at_ms: atMs, author };
 }
 
-/** An adjustment exactly as it's stored, with the name of its table. */
-export type AdjustmentRow<Table extends AdjustmentTable = AdjustmentTable> = {
-  [Name in Table]: Readonly<
-    { table: Name; learner: string; at_ms: number; author: string | null } & Columns[Name]
-  >;
-}[Table];
+function toColumns(adjustment: Adjustment): Row {
+  switch (adjustment.table) {
+    case 'overrides': {
+      const { group, beforeLateness, ...rest } = adjustment;
+      return { ...rest, part: group ?? (beforeLateness ? wholeBeforeLateness : null) };
+    }
+    case 'marks':
+      return { ...adjustment, marked: Number(adjustment.marked) };
+    case 'extensions':
+      return {
+        ...adjustment,
+        extension: adjustment.extension && JSON.stringify(adjustment.extension),
+      };
+    case 'additions': {
+      const { work, ...rest } = adjustment;
+      return { ...rest, upload: JSON.stringify(work) };
+    }
+    case 'time_corrections': {
+      const { upload, submittedMs, ...rest } = adjustment;
+      return { ...rest, upload: JSON.stringify(upload), submitted_ms: submittedMs };
+    }
+    default:
+      return { ...adjustment };
+  }
+}
+
+/** Returns the fields of the adjustment in a row. Throws ClassInputError if its JSON is invalid. */
+export function parseAdjustmentRow(table: AdjustmentTable, stored: Row): Row {
+  const { rowid: _rowid, at_ms: atMs, ...columns } = stored;
+  const row: Row = { ...columns, atMs };
+  switch (table) {
+    case 'overrides': {
+      const { part, ...rest } = row;
+      if (part === wholeBeforeLateness) return { ...rest, group: null, beforeLateness: true };
+      return { ...rest, group: part && resolveGroup(row.exercise as string, part as string) };
+    }
+    case 'marks':
+      return { ...row, marked: Boolean(row.marked) };
+    case 'extensions':
+      return { ...row, extension: parseStored(v.nullable(ExtensionSchema), row.extension, table) };
+    case 'additions': {
+      const { upload, ...rest } = row;
+      return { ...rest, work: parseStored(v.nullable(AddedWorkSchema), upload, 'added work') };
+    }
+    case 'time_corrections': {
+      const { upload, submitted_ms: submittedMs, ...rest } = row;
+      return {
+        ...rest,
+        submittedMs,
+        upload: parseStored(UploadIdSchema, upload, 'corrected times'),
+      };
+    }
+    default:
+      return row;
+  }
+}

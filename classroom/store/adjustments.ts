@@ -107,15 +107,34 @@ export interface LineComment extends Attribution {
  * A teacher's comment on a student's whole submission. The latest one wins, and null `text` deletes
  * it.
  */
-export interface OverallComment {
+export interface OverallComment extends Attribution {
   readonly learner: string;
   readonly text: string | null;
 }
 
 /** Whether a marker has finished one exercise of an upload. The latest entry wins. */
-export interface MarkedState {
+export interface MarkedState extends Attribution {
   readonly learner: string;
   readonly exercise: string;
   readonly upload: string;
   readonly marked: boolean;
 }
+
+/** The kind of adjustment that each table holds. */
+export interface AdjustmentsByTable {
+  overrides: Override;
+  decisions: Decision;
+  comments: LineComment;
+  overall_comments: OverallComment;
+  marks: MarkedState;
+  extensions: ManualExtension;
+  additions: Addition;
+  time_corrections: TimeCorrection;
+}
+
+export type AdjustmentTable = keyof AdjustmentsByTable;
+
+/** An adjustment with the name of its table. */
+export type Adjustment<Table extends AdjustmentTable = AdjustmentTable> = {
+  [Name in Table]: AdjustmentsByTable[Name] & { readonly table: Name };
+}[Table];

@@ -75,9 +75,9 @@ export class ClassData {
   async validate(): Promise<void> {
     for (const name of Object.keys(factSchemas)) await this.facts.get(name as FactName);
     await this.learners();
-    await this.adjustments.extensions();
-    await this.adjustments.additions();
-    await this.adjustments.timeCorrections();
+    await this.adjustments.list('extensions');
+    await this.adjustments.list('additions');
+    await this.adjustments.list('time_corrections');
   }
 
   /** Applies all changes that `callback` makes to the data that's passed to it, or none. */

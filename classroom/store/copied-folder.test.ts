@@ -4,10 +4,15 @@ import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { type FileStore, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
 
 const mark = ({ data }: FileStore, points: number) =>
-  data.adjustments.override({ learner: 'ada', exercise: 'etcd/watch', points, reason: '' });
+  data.adjustments.append('overrides', {
+    learner: 'ada',
+    exercise: 'etcd/watch',
+    points,
+    reason: '',
+  });
 
 async function readMarks(store: FileStore): Promise<unknown[]> {
-  const overrides = await store.data.adjustments.overrides().finally(store.close);
+  const overrides = await store.data.adjustments.list('overrides').finally(store.close);
   return overrides.map(({ points }) => points);
 }
 

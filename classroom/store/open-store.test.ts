@@ -96,7 +96,7 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
     expect(existsSync(join(out, 'class.db'))).toBe(false);
 
     const reopened = await CourseClass.open(out, catalog);
-    const overrides = await reopened.store.data.adjustments.overrides();
+    const overrides = await reopened.store.data.adjustments.list('overrides');
     expect(overrides.at(-1)).toMatchObject({ learner: 'ada', points: 1 });
     await reopened.close();
   });

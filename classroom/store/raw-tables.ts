@@ -1,31 +1,10 @@
-import { groupBy } from '../../platform/index.ts';
-import { adjustmentTables } from './adjustment-log.ts';
-import type { AdjustmentRow } from './adjustment-rows.ts';
-import { type Database, insertRows, type Row } from './database.ts';
+import type { Database } from './database.ts';
 import type { NewJob } from './job-queue.ts';
 import { putJobs } from './jobs.ts';
 
-/** Reads and appends rows as they're stored, so that they can move between copies of a class. */
+/** Reads and adds jobs and archived work as they're stored, mostly to compare copies of a class. */
 export class RawTables {
   constructor(private readonly database: Database) {}
-
-  /** Returns the rows of all `adjustmentTables`, oldest first within each table. */
-  async listAdjustments(): Promise<AdjustmentRow[]> {
-    const tables: Row[][] = [];
-    for (const table of adjustmentTables) {
-      const rows = await this.database.all(`select * from ${table} order by rowid`);
-      tables.push(rows.map(({ rowid: _rowid, ...row }) => ({ ...row, table })));
-    }
-    return tables.flat() as AdjustmentRow[];
-  }
-
-  async appendAdjustments(adjustments: readonly AdjustmentRow[]): Promise<void> {
-    for (const [table, rows] of groupBy(adjustments, (row) => row.table)) {
-      const columns = Object.keys(rows[0]!).filter((column) => column !== 'table');
-      const values = rows.map((row: Row) => columns.map((column) => row[column]));
-      await insertRows(this.database, table, columns, values);
-    }
-  }
 
   /** Returns the jobs of all work that was ever enrolled. */
   async listEnrolledJobs(): Promise<(string | null)[]> {

@@ -10,7 +10,7 @@ export async function readCorrectedUploads(
   data: ClassData,
 ): Promise<ReadonlyMap<string, readonly CorrectedUpload[]>> {
   const learners = await data.facts.get('uploads');
-  const corrections = await data.adjustments.timeCorrections();
+  const corrections = await data.adjustments.list('time_corrections');
   const uploadsById = new Map(learners.map(({ id, uploads }) => [id, uploads]));
   if (corrections.length === 0) return uploadsById;
   const times = new Map<string, number | undefined>();

@@ -11,11 +11,11 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { AdjustmentLog, adjustmentTables } from '../../../classroom/store/adjustment-log.ts';
 import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { RawTables } from '../../../classroom/store/raw-tables.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
@@ -54,7 +54,7 @@ const readRows = (out = 'teacher') =>
   withClass(join(folder, out), async (course) => (await course.gradebook()).rows);
 const readTotals = async (out?: string) => (await readRows(out)).map(({ total }) => total);
 const readTables = (out: string) =>
-  withClass(join(folder, out), ({ store }) => store.data.raw.listAdjustments());
+  withClass(join(folder, out), ({ store }) => store.data.adjustments.listAll(adjustmentTables));
 const readCode = async (out = 'teacher') => {
   const { job } = (await readRows(out))[0]!.cells[0]!;
   return withClass(join(folder, out), (course) => course.readSubmittedFile(job!));
@@ -118,7 +118,12 @@ it('carries over every adjustment once, with its author and time, and leaves the
   await run('kim', 'excuse', '1002');
   vi.stubEnv('COURSE_MARKER', 'kim');
   await withClass(join(folder, 'kim'), ({ store }) =>
-    store.data.adjustments.mark({ learner: '1001', exercise, upload: 'a 1', marked: true }),
+    store.data.adjustments.append('marks', {
+      learner: '1001',
+      exercise,
+      upload: 'a 1',
+      marked: true,
+    }),
   );
   copy('kim', 'sent');
   const readCopy = () => [readdirSync(join(folder, 'sent')), read('sent/class.db')];
@@ -201,7 +206,9 @@ it("lets a marker replace a group's points that they've seen, and leaves those o
 
 it('leaves the points for a group that the tests no longer have out of the feedback', async () => {
   const points = { learner: '1001', exercise, group: 'Removed', points: 5, reason: 'Tidy' };
-  await withClass(join(folder, 'teacher'), ({ store }) => store.data.adjustments.override(points));
+  await withClass(join(folder, 'teacher'), ({ store }) =>
+    store.data.adjustments.append('overrides', points),
+  );
   await run('teacher', 'report');
   expect(read('teacher/feedback/1001.md')).not.toContain('Tidy');
 });
@@ -243,10 +250,10 @@ it.each(Object.keys(hidingPairs))('warns once, on either side, if %s', async (na
 
 it('merges nothing if a write fails', async () => {
   await setPoints('kim', '1001', '7');
-  const { appendAdjustments } = RawTables.prototype;
-  const append = vi.spyOn(RawTables.prototype, 'appendAdjustments');
-  append.mockImplementation(async function (this: RawTables, rows) {
-    await appendAdjustments.call(this, rows);
+  const { appendAll } = AdjustmentLog.prototype;
+  const append = vi.spyOn(AdjustmentLog.prototype, 'appendAll');
+  append.mockImplementation(async function (this: AdjustmentLog, rows) {
+    await appendAll.call(this, rows);
     throw new Error('disk full');
   });
   await merge().catch(() => {});

@@ -222,20 +222,23 @@ export function testClassStore(createFixture: () => Promise<StoreFixture>): void
   });
 
   it('keeps every override, in order', async () => {
-    await store.data.adjustments.override({
+    await store.data.adjustments.append('overrides', {
       learner: 'ada',
       exercise: 'etcd/watch',
       points: 5,
       reason: 'one',
     });
-    await store.data.adjustments.override({
+    await store.data.adjustments.append('overrides', {
       learner: 'ada',
       exercise: 'etcd/watch',
       points: null,
       reason: 'two',
     });
     expect(
-      (await store.data.adjustments.overrides()).map(({ points, reason }) => [points, reason]),
+      (await store.data.adjustments.list('overrides')).map(({ points, reason }) => [
+        points,
+        reason,
+      ]),
     ).toEqual([
       [5, 'one'],
       [null, 'two'],
@@ -248,7 +251,7 @@ export function testClassStore(createFixture: () => Promise<StoreFixture>): void
       await copy.queue.put([job('new')]);
       await copy.data.enroll([learner('ada')], [work('ada', 'new')]);
       await copy.queue.startRun(() => true);
-      await copy.data.adjustments.override({
+      await copy.data.adjustments.append('overrides', {
         learner: 'ada',
         exercise: 'etcd/watch',
         points: 5,
@@ -259,7 +262,7 @@ export function testClassStore(createFixture: () => Promise<StoreFixture>): void
       await copy.close();
       expect(await store.data.learners()).toHaveLength(2);
       expect((await store.data.works()).map((one) => one.job)).toEqual(['a', 'b']);
-      expect(await store.data.adjustments.overrides()).toEqual([]);
+      expect(await store.data.adjustments.list('overrides')).toEqual([]);
       expect(await store.data.summary('new')).toBeNull();
     });
 

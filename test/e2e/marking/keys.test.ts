@@ -97,7 +97,7 @@ describe.skipIf(!browser)('marking with the keyboard', () => {
     expect(ada).toMatchObject({ comment: 'Nice', total: 8, marked: true });
     expect(cy).toMatchObject({ comment: 'One too many', total: 3, marked: true });
     expect(cy!.cells[0]!.override!.reason).toBe('Close');
-    expect(await course.store.data.adjustments.comments()).toMatchObject([{ text: 'Why?' }]);
+    expect(await course.store.data.adjustments.list('comments')).toMatchObject([{ text: 'Why?' }]);
   });
 
   it("explains why there's no grade and why no tests ran", async () => {

@@ -97,7 +97,7 @@ describe.skipIf(!browser || !hasPostgres)(
     });
 
     const readComments = async () =>
-      (await ada.course.store.data.adjustments.comments()).map(
+      (await ada.course.store.data.adjustments.list('comments')).map(
         ({ line, text }) => `${line} ${text}`,
       );
 

@@ -157,7 +157,7 @@ describe.skipIf(!browser)('the marking page', () => {
     await page.type('Two');
     await click('Next');
     await waitForText('ben, 2 of 2');
-    const comments = await gradedClass.store.data.adjustments.comments();
+    const comments = await gradedClass.store.data.adjustments.list('comments');
     expect(comments.map(({ text }) => text)).toEqual(['One', 'Two']);
   });
 
