@@ -2,24 +2,8 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { SandboxPolicy } from '../grader/index.ts';
-import { type AddWorkOptions, addWork } from './adjustments/add-work.ts';
-import { type ChooseAttemptOptions, chooseAttempt } from './adjustments/choose-attempt.ts';
-import { commentLine, type LineCommentOptions } from './adjustments/comment-line.ts';
-import { commentOverall, type OverallCommentOptions } from './adjustments/comment-overall.ts';
-import {
-  type CorrectTimeOptions,
-  correctTime,
-  describeAttempts,
-} from './adjustments/correct-time.ts';
-import { type ExcuseOptions, excuseLearner, listExcused } from './adjustments/excuse-learner.ts';
-import {
-  type ExtensionOptions,
-  extendLearner,
-  formatDeadline,
-} from './adjustments/extend-learner.ts';
-import { findLearnerRow } from './adjustments/find-learner-row.ts';
-import { type HistoryEntry, readHistory } from './adjustments/history.ts';
-import { type SetPointsOptions, setPoints } from './adjustments/set-points.ts';
+import { AdjustableClass } from './adjustments/adjustable-class.ts';
+import { listExcused } from './adjustments/list-excused.ts';
 import type { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { checkSuites } from './assignment/check-suites.ts';
@@ -46,7 +30,6 @@ import { isOwnerAlive } from './grading/owner.ts';
 import { pollProgress } from './grading/poll-progress.ts';
 import { linkTrees } from './intake/link-trees.ts';
 import { packTree } from './intake/pack-tree.ts';
-import { OpenedClass } from './opened-class.ts';
 import { listKnownNames } from './people/known-names.ts';
 import type { ClassSetup } from './setup/class-setup.ts';
 import type { CompareFiles } from './similarity/comparison.ts';
@@ -61,7 +44,6 @@ import {
   openStoreToRead,
   type StoreOptions,
 } from './store/open-store.ts';
-import type { ClassRequirements } from './workers/compatibility.ts';
 
 /** Options for grading a class. */
 export interface GradeClassOptions {
@@ -90,7 +72,7 @@ export interface EnrollOptions {
  * directories named after their content hash. The store has `submissions` only if it's shared with
  * workers on other hosts.
  */
-export class CourseClass extends OpenedClass {
+export class CourseClass extends AdjustableClass {
   /** Opens the class in an output directory, creating it if necessary. */
   static async openOrCreate(
     out: string,
@@ -225,7 +207,9 @@ export class CourseClass extends OpenedClass {
   /** Grades all ungraded submissions, and retries those that hit an internal error. */
   async grade({ exercises }: Assignment, options: GradeClassOptions): Promise<ClassProgress> {
     const { queue, data, submissions } = this.store;
-    if (submissions) await this.publishRequirements(options.sandbox);
+    // Workers on other hosts check the course version and the sandbox policy before they join.
+    if (submissions)
+      await data.facts.set('demand', { course: graderVersion, sandbox: options.sandbox });
     // With a shared store, only the lease shows whether an owner is alive. It may run on another
     // host, or in a container with the same host name.
     await queue.startRun(submissions ? () => true : isOwnerAlive, options.retry);
@@ -261,78 +245,6 @@ export class CourseClass extends OpenedClass {
     const changes = before ? await this.compareWith(before) : null;
     await data.facts.set('grades before', undefined);
     return changes;
-  }
-
-  /**
-   * Sets or removes a manual override of points and returns the learner's id. Throws
-   * ClassInputError for an unknown name or for more than the maximum points.
-   */
-  override(options: SetPointsOptions): Promise<string> {
-    return setPoints(this, options);
-  }
-
-  /** Adds an upload for the next `enroll`, or takes one back. Throws ClassInputError. */
-  addWork(options: AddWorkOptions): Promise<string> {
-    return addWork(this, options, { trees: this.trees, catalog: this.catalog });
-  }
-
-  /**
-   * Excuses a learner, or undoes that, and returns their id. Throws ClassInputError for an unknown
-   * name.
-   */
-  excuse(options: ExcuseOptions): Promise<string> {
-    return excuseLearner(this, options);
-  }
-
-  /**
-   * Grants or removes an extension and returns the learner's id and deadline. Throws
-   * ClassInputError.
-   */
-  async extend(options: ExtensionOptions): Promise<{ id: string; deadline: string | null }> {
-    const id = await extendLearner(this, options);
-    return { id, deadline: formatDeadline(await findLearnerRow(this, id), this.rules()) };
-  }
-
-  /**
-   * Chooses which of a learner's attempts counts and returns their id. Throws ClassInputError if
-   * there is no such attempt.
-   */
-  chooseAttempt(options: ChooseAttemptOptions): Promise<string> {
-    return chooseAttempt(this, options);
-  }
-
-  /** Sets the time of one upload, or takes that back. Throws ClassInputError. */
-  correctTime(options: CorrectTimeOptions): Promise<{ id: string; description: string }> {
-    return correctTime(this, options);
-  }
-
-  /** Describes a learner's attempts, one line each. Throws ClassInputError for an unknown name. */
-  async describeAttempts(learner: string): Promise<string[]> {
-    return describeAttempts(this, await findLearnerRow(this, learner));
-  }
-
-  /**
-   * Comments on a learner's whole submission and returns their id. Throws ClassInputError for an
-   * unknown name.
-   */
-  commentOverall(options: OverallCommentOptions): Promise<string> {
-    return commentOverall(this, options);
-  }
-
-  /**
-   * Returns who adjusted grades manually and when, for one learner or for all. Throws
-   * ClassInputError for an unknown name.
-   */
-  async history(learner?: string): Promise<HistoryEntry[]> {
-    return readHistory(this, learner && (await findLearnerRow(this, learner)).learner.id);
-  }
-
-  /**
-   * Comments on a line of a learner's file and returns that line. Throws ClassInputError if there
-   * is no such line.
-   */
-  comment(options: LineCommentOptions): Promise<string> {
-    return commentLine(this, options);
   }
 
   /** Writes the class page and every learner's feedback, and returns the class page's path. */
@@ -406,15 +318,6 @@ export class CourseClass extends OpenedClass {
     if ((await data.facts.get('grades before')) !== undefined) return;
     const before = grades ?? (this.cachedRules && (await this.gradebook()));
     await data.facts.set('grades before', before);
-  }
-
-  /**
-   * Publishes the course version and sandbox policy, which workers on other hosts check before they
-   * join.
-   */
-  private async publishRequirements(sandbox: SandboxPolicy): Promise<void> {
-    const requirements: ClassRequirements = { course: graderVersion, sandbox };
-    await this.store.data.facts.set('demand', requirements);
   }
 
   /** Uploads the submissions to the store, where workers on other hosts fetch them. */

@@ -13,10 +13,13 @@ import {
 import { decodeText } from '../text/index.ts';
 import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
+import { formatDateTime } from './assignment/format-date-time.ts';
+import { getExtendedDueMs } from './assignment/late-policy.ts';
+import { getAttemptNumber } from './gradebook/attempts.ts';
 import { getShareByTests } from './gradebook/cell.ts';
 import type { GradedJob } from './gradebook/describe-job-change.ts';
 import { getActiveExtensions } from './gradebook/extensions.ts';
-import { computeGradebook, type Gradebook } from './gradebook/gradebook.ts';
+import { computeGradebook, type Gradebook, type GradebookRow } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
 import { listRunFailures, type RunFailure } from './gradebook/run-failures.ts';
@@ -148,17 +151,27 @@ export class OpenedClass {
     return { root: join(this.trees, tree), file };
   }
 
-  /** Returns a job's record as learners may see it, or null if there is none yet. */
+  /** Returns a job's record as the assignment lets learners see it, or null if there is none yet. */
   async getLearnerRecord(job: string | null): Promise<ResultRecord | null> {
     const record = job === null ? null : await this.store.data.getRecord(job);
-    return record && this.redactRecord(record);
-  }
-
-  /** Redacts a record according to the assignment's `feedback` setting. */
-  redactRecord(record: ResultRecord): ResultRecord {
-    if (this.rules().feedback === 'practice') return record;
+    if (!record || this.rules().feedback === 'practice') return record;
     const { shown } = this.exercise(record.exercise);
     return redactForClass(record, (group) => shown[group]);
+  }
+
+  /** Returns the numbers of the attempts in which a learner submitted something, oldest first. */
+  async listAttempts(id: string): Promise<number[]> {
+    const works = (await this.store.data.works()).filter(
+      ({ learner, missing }) => learner === id && missing !== 'not-submitted',
+    );
+    return [...new Set(works.map(getAttemptNumber))];
+  }
+
+  /** Formats a learner's deadline, including any extension. Returns null if the assignment has none. */
+  formatDeadline({ learner }: GradebookRow): string | null {
+    const rules = this.rules();
+    const dueMs = getExtendedDueMs(rules.dueMs, learner.extension, rules.timeZone);
+    return dueMs === null ? null : formatDateTime(dueMs, rules);
   }
 
   exercise(id: string): Exercise {

@@ -3,6 +3,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { type GradebookCell, listAllGroups } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import type { Attribution, Override } from '../store/adjustments.ts';
 import { findLearnerCell } from './find-learner-row.ts';
 
 /** A teacher's request to set points manually. */
@@ -26,18 +27,13 @@ export interface SetPointsOptions {
   readonly bonus?: boolean | undefined;
   /** Set to false to waive the late penalty on these points. Only valid for a whole exercise. */
   readonly latePenalty?: boolean | undefined;
-  /**
-   * The number of adjustments that the caller has seen. The write fails if there have been more
-   * since.
-   */
-  readonly since?: number;
 }
 
-/**
- * Overrides a student's points and returns the student's id. The override survives a regrade.
- * Throws ClassInputError.
- */
-export async function setPoints(course: OpenedClass, options: SetPointsOptions): Promise<string> {
+/** Validates a request and returns the override to store. Throws ClassInputError. */
+export async function createOverride(
+  course: OpenedClass,
+  options: SetPointsOptions,
+): Promise<Omit<Override, keyof Attribution>> {
   const { reason, latePenalty = true } = options;
   const { cell, id } = await findLearnerCell(course, options.learner, options.exercise);
   const { exercise } = cell;
@@ -56,12 +52,7 @@ export async function setPoints(course: OpenedClass, options: SetPointsOptions):
       `The late penalty applies to all of ${exercise}, not to a single test group.`,
       'Remove --group and set the points for the whole exercise.',
     );
-  await course.store.data.adjustments.append(
-    'overrides',
-    { learner: id, exercise, group, points, reason, beforeLateness: latePenalty },
-    options.since,
-  );
-  return id;
+  return { learner: id, exercise, group, points, reason, beforeLateness: latePenalty };
 }
 
 function convertPoints(

@@ -1,11 +1,5 @@
 import * as v from 'valibot';
-import { chooseAttempt } from '../adjustments/choose-attempt.ts';
-import { commentLine } from '../adjustments/comment-line.ts';
-import { commentOverall } from '../adjustments/comment-overall.ts';
-import { excuseLearner } from '../adjustments/excuse-learner.ts';
-import { extendLearner } from '../adjustments/extend-learner.ts';
-import { setPoints } from '../adjustments/set-points.ts';
-import type { OpenedClass } from '../opened-class.ts';
+import type { AdjustableClass } from '../adjustments/adjustable-class.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
 
@@ -83,7 +77,7 @@ const maxTries = 20;
  * an invalid change.
  */
 export async function applyMarkRequest(
-  course: OpenedClass,
+  course: AdjustableClass,
   request: MarkRequest,
 ): Promise<{ readonly saved: boolean; readonly work: WorkView }> {
   for (let attempt = 1; ; attempt++) {
@@ -98,7 +92,7 @@ export async function applyMarkRequest(
     )
       return { saved: false, work: before };
     try {
-      await saveChange(course, { ...request, learner: before.learner }, before.version);
+      await saveChange(course, { ...request, learner: before.learner, since: before.version });
       return { saved: true, work: await getWorkView(course, request.learner, request.exercise) };
     } catch (error) {
       if (!(error instanceof ConcurrentChangeError) || attempt === maxTries) throw error;
@@ -138,42 +132,30 @@ function findOverride(view: WorkView, group: string | null): ManualPoints | null
   );
 }
 
-async function saveChange(
-  course: OpenedClass,
-  request: MarkRequest,
-  seenVersion: number,
-): Promise<void> {
+function saveChange(
+  course: AdjustableClass,
+  request: MarkRequest & { readonly since: number },
+): Promise<unknown> {
   switch (request.do) {
     case 'comment':
-      await commentLine(course, { ...request, since: seenVersion });
-      break;
+      return course.comment(request);
     case 'overall':
-      await commentOverall(course, { ...request, since: seenVersion });
-      break;
+      return course.commentOverall(request);
     case 'marked': {
-      const { learner, exercise, marked, was: upload } = request;
-      await course.store.data.adjustments.append(
+      const { learner, exercise, marked, was: upload, since } = request;
+      return course.store.data.adjustments.append(
         'marks',
         { learner, exercise, upload, marked },
-        seenVersion,
+        since,
       );
-      break;
     }
     case 'points':
-      await setPoints(course, {
-        ...request,
-        group: request.group ?? undefined,
-        unit: 'assignment',
-        since: seenVersion,
-      });
-      break;
+      return course.override({ ...request, group: request.group ?? undefined, unit: 'assignment' });
     case 'excuse':
-      await excuseLearner(course, { ...request, since: seenVersion });
-      break;
+      return course.excuse(request);
     case 'extend':
-      await extendLearner(course, { ...request, reason: '', since: seenVersion });
-      break;
+      return course.extend({ ...request, reason: '' });
     case 'attempt':
-      await chooseAttempt(course, { ...request, since: seenVersion });
+      return course.chooseAttempt(request);
   }
 }

@@ -4,10 +4,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
 import { builtFile } from '../../grader/hosting.ts';
+import { markup } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CourseClass } from '../class.ts';
+import { renderPage } from '../pages/page.ts';
 import { applyMarkRequest, type MarkRequest, markSchema } from './apply-mark-request.ts';
-import { renderMarkingPage } from './marking-page.ts';
+import { markingStyle } from './marking-style.ts';
 import { getClassView, getWorkView } from './marking-view.ts';
 import { PageUpdater } from './page-updater.ts';
 
@@ -78,7 +80,7 @@ export class MarkingServer {
     if (!URL.canParse(request.url ?? '/', 'http://here'))
       return { status: 400, body: { problem: "That isn't a valid page address." } };
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://here');
-    if (pathname === '/') return { status: 200, type: 'text/html', body: this.#renderPage() };
+    if (pathname === '/') return { status: 200, type: 'text/html', body: renderMarkingPage() };
     if (!this.#hasValidKey(request))
       return {
         status: 403,
@@ -109,15 +111,18 @@ export class MarkingServer {
     }
   }
 
-  #renderPage(): string {
-    return renderMarkingPage(readFileSync(builtFile('marking-page.js'), 'utf8'));
-  }
-
   #hasValidKey({ headers }: IncomingMessage): boolean {
     const provided = Buffer.from(String(headers['x-course-key'] ?? ''));
     const key = Buffer.from(this.#key);
     return provided.length === key.length && timingSafeEqual(provided, key);
   }
+}
+
+/** The page's script fetches the class, using the key from the URL. */
+function renderMarkingPage(): string {
+  const script = readFileSync(builtFile('marking-page.js'), 'utf8');
+  const body = markup`<div id="app"><p>Loading the class...</p></div><noscript><p>This page needs JavaScript.</p></noscript>`;
+  return renderPage('Mark a class', body, { script, style: markingStyle, allowsFetch: true });
 }
 
 /**

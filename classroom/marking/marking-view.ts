@@ -8,9 +8,7 @@ import { findStudentLines } from '../../exercises/stub-updates/index.ts';
 import { formatFailure, getGroupRows, listFailures } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { getUploadId, needsMarking } from '../adjustments/add-marking.ts';
-import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
-import { formatDeadline } from '../adjustments/extend-learner.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
@@ -139,13 +137,10 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
   const grades = await course.gradebook();
   const { rules, rows, of } = grades;
   const comments = await CommentedFiles.read(course);
-  const commentCounts = new Map<string, number>();
+  const commentCounts = new Map<GradebookCell, number>();
   for (const { learner, cells } of rows)
     for (const cell of cells)
-      commentCounts.set(
-        `${learner.id}\n${cell.exercise}`,
-        (await comments.place(learner.id, cell)).length,
-      );
+      commentCounts.set(cell, (await comments.place(learner.id, cell)).length);
   const knownNamesOf = createNameLookup(await course.store.data.facts.get('names'));
   const stopped = await course.listRunFailures(grades);
   const namesakes = groupBy(rows, getNameKey);
@@ -171,7 +166,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
         points: cell.points,
         of: cell.of,
         isDecided: isDecided(cell),
-        comments: commentCounts.get(`${row.learner.id}\n${cell.exercise}`)!,
+        comments: commentCounts.get(cell)!,
         byHand: cell.override !== null || cell.groups.length > 0,
       })),
     })),
@@ -226,10 +221,10 @@ export async function getWorkView(
       isFinal: !takesPenalty(cell),
     },
     excused: row.excused,
-    deadline: formatDeadline(row, course.rules()),
+    deadline: course.formatDeadline(row),
     extended: row.extended ?? null,
     attempt: cell.attempt,
-    attempts: await listAttempts(course, row.learner.id),
+    attempts: await course.listAttempts(row.learner.id),
     chosen: row.choice?.value ?? null,
     withheld,
     notes: notes.filter((note) => !withheld.includes(note)),

@@ -26,7 +26,7 @@ export function replayAdditions(
   }[],
 ): Adjustment[] {
   const rows = [...log];
-  const getSource = (row?: Adjustment<'additions'>) => row?.work!.source;
+  const getSource = (row?: Adjustment<'additions'>) => row?.work?.source;
   for (const { row, takenBack } of incoming) {
     if (takenBack && getSource(findLastAddition(rows, row.learner)) !== getSource(takenBack))
       rows.push(takenBack);

@@ -53,17 +53,12 @@ export class AdjustmentLog {
     fields: Omit<AdjustmentsByTable[Table], keyof Attribution> & Partial<Attribution>,
     since?: number,
   ): Promise<void> {
-    const adjustment = {
-      table,
-      atMs: this.now(),
-      author: getAuthorName(),
-      ...fields,
-    } as Adjustment;
-    if (since === undefined) return this.appendAll([adjustment]);
+    const adjustments = [{ table, atMs: this.now(), author: getAuthorName(), ...fields }] as never;
+    if (since === undefined) return this.appendAll(adjustments);
     await this.database.exclusiveTransaction(async (database) => {
       const log = new AdjustmentLog(database, this.now);
       if ((await log.count()) !== since) throw new ConcurrentChangeError();
-      await log.appendAll([adjustment]);
+      await log.appendAll(adjustments);
     });
   }
 
@@ -90,7 +85,7 @@ export class AdjustmentLog {
     const adjustments = [];
     for (const table of tables)
       for (const fields of await this.list(table)) adjustments.push({ ...fields, table });
-    return adjustments as Adjustment<Table>[];
+    return adjustments as never;
   }
 
   /**

@@ -6,7 +6,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { commentOverall } from '../../adjustments/comment-overall.ts';
 import { parseAssignment } from '../../assignment/assignment.ts';
 import { parseRoster } from '../../assignment/roster.ts';
 import { CourseClass } from '../../class.ts';
@@ -52,7 +51,7 @@ async function withClass(
       const learner = (await course.gradebook()).rows[index]!.learner.id;
       await course.override({ learner, exercise, points: index, reason, latePenalty: true });
       await course.comment({ learner, exercise, line: 1, text: lineComment });
-      await commentOverall(course, { learner, text: comment });
+      await course.commentOverall({ learner, text: comment });
     }
     await check(course);
   } finally {

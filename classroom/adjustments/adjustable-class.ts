@@ -1,0 +1,142 @@
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { parseExtension } from '../assignment/parse-extension.ts';
+import { OpenedClass } from '../opened-class.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
+import { type AddWorkOptions, addWork } from './add-work.ts';
+import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
+import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
+import { splitLines } from './find-line.ts';
+import { type HistoryEntry, readHistory } from './history.ts';
+import { createOverride, type SetPointsOptions } from './set-points.ts';
+
+/** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */
+type Request<Fields> = Readonly<
+  Fields & {
+    learner: string;
+    /** The number of adjustments that the caller has seen. The write fails if there are more. */
+    since?: number;
+  }
+>;
+
+/**
+ * A class with the teacher's manual adjustments, which survive a regrade. Each method throws
+ * ClassInputError for an unknown name or an invalid value.
+ */
+export class AdjustableClass extends OpenedClass {
+  /** Sets or removes a manual override of points and returns the learner's id. */
+  async override(request: Request<SetPointsOptions>): Promise<string> {
+    const override = await createOverride(this, request);
+    await this.store.data.adjustments.append('overrides', override, request.since);
+    return override.learner;
+  }
+
+  /**
+   * Sets whether a learner is excused, which means that they get no grade, and returns their id.
+   * This overrides the roster and the assignment.
+   */
+  async excuse(request: Request<{ excused: boolean; reason: string }>): Promise<string> {
+    const { excused, reason, since } = request;
+    const learner = await this.#findId(request.learner);
+    const decision = { learner, about: 'excused', value: Number(excused), reason } as const;
+    await this.store.data.adjustments.append('decisions', decision, since);
+    return learner;
+  }
+
+  /**
+   * Grants an extension and returns the learner's id and deadline. `text` is a duration such as
+   * `48h` or `2d`, a date or a timestamp. Null restores the roster's value.
+   */
+  async extend(
+    request: Request<{ text: string | null; reason: string }>,
+  ): Promise<{ id: string; deadline: string | null }> {
+    const { text, reason, since } = request;
+    const learner = await this.#findId(request.learner);
+    const extension = text === null ? null : parseExtension(text, this.rules());
+    const fields = { learner, extension, text, reason };
+    await this.store.data.adjustments.append('extensions', fields, since);
+    return { id: learner, deadline: this.formatDeadline(await findLearnerRow(this, learner)) };
+  }
+
+  /**
+   * Chooses which of a learner's attempts counts and returns their id. Null restores the
+   * assignment's rule.
+   */
+  async chooseAttempt(
+    request: Request<{ attempt: number | null; reason: string }>,
+  ): Promise<string> {
+    const { attempt, reason, since } = request;
+    const learner = await this.#findId(request.learner);
+    const attempts = await this.listAttempts(learner);
+    if (attempt !== null && !attempts.includes(attempt))
+      throw new ClassInputError(
+        `${learner} has no attempt ${attempt}.`,
+        attempts.length === 0
+          ? 'Nothing was submitted.'
+          : `The attempts are ${attempts.join(', ')}, oldest first.`,
+      );
+    const decision = { learner, about: 'attempt', value: attempt, reason } as const;
+    await this.store.data.adjustments.append('decisions', decision, since);
+    return learner;
+  }
+
+  /**
+   * Comments on a line of the file that counts, and returns that line of code. `line` is 1-based,
+   * and a null `text` removes the comment.
+   */
+  async comment(
+    request: Request<{ exercise: string; line: number; text: string | null }>,
+  ): Promise<string> {
+    const { line, text, since } = request;
+    const { cell, row, id } = await findLearnerCell(this, request.learner, request.exercise);
+    const { exercise, job } = cell;
+    if (job === null)
+      throw new ClassInputError(
+        `${formatLearnerName(row.learner)} has no file for ${exercise}.`,
+        'You can only comment on a file that was submitted.',
+      );
+    const lines = splitLines(await this.readSubmittedFile(job));
+    const code = lines[line - 1];
+    if (code === undefined)
+      throw new ClassInputError(
+        `The file has no line ${line}: it ends at line ${lines.length}.`,
+        'Line numbers start at 1, as in an editor.',
+      );
+    const comment = { learner: id, exercise, job, line, text };
+    await this.store.data.adjustments.append('comments', comment, since);
+    return code;
+  }
+
+  /** Comments on a learner's whole submission and returns their id. A null `text` removes it. */
+  async commentOverall(request: Request<{ text: string | null }>): Promise<string> {
+    const learner = await this.#findId(request.learner);
+    // Normalize the text as a browser's text field does, so that merely viewing it doesn't count as
+    // a change.
+    const text = request.text?.replace(/\r\n?/g, '\n').trim() || null;
+    await this.store.data.adjustments.append('overall_comments', { learner, text }, request.since);
+    return learner;
+  }
+
+  /** Adds an upload for the next `enroll`, or takes one back. */
+  addWork(options: AddWorkOptions): Promise<string> {
+    return addWork(this, options, { trees: this.trees, catalog: this.catalog });
+  }
+
+  /** Sets the time of one upload, or takes that back. */
+  correctTime(options: CorrectTimeOptions): Promise<{ id: string; description: string }> {
+    return correctTime(this, options);
+  }
+
+  /** Describes a learner's attempts, one line each. */
+  async describeAttempts(learner: string): Promise<string[]> {
+    return describeAttempts(this, await findLearnerRow(this, learner));
+  }
+
+  /** Returns who adjusted grades manually and when, for one learner or for all. */
+  async history(learner?: string): Promise<HistoryEntry[]> {
+    return readHistory(this, learner && (await this.#findId(learner)));
+  }
+
+  async #findId(name: string): Promise<string> {
+    return (await findLearnerRow(this, name)).learner.id;
+  }
+}

@@ -1,0 +1,23 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { type LearnerNames, resolveLearner } from '../matching/resolve-learner.ts';
+
+/**
+ * Returns the ids of the learners that an assignment excuses. Throws ClassInputError for an unknown
+ * or ambiguous name.
+ */
+export function listExcused(
+  { excused }: Assignment,
+  learners: readonly LearnerNames[],
+  roster: readonly LearnerNames[] | null,
+): string[] {
+  const rosterById = new Map(roster?.map((learner) => [learner.id, learner]));
+  return excused.map((name) => {
+    try {
+      return resolveLearner(learners, (learner) => rosterById.get(learner.id) ?? learner, name).id;
+    } catch (error) {
+      const { message, fix } = error as ClassInputError;
+      throw new ClassInputError(`The assignment excuses "${name}". ${message}`, fix);
+    }
+  });
+}
