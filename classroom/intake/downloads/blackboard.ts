@@ -8,8 +8,7 @@ import { parsePlatformTime } from './parse-platform-time.ts';
  * Matches `Week 1_ann_attempt_2026-11-02-10-11-12_file.ts`, and the attempt's receipt, which ends
  * in `.txt` instead of a file name.
  */
-const uploadPattern =
-  /^(.+)_([^_]+)_attempt_(\d{4})-(\d\d)-(\d\d)-(\d\d)-(\d\d)-(\d\d)(?:_(.+)|\.txt)$/;
+const uploadPattern = /^(.+_([^_]+)_attempt_(\d{4}-\d\d-\d\d)-(\d\d-\d\d-\d\d))(?:_(.+)|\.txt)$/;
 
 /**
  * Labels entries from Blackboard's "Assignment File Download". Each attempt has a time in the
@@ -18,35 +17,24 @@ const uploadPattern =
 export function labelBlackboard(
   entries: readonly SubmissionEntry[],
   context: LabelContext,
-): (EntryLabel | null)[] {
-  const matches = entries.map(({ name }) => uploadPattern.exec(name));
-  const receipts = new Map(
-    entries.flatMap((entry, index) =>
-      matches[index] && matches[index][9] === undefined
-        ? [[getAttemptId(matches[index]), readReceipt(entry.path)] as const]
-        : [],
-    ),
-  );
-  return entries.map((entry, index) => {
-    const match = matches[index];
-    if (!match) return null;
-    const receipt = receipts.get(getAttemptId(match));
-    const [, , login, year, month, day, hour, minute, second, file] = match;
-    const local = `${year}-${month}-${day} ${hour}:${minute}:${second}`;
+): EntryLabel[] {
+  const paths = new Map(entries.map(({ name, path }) => [name, path]));
+  return entries.flatMap((entry) => {
+    const [, attempt, login, day, clock, file = null] = uploadPattern.exec(entry.name) ?? [];
+    if (attempt === undefined) return [];
+    const receiptPath = paths.get(`${attempt}.txt`);
+    const receipt = receiptPath === undefined ? undefined : readReceipt(receiptPath);
+    const local = `${day} ${clock!.replaceAll('-', ':')}`;
     const time = parsePlatformTime(`${local} ${receipt?.zone ?? ''}`, context);
     return {
       entry,
       owners: [{ ids: [receipt?.login ?? login!], name: receipt?.name ?? '' }],
-      file: file ?? null,
+      file,
       attemptKey: local,
       submittedMs: time?.ms ?? null,
       zone: time?.zone,
     };
   });
-}
-
-function getAttemptId(match: RegExpExecArray): string {
-  return match.slice(1, 9).join('_');
 }
 
 /**
@@ -58,5 +46,5 @@ function readReceipt(path: string): { name?: string; login?: string; zone?: stri
   const [, name, login] = /^\uFEFF?Name:\s*(.*?)\s*\(([^()]+)\)\s*$/m.exec(text) ?? [];
   const [, zone] =
     /^[^:\n]+:.*\d[:.h]\d\d.*\s(?![AP]M\b)([A-Z]{2,5}(?:[+-]\d\d:?\d\d)?)\s*$/m.exec(text) ?? [];
-  return { ...(name !== undefined && { name, login: login! }), ...(zone && { zone }) };
+  return { name, login, zone };
 }

@@ -17,15 +17,15 @@ const fileSuffix = /(?: \(\d+\))?(?:\.(?:[a-z]{2,}|7z))*$/i;
 export function labelBrightspace(
   entries: readonly SubmissionEntry[],
   context: LabelContext,
-): (EntryLabel | null)[] {
-  return entries.map((entry) => {
+): EntryLabel[] {
+  return entries.flatMap((entry) => {
     const [, user, rest] = uploadPattern.exec(entry.name) ?? [];
     const parts = rest?.split(' - ') ?? [];
     const dates = parts.map((part) => findDate(part.replace(fileSuffix, '')));
     const dateIndex = dates.findIndex(
       (date, index) => index > 0 && date?.days.length === 1 && date.timeMs !== null,
     );
-    if (user === undefined || dateIndex < 0) return null;
+    if (user === undefined || dateIndex < 0) return [];
     const owner = { ids: parts.slice(0, dateIndex - 1), name: parts[dateIndex - 1]! };
     const accounts: Owner['accounts'] = [{ platform: 'Brightspace', name: user }];
     // The time is in the zone of the teacher's account, which the name doesn't include.

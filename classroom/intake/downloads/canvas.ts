@@ -13,52 +13,38 @@ const textEntryPattern = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(?:
  * The files have the download's time, so LATE is the only information about when they were
  * submitted.
  */
-export function labelCanvas(entries: readonly SubmissionEntry[]): (EntryLabel | null)[] {
-  const labels = entries.map(labelEntry);
+export function labelCanvas(entries: readonly SubmissionEntry[]): EntryLabel[] {
+  const labels = entries.flatMap(labelEntry);
   // A file that was saved twice, as `a.ts` and `a (1).ts`, only counts once.
-  const byName = new Map(labels.map((label) => [label?.entry.name.replace(/ \(\d+\)/, ''), label]));
-  const serials = [...byName.values()].flatMap((label) => label?.serial ?? []);
+  const byName = new Map(labels.map((label) => [label.entry.name.replace(/ \(\d+\)/, ''), label]));
+  const serials = [...byName.values()].flatMap((label) => label.serial ?? []);
   // Canvas file ids are unique. If one repeats, the names only resemble Canvas's: `lab_3_2_ann`,
   // `lab_3_2_ben`.
   const isCanvas = new Set(serials).size === serials.length && hasOneNameEach(labels);
-  return isCanvas ? labels : entries.map(() => null);
+  return isCanvas ? labels : [];
 }
 
 /**
  * A number that appears with two names can't be a user id: `ann_20261219_1200_a.zip`,
  * `ben_20261219_1300_a.zip`.
  */
-function hasOneNameEach(labels: readonly (EntryLabel | null)[]): boolean {
-  const owners = labels.flatMap((label) => label?.owners ?? []);
+function hasOneNameEach(labels: readonly EntryLabel[]): boolean {
+  const owners = labels.flatMap((label) => label.owners);
   const names = new Map(owners.map((owner) => [getOwnerKey(owner), owner.name]));
   return owners.every((owner) => names.get(getOwnerKey(owner)) === owner.name);
 }
 
-function labelEntry(entry: SubmissionEntry): EntryLabel | null {
-  const [, name = '', late, user, serial, file] = uploadPattern.exec(entry.name) ?? [];
-  if (user !== undefined)
-    return {
-      ...createBaseLabel(entry, user, name, late),
-      file: file!,
-      serial: Number(serial),
-    };
-  const [, textName = '', textLate, textUser] = textEntryPattern.exec(entry.name) ?? [];
-  return textUser === undefined
-    ? null
-    : { ...createBaseLabel(entry, textUser, textName, textLate), file: null };
-}
-
-function createBaseLabel(
-  entry: SubmissionEntry,
-  user: string,
-  name: string,
-  late: string | undefined,
-) {
+function labelEntry(entry: SubmissionEntry): EntryLabel | [] {
+  const match = uploadPattern.exec(entry.name) ?? textEntryPattern.exec(entry.name);
+  const [, name = '', late, user, serial, file = null] = match ?? [];
+  if (user === undefined) return [];
   return {
     entry,
-    owners: [{ ids: [], name, accounts: [{ platform: 'Canvas' as const, name: user }] }],
+    owners: [{ ids: [], name, accounts: [{ platform: 'Canvas', name: user }] }],
+    file,
     attemptKey: '',
     submittedMs: null,
     late: late !== undefined,
+    ...(serial !== undefined && { serial: Number(serial) }),
   };
 }

@@ -9,16 +9,16 @@ import type { EntryLabel, LabelContext } from './label.ts';
 export function labelExerciseFiles(
   entries: readonly SubmissionEntry[],
   { exercises = new Set() }: LabelContext,
-): (EntryLabel | null)[] {
-  return entries.map((entry) => {
-    if (entry.kind !== 'typescript' || exercises.has(normalizeFileName(entry.stem))) return null;
+): EntryLabel[] {
+  return entries.flatMap((entry) => {
+    if (entry.kind !== 'typescript' || exercises.has(normalizeFileName(entry.stem))) return [];
     const { stem } = entry;
     for (const { index, 0: separator } of stem.matchAll(/[\s_-]+/g)) {
       const [before, after] = [stem.slice(0, index), stem.slice(index + separator.length)];
       if (exercises.has(normalizeFileName(after))) return labelFile(entry, before, after);
       if (exercises.has(normalizeFileName(before))) return labelFile(entry, after, before);
     }
-    return null;
+    return [];
   });
 }
 

@@ -12,37 +12,23 @@ import type { EntryLabel, LabelContext } from './label.ts';
 export function labelGithub(
   entries: readonly SubmissionEntry[],
   { dir }: LabelContext,
-): (EntryLabel | null)[] {
-  const clones = entries.filter(isRepository);
-  const [, slug] = /^(.+)-submissions$/.exec(basename(dir)) ?? [];
-  const hasSlugPrefix =
-    slug !== undefined && clones.every(({ stem }) => stem.startsWith(`${slug}-`));
-  const prefixLength = getCommonPrefixLength(clones.map(({ stem }) => stem));
-  return entries.map((entry) => {
-    if (!isRepository(entry) || clones.length < 2) return null;
-    const names = hasSlugPrefix
-      ? [entry.stem, entry.stem.slice(slug.length + 1)]
-      : listSuffixes(entry.stem, prefixLength);
+): EntryLabel[] {
+  const clones = entries.filter(({ kind }) => kind === 'clone' || kind === 'repository');
+  if (clones.length < 2) return [];
+  const prefixes = ['', ...listCommonPrefixes(clones, dir)];
+  return clones.map((entry) => {
+    const names = prefixes.map((prefix) => entry.stem.slice(prefix.length));
     const accounts = names.map((name): Account => ({ platform: 'GitHub', name }));
     return { entry, owners: [{ ids: [], name: '', accounts }], file: '', attemptKey: entry.name };
   });
 }
 
-function isRepository({ kind }: SubmissionEntry): boolean {
-  return kind === 'clone' || kind === 'repository';
-}
-
-function getCommonPrefixLength(names: readonly string[]): number {
-  const [first = '', ...rest] = names;
-  let length = 0;
-  while (length < first.length && rest.every((name) => name[length] === first[length])) length += 1;
-  return length;
-}
-
-function listSuffixes(name: string, prefixLength: number): string[] {
-  const starts = [...name.matchAll(/-/g)].map(({ index }) => index + 1);
-  return [
-    name,
-    ...starts.filter((start) => start <= prefixLength).map((start) => name.slice(start)),
-  ];
+/** Lists the common prefixes that end in a hyphen, or only the one that the folder is named after. */
+function listCommonPrefixes(clones: readonly SubmissionEntry[], dir: string): string[] {
+  const first = clones[0]!.stem;
+  const common = [...first.matchAll(/-/g)]
+    .map(({ index }) => first.slice(0, index + 1))
+    .filter((prefix) => clones.every(({ stem }) => stem.startsWith(prefix)));
+  const [, named = ''] = /^(.+-)submissions$/.exec(basename(dir)) ?? [];
+  return common.includes(named) ? [named] : common;
 }

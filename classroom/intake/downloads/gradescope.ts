@@ -20,15 +20,14 @@ interface Metadata {
 export function labelGradescope(
   entries: readonly SubmissionEntry[],
   { dir }: LabelContext,
-): (EntryLabel | null)[] {
+): EntryLabel[] {
   const metadataByName = readMetadata(encodePath(join(dir, 'submission_metadata.yml')));
-  return entries.map((entry) => {
+  return entries.flatMap((entry) => {
     const metadata = metadataByName.get(entry.name) ?? metadataByName.get(entry.stem);
     const owners = (metadata?.[':submitters'] ?? []).map(toOwner);
     // Without a submitter, make sure that the submission's number isn't mistaken for a student
     // number.
-    if (owners.length === 0)
-      return folderPattern.test(entry.stem) ? labelWithoutOwner(entry) : null;
+    if (owners.length === 0) return folderPattern.test(entry.stem) ? labelWithoutOwner(entry) : [];
     return {
       entry,
       owners,
@@ -67,9 +66,8 @@ function readMetadata(path: Buffer): ReadonlyMap<string, Metadata> {
   // Large exports have several YAML documents. Numbers are kept as strings, because a student
   // number may start with 0.
   const documents = parseAllDocuments(readFileSync(path, 'utf8'), { schema: 'failsafe' });
-  const parsed = Array.isArray(documents) ? documents : [];
   return new Map(
-    parsed.flatMap((document) =>
+    [...documents].flatMap((document) =>
       Object.entries((document.toJS() ?? {}) as Record<string, Metadata>),
     ),
   );

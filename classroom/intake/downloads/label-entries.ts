@@ -1,3 +1,4 @@
+import { groupBy } from '../../../platform/index.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import { labelBlackboard } from './blackboard.ts';
 import { labelBrightspace } from './brightspace.ts';
@@ -41,7 +42,7 @@ export function countOwners(names: readonly string[]): number {
     );
   const context = { dir: '', timeZone: null };
   const owners = platforms.map((label) => {
-    const found = label(entries, context).flatMap((entryLabel) => entryLabel?.owners ?? []);
+    const found = label(entries, context).flatMap((one) => one.owners);
     return new Set(found.map(getOwnerKey)).size;
   });
   return Math.max(Number(names.includes('submission_metadata.yml')), ...owners);
@@ -55,11 +56,9 @@ export function labelEntries(
   entries: readonly SubmissionEntry[],
   context: LabelContext,
 ): EntryLabel[] {
-  const labelsByLabeler = labelers.map((label) => label(entries, context));
-  return entries.map((entry, index) => {
-    const found = labelsByLabeler.map((labels) => labels[index]).find((label) => label != null);
-    return found ?? labelPlain(entry);
-  });
+  const labels = labelers.flatMap((label) => label(entries, context));
+  const byEntry = groupBy(labels, ({ entry }) => entry);
+  return entries.map((entry) => byEntry.get(entry)?.[0] ?? labelPlain(entry));
 }
 
 /** Treats the name, without its extension, as the student's id, login or name. */

@@ -65,11 +65,5 @@ export interface LabelContext extends ZoneHints {
   readonly exercises?: ReadonlySet<string>;
 }
 
-/**
- * Parses entry names according to one platform's naming scheme. Returns null for each entry that
- * doesn't follow it.
- */
-export type Labeler = (
-  entries: readonly SubmissionEntry[],
-  context: LabelContext,
-) => readonly (EntryLabel | null)[];
+/** Labels the entries whose names follow one platform's naming scheme. */
+export type Labeler = (entries: readonly SubmissionEntry[], context: LabelContext) => EntryLabel[];

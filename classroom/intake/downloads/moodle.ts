@@ -13,10 +13,10 @@ const uploadPattern = /^(.+?)(?:_(\d+))?_assignsubmission_(file|onlinetext|comme
  * Example_123456_assignsubmission_file_`. The submission time is unknown, because the files have
  * the download's time (files/classes/local/archive_writer/zip_writer.php doesn't set one).
  */
-export function labelMoodle(entries: readonly SubmissionEntry[]): (EntryLabel | null)[] {
-  return entries.map((entry) => {
+export function labelMoodle(entries: readonly SubmissionEntry[]): EntryLabel[] {
+  return entries.flatMap((entry) => {
     const [, person, number, plugin, file = ''] = uploadPattern.exec(entry.name) ?? [];
-    if (person === undefined) return null;
+    if (person === undefined) return [];
     const accounts: Account[] = number === undefined ? [] : [{ platform: 'Moodle', name: number }];
     // With anonymous grading, everyone is called "Participant".
     const isAnonymous = parseParticipantNumber(`${person} ${number}`) !== undefined;

@@ -16,13 +16,13 @@ const personPattern = /([^,();]+,[^()]*)\(([^()\s]+)\)/g;
  * assignment. The time is in `timestamp.txt`.
  * Upstream: zipSubmissions in AssignmentServiceImpl.java.
  */
-export function labelSakai(entries: readonly SubmissionEntry[]): (EntryLabel | null)[] {
-  return entries.map((entry) => {
+export function labelSakai(entries: readonly SubmissionEntry[]): EntryLabel[] {
+  return entries.flatMap((entry) => {
     const [, people, file = ''] = uploadPattern.exec(entry.name) ?? [];
     const [, team] = groupPattern.exec(entry.name) ?? [];
     if (team !== undefined)
       return { entry, owners: [{ ids: [], name: team }], file: '', attemptKey: '' };
-    if (people === undefined) return null;
+    if (people === undefined) return [];
     const owners = [...people.matchAll(personPattern)].map(([, name, login]) => {
       return { ids: [login!], name: name!.trim() };
     });
