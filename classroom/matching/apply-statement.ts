@@ -1,5 +1,5 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import type { Match } from './match-owner.ts';
+import { type Match, uncertainMatch } from './match-owner.ts';
 import { couldBeSamePerson } from './name-words.ts';
 
 /**
@@ -41,21 +41,14 @@ export function applyStatement(
   if (match.canBeConfirmed && statement.match?.isCertain && common.length === 1)
     return { learners: common, isCertain: true, method: match.method, reason };
   if (agrees([...match.learners, ...entry.partners], statement)) return match;
-  const learners = [...new Set([...match.learners, ...stated])];
-  return {
-    learners,
-    isCertain: false,
-    method: match.method,
-    reason: `${match.reason}, but ${statement.reason}`,
-  };
+  return uncertainMatch(match, [...match.learners, ...stated], statement.reason);
 }
 
 function matchFromStatement(match: Match, reason: string, names: string): Match {
   const method = match.method === 'group' ? 'group' : 'said';
   if (match.learners.some(({ name }) => couldBeSamePerson(names, name)))
     return { ...match, method, reason };
-  const caveat = `"${names}" doesn't match their name`;
-  return { learners: match.learners, isCertain: false, method, reason: `${reason}, but ${caveat}` };
+  return uncertainMatch({ method, reason }, match.learners, `"${names}" doesn't match their name`);
 }
 
 function agrees(owners: readonly RosterLearner[], { match, names }: Statement): boolean {

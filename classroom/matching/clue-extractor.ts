@@ -175,7 +175,7 @@ export class ClueExtractor {
   #findNamesakes({ text }: Mention): Clue[] {
     const learners = this.index.words.find(text);
     if (learners.size === 0) return [];
-    return [{ method: 'part', learners, reason: `"${text}" is part of a name`, adjacentName: '' }];
+    return [{ method: 'part', learners, reason: `"${text}" is part of a name` }];
   }
 }
 

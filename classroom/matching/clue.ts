@@ -25,11 +25,8 @@ export interface Clue {
   readonly learners: LearnerSet;
   /** A human-readable description of what matched. */
   readonly reason: string;
-  /**
-   * The name that appears next to the clue, or an empty string. If it's someone else's, the clue is
-   * a coincidence.
-   */
-  readonly adjacentName: string;
+  /** The name that appears next to the clue. If it's someone else's, the clue is a coincidence. */
+  readonly adjacentName?: string;
   /** Why this clue isn't enough on its own. */
   readonly caveat?: string | undefined;
 }

@@ -55,12 +55,13 @@ function cluesFromPlatform(index: RosterIndex, { ids, name, accounts = [] }: Own
   const [nameClues, group] = [findName(index, name), findGroup(index, name)];
   // A group's number may equal a student's.
   if (nameClues.length === 0 && group.length > 0) return group;
+  const idClues = [
+    ...[...ids, ...accounts.map((one) => one.name)].flatMap((id) => findSimilarEntry(index, id)),
+    ...firstNonEmpty(accounts.map((account) => findAccount(index, account))),
+    ...ids.flatMap((id) => firstNonEmpty([findId(index, id), findMailbox(index, id)])),
+  ];
   return [
-    ...[...ids, ...accounts.map((one) => one.name)].flatMap((text) =>
-      findSimilarEntry(index, text, name),
-    ),
-    ...firstNonEmpty(accounts.map((account) => findAccount(index, account, name))),
-    ...ids.flatMap((id) => firstNonEmpty([findId(index, id, name), findMailbox(index, id, name)])),
+    ...idClues.map((clue) => ({ ...clue, adjacentName: name })),
     ...nameClues,
     ...nameClues.flatMap(({ learners }) => findAmongNamesakes(learners, accounts)),
   ];
@@ -74,39 +75,24 @@ function findAmongNamesakes(namesakes: LearnerSet, accounts: readonly Account[])
   return toClues('id', new Set(owners), `"${owners[0]?.id}" is in the roster`);
 }
 
-function findSimilarEntry(index: RosterIndex, text: string, adjacentName = ''): Clue[] {
-  return toClues(
-    'like-entry',
-    index.fuzzyEntries.find(text),
-    `the roster lists "${text}"`,
-    adjacentName,
-  );
+function findSimilarEntry(index: RosterIndex, text: string): Clue[] {
+  return toClues('like-entry', index.fuzzyEntries.find(text), `the roster lists "${text}"`);
 }
 
-function findAccount(index: RosterIndex, account: Account, adjacentName: string): Clue[] {
+function findAccount(index: RosterIndex, account: Account): Clue[] {
   const reason = `"${account.name}" is their ${account.platform} account`;
-  return toClues('id', index.findAccount(account), reason, adjacentName);
+  return toClues('id', index.findAccount(account), reason);
 }
 
-function findId(index: RosterIndex, id: string, adjacentName = ''): Clue[] {
+function findId(index: RosterIndex, id: string): Clue[] {
   return firstNonEmpty([
-    toClues('id', index.ids.find(id), `"${id}" is in the roster`, adjacentName),
-    toClues(
-      'like-id',
-      index.fuzzyIds.find(id),
-      `"${id}" matches, ignoring case, accents or zeros`,
-      adjacentName,
-    ),
+    toClues('id', index.ids.find(id), `"${id}" is in the roster`),
+    toClues('like-id', index.fuzzyIds.find(id), `"${id}" matches, ignoring case, accents or zeros`),
   ]);
 }
 
-function findMailbox(index: RosterIndex, id: string, adjacentName = ''): Clue[] {
-  return toClues(
-    'mailbox',
-    index.mailboxes.find(id),
-    `"${id}" is the start of an email address`,
-    adjacentName,
-  );
+function findMailbox(index: RosterIndex, id: string): Clue[] {
+  return toClues('mailbox', index.mailboxes.find(id), `"${id}" is the start of an email address`);
 }
 
 function findName(index: RosterIndex, name: string): Clue[] {
@@ -117,13 +103,8 @@ function findGroup(index: RosterIndex, name: string): Clue[] {
   return toClues('group', index.findGroup(name), `it has the group name "${name}"`);
 }
 
-function toClues(
-  method: MatchMethod,
-  learners: LearnerSet,
-  reason: string,
-  adjacentName = '',
-): Clue[] {
-  return learners.size === 0 ? [] : [{ method, learners, reason, adjacentName }];
+function toClues(method: MatchMethod, learners: LearnerSet, reason: string): Clue[] {
+  return learners.size === 0 ? [] : [{ method, learners, reason }];
 }
 
 function firstNonEmpty(lists: readonly Clue[][]): Clue[] {

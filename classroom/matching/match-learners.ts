@@ -1,5 +1,6 @@
+import { groupBy } from '../../platform/index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { getOwnerId, getOwnerKey, type Owner } from '../intake/downloads/label.ts';
+import { getOwnerId, getOwnerKey } from '../intake/downloads/label.ts';
 import type { Submission } from '../intake/submission.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
@@ -49,10 +50,11 @@ export function matchLearners(
   );
   const isOnlyEntry =
     submissions.filter((one) => !one.isDocument).length === 1 && missing.length > 1;
-  const ambiguities = unassigned.map(
-    (claim) =>
-      describeCollection(claim, index, missing, isOnlyEntry) ?? describeAmbiguity(claim, missing),
-  );
+  const ambiguities = unassigned.map((claim) => ({
+    ...claim,
+    ...(describeCollection(claim, index, missing, isOnlyEntry) ??
+      describeAmbiguity(claim, missing)),
+  }));
   const enrolled = index.learners.map((person): MatchedLearner => {
     const learnerClaims = getGroupClaims(person, claimsByLearner);
     return {
@@ -71,7 +73,7 @@ export function matchLearners(
           : ambiguities.filter(({ learners }) => learners.includes(person)).map(({ text }) => text),
     };
   });
-  return [...enrolled, ...listUnknownOwners(unassigned, ambiguities, roster)];
+  return [...enrolled, ...listUnknownOwners(ambiguities, index)];
 }
 
 /**
@@ -156,18 +158,11 @@ function describeAmbiguity(
   const similar = match?.isCertain ? [] : findSimilarNames(owner, missing);
   const learners = [...new Set([...(match?.learners ?? []), ...similar])];
   const labels = learners.map(formatLearnerName);
-  if (!match)
-    return {
-      learners,
-      text: `${entry} could be from ${labels.join(' or ')}: the names are very similar`,
-    };
-  if (!match.isCertain)
-    return { learners, text: `${entry} could be from ${labels.join(' or ')}: ${match.reason}` };
+  const reason = match?.reason ?? 'the names are very similar';
+  if (!match?.isCertain)
+    return { learners, text: `${entry} could be from ${labels.join(' or ')}: ${reason}` };
   return missing.some((person) => learners.includes(person))
-    ? {
-        learners,
-        text: `${entry} is one of several that match ${labels.join(', ')}: ${match.reason}`,
-      }
+    ? { learners, text: `${entry} is one of several that match ${labels.join(', ')}: ${reason}` }
     : { learners, text: `${entry} also matches ${labels.join(', ')}, who has a better match` };
 }
 
@@ -176,39 +171,28 @@ function describeAmbiguity(
  * roster id is never reused.
  */
 function listUnknownOwners(
-  unassigned: readonly Claim[],
-  ambiguities: readonly Ambiguity[],
-  roster: readonly RosterLearner[] | null,
+  unassigned: readonly (Claim & Ambiguity)[],
+  index: RosterIndex,
 ): MatchedLearner[] {
-  const taken = new Set(roster?.map(({ id }) => id));
-  const byOwner = new Map<string, MatchedLearner>();
-  unassigned.forEach(({ submission, owner }, index) => {
-    const key = getOwnerKey(owner);
-    const existing = byOwner.get(key);
+  const taken = new Set(index.learners.map(({ id }) => id));
+  return [...groupBy(unassigned, ({ owner }) => getOwnerKey(owner)).values()].map((claims) => {
+    const { owner, submission } = claims[0]!;
     const ownerId = getOwnerId(owner);
-    const id =
-      existing?.person.id ?? (taken.has(ownerId) ? `${ownerId} (${submission.names[0]})` : ownerId);
+    const id = taken.has(ownerId) ? `${ownerId} (${submission.names[0]})` : ownerId;
     taken.add(id);
-    const { text, learners } = ambiguities[index]!;
-    byOwner.set(key, {
-      person: createUnknownLearner(id, owner, submission),
+    return {
+      person: createUnknownLearner(id, claims.at(-1)!),
       inRoster: false,
-      submissions: [...(existing?.submissions ?? []), submission],
+      submissions: claims.map((claim) => claim.submission),
       matchReasons: [],
-      possibleMatches:
-        learners.length > 0
-          ? [...(existing?.possibleMatches ?? []), text]
-          : (existing?.possibleMatches ?? []),
-    });
+      possibleMatches: claims.flatMap(({ learners, text }) => (learners.length > 0 ? text : [])),
+    };
   });
-  return [...byOwner.values()];
 }
 
-function createUnknownLearner(
-  id: string,
-  { ids, name }: Owner,
-  { signatures = [] }: Submission,
-): RosterLearner {
+function createUnknownLearner(id: string, { owner, submission }: Claim): RosterLearner {
+  const { ids, name } = owner;
+  const { signatures = [] } = submission;
   const defaults = { group: '', extension: null, submittedMs: null };
   const email = ids.find((one) => one.includes('@')) ?? '';
   const signed = name === id && signatures.length === 1 ? signatures[0] : undefined;

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import type { Clue, MatchMethod } from './clue.ts';
+import type { MatchMethod } from './clue.ts';
 import type { ClueExtractor } from './clue-extractor.ts';
 import { listClues } from './list-clues.ts';
 import { couldBeSamePerson } from './name-words.ts';
@@ -34,24 +34,20 @@ export function matchOwner(
 ): Match | null {
   const [first, ...others] = listClues(index, owner, entries, extractor);
   if (!first) return guessByPlatformId(index, owner);
-  let { learners: candidates } = first;
+  let candidates = [...first.learners];
   for (const clue of others) {
-    const common = new Set([...candidates].filter((one) => clue.learners.has(one)));
-    if (common.size === 0)
+    const common = candidates.filter((one) => clue.learners.has(one));
+    if (common.length === 0)
       return uncertainMatch(first, [...candidates, ...clue.learners], clue.reason);
     candidates = common;
   }
-  if (![...candidates].some(({ name }) => couldBeSamePerson(first.adjacentName, name)))
-    return uncertainMatch(
-      first,
-      [...candidates],
-      `"${first.adjacentName.trim()}" doesn't match their name`,
-    );
-  if (first.caveat)
-    return { ...uncertainMatch(first, [...candidates], first.caveat), canBeConfirmed: true };
-  const isCertain = candidates.size === 1 || first.method === 'group';
+  const { adjacentName = '', caveat } = first;
+  if (!candidates.some(({ name }) => couldBeSamePerson(adjacentName, name)))
+    return uncertainMatch(first, candidates, `"${adjacentName.trim()}" doesn't match their name`);
+  if (caveat) return { ...uncertainMatch(first, candidates, caveat), canBeConfirmed: true };
+  const isCertain = candidates.length === 1 || first.method === 'group';
   return {
-    learners: [...candidates],
+    learners: candidates,
     isCertain,
     canBeConfirmed: !isCertain,
     method: first.method,
@@ -75,8 +71,8 @@ function guessByPlatformId(index: RosterIndex, { accounts = [] }: Owner): Match 
 }
 
 /** Creates an uncertain match for clues that don't all point to the same student. */
-function uncertainMatch(
-  { method, reason }: Clue,
+export function uncertainMatch(
+  { method, reason }: Pick<Match, 'method' | 'reason'>,
   candidates: readonly RosterLearner[],
   caveat: string,
 ): Match {

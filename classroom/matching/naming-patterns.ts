@@ -1,3 +1,4 @@
+import { groupBy } from '../../platform/index.ts';
 import { isCalendarDay, looksLikeDate } from './dates.ts';
 import { areIndependent, type Mention, type Word } from './find-mentions.ts';
 
@@ -81,20 +82,16 @@ export class NamingPatterns {
     const positionCounts = countOccurrences(
       texts.map(({ words }) => words.map((one) => this.#positionOf(one, words))),
     );
-    const matchesByPosition = new Map<string, Set<string>>();
-    for (const { words, mentions } of texts)
-      for (const one of mentions.filter((each) => !isName(each))) {
-        const position = this.#positionOf(one.words[0]!, words);
-        matchesByPosition.set(
-          position,
-          (matchesByPosition.get(position) ?? new Set()).add(one.text),
-        );
-      }
-    const usual = [...matchesByPosition].filter(
-      ([position, matches]) =>
-        isSignificant([...matches], texts.length) &&
-        matches.size > positionCounts.get(position)! / 2,
+    const matches = texts.flatMap(({ words, mentions }) =>
+      mentions
+        .filter((one) => !isName(one))
+        .map((one) => ({ text: one.text, position: this.#positionOf(one.words[0]!, words) })),
     );
+    const usual = [...groupBy(matches, ({ position }) => position)].filter(([position, group]) => {
+      const distinct = [...new Set(group.map(({ text }) => text))];
+      const isMajority = distinct.length > positionCounts.get(position)! / 2;
+      return isMajority && isSignificant(distinct, texts.length);
+    });
     return new Set(usual.map(([position]) => position));
   }
 }

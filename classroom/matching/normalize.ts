@@ -39,7 +39,8 @@ export function joinName(name: string): string {
   return splitName(name).join('');
 }
 
-function splitName(name: string): string[] {
+/** Splits a name into its normalized words and numbers. */
+export function splitName(name: string): string[] {
   return normalizeId(name)
     .split(/[^\p{L}\p{N}]+/u)
     .filter(Boolean);

@@ -4,7 +4,7 @@ import { distance } from 'fastest-levenshtein';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
-import { listNameVariants, normalizeId } from './normalize.ts';
+import { joinName, listNameVariants, normalizeId, splitName } from './normalize.ts';
 
 /** The ways a teacher can refer to a student. */
 export interface LearnerNames {
@@ -24,7 +24,7 @@ const matchers: readonly ((learner: LearnerNames, query: string) => boolean)[] =
   ({ id }, query) => normalizeId(id) === normalizeId(query),
   ({ name, email, logins = [] }, query) =>
     [name, email, ...logins].some((one) => one !== '' && normalizeId(one) === normalizeId(query)),
-  ({ name }, query) => listNameVariants(name).includes(listNameVariants(query)[0]!),
+  ({ name }, query) => listNameVariants(name).includes(joinName(query)),
   (learner, query) => normalizeId(formatIdentity(learner)) === normalizeId(query),
   fitsLearner,
 ];
@@ -74,7 +74,7 @@ export function ambiguousLearnerError(
 export function fitsLearner(learner: LearnerNames, query: string): boolean {
   const [ids, parts] = [listIds(learner), splitParts(query)];
   const nameParts = parts.filter((part) => !ids.includes(part));
-  const words = nameParts.flatMap(splitWords);
+  const words = nameParts.flatMap(splitName);
   // Initials and numbers can only narrow down a match.
   if (nameParts.length === parts.length && words.every((word) => /^(?:[a-z]|\d+)$/.test(word)))
     return false;
@@ -87,7 +87,7 @@ export function fitsLearner(learner: LearnerNames, query: string): boolean {
 export function suggestLearners(learners: readonly LearnerNames[], query: string): string {
   const parts = splitParts(query);
   const scores = learners.map((learner) => {
-    const keys = [...listIds(learner), ...splitWords(learner.name)];
+    const keys = [...listIds(learner), ...splitName(learner.name)];
     return parts.reduce((sum, part) => sum + Math.max(...keys.map((key) => rate(part, key))), 0);
   });
   const best = Math.max(1, ...scores);
@@ -125,7 +125,7 @@ function isPartOfName(words: readonly string[], name: string): boolean {
     const part = words.join('').normalize('NFC');
     return name.startsWith(part) || name.endsWith(part);
   }
-  const unused = splitWords(name);
+  const unused = splitName(name);
   for (const word of words.toSorted((a, b) => b.length - a.length)) {
     const index = unused.findIndex((one) => one === word || /^\D/.exec(one)?.[0] === word);
     if (index < 0) return false;
@@ -139,8 +139,4 @@ function splitParts(query: string): string[] {
     .split(/[\s,;:#"()<>[\]]+/)
     .filter(Boolean)
     .map(normalizeId);
-}
-
-function splitWords(text: string): string[] {
-  return normalizeId(text).match(/[\p{L}\p{N}]+/gu) ?? [];
 }
