@@ -1,4 +1,4 @@
-import { getSystemTimeZone, parseOffsetMs } from './time-zone.ts';
+import { parseOffsetMs } from './time-zone.ts';
 
 /** An assignment's time zones. */
 export interface AssignmentTimeZones {
@@ -11,8 +11,8 @@ export interface AssignmentTimeZones {
  * `4 Dec 2026, 14:05 CET`.
  */
 export function formatDateTime(ms: number, { timeZone, clockZone }: AssignmentTimeZones): string {
-  const zone = timeZone ?? clockZone ?? getSystemTimeZone();
-  const offset = parseOffsetMs(zone);
+  const zone = timeZone ?? clockZone ?? undefined;
+  const offset = parseOffsetMs(zone ?? '');
   const day = { day: 'numeric', month: 'short', year: 'numeric' } as const;
   const format = { ...day, hour: '2-digit', minute: '2-digit' } as const;
   if (offset === null)

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { LateRule } from './assignment.ts';
-import { addDays } from './time-zone.ts';
+import { addDays, dayMs } from './time-zone.ts';
 
 export const ExtensionSchema = v.union([
   v.object({ hours: v.number() }),
@@ -13,7 +13,6 @@ export type Extension = Readonly<v.InferOutput<typeof ExtensionSchema>>;
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
 
 /** How late a submission is, and the resulting penalty. */
 export interface Lateness {

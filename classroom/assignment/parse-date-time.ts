@@ -3,7 +3,7 @@
 import { ClassInputError } from './class-input-error.ts';
 import type { AssignmentTimeZones } from './format-date-time.ts';
 import { isWeekdayName } from './month-names.ts';
-import { getOffsetAt, wallClockToEpochMs } from './time-zone.ts';
+import { dayMs, getOffsetAt, wallClockToEpochMs } from './time-zone.ts';
 import { readTypedDate } from './typed-date.ts';
 import type { WrittenDate } from './written-date.ts';
 import { offsetsByAbbreviation } from './zone-abbreviations.ts';
@@ -16,7 +16,6 @@ export interface DateRules extends AssignmentTimeZones {
 type Reject = (reason: string, fix?: string) => ClassInputError;
 
 const formatHint = 'Use a format like "2026-11-30 18:00" or "30 Nov 2026, 6pm".';
-const dayMs = 86_400_000;
 
 /**
  * Parses a date and time into epoch ms. `rules` can also be just a time zone. The time of day is

@@ -9,10 +9,10 @@ import {
   parseDateTime,
   unknownWordsError,
 } from './parse-date-time.ts';
+import { dayMs } from './time-zone.ts';
 import { readTypedDate } from './typed-date.ts';
 import { endOfDayMs } from './written-date.ts';
 
-const dayMs = 86_400_000;
 /** A date about a year after the deadline is probably mistyped. One in 2099 is meant that way. */
 const mistypedYearDays = { min: 330, max: 400 };
 /** A longer duration could end after the last date that JavaScript can represent. */

@@ -1,4 +1,4 @@
-const dayMs = 24 * 3_600_000;
+export const dayMs = 24 * 3_600_000;
 
 const formatters = new Map<string, Intl.DateTimeFormat>();
 
@@ -23,14 +23,9 @@ export function inferZoneFromDeadline(due: string, ms: number, wallMs: number): 
   return /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? (offsetMs ? formatOffset(offsetMs) : null);
 }
 
-/** Only for display, because a grade must be the same on every computer. */
-export function getSystemTimeZone(): string {
-  return new Intl.DateTimeFormat().resolvedOptions().timeZone;
-}
-
 /** Returns a zone's offset at a point in time, such as `+01:00`. */
 export function getOffsetAt(ms: number, timeZone: string): string {
-  return formatOffset(parseOffsetMs(timeZone) ?? epochToWallClockMs(ms, timeZone) - ms);
+  return formatOffset(getOffsetMs(ms, timeZone));
 }
 
 function formatOffset(ms: number): string {
@@ -49,13 +44,9 @@ export function parseOffsetMs(text: string): number | null {
  * as if it were UTC.
  */
 export function wallClockToEpochMs(wallMs: number, timeZone: string): number {
-  const offset = parseOffsetMs(timeZone);
-  if (offset !== null) return wallMs - offset;
-  const offsets = [wallMs - dayMs, wallMs + dayMs].map(
-    (ms) => epochToWallClockMs(ms, timeZone) - ms,
-  );
+  const offsets = [wallMs - dayMs, wallMs + dayMs].map((ms) => getOffsetMs(ms, timeZone));
   const candidates = offsets.map((offset) => wallMs - offset);
-  const exactMatches = candidates.filter((ms) => epochToWallClockMs(ms, timeZone) === wallMs);
+  const exactMatches = candidates.filter((ms) => ms + getOffsetMs(ms, timeZone) === wallMs);
   // A daylight saving change repeats or skips an hour. Pick the later instant, so that the change
   // makes no one late.
   return Math.max(...(exactMatches.length > 0 ? exactMatches : candidates));
@@ -74,27 +65,22 @@ export function isSameZone(
 export function addDays(ms: number, days: number, timeZone: string | null): number {
   const wholeDays = Math.floor(days);
   if (timeZone === null || wholeDays === 0) return ms + days * dayMs;
-  return (
-    wallClockToEpochMs(epochToWallClockMs(ms, timeZone) + wholeDays * dayMs, timeZone) +
-    (days - wholeDays) * dayMs
-  );
+  const wallMs = ms + getOffsetMs(ms, timeZone) + wholeDays * dayMs;
+  return wallClockToEpochMs(wallMs, timeZone) + (days - wholeDays) * dayMs;
 }
 
-/** Converts epoch ms to the wall-clock time in a zone, encoded as if it were UTC. */
-function epochToWallClockMs(ms: number, timeZone: string): number {
-  const parts = getFormatter(timeZone).formatToParts(ms);
-  const [year, month, date, hour, minute, second] = [
-    ...(['year', 'month', 'day', 'hour', 'minute', 'second'] as const),
-  ].map((type) => Number(parts.find((part) => part.type === type)!.value));
-  return Date.UTC(year!, month! - 1, date, hour, minute, second) + (((ms % 1000) + 1000) % 1000);
+function getOffsetMs(ms: number, timeZone: string): number {
+  const offset = parseOffsetMs(timeZone);
+  if (offset !== null) return offset;
+  // The text ends in `GMT+01:00`, or in just `GMT`.
+  const [text = '+00:00'] = /[+-]\d\d:\d\d/.exec(getFormatter(timeZone).format(ms)) ?? [];
+  return parseOffsetMs(text)!;
 }
 
 function getFormatter(timeZone: string): Intl.DateTimeFormat {
-  const numbers = { year: 'numeric', month: 'numeric', day: 'numeric' } as const;
-  const time = { hour: 'numeric', minute: 'numeric', second: 'numeric' } as const;
   const formatter =
     formatters.get(timeZone) ??
-    new Intl.DateTimeFormat('en-US', { ...numbers, ...time, hourCycle: 'h23', timeZone });
+    new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
   formatters.set(timeZone, formatter);
   return formatter;
 }

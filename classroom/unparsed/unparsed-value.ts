@@ -1,6 +1,7 @@
 import { type FoundDuration, findDuration, findDurationUnit } from '../assignment/duration.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
+import { dayMs } from '../assignment/time-zone.ts';
 import { mentions, parseLateMark } from '../assignment/vocabulary.ts';
 import type { WrittenDate } from '../assignment/written-date.ts';
 import { isWholeDuration, readDate, type TimeContext } from './read-time.ts';
@@ -52,7 +53,6 @@ export interface ParsedContent {
   readonly isSentence: boolean;
 }
 
-const dayMs = 86_400_000;
 /** Bounds the time spent on a line of an untrusted file. */
 const maxParsedLength = 300;
 
