@@ -106,18 +106,12 @@ export async function readAssignment(
 /**
  * Returns a copy of an assignment.json that is safe to give to learners. Throws ClassInputError.
  */
-export async function copyForLearners(
-  { text, path }: { readonly text: string; readonly path: string },
-  catalog: readonly Exercise[],
-): Promise<string> {
-  const { copyForLearners: copy } = await import('./assignment/copy-for-learners.ts');
-  return copy(text, path, catalog);
-}
+export const copyForLearners = lazy(
+  async () => (await import('./assignment/copy-for-learners.ts')).copyForLearners,
+);
 
 /** Reads a roster for an assignment. Throws ClassInputError. */
-export const readRoster = lazy(
-  async () => (await import('./assignment/read-roster.ts')).readRoster,
-);
+export const readRoster = lazy(async () => (await import('./assignment/roster.ts')).readRoster);
 
 /** Reads what a class was graded with, for `checkStaleness`. */
 export const readGradedInputs = lazy(

@@ -15,15 +15,7 @@ export interface Account {
   readonly name: string;
 }
 
-/**
- * Extracts a student's platform accounts from a roster row, using only the cells whose platform can
- * be identified.
- */
-export function listAccounts(header: readonly string[], cells: readonly string[]): Account[] {
-  return cells.flatMap((text, column) => parseAccount(header, column, text) ?? []);
-}
-
-/** Returns the account in one cell of a roster row, if it has one. */
+/** Returns the account in one cell of a roster row, if the cell's platform can be identified. */
 export function parseAccount(
   header: readonly string[],
   column: number,

@@ -149,9 +149,7 @@ export class Answers {
   }
 
   #getAll(subject: string): string[] {
-    const key = Object.keys(this.bySubject).findLast(
-      (candidate) => normalize(candidate) === normalize(subject),
-    );
+    const key = Object.keys(this.bySubject).findLast((one) => isSameSubject(one, subject));
     this.#queried.set(normalize(subject), subject);
     return key === undefined ? [] : [this.bySubject[key]!].flat();
   }
@@ -177,9 +175,7 @@ export class Answers {
    */
   withChanges(newer: StoredAnswers, forgotten: readonly string[]): Answers {
     const subjects = Object.keys(this.bySubject);
-    const unknown = forgotten.find(
-      (subject) => !subjects.map(normalize).includes(normalize(subject)),
-    );
+    const unknown = forgotten.find((one) => !subjects.some((other) => isSameSubject(one, other)));
     if (unknown !== undefined)
       throw new ClassInputError(
         `There is no saved answer for "${unknown}".`,
@@ -187,11 +183,7 @@ export class Answers {
           ? `There are saved answers for ${quoteAll(subjects)}.`
           : 'Remove --forget.',
       );
-    const without = (removed: readonly string[]) =>
-      subjects.filter((subject) => !removed.map(normalize).includes(normalize(subject)));
-    const pick = (keys: string[]) =>
-      Object.fromEntries(keys.map((subject) => [subject, this.bySubject[subject]!]));
-    const remaining = new Answers(pick(without(forgotten)));
+    const remaining = this.#without(forgotten);
     const bySubject = groupBy(new Answers(newer).list(), ([subject]) => normalize(subject));
     const changed = [...bySubject.values()].map((given) => {
       const [subject] = given[0]!;
@@ -200,8 +192,13 @@ export class Answers {
         .reduce(addAnswer, remaining.#getAll(subject));
       return [subject, merged.length === 1 ? merged[0] : merged];
     });
-    const unchanged = pick(without([...forgotten, ...Object.keys(newer)]));
+    const unchanged = remaining.#without(Object.keys(newer)).bySubject;
     return new Answers({ ...unchanged, ...Object.fromEntries(changed) });
+  }
+
+  #without(subjects: readonly string[]): Answers {
+    const isKept = ([key]: [string, unknown]) => !subjects.some((one) => isSameSubject(one, key));
+    return new Answers(Object.fromEntries(Object.entries(this.bySubject).filter(isKept)));
   }
 
   /** Lists every answer as the teacher typed it. */

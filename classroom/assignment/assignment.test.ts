@@ -136,7 +136,7 @@ describe('parseRoster', () => {
       '"Lee, Ann",22,00123,alee,Lab A,EX',
       `"Student, Test",23,,${'0a'.repeat(20)},Lab A,`,
     ].join('\n');
-    expect(parseRoster(canvas, 'r.csv', null, 'Week 1')).toEqual([
+    expect(parseRoster(canvas, 'r.csv', { title: 'Week 1' })).toEqual([
       expect.objectContaining({
         id: '22',
         name: 'Lee, Ann',
@@ -154,7 +154,7 @@ describe('parseRoster', () => {
   it('reads submission times and extensions from a Moodle grading worksheet', () => {
     const parseTimes = (header: string, ...cells: string[]) => {
       const text = [header, cells.map((cell) => `"${cell}"`).join(',')].join('\n');
-      const [learner] = parseRoster(text, 'r.csv', null, undefined, 'Europe/Berlin');
+      const [learner] = parseRoster(text, 'r.csv', { clockZone: 'Europe/Berlin' });
       return [learner!.submittedMs, learner!.extension];
     };
     const english =
@@ -192,7 +192,8 @@ describe('parseRoster', () => {
 
   it("accepts spreadsheet dates unless they're ambiguous", () => {
     const read = (text: string) =>
-      parseRoster(`id;submitted\nada;${text}\n`, 'r.csv', 'Europe/Berlin')[0]!.submittedMs;
+      parseRoster(`id;submitted\nada;${text}\n`, 'r.csv', { timeZone: 'Europe/Berlin' })[0]!
+        .submittedMs;
     expect(read('01.12.2026 08:00')).toBe(Date.parse('2026-12-01T07:00:00Z'));
     expect(() => read('01/12/2026 08:00')).toThrow(
       /line 2: submitted .* day and month are ambiguous/,

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type ScoringMode, scoringModes } from '../../grader/index.ts';
+import { sum } from '../../platform/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
@@ -113,18 +114,8 @@ export interface Assignment {
  * and no deadline.
  */
 export function createDefaultAssignment(catalog: readonly Exercise[]): Assignment {
-  const exercises = catalog.map(withDefaultPoints);
-  const rules = { dueMs: null, timeZone: null, late: null } as const;
-  return {
-    title: defaultTitle,
-    exercises,
-    feedback: 'class',
-    attempts: 'last',
-    count: 'tests',
-    weight: 1,
-    excused: [],
-    ...rules,
-  };
+  const { clockZone: _, ...assignment } = parseAssignment('{}', 'assignment.json', catalog);
+  return assignment;
 }
 
 /**
@@ -149,7 +140,7 @@ export function parseAssignment(
   return {
     title: config.title,
     exercises: exercises.map((assigned) =>
-      withCustomAnswerKey(assigned, answerKeysDir || undefined),
+      answerKeysDir ? withCustomAnswerKey(assigned, answerKeysDir) : assigned,
     ),
     lessons: config.lessons && [...new Set(config.lessons)],
     goals: config.goals && [...new Set(config.goals)],
@@ -232,12 +223,12 @@ function parseTimeZone(name: string | undefined, path: string): string | null {
  * whole course.
  */
 function resolveExercises(
-  configured: readonly string[] | Readonly<Record<string, number>> | undefined,
+  configured: string[] | Record<string, number> | undefined,
   catalog: readonly Exercise[],
   path: string,
 ): readonly AssignedExercise[] {
   if (configured === undefined) return catalog.map(withDefaultPoints);
-  if (isList(configured)) {
+  if (Array.isArray(configured)) {
     const duplicate = configured.find((id, index) => configured.indexOf(id) < index);
     if (duplicate) throw duplicateError(duplicate, path);
     return configured.map((id) => withDefaultPoints(findExercise(id, catalog, path)));
@@ -246,10 +237,6 @@ function resolveExercises(
     exercise: findExercise(id, catalog, path),
     points,
   }));
-}
-
-function isList(configured: object): configured is readonly string[] {
-  return Array.isArray(configured);
 }
 
 function findExercise(id: string, catalog: readonly Exercise[], path: string): Exercise {
@@ -272,26 +259,12 @@ function resolveAnswerKeysDir(folder: string, path: string, canBeMissing: boolea
 }
 
 /** Switches to the custom answer key for an exercise, if there is one. */
-function withCustomAnswerKey(
-  assigned: AssignedExercise,
-  answerKeysDir: string | undefined,
-): AssignedExercise {
-  const { exercise } = assigned;
-  if (
-    answerKeysDir === undefined ||
-    !existsSync(join(answerKeysDir, exercise.id, secretFiles.suite))
-  )
-    return assigned;
-  return {
-    ...assigned,
-    hasCustomSuite: true,
-    exercise: { ...exercise, answerKey: join(answerKeysDir, exercise.id) },
-  };
+function withCustomAnswerKey(assigned: AssignedExercise, answerKeysDir: string): AssignedExercise {
+  const answerKey = join(answerKeysDir, assigned.exercise.id);
+  if (!existsSync(join(answerKey, secretFiles.suite))) return assigned;
+  return { ...assigned, hasCustomSuite: true, exercise: { ...assigned.exercise, answerKey } };
 }
 
 function withDefaultPoints(exercise: Exercise): AssignedExercise {
-  return {
-    exercise,
-    points: Object.values(exercise.points).reduce((sum, points) => sum + points, 0),
-  };
+  return { exercise, points: sum(Object.values(exercise.points)) };
 }

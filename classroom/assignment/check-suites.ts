@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { BuildFailure } from 'esbuild';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
 import type { Assignment } from './assignment.ts';
@@ -26,7 +27,7 @@ export async function checkSuites(
 /**
  * Formats a load error. esbuild errors have a location, while engine errors only have a message.
  */
-function describeLoadError(error: Error & { errors?: readonly BuildError[] }): string {
+function describeLoadError(error: Error & Partial<BuildFailure>): string {
   const [buildError] = error.errors ?? [];
   if (!buildError)
     return error.message
@@ -34,9 +35,4 @@ function describeLoadError(error: Error & { errors?: readonly BuildError[] }): s
       .replace(/^(?:Error: )?(?:the suite failed to load: )?/, '');
   const { text, location } = buildError;
   return location ? `line ${location.line}: ${text}` : text;
-}
-
-interface BuildError {
-  readonly text: string;
-  readonly location: { readonly line: number } | null;
 }

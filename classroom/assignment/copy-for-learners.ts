@@ -7,7 +7,10 @@ const teacherOnlyFields = ['excused', 'answerKeys'] as const;
  * Returns an assignment.json without the teacher-only fields, so that students can see the
  * exercises and the deadline. Throws ClassInputError.
  */
-export function copyForLearners(text: string, path: string, catalog: readonly Exercise[]): string {
+export function copyForLearners(
+  { text, path }: { readonly text: string; readonly path: string },
+  catalog: readonly Exercise[],
+): string {
   parseAssignment(text, path, catalog);
   const config = JSON.parse(text.replace(/^\uFEFF/, '')) as Record<string, unknown>;
   for (const field of teacherOnlyFields) delete config[field];

@@ -7,7 +7,7 @@ const rules = { dueMs: Date.parse('2026-11-30T23:59+01:00'), timeZone: 'Europe/B
 
 function parseCell(text: string) {
   const roster = `id,extension\nada,"${text}"`;
-  return parseRoster(roster, 'r.csv', rules.timeZone, '', rules.timeZone, rules)[0]!.extension;
+  return parseRoster(roster, 'r.csv', rules)[0]!.extension;
 }
 
 const spellingsByDeadline = {

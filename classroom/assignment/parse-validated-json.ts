@@ -168,7 +168,6 @@ function describeSchema(node: SchemaNode | undefined): string {
     return `a number${describeRange(limit('min_value'), limit('max_value'))}, without quotes`;
   if (node?.type === 'string')
     return `a ${limit('min_length') ? 'non-empty ' : ''}string in double quotes`;
-  if (node?.type === 'boolean') return 'true or false, without quotes';
   if (node?.type === 'picklist') return node.options!.map((option) => `"${option}"`).join(' or ');
   if (node?.item) return `a list in [ ] where each entry is ${describeSchema(node.item)}`;
   if (node?.entries)
@@ -177,6 +176,6 @@ function describeSchema(node: SchemaNode | undefined): string {
 }
 
 function describeRange(min: unknown, max: unknown): string {
-  if (min === undefined) return max === undefined ? '' : ` of at most ${max}`;
+  if (min === undefined) return '';
   return max === undefined ? ` of ${min} or more` : ` from ${min} to ${max}`;
 }

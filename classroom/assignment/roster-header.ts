@@ -52,7 +52,8 @@ function mergeHeaderRows(upper: readonly string[], lower: readonly string[]): st
   return lacksId && !hasId && lower.every(isLabel) ? joined : undefined;
 }
 
-function isIdColumn(name: string): boolean {
+/** Returns whether a column contains ids, logins or email addresses. */
+export function isIdColumn(name: string): boolean {
   return identityKinds.some((kind) => kind === getColumnKind(name));
 }
 

@@ -1,6 +1,6 @@
 import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
 import type { TableRow } from '../tables/table.ts';
-import { type Account, listAccounts } from './account.ts';
+import { type Account, parseAccount } from './account.ts';
 import type { Answers } from './answers.ts';
 import type { WorksheetRow } from './moodle-worksheet.ts';
 import { isNoGroup } from './roster-cells.ts';
@@ -107,10 +107,8 @@ export class RosterRow {
   }
 
   getAccounts(): Account[] {
-    return listAccounts(
-      this.header.map(({ title }) => title),
-      this.cells,
-    );
+    const titles = this.header.map(({ title }) => title);
+    return this.cells.flatMap((text, column) => parseAccount(titles, column, text) ?? []);
   }
 
   /**

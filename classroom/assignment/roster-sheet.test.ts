@@ -60,7 +60,9 @@ async function parseLearners(
     path: 'r.xlsx',
     sheet,
   });
-  return parseRoster(text, path, 'Europe/Berlin', undefined, null, { sheets });
+  return parseRoster(text, path, { timeZone: 'Europe/Berlin', clockZone: null }, undefined, {
+    sheets,
+  });
 }
 
 describe('a roster workbook', () => {

@@ -1,12 +1,13 @@
 import * as v from 'valibot';
 import { listOf } from '../store/stored-json.ts';
-import { countColumnNames, findColumn, identityKinds } from '../tables/column-kinds.ts';
+import { countColumnNames } from '../tables/column-kinds.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { LearnerExtrasSchema, type RosterExtras } from './roster-extras.ts';
+import { isIdColumn } from './roster-header.ts';
 
 /** A roster file: either a text file, or a workbook with an optional sheet name. */
 export interface RosterFile {
@@ -75,7 +76,7 @@ function findSheetByName(sheets: readonly Sheet[], name: string, path: string): 
 function listsLearners({ text, path }: Sheet): boolean {
   if (text === '') return false;
   const { header, rows } = readTable(Buffer.from(text), path, countColumnNames);
-  return rows.length > 0 && identityKinds.some((kind) => findColumn(header, kind) >= 0);
+  return rows.length > 0 && header.some(isIdColumn);
 }
 
 function formatSheetNames(sheets: readonly Sheet[]): string {

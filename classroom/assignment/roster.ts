@@ -32,9 +32,15 @@ import {
   stripParticipantPrefix,
 } from './roster-cells.ts';
 import { attachRosterExtras, type RosterExtras } from './roster-extras.ts';
-import { isIdOrNameColumn, type RosterTable, readRosterTable } from './roster-header.ts';
+import {
+  isIdColumn,
+  isIdOrNameColumn,
+  type RosterTable,
+  readRosterTable,
+} from './roster-header.ts';
 import type { RosterLearner } from './roster-learner.ts';
 import { classifyColumns, createGroupParser, RosterRow } from './roster-row.ts';
+import { findRosterSheet, type RosterFile } from './roster-sheet.ts';
 import { formTeams } from './roster-teams.ts';
 
 /**
@@ -53,9 +59,17 @@ const standardColumns = [
   'section',
 ];
 
-interface RosterOptions extends RosterExtras {
-  readonly answers?: Answers;
-  readonly dueMs?: number | null;
+/** The parts of an assignment that a roster's meaning depends on. */
+type RosterRules = DateRules & { readonly title?: string };
+
+/** Reads the roster in a text file or a workbook. Throws ClassInputError. */
+export async function readRoster(
+  file: RosterFile,
+  rules: RosterRules,
+  answers?: Answers,
+): Promise<RosterLearner[]> {
+  const sheet = await findRosterSheet(file);
+  return parseRoster(sheet.text, sheet.path, rules, answers, sheet);
 }
 
 /**
@@ -65,15 +79,13 @@ interface RosterOptions extends RosterExtras {
  * the line, the value and the fix.
  */
 export function parseRoster(
-  text: string | Uint8Array,
+  text: string,
   path: string,
-  timeZone: string | null = null,
-  title?: string,
-  clockZone: string | null = timeZone,
-  { answers = new Answers(), dueMs = null, prose = [], ...extras }: RosterOptions = {},
+  { title, timeZone = null, clockZone = timeZone, dueMs = null }: RosterRules = {},
+  answers = new Answers(),
+  { prose = [], ...extras }: RosterExtras = {},
 ): RosterLearner[] {
-  const bytes = typeof text === 'string' ? Buffer.from(text) : text;
-  const table = readRosterTable(bytes, path);
+  const table = readRosterTable(Buffer.from(text), path);
   rejectMisspelledHeaders(table, answers);
   const { rows, captions } = listLearnerRows(table);
   rejectUncalculatedIds(table, extras);
@@ -155,7 +167,7 @@ function rejectUncalculatedIds(
   { header, rows, path }: RosterTable,
   { annotations }: RosterExtras,
 ): void {
-  const hasIdentity = identityKinds.some((kind) => findColumn(header, kind) >= 0);
+  const hasIdentity = header.some(isIdColumn);
   const formula = annotations?.find(
     ({ kind, column, line }) =>
       kind === 'uncalculated' &&

@@ -138,7 +138,7 @@ async function gradeAnother(name: string, csv: string, answers = new Answers()) 
   const assignment = parseAssignment(JSON.stringify({ ...rules, excused: [] }), 'a.json', catalog);
   const other = await CourseClass.openOrCreate(join(root, `${name} out`), catalog);
   try {
-    const learners = parseRoster(csv, 'roster.csv', 'UTC', undefined, 'UTC', { answers });
+    const learners = parseRoster(csv, 'roster.csv', { timeZone: 'UTC' }, answers);
     await other.enroll(join(root, name), assignment, learners, [], undefined, answers);
     await other.grade(assignment, { concurrency: 1, sandbox: 'auto' });
     return await summarizePenalties(other);

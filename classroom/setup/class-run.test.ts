@@ -38,7 +38,7 @@ async function enroll(request: Partial<RunRequest>, catalog = currentCatalog) {
     catalog,
     async (file, _, answers) => {
       status = answers.getChoice('Status', { ignore: '', excused: '' });
-      return parseRoster(file.bytes, file.path, null, undefined, null, { answers });
+      return parseRoster(Buffer.from(file.bytes).toString(), file.path, {}, answers);
     },
   );
   const course = await CourseClass.openOrCreate(inRoot('out'), catalog, request);

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../platform/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
-import { readRoster } from '../assignment/read-roster.ts';
+import { readRoster } from '../assignment/roster.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { checkSuites } from '../assignment/check-suites.ts';
-import { readRoster } from '../assignment/read-roster.ts';
+import { readRoster } from '../assignment/roster.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { olderClassError } from '../store/migration/unsaved-setup.ts';

@@ -35,18 +35,17 @@ export function toQuestions(issues: readonly GradeIssue[]): Question[] {
     );
     const { ignore, ...choices } = Object.assign({}, ...group.map((issue) => issue.choices));
     const remedy = formatAnswerInstructions(subject, { ...choices, ...(ignore && { ignore }) });
-    const held = new Map<string, string[]>();
-    for (const {
-      learner: { person },
-      exercises,
-    } of group)
-      held.set(person.id, [...(held.get(person.id) ?? []), ...exercises]);
+    const byLearner = groupBy(group, ({ learner }) => learner.person.id);
+    const held = [...byLearner].map(([id, own]): [string, string[]] => [
+      id,
+      own.flatMap((one) => one.exercises),
+    ]);
     return {
       about: 'unread',
       subject,
-      learners: [...held.keys()],
-      exercises: [...new Set([...held.values()].flat())],
-      held: [...held],
+      learners: [...byLearner.keys()],
+      exercises: [...new Set(held.flatMap(([, exercises]) => exercises))],
+      held,
       settledBy: group.flatMap(({ learner, attempt }) =>
         attempt ? [[learner.person.id, attempt] as const] : [],
       ),

@@ -43,7 +43,7 @@ async function importClass(
   groups?: GroupMeaning,
 ) {
   const answers = new Answers(given);
-  const roster = parseRoster(csv, 'roster.csv', 'UTC', 'Week 1', 'UTC', { answers });
+  const roster = parseRoster(csv, 'roster.csv', { timeZone: 'UTC', title: 'Week 1' }, answers);
   const input = {
     dir,
     roster,

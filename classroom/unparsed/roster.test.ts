@@ -59,9 +59,7 @@ async function grade(
   const { dueMs, timeZone } = assignment;
   const sheet = await findRosterSheet({ bytes: Buffer.from(text), path: 'r.csv' });
   const answers = new Answers().withChanges(answerArgs, []);
-  const roster = parseRoster(sheet.text, 'r.csv', timeZone, 'Week 1', timeZone, {
-    answers,
-    dueMs,
+  const roster = parseRoster(sheet.text, 'r.csv', { timeZone, dueMs, title: 'Week 1' }, answers, {
     prose: sheet.prose,
     annotations,
   });
