@@ -1,6 +1,6 @@
 import { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { readRoster } from '../assignment/read-roster.ts';
+import { readRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { WeekInputs } from './graded-inputs.ts';
