@@ -135,7 +135,7 @@ export class OpenedClass {
     const isStored = found && existsSync(join(found.root, found.file));
     return {
       submission: isStored ? hashSolution(openSourceTree(found.root), found.file) : null,
-      suite: await this.store.data.getSuiteHash(job),
+      suite: (await this.store.data.raw.getJob(job))!.suite,
       seed: record?.seed,
       version: record?.course.version ?? '',
       record,
@@ -144,7 +144,7 @@ export class OpenedClass {
 
   /** Returns the directory with a job's submission, and the path of the graded file within it. */
   async locateSubmittedFile(job: string): Promise<{ root: string; file: string }> {
-    const { tree, file } = await this.store.data.getFileLocation(job);
+    const { tree, file } = (await this.store.data.raw.getJob(job))!;
     const { submissions } = this.store;
     // The submission may have been imported on another host.
     if (submissions) await fetchTree(submissions, this.trees, tree);

@@ -178,16 +178,6 @@ export class ClassData {
     return row ? parseJobSummaryRow(row) : null;
   }
 
-  /** Returns where a job's file is: the submission's tree and the path inside it. */
-  async getFileLocation(job: string): Promise<{ readonly tree: string; readonly file: string }> {
-    return (await this.#database.get('select tree, file from jobs where id = ?', job)) as never;
-  }
-
-  /** Returns the hash of the tests that a job runs. */
-  async getSuiteHash(job: string): Promise<string> {
-    return (await this.#database.get('select suite from jobs where id = ?', job))!.suite as string;
-  }
-
   /** Returns the hashes of the tests that the current work was graded with. */
   async listSuites(): Promise<{ readonly exercise: string; readonly suite: string }[]> {
     const sql = 'select distinct exercise, suite from jobs where id in (select job from works)';

@@ -18,8 +18,7 @@ const plainTextFact = 'groups';
 export class Facts {
   readonly #database: Database;
   /** Every gradebook needs several facts, and they only change when the class is graded. */
-  readonly #parsed = new Map<FactName, { readonly text: string; readonly value: unknown }>();
-  readonly #validated = new WeakMap<object, unknown>();
+  readonly #cache = new Map<FactName, { readonly text: string; readonly value: unknown }>();
 
   constructor(database: Database) {
     this.#database = database;
@@ -27,13 +26,22 @@ export class Facts {
 
   /** Throws ClassInputError if the value is damaged, or from a newer version of the course. */
   async get<Name extends FactName>(name: Name): Promise<Fact<Name>> {
-    const stored = await this.#read(name);
+    const row = await this.#database.get('select value from facts where name = ?', name);
+    const text = (row?.value ?? '') as string;
+    const cached = this.#cache.get(name);
+    if (cached?.text === text) return cached.value as Fact<Name>;
     try {
+      const stored = text && name !== plainTextFact ? JSON.parse(text) : text || undefined;
       const migrate = factMigrations[name];
-      return this.#validate(name, migrate ? await migrate(stored as never, this.#source) : stored);
+      const current = migrate ? await migrate(stored as never, this.#source) : stored;
+      const value = v.parse(factSchemas[name], current);
+      // A migrated value also depends on the rest of the class.
+      if (text && current === stored) this.#cache.set(name, { text, value });
+      return value;
     } catch (error) {
       // A migration throws TypeError for a value whose shape it doesn't expect.
-      const isInvalid = v.isValiError(error) || error instanceof TypeError;
+      const isInvalid =
+        v.isValiError(error) || error instanceof SyntaxError || error instanceof TypeError;
       throw isInvalid ? unreadableDataError(name, error) : error;
     }
   }
@@ -55,25 +63,5 @@ export class Facts {
       learners: async () =>
         (await this.#database.all('select * from learners order by place')).map(parseLearnerRow),
     };
-  }
-
-  /** Returns the value as it's stored, or undefined if there is none. */
-  async #read(name: FactName): Promise<unknown> {
-    const row = await this.#database.get('select value from facts where name = ?', name);
-    const text = row?.value as string | undefined;
-    if (!text || name === plainTextFact) return text || undefined;
-    try {
-      if (this.#parsed.get(name)?.text !== text)
-        this.#parsed.set(name, { text, value: JSON.parse(text) });
-      return this.#parsed.get(name)!.value;
-    } catch (error) {
-      throw unreadableDataError(name, error as Error);
-    }
-  }
-
-  #validate<Name extends FactName>(name: Name, value: unknown): Fact<Name> {
-    if (typeof value !== 'object' || value === null) return v.parse(factSchemas[name], value);
-    if (!this.#validated.has(value)) this.#validated.set(value, v.parse(factSchemas[name], value));
-    return this.#validated.get(value) as Fact<Name>;
   }
 }
