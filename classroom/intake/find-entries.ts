@@ -11,7 +11,8 @@ import {
   type SubmissionEntry,
 } from './entry.ts';
 import { classifyFolder } from './folder-names.ts';
-import { listZip } from './readers/read-zip.ts';
+import { intakeLimits } from './intake-limits.ts';
+import { readArchiveEntries } from './readers/archive-entries.ts';
 
 /** A directory that directly contains students' entries. */
 export interface EntryDirectory extends EntryListing {
@@ -69,6 +70,20 @@ export async function findEntries(
   const directories = expand(root, context, 1, true);
   rejectDuplicateLearners(directories, clues.findLearner);
   return directories;
+}
+
+/** Lists the top-level names in a zip archive. Returns an empty array if it can't be read. */
+async function listZip(path: string): Promise<string[]> {
+  const names = new Set<string>();
+  try {
+    for await (const entry of readArchiveEntries(path, 'zip')) {
+      names.add(entry.getDecodedName().split('/')[0]!);
+      if (names.size > intakeLimits.files) break;
+    }
+  } catch {
+    // The error is reported later, when the archive is read.
+  }
+  return [...names];
 }
 
 /**

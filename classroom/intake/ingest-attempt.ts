@@ -8,7 +8,8 @@ import { type Branch, FileCollector, type FileCommit } from './file-collector.ts
 import type { GoalReport } from './goal-report.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { assertUnreadable, IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
-import { readArchive, readPart } from './readers/read-part.ts';
+import { readArchive } from './readers/read-archive.ts';
+import { readPart } from './readers/read-part.ts';
 import type { SideFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 

@@ -19,6 +19,8 @@ export function assertUnreadable(error: unknown): asserts error is IntakeProblem
   if (error instanceof IntakeInterrupted || !(error instanceof IntakeProblem)) throw error;
 }
 
+export const linkAdvice = "it's a link or a device, not a regular file";
+
 /** Describes why a file system call failed. */
 export function describeSystemError(error: unknown): string {
   return `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`;

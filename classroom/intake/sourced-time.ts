@@ -30,14 +30,6 @@ export type SourcedTime = Readonly<v.InferOutput<typeof SourcedTimeSchema>>;
 /** Archivers that omit a file's time write a date in 1970 or 1980. */
 const minValidMs = Date.UTC(1990, 0);
 
-/**
- * Returns the later of two file times in epoch ms, ignoring placeholder dates. Returns null if
- * neither is valid.
- */
-export function getLaterMs(currentMs: number | null, candidateMs: number): number | null {
-  return candidateMs >= minValidMs ? Math.max(currentMs ?? candidateMs, candidateMs) : currentMs;
-}
-
 /** Converts the time of a file in an archive. Returns null if the archiver omitted it. */
 export function toArchiveTime(ms: number): SourcedTime | null {
   return ms >= minValidMs ? { ms, source: 'archive' } : null;

@@ -4,7 +4,7 @@ import { basename, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
-import { isArchive } from '../setup/archive-entries.ts';
+import { isArchive } from '../intake/readers/archive-entries.ts';
 import { unpack } from '../setup/unpack.ts';
 import { hasClass } from '../store/open-store.ts';
 

@@ -8,7 +8,7 @@ import {
 } from '../intake/download-limits.ts';
 import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath } from '../intake/file-name.ts';
-import { countZipEntries, readArchiveEntries } from './archive-entries.ts';
+import { countZipEntries, readArchiveEntries } from '../intake/readers/archive-entries.ts';
 
 /**
  * Checks an archive against the download limits without writing anything, and returns its number of entries. A tar archive has no

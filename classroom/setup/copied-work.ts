@@ -4,8 +4,8 @@ import { quoteShellArg } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
+import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import type { Addition } from '../store/adjustments.ts';
-import { readArchiveEntries } from './archive-entries.ts';
 import { shortenPath } from './input-files.ts';
 import { hashArchive, hashStream, shortHashLength } from './unpack.ts';
 

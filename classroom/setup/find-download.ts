@@ -6,8 +6,8 @@ import { checkSubmissionCount } from '../intake/download-limits.ts';
 import { countOwners } from '../intake/downloads/label-entries.ts';
 import { listDirNames, readSubmissionsDir, type SubmissionEntry } from '../intake/entry.ts';
 import { decodeName } from '../intake/file-name.ts';
+import { isArchive, readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { createLearnerFinder } from '../matching/find-learner.ts';
-import { isArchive, readArchiveEntries } from './archive-entries.ts';
 
 /**
  * The most class downloads we expect in one folder. Any more archives must be students'

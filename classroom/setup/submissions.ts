@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { isArchive } from './archive-entries.ts';
+import { isArchive } from '../intake/readers/archive-entries.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { recordDownload } from './copied-work.ts';
 import { saveWallTimes } from './download-times.ts';

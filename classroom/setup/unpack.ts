@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
-import { type ArchiveEntry, readArchiveEntries } from './archive-entries.ts';
+import { type ArchiveEntry, readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { checkDownload } from './check-download.ts';
 import type { WallTimes } from './download-times.ts';
 

@@ -4,7 +4,7 @@ import { isGitDirectory } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
+import { describeSystemError, IntakeProblem, linkAdvice } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime } from '../sourced-time.ts';
 
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
@@ -31,7 +31,7 @@ export function readFolder(root: string, files: FileSink): SourcedTime | null {
         else visit(entry.path, `${name}/`, depth + 1);
       } else if (entry.isFile) {
         times.push(readSingleFile(entry.path, name, files));
-      } else files.skip(name, "it's a link or a device, not a regular file");
+      } else files.skip(name, linkAdvice);
     }
   };
   visit(root, '', 0);
