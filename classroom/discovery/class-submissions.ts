@@ -2,7 +2,7 @@ import type { Answers } from '../assignment/answers.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
-import type { Branch } from '../intake/file-collector.ts';
+import type { Branch } from '../intake/inventory.ts';
 import type { DecodedName } from '../intake/file-name.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';

@@ -198,7 +198,7 @@ it("reads a zipped workspace regardless of what's in its node_modules", async ()
   const files = { 'etcd/lease.ts': 'work', 'node_modules/a/zeros': Buffer.alloc(2 ** 20) };
   await writeZip(join(dir, 'aabel.zip'), files, { 'node_modules/.bin/a': '../a/zeros' });
   expect((await enroll()).graded[0]).toBe('work');
-  const collected = new FileCollector(root, root);
+  const collected = new FileCollector(root);
   for (let index = 0; index <= intakeLimits.entries; index++)
     collected.offer(`node_modules/${index}.js`, 1);
   expect(collected.offer('lease.ts', 1)).toBe('lease.ts');

@@ -237,7 +237,7 @@ it("doesn't take part of a folder's name for the path of other objects", async (
   const gitDir = inAda(`x\n${repo}/.git`);
   writeFiles(join(gitDir, '..'), { [file]: 'solved;' });
   writeFiles(gitDir, { HEAD: readFileSync(join(repo, '.git/refs/heads/main'), 'utf8') });
-  await expect(readGit(gitDir, 'repository', new FileCollector(null, ''))).rejects.toThrow(
+  await expect(readGit(gitDir, 'repository', new FileCollector(''))).rejects.toThrow(
     "git can't read it",
   );
 });

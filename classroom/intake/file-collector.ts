@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { toolFolders } from '../../grader/index.ts';
 import { decodeText, escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
@@ -7,13 +7,13 @@ import { parseDateTime } from '../assignment/parse-date-time.ts';
 import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
-import { type GoalReport, parseGoalReport, removeGoalReport } from './goal-report.ts';
-import { hashBytes, hashTree } from './hash-tree.ts';
+import { parseGoalReport, removeGoalReport } from './goal-report.ts';
+import { Inventory } from './inventory.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
-import { parseRecordedScores, type RecordedScore } from './recorded-scores.ts';
-import { containsCode, decodeIfText, isIrrelevantPath, type SideFile } from './side-file.ts';
+import { parseRecordedScores } from './recorded-scores.ts';
+import { containsCode, decodeIfText, isIrrelevantPath } from './side-file.ts';
 import { findCreatedText, handInFileName, parseSignature } from './signature.ts';
 import type { SourcedTime } from './sourced-time.ts';
 
@@ -25,25 +25,8 @@ const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submiss
 /** The interface through which folder, archive and git readers pass on the files they find. */
 export type FileSink = Pick<
   FileCollector,
-  'offer' | 'add' | 'skip' | 'recordBranch' | 'recordCommit' | 'history'
+  'offer' | 'add' | 'skip' | 'inventory' | 'history'
 >;
-
-/**
- * When a file was committed. If it has been modified since, this is the time of the version in
- * HEAD.
- */
-export interface FileCommit {
-  readonly time: SourcedTime;
-  readonly isModified: boolean;
-}
-
-/** A git branch that has, or may have, TypeScript files besides the graded ones. */
-export interface Branch {
-  /** For example, `origin/week-1`, or `HEAD` for a commit that wasn't checked out. */
-  readonly name: string;
-  /** The text of those files, by path. Null if the branch can't be read. */
-  readonly texts: ReadonlyMap<string, string> | null;
-}
 
 /** An archive found inside a submission, saved to be opened later. */
 export interface NestedArchive {
@@ -58,47 +41,17 @@ export interface NestedArchive {
  * with a file's name and size, and only reads it and calls `add` if it's accepted, so that limits
  * apply before anything is unpacked.
  *
- * TypeScript files are stored in a directory, and nested archives are saved for later. Other files
+ * TypeScript files are held in memory, and nested archives are saved for later. Other files
  * are only listed by name, or kept as "side files": text that isn't graded but might mention
  * something such as an extension.
  */
 export class FileCollector {
-  /** A message for each skipped file, with the reason. */
-  readonly remarks: string[] = [];
-  /**
-   * The original names of skipped items that might contain work: TypeScript files, archives,
-   * folders and links.
-   */
-  readonly skippedFiles: string[] = [];
-  /** The names of files that can't be graded, such as an essay or an image. */
-  readonly ungradable: string[] = [];
-  /** The names of the remaining files: notes and standard workspace files. */
-  readonly notes: string[] = [];
-  /** The ungraded and hidden files, with their text. Excludes files that can't affect a grade. */
-  readonly sideFiles: SideFile[] = [];
-  readonly branches: Branch[] = [];
-  /** The author names from the hand-in.txt files that `course hand-in` writes. */
-  readonly signatures = new Set<string>();
-  /** When each hand-in.txt was written, in epoch ms, by path. */
-  readonly handIns = new Map<string, number>();
-  /** What the hand-in.txt files say about goals. */
-  readonly goalReports: GoalReport[] = [];
-  /** The scores in each hand-in.txt, by its folder, which is empty or ends in a slash. */
-  readonly scoresByFolder = new Map<string, ReadonlyMap<string, RecordedScore>>();
-  /** The modification times of stored and inspected files, by path. */
-  readonly times = new Map<string, SourcedTime>();
-  /** The commits of the stored files that are in a git repository, by path. */
-  readonly commits = new Map<string, FileCommit>();
-  /**
-   * The names of the archives that wrap all the files, each followed by `/`. Not included in the
-   * file paths.
-   */
-  archivePrefix = '';
+  readonly inventory: Inventory = new Inventory();
+  /** The TypeScript files to store, by path. */
+  readonly contents: Map<string, Buffer> = new Map();
   /** The number of items found, not counting system files such as `.DS_Store`. */
   count = 0;
   private archives: NestedArchive[] = [];
-  private readonly hashes = new Map<string, string>();
-  private readonly contents = new Map<string, Buffer>();
   private readonly overlooked = new OverlookedFiles();
   private readonly pathsByLowerCase = new Map<string, string>();
   /** The names of files that are only read for their text. */
@@ -108,14 +61,12 @@ export class FileCollector {
   private archiveCount = 0;
 
   /**
-   * `dir` must be new and empty, or null to hash the files without writing them. `archiveDir` is
-   * created if an archive is found. `imported` is what `findOverlookedImports` returned in an
-   * earlier pass.
+   * `archiveDir` is created if an archive is found. `imported` is what `findOverlookedImports`
+   * returned in an earlier pass.
    */
   constructor(
-    private readonly dir: string | null,
     private readonly archiveDir: string,
-    readonly imported: ReadonlySet<string> = new Set(),
+    private readonly imported: ReadonlySet<string> = new Set(),
     readonly history?: CommitHistory,
   ) {}
 
@@ -126,8 +77,7 @@ export class FileCollector {
       offer: (name, bytes) => this.offer(`${folder}/${name}`, bytes),
       add: (path, content, time) => this.add(path, content, time),
       skip: (name, reason) => this.skip(`${folder}/${name}`, reason),
-      recordBranch: (branch) => this.recordBranch(branch),
-      recordCommit: (path, commit) => this.recordCommit(path, commit),
+      inventory: this.inventory,
       history: this.history,
     };
   }
@@ -137,21 +87,6 @@ export class FileCollector {
     const { archives } = this;
     this.archives = [];
     return archives;
-  }
-
-  /** The sorted paths of the stored files. */
-  get paths(): string[] {
-    return [...this.hashes.keys()].sort();
-  }
-
-  /** Returns the SHA-256 hash of a stored file. */
-  getHash(path: string): string {
-    return this.hashes.get(path)!;
-  }
-
-  /** A combined hash of all stored files and their paths. */
-  get treeHash(): string {
-    return hashTree(this.hashes);
   }
 
   /** Returns the files that weren't stored because of their names, although others import them. */
@@ -188,7 +123,7 @@ export class FileCollector {
       // that many files suggests a folder of data.
       const shouldInspect =
         bytes <= intakeLimits.fileBytes &&
-        (this.notes.length < maxNames || name.endsWith(handInFileName));
+        (this.inventory.notes.length < maxNames || name.endsWith(handInFileName));
       return shouldInspect
         ? classification.inspect
         : (this.recordName(name, bytes) ?? this.offerSideFile(name, bytes));
@@ -208,18 +143,9 @@ export class FileCollector {
     const kind = getFileKind(path);
     if (kind === 'unknown') this.addSideFile(path, content);
     if (this.textOnly.has(path)) return false;
-    if (time) this.times.set(path, time);
+    if (time) this.inventory.times.set(path, time);
     if (kind === 'unknown') {
-      const signature = parseSignature(path, content);
-      if (signature && this.signatures.size < maxNames) this.signatures.add(signature);
-      let text = content.toString('latin1');
-      if (path.split('/').at(-1) === handInFileName) {
-        this.recordHandIn(path, content, time);
-        this.recordGoals(parseGoalReport(text), signature);
-        text = removeGoalReport(text);
-      }
-      if (containsCode(text)) this.skip(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
-      else this.recordName(path, content.length);
+      this.inspect(path, content, time);
       return false;
     }
     if (kind !== 'typescript') {
@@ -230,13 +156,12 @@ export class FileCollector {
       this.skip(path, formatTooLarge(content.length));
       return false;
     }
-    if (this.dir !== null) {
-      const target = join(this.dir, path);
-      mkdirSync(dirname(target), { recursive: true });
-      writeFileSync(target, content, { flag: 'wx' });
+    // A repository's files are all offered before any is added, so `offer` can't notice a clash.
+    if (this.contents.has(path)) {
+      this.skip(path, `${JSON.stringify(path)} has the same name`);
+      return false;
     }
     this.contents.set(path, content);
-    this.hashes.set(path, hashBytes(content));
     this.pathsByLowerCase.set(path.toLowerCase(), path);
     return true;
   }
@@ -248,40 +173,41 @@ export class FileCollector {
   skip(name: string, reason: string): void {
     this.count += 1;
     if (isInIgnoredFolder(name)) return;
-    const classification = classifyPath(name);
-    if (!('category' in classification) && this.skippedFiles.length < intakeLimits.files)
-      this.skippedFiles.push(name);
-    if (this.remarks.length < intakeLimits.remarks)
-      this.remarks.push(
+    const { skippedFiles, remarks } = this.inventory;
+    if (!('category' in classifyPath(name)) && skippedFiles.length < intakeLimits.files)
+      skippedFiles.push(name);
+    if (remarks.length < intakeLimits.remarks)
+      remarks.push(
         escapeControlChars(`${JSON.stringify(name)} was left out: ${reason}`, maxRemarkLength),
       );
   }
 
-  recordBranch(branch: Branch): void {
-    this.branches.push(branch);
-  }
-
-  recordCommit(path: string, commit: FileCommit): void {
-    this.commits.set(path, commit);
+  /** Looks for misnamed code in a file that isn't TypeScript. */
+  private inspect(path: string, content: Buffer, time: SourcedTime | null): void {
+    let text = content.toString('latin1');
+    if (path.split('/').at(-1) === handInFileName) {
+      this.recordHandIn(path, content, time);
+      text = removeGoalReport(text);
+    }
+    if (containsCode(text)) this.skip(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
+    else this.recordName(path, content.length);
   }
 
   private recordHandIn(path: string, content: Buffer, time: SourcedTime | null): void {
-    if (this.scoresByFolder.size < maxNames)
-      this.scoresByFolder.set(
-        path.slice(0, -handInFileName.length),
-        parseRecordedScores(decodeText(content)),
-      );
+    const { signatures, goalReports, scoresByFolder, handIns } = this.inventory;
+    const from = parseSignature(content);
+    if (from && signatures.size < maxNames) signatures.add(from);
+    const report = parseGoalReport(content.toString('latin1'));
+    if (report && goalReports.length < intakeLimits.archives) goalReports.push({ ...report, from });
+    const folder = path.slice(0, -handInFileName.length);
+    if (scoresByFolder.size < maxNames)
+      scoresByFolder.set(folder, parseRecordedScores(decodeText(content)));
     try {
-      this.handIns.set(path, parseDateTime(findCreatedText(content) ?? '', path));
+      handIns.set(path, parseDateTime(findCreatedText(content) ?? '', path));
     } catch {
       // The note is in another language, or its zone is ambiguous.
-      if (time?.source === 'archive') this.handIns.set(path, time.ms);
+      if (time?.source === 'archive') handIns.set(path, time.ms);
     }
-  }
-
-  private recordGoals(report: GoalReport | null, from: string | undefined): void {
-    if (report && this.goalReports.length < intakeLimits.archives)
-      this.goalReports.push({ ...report, from });
   }
 
   private recordName(
@@ -289,7 +215,7 @@ export class FileCollector {
     bytes: number,
     kind: 'note' | 'other' | 'system' = 'note',
   ): null {
-    const names = kind === 'other' ? this.ungradable : this.notes;
+    const names = kind === 'other' ? this.inventory.ungradable : this.inventory.notes;
     const isEmptyPlatformFile = bytes === 0 && platformTexts.test(name);
     // A tool's folder is listed as a whole, so that `node_modules/a/watch.js` can't suggest work.
     const parts = name.split('/');
@@ -306,11 +232,11 @@ export class FileCollector {
       bytes === 0 ||
       isIrrelevantPath(name) ||
       name.endsWith('/') ||
-      this.sideFiles.length >= maxNames
+      this.inventory.sideFiles.length >= maxNames
     )
       return null;
     if (getFileKind(name) !== 'unknown' || this.sideFileBytes + bytes > intakeLimits.fileBytes) {
-      this.sideFiles.push({ name, text: null });
+      this.inventory.sideFiles.push({ name, text: null });
       return null;
     }
     this.textOnly.add(name);
@@ -318,12 +244,13 @@ export class FileCollector {
   }
 
   private addSideFile(name: string, content: Buffer): void {
-    if (content.length === 0 || isIrrelevantPath(name) || this.sideFiles.length >= maxNames) return;
+    const { sideFiles } = this.inventory;
+    if (content.length === 0 || isIrrelevantPath(name) || sideFiles.length >= maxNames) return;
     const text =
       this.sideFileBytes + content.length > intakeLimits.fileBytes ? null : decodeIfText(content);
     if (text !== null && isAssignmentText(text)) return;
     if (text !== null) this.sideFileBytes += content.length;
-    this.sideFiles.push({ name, text });
+    sideFiles.push({ name, text });
   }
 
   private saveArchive(name: string, content: Buffer): void {
@@ -343,7 +270,7 @@ export class FileCollector {
         : null;
     }
     if (bytes > intakeLimits.fileBytes) return formatTooLarge(bytes);
-    if (this.hashes.size >= intakeLimits.files)
+    if (this.contents.size >= intakeLimits.files)
       return `there are more than ${intakeLimits.files} TypeScript files`;
     const conflict = this.findConflict(path);
     return conflict === undefined ? null : `${JSON.stringify(conflict)} has the same name`;

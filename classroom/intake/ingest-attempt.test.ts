@@ -348,6 +348,14 @@ describe('intake skips', () => {
     expect(contents.remarks).toHaveLength(2);
   });
 
+  it('a second file in a repository that would be stored under the same name', async () => {
+    createRepository(join(root, 'repo'), { 'a.ts': '1', 'a.ts.txt': '2' }, '2026-11-03T10:00:00Z');
+    git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'HEAD');
+    const contents = await ingestOnlyAttempt();
+    expect(readStoredFile(contents, 'a.ts')).toBe('1');
+    expect(contents.remarks).toEqual(['"a.ts" was left out: "a.ts" has the same name']);
+  });
+
   it('a file that is too large', async () => {
     writeFiles(join(dir, 'ada'), { ...work, 'big.ts': 'x'.repeat(intakeLimits.fileBytes + 1) });
     const contents = await ingestOnlyAttempt();

@@ -32,22 +32,37 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
       ([path, text]) => [path, Buffer.from(text, 'base64')],
     ),
   );
-  const hashes = new Map(Array.from(files, ([path, content]) => [path, hashBytes(content)]));
-  if (hashTree(hashes) !== tree)
+  if (hashTree(hashFiles(files)) !== tree)
     throw new Error(`the files of submission ${tree} don't match its hash`);
   for (const path of files.keys())
     if (toImportablePath(path) === null)
       throw new Error(`submission ${tree} contains the invalid path ${path}`);
+  storeTree(files, trees);
+}
+
+/** Writes files, by path, to `trees/<hash>` unless they're already there. Returns their hashes. */
+export function storeTree(
+  contents: ReadonlyMap<string, Buffer>,
+  trees: string,
+): { tree: string; files: ReadonlyMap<string, string> } {
+  const files = hashFiles(contents);
+  const tree = hashTree(files);
+  if (existsSync(join(trees, tree))) return { tree, files };
   const dir = mkdtempSync(join(trees, '.new-'));
-  for (const [path, content] of files) {
-    mkdirSync(dirname(join(dir, path)), { recursive: true });
-    writeFileSync(join(dir, path), content);
-  }
   try {
+    for (const [path, content] of contents) {
+      mkdirSync(dirname(join(dir, path)), { recursive: true });
+      writeFileSync(join(dir, path), content, { flag: 'wx' });
+    }
     renameSync(dir, join(trees, tree));
   } catch (error) {
-    rmSync(dir, { recursive: true });
-    // Another process may have unpacked it at the same time.
+    rmSync(dir, { recursive: true, force: true });
+    // Another process may have stored them at the same time.
     if (!existsSync(join(trees, tree))) throw error;
   }
+  return { tree, files };
+}
+
+function hashFiles(contents: ReadonlyMap<string, Buffer>): Map<string, string> {
+  return new Map([...contents.keys()].sort().map((path) => [path, hashBytes(contents.get(path)!)]));
 }

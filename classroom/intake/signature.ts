@@ -14,12 +14,8 @@ export function formatSignature(from: string): string {
   return `From: ${from}`;
 }
 
-/**
- * Returns the author named in a hand-in.txt, or undefined for any other file or if the line is
- * missing.
- */
-export function parseSignature(path: string, content: Buffer): string | undefined {
-  if (path.split('/').at(-1) !== handInFileName) return undefined;
+/** Returns the author named in a hand-in.txt, or undefined if the line is missing. */
+export function parseSignature(content: Buffer): string | undefined {
   const [, from] = /^From: (.*\S)/m.exec(content.toString()) ?? [];
   return from && escapeControlChars(from.slice(0, maxSignatureLength));
 }

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import type { Branch } from '../file-collector.ts';
+import type { Branch } from '../inventory.ts';
 import { type ExerciseMatches, matchExerciseFiles } from './match-exercise-files.ts';
 
 /**

@@ -1,6 +1,7 @@
 import { toolFolders } from '../../../grader/index.ts';
 import { getFileKind } from '../entry.ts';
-import type { Branch, FileSink } from '../file-collector.ts';
+import type { FileSink } from '../file-collector.ts';
+import type { Branch } from '../inventory.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { assertUnreadable } from '../intake-problem.ts';
 import type { Git } from './git.ts';
@@ -32,7 +33,7 @@ export async function collectBranchFiles(
     } catch (error) {
       assertUnreadable(error);
     }
-    if (texts?.size !== 0) files.recordBranch({ name, texts });
+    if (texts?.size !== 0) files.inventory.branches.push({ name, texts });
   }
 }
 

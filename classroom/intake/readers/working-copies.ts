@@ -56,8 +56,7 @@ export class WorkingCopies {
         this.notice(name);
         files.skip(name, reason);
       },
-      recordBranch: (branch) => files.recordBranch(branch),
-      recordCommit: (path, commit) => files.recordCommit(path, commit),
+      inventory: files.inventory,
       history: files.history,
     };
   }
@@ -106,10 +105,11 @@ export class WorkingCopies {
     const headIds = new Set(blobs.map(({ id }) => id));
     const files = this.#list(root);
     const ids = files.map(({ content }) => listBlobIds(content, getObjectFormat(repository.head)));
+    const { commits } = this.#files.inventory;
     files.forEach(({ name, path }, index) => {
       const committedId = ids[index]!.find((id) => times.has(id) || headIds.has(id));
       const id = committedId ?? blobs.find((entry) => root + entry.path === name)?.id;
-      if (id) this.#files.recordCommit(path, { time: times.get(id), isModified: !committedId });
+      if (id) commits.set(path, { time: times.get(id), isModified: !committedId });
     });
     const isModified = ids.some((candidates) => !candidates.some((id) => headIds.has(id)));
     const { history } = this.#files;
