@@ -190,7 +190,6 @@ export class CourseClass extends OpenedClass {
     const enrolled = await enroll(this.store, {
       ...{ dir, excludedPaths, roster, answers, assignment, catalog, trees, accept },
       groups: groups ?? (await data.facts.get('groups')),
-      timeZone: assignment.clockZone,
       relation,
     });
     await this.shareSubmissions();

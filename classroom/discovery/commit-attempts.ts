@@ -7,7 +7,7 @@ import { decodeText } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { classifyPath } from '../intake/classify-path.ts';
 import type { Snapshot } from '../intake/commit-history.ts';
-import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
+import { hasStarted, matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import { storeFiles } from '../intake/ingest-attempt.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
@@ -22,7 +22,7 @@ import {
 } from './class-submissions.ts';
 import { dateByCommits } from './commit-times.ts';
 import type { HistoryOptions } from './earlier-uploads.ts';
-import { compareWork, hasStarted } from './same-work.ts';
+import { compareWork } from './same-work.ts';
 import { loadFiles, restoreUpload } from './upload-history.ts';
 
 /** Limits the grading that one repository can cause. Its current work is always graded. */
@@ -93,7 +93,7 @@ function toAttempt(
     trees,
   );
   const loaded = loadFiles(tree, files, trees, catalog);
-  if (!exercises.some((exercise) => hasStarted(loaded, exercise))) return undefined;
+  if (!exercises.some(({ id }) => hasStarted(loaded.matches, id))) return undefined;
   const commits = new Map(
     paths.map((one) => [one, { time: snapshot.files.get(one)!.time, isModified: false }]),
   );

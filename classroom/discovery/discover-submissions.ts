@@ -42,8 +42,6 @@ export interface DiscoveryOptions {
   readonly answers?: Answers;
   /** Every exercise in the course, because students often submit their whole workspace. */
   readonly catalog: readonly Exercise[];
-  /** The zone for download and archive timestamps that don't specify one. */
-  readonly timeZone?: string | null;
   /** The directory where submitted files are stored, by content hash. */
   readonly trees: string;
 }
@@ -64,12 +62,9 @@ export async function discoverSubmissions(
   assignment: Assignment,
 ): Promise<ClassSubmissions> {
   const { dir, roster, groups, answers = new Answers() } = options;
-  const { labels, skipped, ignored } = await labelAllEntries(
-    { ...options, answers },
-    assignment.title,
-  );
+  const { labels, skipped, ignored } = await labelAllEntries({ ...options, answers }, assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const { dueMs, late } = assignment;
+  const { dueMs, late, clockZone: timeZone = null } = assignment;
   const onTimeMs = dueMs === null ? undefined : dueMs + (late?.graceMinutes ?? 0) * 60_000;
   const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
   const allSubmissions: Submission[] = [];
@@ -77,7 +72,7 @@ export async function discoverSubmissions(
     for (const attempt of submission.attempts)
       uploadsByAttempt.set(
         attempt,
-        await readUploads(attempt, { ...options, answers, onTimeMs }, exercises),
+        await readUploads(attempt, { ...options, answers, timeZone, onTimeMs }, exercises),
       );
     const allContents = submission.attempts.map(
       (attempt) => uploadsByAttempt.get(attempt)!.combined.contents,
@@ -148,10 +143,9 @@ async function labelAllEntries(
     excludedPaths,
     roster,
     catalog,
-    timeZone = null,
     answers,
   }: DiscoveryOptions & { answers: Answers },
-  title: string,
+  { title, clockZone: timeZone = null }: Assignment,
 ): Promise<{ labels: EntryLabel[]; skipped: string[]; ignored: string[] }> {
   const clues = createNameClues(roster, title, catalog);
   const { findLearner } = clues;

@@ -1,3 +1,4 @@
+import { hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /**
@@ -32,9 +33,7 @@ function listWorkHashes(
   exercises: readonly string[],
 ): string[] {
   const files = exercises.flatMap((id) => {
-    const last = attempts.findLast(
-      ({ matches }) => matches.files.has(id) && !matches.untouched.has(id),
-    );
+    const last = attempts.findLast(({ matches }) => hasStarted(matches, id));
     return last ? [last.matches.hashes.get(id)!] : [];
   });
   return files.length === 0 && attempts.length > 0 ? ['no work'] : files;

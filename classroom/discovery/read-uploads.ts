@@ -40,6 +40,7 @@ interface ReadOptions {
   readonly dir: string;
   readonly catalog: readonly Exercise[];
   readonly trees: string;
+  /** The zone for archive timestamps that don't specify one. */
   readonly timeZone?: string | null;
   readonly answers: Answers;
   /** The last moment that is on time for everyone. Without it, earlier commits aren't read. */

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { openSourceTree } from '../../grader/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
 import type { LoadedAttempt, UploadFiles } from './class-submissions.ts';
 
 type Version = Pick<UploadFiles, 'contents' | 'matches' | 'trees'>;
@@ -30,15 +31,11 @@ export async function compareWork(
 ): Promise<boolean[]> {
   const results: boolean[] = [];
   for (const exercise of exercises) {
-    const started = [older, newer].filter((one) => hasStarted(one, exercise));
+    const started = [older, newer].filter((one) => hasStarted(one.matches, exercise.id));
     if (started.length > 0)
       results.push(started.length === 2 && (await hasSameWork(older, newer, exercise)));
   }
   return results;
-}
-
-export function hasStarted({ matches }: Pick<Version, 'matches'>, { id }: Exercise): boolean {
-  return matches.files.has(id) && !matches.untouched.has(id);
 }
 
 /** Sets `unchangedSince` on a student's numbered attempts. */

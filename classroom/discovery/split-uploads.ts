@@ -1,6 +1,6 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { getFileKind } from '../intake/entry.ts';
-import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
+import { type ExerciseMatches, hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import { chooseTime, type SourcedTime } from '../intake/sourced-time.ts';
 import type { UploadFiles } from './class-submissions.ts';
@@ -220,8 +220,7 @@ function isOutdated(other: string, file: string, { times }: AttemptContents): bo
 export function dropRedundantStubs<Upload extends UploadFiles>(
   uploads: readonly Upload[],
 ): Upload[] {
-  const isWorkedOn = (id: string) =>
-    uploads.some(({ matches }) => matches.files.has(id) && !matches.untouched.has(id));
+  const isWorkedOn = (id: string) => uploads.some(({ matches }) => hasStarted(matches, id));
   return uploads.map((upload) => {
     const { matches } = upload;
     const files = [...matches.files].filter(

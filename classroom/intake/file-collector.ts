@@ -8,9 +8,9 @@ import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-pa
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
 import { parseGoalReport, removeGoalReport } from './goal-report.ts';
-import { Inventory } from './inventory.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
+import { Inventory } from './inventory.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
 import { parseRecordedScores } from './recorded-scores.ts';
 import { containsCode, decodeIfText, isIrrelevantPath } from './side-file.ts';
@@ -23,10 +23,7 @@ const maxNames = 50;
 const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submissionText\.html)$/;
 
 /** The interface through which folder, archive and git readers pass on the files they find. */
-export type FileSink = Pick<
-  FileCollector,
-  'offer' | 'add' | 'skip' | 'inventory' | 'history'
->;
+export type FileSink = Pick<FileCollector, 'offer' | 'add' | 'skip' | 'inventory' | 'history'>;
 
 /** An archive found inside a submission, saved to be opened later. */
 export interface NestedArchive {

@@ -1,9 +1,9 @@
-import { lstatSync, readFileSync } from 'node:fs';
 import { addToGroup } from '../../platform/index.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
-import { decodeName, encodePath } from './file-name.ts';
+import { decodeName } from './file-name.ts';
 import { intakeLimits } from './intake-limits.ts';
+import { readSmallBytes } from './readers/read-small-file.ts';
 
 const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;
 
@@ -28,27 +28,13 @@ export function readFileLists(
   );
 }
 
+/** A link or an unreadable file has no rows, because a list is only an extra hint. */
 function readRows({ name, path }: SubmissionEntry): string[][] {
-  if (!/\.[ct]sv$/i.test(name)) return [];
-  return readText(encodePath(path))
-    .split(/\r?\n/)
-    .map((line) =>
-      [...line.matchAll(cellPattern)].map(([match, quoted]) => (quoted ?? match).trim()),
-    );
-}
-
-/**
- * Reads a list file. Returns an empty string for a link or an unreadable file, because a list is
- * only an extra hint.
- */
-function readText(path: Buffer): string {
-  try {
-    const stat = lstatSync(path);
-    if (!stat.isFile() || stat.size > intakeLimits.listBytes) return '';
-    return decodeName(readFileSync(path))[0]!
-      .name.replace(/^\uFEFF/, '')
-      .normalize();
-  } catch {
-    return '';
-  }
+  const bytes = /\.[ct]sv$/i.test(name) && readSmallBytes(path, intakeLimits.listBytes);
+  if (!bytes) return [];
+  const text = decodeName(bytes)[0]!.name.replace(/^\uFEFF/, '');
+  const lines = text.normalize().split(/\r?\n/);
+  return lines.map((line) =>
+    [...line.matchAll(cellPattern)].map(([match, quoted]) => (quoted ?? match).trim()),
+  );
 }

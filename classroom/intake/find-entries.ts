@@ -68,7 +68,7 @@ export async function findEntries(
       'Unpack it and pass the path of the new folder.',
     );
   const directories = expand(root, context, 1, true);
-  rejectDuplicateLearners(directories, clues.findLearner);
+  rejectDuplicateLearners(directories, context);
   return directories;
 }
 
@@ -221,7 +221,7 @@ function findTeams(siblings: readonly EntryDirectory[], context: SearchContext):
 
 function listLearners(
   directories: readonly EntryDirectory[],
-  { findLearner }: SearchContext,
+  { findLearner }: NameClues,
 ): string[] {
   const ids = directories.flatMap(({ entries }) =>
     entries.flatMap((entry) => findLearner(entry, entries) ?? []),
@@ -244,19 +244,16 @@ function readEntryDirectory(
  * Throws ClassInputError if a student has work in two directories, because one of them may be
  * drafts or an older download.
  */
-function rejectDuplicateLearners(
-  directories: readonly EntryDirectory[],
-  findLearner: FindLearner,
-): void {
+function rejectDuplicateLearners(directories: readonly EntryDirectory[], clues: NameClues): void {
   const seen = new Map<string, string>();
-  for (const { dir, entries } of directories)
-    for (const learner of new Set(entries.flatMap((entry) => findLearner(entry, entries) ?? []))) {
+  for (const directory of directories)
+    for (const learner of listLearners([directory], clues)) {
       const other = seen.get(learner);
       if (other !== undefined)
         throw new ClassInputError(
-          `Both ${other} and ${dir} contain work from ${learner}.`,
+          `Both ${other} and ${directory.dir} contain work from ${learner}.`,
           'Run the command on the folder that should count.',
         );
-      seen.set(learner, dir);
+      seen.set(learner, directory.dir);
     }
 }

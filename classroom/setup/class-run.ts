@@ -156,7 +156,6 @@ export class ClassRun {
       roster: this.#roster,
       answers: this.#answers,
       groups: this.request.groups ?? previous?.groups,
-      timeZone: assignment.clockZone,
       assignment,
       relation: this.#relation,
       catalog,

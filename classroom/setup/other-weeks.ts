@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { listDirNames } from '../intake/entry.ts';
 import { hasClass, openStoreToRead, readLocation, type StoreOptions } from '../store/open-store.ts';
 import { isCopy, readWeekInputs, type WeekInputs } from './graded-inputs.ts';
 
@@ -47,9 +47,5 @@ export function isLaterWeek(a: WeekInputs, b: WeekInputs): boolean {
 
 /** Lists the paths in a folder, or none if it can't be read. */
 export function listChildren(folder: string): string[] {
-  try {
-    return readdirSync(folder).map((name) => join(folder, name));
-  } catch {
-    return [];
-  }
+  return listDirNames(folder).map((name) => join(folder, name));
 }

@@ -37,7 +37,6 @@ export async function readSavedInputs(
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
     roster: roster && (await readRoster(roster, assignment, answers)),
     groups: await data.facts.get('groups'),
-    timeZone: assignment.clockZone,
     trees: join(out, 'submissions'),
     assignment,
     answers,

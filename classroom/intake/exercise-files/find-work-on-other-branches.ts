@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
 import type { Branch } from '../inventory.ts';
-import { type ExerciseMatches, matchExerciseFiles } from './match-exercise-files.ts';
+import { type ExerciseMatches, hasStarted, matchExerciseFiles } from './match-exercise-files.ts';
 
 /**
  * Finds the exercises that were only worked on in another git branch, by exercise id. A branch that
@@ -8,13 +8,13 @@ import { type ExerciseMatches, matchExerciseFiles } from './match-exercise-files
  */
 export function findWorkOnOtherBranches(
   catalog: readonly Exercise[],
-  { files, untouched }: ExerciseMatches,
+  matches: ExerciseMatches,
   branches: readonly Branch[],
 ): ReadonlyMap<string, Branch> {
   const branchByExercise = new Map<string, Branch>();
   for (const branch of branches)
     for (const id of listWork(catalog, branch))
-      if (!branchByExercise.get(id)?.texts && (!files.has(id) || untouched.has(id)))
+      if (!branchByExercise.get(id)?.texts && !hasStarted(matches, id))
         branchByExercise.set(id, branch);
   return branchByExercise;
 }

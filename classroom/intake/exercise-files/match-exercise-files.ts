@@ -2,7 +2,7 @@ import type { Exercise } from '../../../exercises/index.ts';
 import { hashSolution, SourceTree } from '../../../grader/index.ts';
 import { assignRoles, type Candidate, matchRank } from './assign-roles.ts';
 import { getExportedNames } from './exported-names.ts';
-import { getBaseName, normalizeFileName } from './normalize-file-name.ts';
+import { normalizeFileName } from './normalize-file-name.ts';
 import { getStub, isUnchangedStub } from './stubs.ts';
 import { validateSourceText } from './validate-source-text.ts';
 
@@ -27,6 +27,11 @@ export interface ExerciseMatches {
   readonly duplicates: ReadonlyMap<string, readonly string[]>;
   /** Files that are neither an exercise, a helper nor one of the student's own tests. */
   readonly unrecognized: readonly string[];
+}
+
+/** Returns whether an exercise has a file that isn't the unchanged stub. */
+export function hasStarted({ files, untouched }: ExerciseMatches, id: string): boolean {
+  return files.has(id) && !untouched.has(id);
 }
 
 /**
@@ -88,9 +93,8 @@ function matchFile(
   if (exact) return { exercise: exact, path, rank: matchRank.exactPath };
   const name = normalizeFileName(path);
   const named = catalog.filter((exercise) => getNormalizedName(exercise) === name);
-  const similar = named.find(
-    ({ component }) => normalizeFileName(getParentName(path)) === normalizeFileName(component),
-  );
+  const parent = normalizeFileName(path.split('/').at(-2) ?? '');
+  const similar = named.find(({ component }) => normalizeFileName(component) === parent);
   if (similar) return { exercise: similar, path, rank: matchRank.similarPath };
   if (named.length === 1) return { exercise: named[0]!, path, rank: matchRank.name };
   const exercise = findExerciseByExports(named.length > 0 ? named : catalog, readText(path));
@@ -107,11 +111,6 @@ function getNormalizedName(exercise: Exercise): string {
   const name = names.get(exercise) ?? normalizeFileName(exercise.file);
   names.set(exercise, name);
   return name;
-}
-
-/** Returns the name of a file's parent folder, or an empty string at the root. */
-function getParentName(path: string): string {
-  return getBaseName(path.slice(0, Math.max(0, path.lastIndexOf('/'))));
 }
 
 /**

@@ -1,9 +1,9 @@
 import { toolFolders } from '../../../grader/index.ts';
 import { getFileKind } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
-import type { Branch } from '../inventory.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { assertUnreadable } from '../intake-problem.ts';
+import type { Branch } from '../inventory.ts';
 import type { Git } from './git.ts';
 import { listTree, readSmallObjects, type TreeEntry } from './read-tree.ts';
 import type { Repository } from './repository.ts';

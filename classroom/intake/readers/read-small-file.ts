@@ -1,17 +1,22 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { encodePath } from '../file-name.ts';
 
-const maxBytes = 1024 * 1024;
+const maxTextBytes = 1024 * 1024;
 
 /**
- * Reads an untrusted file as text. Returns null if it's missing, too large or not a regular file.
- * Doesn't follow symlinks.
+ * Reads an untrusted file. Returns null if it's missing, too large or not a regular file. Doesn't
+ * follow symlinks.
  */
-export function readSmallFile(path: string): string | null {
+export function readSmallBytes(path: string, maxBytes: number): Buffer | null {
   try {
     const stat = lstatSync(encodePath(path));
-    return stat.isFile() && stat.size < maxBytes ? readFileSync(encodePath(path), 'utf8') : null;
+    return stat.isFile() && stat.size <= maxBytes ? readFileSync(encodePath(path)) : null;
   } catch {
     return null;
   }
+}
+
+/** Like `readSmallBytes`, for UTF-8 text. */
+export function readSmallFile(path: string): string | null {
+  return readSmallBytes(path, maxTextBytes)?.toString() ?? null;
 }
