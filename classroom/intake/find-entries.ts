@@ -11,7 +11,8 @@ import {
   type SubmissionEntry,
 } from './entry.ts';
 import { classifyFolder } from './folder-names.ts';
-import { listZip } from './readers/read-zip.ts';
+import { intakeLimits } from './intake-limits.ts';
+import { readArchiveEntries } from './readers/archive-entries.ts';
 
 /** A directory that directly contains students' entries. */
 export interface EntryDirectory extends EntryListing {
@@ -67,8 +68,22 @@ export async function findEntries(
       'Unpack it and pass the path of the new folder.',
     );
   const directories = expand(root, context, 1, true);
-  rejectDuplicateLearners(directories, clues.findLearner);
+  rejectDuplicateLearners(directories, context);
   return directories;
+}
+
+/** Lists the top-level names in a zip archive. Returns an empty array if it can't be read. */
+async function listZip(path: string): Promise<string[]> {
+  const names = new Set<string>();
+  try {
+    for await (const entry of readArchiveEntries(path, 'zip')) {
+      names.add(entry.getDecodedName().split('/')[0]!);
+      if (names.size > intakeLimits.files) break;
+    }
+  } catch {
+    // The error is reported later, when the archive is read.
+  }
+  return [...names];
 }
 
 /**
@@ -206,7 +221,7 @@ function findTeams(siblings: readonly EntryDirectory[], context: SearchContext):
 
 function listLearners(
   directories: readonly EntryDirectory[],
-  { findLearner }: SearchContext,
+  { findLearner }: NameClues,
 ): string[] {
   const ids = directories.flatMap(({ entries }) =>
     entries.flatMap((entry) => findLearner(entry, entries) ?? []),
@@ -229,19 +244,16 @@ function readEntryDirectory(
  * Throws ClassInputError if a student has work in two directories, because one of them may be
  * drafts or an older download.
  */
-function rejectDuplicateLearners(
-  directories: readonly EntryDirectory[],
-  findLearner: FindLearner,
-): void {
+function rejectDuplicateLearners(directories: readonly EntryDirectory[], clues: NameClues): void {
   const seen = new Map<string, string>();
-  for (const { dir, entries } of directories)
-    for (const learner of new Set(entries.flatMap((entry) => findLearner(entry, entries) ?? []))) {
+  for (const directory of directories)
+    for (const learner of listLearners([directory], clues)) {
       const other = seen.get(learner);
       if (other !== undefined)
         throw new ClassInputError(
-          `Both ${other} and ${dir} contain work from ${learner}.`,
+          `Both ${other} and ${directory.dir} contain work from ${learner}.`,
           'Run the command on the folder that should count.',
         );
-      seen.set(learner, dir);
+      seen.set(learner, directory.dir);
     }
 }

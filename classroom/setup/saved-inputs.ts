@@ -36,7 +36,6 @@ export async function readSavedInputs(
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
     roster: setup.roster && (await readSavedRoster(inputs, answers)),
     groups: await data.facts.get('groups'),
-    timeZone: assignment.clockZone,
     trees: join(out, 'submissions'),
     assignment,
     answers,
