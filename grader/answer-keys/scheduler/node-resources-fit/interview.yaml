@@ -6,7 +6,7 @@ design:
     CPU and memory. When it filters them, it doesn't. Why the difference?
   answer: >-
     The scheduler never sees actual usage, so Pods without requests would leave a node's score
-    unchanged, and could all pile onto the same node. A made-up request spreads them out. A wrong
+    unchanged, and could all pile onto the same node. A pretend request spreads them out. A wrong
     guess in a score only changes which node is preferred. In the filter, it would reject nodes and
     leave Pods Pending for lack of resources that nobody asked for.
   guide:
