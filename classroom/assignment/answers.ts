@@ -31,6 +31,8 @@ interface Usage {
   readonly matched: Set<string>;
 }
 
+/** Separates a remembered answer from what it meant at the time: `cy → Cy Cole (1003)`. */
+const meaningMark = ' → ';
 const maxQuotedLength = 60;
 const wildcardChoice = { ignore: 'ignore everything that has no other answer' };
 
@@ -79,7 +81,7 @@ export class Answers {
     const answer = this.#getGeneral(subject);
     if (answer === undefined) return undefined;
     try {
-      const result = parse(answer);
+      const result = parse(answer.split(meaningMark).at(-1)!);
       if (result !== undefined) this.recordOutcome(subject, answer, true);
       return result;
     } catch (error) {
@@ -95,9 +97,10 @@ export class Answers {
     if (outcome === true || !usage.outcome) usage.outcome = outcome;
   }
 
-  /** Has the subject's general answer remembered in words that can't come to mean something else. */
-  restate(subject: string, answer: string): void {
-    this.#restated.set(normalize(subject), answer);
+  /** Has the subject's general answer remembered along with what it means, in exact words. */
+  restate(subject: string, meaning: string): void {
+    const [typed] = this.#getGeneral(subject)!.split(meaningMark);
+    this.#restated.set(normalize(subject), `${typed}${meaningMark}${meaning}`);
   }
 
   /** Returns the answers to remember for later runs. */
@@ -232,7 +235,7 @@ export class Answers {
   rejectUnused(previous: Answers): void {
     for (const [subject, answer] of this.list()) {
       const earlier = previous.#getAll(subject);
-      if (earlier.includes(answer)) continue;
+      if (earlier.some((one) => [one, one.split(meaningMark)[0]].includes(answer))) continue;
       if (subject === '*') validateChoice(subject, answer, wildcardChoice);
       else this.#rejectIfUnused(subject, answer, earlier);
     }
