@@ -68,9 +68,9 @@ const rosterTexts = tableTexts.map((texts) =>
   }),
 );
 
-/** Neither database can hold a NUL character. The title is stored as JSON, which can. */
+/** Neither database can hold a NUL character. */
 function asStored(texts: ClassTexts): ClassTexts {
-  return { ...mapTexts(texts, (text) => text.replaceAll('\0', '\ufffd')), title: texts.title };
+  return mapTexts(texts, (text) => text.replaceAll('\0', '\ufffd'));
 }
 
 function expectFeedback(page: Buffer | string, { students }: ClassTexts, index: number): void {

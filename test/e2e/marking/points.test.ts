@@ -143,6 +143,10 @@ describe.skipIf(!browser)('the marking page', () => {
   it("takes a test group's points on the assignment's scale, and stores 1.2 of 6 as 20 of 100", async () => {
     await fill('aside tbody:nth-child(2) input', '1.2');
     await page.press('Enter');
+    await waitForText('Points for test groups are ignored while the ');
+    expect((await readCell()).ignoredGroups).toMatchObject([{ points: 20 }]);
+    await fill(pointsInput, '');
+    await page.press('Enter');
     await waitForText('manually set to 1.2 of');
     expect((await readCell()).groups).toMatchObject([{ points: 20 }]);
   });
