@@ -39,14 +39,14 @@ export function findAssignedId(
   roster: readonly RosterLearner[] | null,
   answers: Answers,
 ): string | undefined {
-  const answered = entries.filter((entry) => findAssignedLearner(entry, roster, answers));
-  if (answered.length === 0) return undefined;
-  const assigned = answered.map((entry) => findAssignedLearner(entry, roster, answers)!);
+  const assigned = entries.map((entry) => findAssignedLearner(entry, roster, answers));
+  const answered = entries.find((_, index) => assigned[index]);
+  if (answered === undefined) return undefined;
   const listed = roster!.filter(({ id, entry }) => entry !== id && entries.includes(entry));
-  const owners = [...new Set([...assigned, ...listed])];
+  const owners = [...new Set([...assigned, ...listed])].filter((one) => one !== undefined);
   if (owners.length === 1) return owners[0]!.id;
   throw new ClassInputError(
-    `The submission with "${answered[0]}" is assigned to ${owners.map(formatLearnerName).join(' and to ')}.`,
+    `The submission with "${answered}" is assigned to ${owners.map(formatLearnerName).join(' and to ')}.`,
     `Keep one answer or one cell in the roster's "entry" column. To remove an earlier answer, use --forget.`,
   );
 }

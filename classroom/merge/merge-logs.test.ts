@@ -73,12 +73,14 @@ it("never lets one side's new value for a parent hide the other's for its child"
   const subjects = [{ subject: 'whole' }, ...children];
   const listValues = (log: LogEntry[]) =>
     subjects.map(({ subject }) => latest(log, subject)?.value ?? null);
-  const isNews = (log: LogEntry[], other: LogEntry[], { subject }: { subject: string }) => {
+  const isNewEntry = (log: LogEntry[], other: LogEntry[], { subject }: { subject: string }) => {
     const entry = latest(log, subject);
     return entry?.value && entry.value !== latest(other, subject)?.value && !other.includes(entry);
   };
   const wouldHide = (a: LogEntry[], b: LogEntry[]) =>
-    isNews(a, b, subjects[0]!) && !listValues(b)[0] && children.some((one) => isNews(b, a, one));
+    isNewEntry(a, b, subjects[0]!) &&
+    !listValues(b)[0] &&
+    children.some((one) => isNewEntry(b, a, one));
   checkSequences(subjects, (mine, theirs, keep) => {
     const { log, conflicts } = merge(mine, theirs, keep);
     if (wouldHide(mine, theirs) || wouldHide(theirs, mine)) {

@@ -17,14 +17,10 @@ export function hashCell(id: string, column: string, text: string): string {
  */
 export async function readSavedRoster(
   week: WeekInputs,
-  answers: Answers = new Answers(week.setup.answers),
+  answers?: Answers,
 ): Promise<RosterLearner[]> {
   const saved = week.setup.roster!;
-  const roster = await readRoster(
-    { ...readSavedCopy(saved), sheet: saved.sheet },
-    week.rules,
-    answers,
-  );
+  const roster = await parseForWeek(week, readSavedCopy(saved), answers);
   const omitted = new Set(saved.trimmed?.omitted);
   if (omitted.size === 0) return roster;
   const current = new Map((await readCurrentRoster(week)).map((row) => [row.id, row]));
@@ -40,8 +36,9 @@ export async function readSavedRoster(
 export function parseForWeek(
   { setup, rules }: WeekInputs,
   file: InputFile,
+  answers: Answers = new Answers(setup.answers),
 ): Promise<RosterLearner[]> {
-  return readRoster({ ...file, sheet: setup.roster!.sheet }, rules, new Answers(setup.answers));
+  return readRoster({ ...file, sheet: setup.roster!.sheet }, rules, answers);
 }
 
 async function readCurrentRoster(week: WeekInputs): Promise<RosterLearner[]> {

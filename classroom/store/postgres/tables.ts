@@ -19,8 +19,8 @@ create table if not exists classes (
 
 /**
  * The original tables of a class, created in the class's own schema. They match the SQLite tables
- * (`../migration/sqlite-tables.ts`), plus `submissions` and an explicit version of SQLite's implicit `rowid`. Never
- * edit them: add a migration below.
+ * (`../migration/sqlite-tables.ts`), plus `submissions` and an explicit version of SQLite's implicit
+ * `rowid`. Never edit them: add a migration below.
  */
 const initialSchema = `
 create table facts (name text primary key, value text not null);
