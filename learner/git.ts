@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { listAncestorDirs } from './workspace.ts';
 
@@ -41,8 +41,25 @@ export function identifyRepository(dir: string): RepositoryId | null {
   return names ? { root, origin: names.slice(-2).join('/') } : { root };
 }
 
+/**
+ * Returns a number that changes when the repository gains a commit or a remote, because git then
+ * replaces files directly inside `.git/`. It's undefined if there is no such directory, as in a
+ * worktree or a submodule.
+ */
+export function readGitStamp(dir: string): number | undefined {
+  const path = findGitPath(dir);
+  const stats = path === undefined ? undefined : statSync(path);
+  return stats?.isDirectory() ? stats.ctimeMs : undefined;
+}
+
 function isInRepository(dir: string): boolean {
-  return listAncestorDirs(dir).some((each) => existsSync(join(each, '.git')));
+  return findGitPath(dir) !== undefined;
+}
+
+function findGitPath(dir: string): string | undefined {
+  return listAncestorDirs(dir)
+    .map((each) => join(each, '.git'))
+    .find(existsSync);
 }
 
 function listFiles(dir: string, command: readonly string[]): string[] | null {

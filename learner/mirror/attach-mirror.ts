@@ -5,13 +5,14 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { tryRead } from '../disk/try-read.ts';
-import { identifyRepository } from '../git.ts';
+import { identifyRepository, readGitStamp } from '../git.ts';
 import { parseProgress } from '../progress/progress-format.ts';
 import { listSharedFiles } from '../progress/shared-progress.ts';
 import { statePath } from '../state-path.ts';
 import {
   hasSameProgress,
   listLabels,
+  type MirrorLabel,
   ownsMirror,
   readLabel,
   retireMirror,
@@ -52,12 +53,23 @@ export function attachMirror(dir: string, mirror: string): boolean {
 /** Creates the mirror, or updates its label. `withGit` also notes the workspace's repository. */
 export function labelMirror(dir: string, mirror: string, { withGit }: { withGit: boolean }): void {
   const before = readLabel(mirror);
-  const known = before?.repository;
-  const repository = (withGit && !known?.origin && identifyRepository(dir)) || known;
-  const label = { ...readLabel(statePath(dir))!, ...(repository && { repository }) };
+  const { repository, gitStamp } = (withGit && refreshRepository(dir, before)) || (before ?? {});
+  const label = {
+    ...readLabel(statePath(dir))!,
+    ...(repository && { repository }),
+    ...(gitStamp && { gitStamp }),
+  };
   if (isDeepStrictEqual(label, before)) return;
   mkdirSync(mirror, { recursive: true, mode: 0o700 });
   writeLabel(mirror, label);
+}
+
+/** Asks git about the repository, or returns null if it can't have anything new to say. */
+function refreshRepository(dir: string, label: MirrorLabel | null): Partial<MirrorLabel> | null {
+  if (label?.repository?.origin) return null;
+  const gitStamp = readGitStamp(dir);
+  if (gitStamp && gitStamp === label?.gitStamp) return null;
+  return { repository: identifyRepository(dir) ?? label?.repository, gitStamp };
 }
 
 /** A copy of a workspace that still exists goes its own way, so it doesn't keep the id. */

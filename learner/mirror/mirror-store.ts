@@ -19,6 +19,8 @@ const LabelSchema = v.object({
   movedTo: v.optional(v.string()),
   /** Identifies the workspace's git repository, and with it any later clone. */
   repository: v.optional(v.object({ root: v.string(), origin: v.optional(v.string()) })),
+  /** The state of `.git/` that `repository` was read from. */
+  gitStamp: v.optional(v.number()),
 });
 
 /** Pairs a mirror with a `.course/` that has the same id. Older versions wrote no labels. */

@@ -1,13 +1,14 @@
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { readAllVersions, reset, undo } from '../testing/learner-texts.ts';
 import { MirroredWorkspace, proxy, store } from '../testing/mirrored-workspace.ts';
 import { stub, write } from '../testing/temporary-course.ts';
 import { describeMissingWorkspace } from '../workspace.ts';
 import { findLostWorkspace } from './lost-workspaces.ts';
-import { getMirrorDir, writeLabel } from './mirror-store.ts';
+import { getMirrorDir, readLabel, writeLabel } from './mirror-store.ts';
 import { startFresh } from './start-fresh.ts';
 import { syncMirror } from './sync-mirror.ts';
 
@@ -43,6 +44,30 @@ beforeEach(() => {
 
 it('has nothing to say when nothing happened', () => {
   expect(workspace.open()).toBeNull();
+});
+
+it('notes a first commit and a new remote, and otherwise leaves git alone', () => {
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], {
+      cwd: workspace.dir,
+      encoding: 'utf8',
+    }).trim();
+  const trace = inHome('git.log');
+  const sync = () => {
+    writeFileSync(trace, '');
+    vi.stubEnv('GIT_TRACE', trace);
+    syncMirror(workspace.dir);
+    const { repository } = readLabel(getMirrorDir(workspace.dir)!)!;
+    return { repository, ranGit: readFileSync(trace, 'utf8') !== '' };
+  };
+  git('init', '--quiet');
+  expect([sync().ranGit, sync().ranGit]).toEqual([true, false]);
+  git('commit', '--allow-empty', '--no-gpg-sign', '--message', 'Start');
+  const root = git('rev-parse', 'HEAD');
+  expect(sync()).toEqual({ repository: { root }, ranGit: true });
+  expect(sync()).toEqual({ repository: { root }, ranGit: false });
+  git('remote', 'add', 'origin', 'git@example.com:class/my-cluster.git');
+  expect(sync().repository).toEqual({ root, origin: 'class/my-cluster' });
 });
 
 it('restores progress, versions and undo after git clean', () => {
