@@ -76,7 +76,7 @@ export async function benchClassGrading(
 }
 
 /** Creates a workspace with these exercises solved and returns its path. */
-function createSolvedWorkspace(
+export function createSolvedWorkspace(
   course: string,
   folder: string,
   exercises: readonly Exercise[],

@@ -11,7 +11,8 @@ import { benchFlood } from './flood-rows.ts';
 import { benchClassGrading, benchColdGrading, benchWorkspaceGrading } from './grading-rows.ts';
 import { benchInstall } from './install-rows.ts';
 import { copyWithoutTypeScript, installCourse } from './installed-course.ts';
-import { median, runSync, timeInterleaved, timeRuns } from './measure.ts';
+import { benchList } from './list-rows.ts';
+import { timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
@@ -40,7 +41,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   cold: () => benchColdGrading(programWithoutTypeScript(), folder, exercise),
   warm: () => benchWarmGrading(programWithoutTypeScript(), folder, exercise),
   saves: () => benchSaves(programWithoutTypeScript(), folder, catalog),
-  list: benchListCommand,
+  list: () => benchList(installed.program, folder, catalog),
   terminal: () => benchTerminal(installed.program, folder, exercise, idle),
   cluster: benchCluster,
   flood: benchFlood,
@@ -74,22 +75,4 @@ async function benchMemory(exercise: Exercise): Promise<Row[]> {
 
 function getRssMiB(): number {
   return process.memoryUsage.rss() / 2 ** 20;
-}
-
-async function benchListCommand(): Promise<Row[]> {
-  const { ours, bare } = await timeInterleaved(25, {
-    ours: () => runSync(process.execPath, [installed.program, 'list']),
-    bare: () => runSync(process.execPath, ['-e', '0']),
-  });
-  const [ourMedian, bareMedian] = [median(ours), median(bare)];
-  const row = {
-    name: 'course list',
-    ours: ourMedian,
-    peer: 'node -e 0',
-    theirs: bareMedian,
-    unit: 'ms',
-    target: '<= 2',
-    met: ourMedian / bareMedian <= 2,
-  };
-  return [row];
 }
