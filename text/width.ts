@@ -5,14 +5,14 @@ import stringWidth from 'string-width';
  * arrows, box drawing and status symbols.
  */
 const narrowPattern =
-  /^[\x20-\x7e\u00a1-\u00ac\u00ae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2030-\u205e\u2070-\u2094\u2190-\u21ff\u2200-\u22ff\u2308-\u230b\u2500-\u25fc\u2713\u2717]*$/;
+  /^[\x20-\x7e\u00a1-\u00ac\u00ae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2030-\u205e\u2070-\u2094\u2190-\u21ff\u2200-\u22ff\u2308-\u230b\u2500-\u25fc\u2605\u2713\u2717]*$/;
 
 /**
  * Matches text made of common narrow characters, plus CJK characters and emoticons that are two
  * columns wide.
  */
 const knownWidthPattern =
-  /^[\x20-\x7e\u00a1-\u00ac\u00ae-\u02ff\u2010-\u2027\u2190-\u21ff\u2500-\u25fc\u2713\u2717\u3001-\u3029\u3041-\u3096\u30a1-\u30ff\u4e00-\u9fff\uac00-\ud7a3\uff01-\uff60\u{1f600}-\u{1f64f}]*$/u;
+  /^[\x20-\x7e\u00a1-\u00ac\u00ae-\u02ff\u2010-\u2027\u2190-\u21ff\u2500-\u25fc\u2605\u2713\u2717\u3001-\u3029\u3041-\u3096\u30a1-\u30ff\u4e00-\u9fff\uac00-\ud7a3\uff01-\uff60\u{1f600}-\u{1f64f}]*$/u;
 
 let segmenter: Intl.Segmenter | undefined;
 
