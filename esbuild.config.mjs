@@ -6,6 +6,7 @@ import { computeStamp, writeStamp } from './scripts/build-stamp.mjs';
 import { bypassIndexes } from './scripts/bypass-indexes.mjs';
 import { findClusterParts } from './scripts/find-cluster-parts.mjs';
 import { writeLicenses } from './scripts/licenses.mjs';
+import { mergeStartupChunks } from './scripts/merge-startup-chunks.mjs';
 
 /**
  * Yoga fetches its own embedded WASM, which loads Node's HTTP client and costs a tenth of the time
@@ -104,18 +105,8 @@ cpSync('classroom/pipelines', 'grader/classroom/pipelines', {
   filter: (path) => !path.endsWith('.test.ts'),
 });
 rmSync('dist', { recursive: true, force: true });
-const programs = await build({
+const programOptions = {
   ...sharedOptions,
-  entryPoints: {
-    course: 'bin/course.ts',
-    'suite-thread': 'grader/engine/thread/main.ts',
-    'play-thread': 'grader/simulation/play-thread.ts',
-    'call-thread': 'grader/calls/call-thread.ts',
-    'nftables-namespace': 'cluster/nftables/namespace/main.ts',
-    'cluster-program': 'bin/cluster-program.ts',
-    'lane-process': 'classroom/grading/grading-process-main.ts',
-    'build-content': 'scripts/build-content.ts',
-  },
   format: 'esm',
   splitting: true,
   outdir: 'dist',
@@ -132,8 +123,28 @@ const programs = await build({
   banner: {
     js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url),__filename=import.meta.filename;",
   },
-  plugins: [yogaWithoutFetch, inkWithoutDev, bypassIndexes],
-});
+};
+// The CLI shares no chunks with the other programs, so that they don't load each other's code.
+const programs = await Promise.all([
+  build({
+    ...programOptions,
+    entryPoints: { course: 'bin/course.ts' },
+    plugins: [yogaWithoutFetch, inkWithoutDev, bypassIndexes, mergeStartupChunks],
+  }),
+  build({
+    ...programOptions,
+    entryPoints: {
+      'suite-thread': 'grader/engine/thread/main.ts',
+      'play-thread': 'grader/simulation/play-thread.ts',
+      'call-thread': 'grader/calls/call-thread.ts',
+      'nftables-namespace': 'cluster/nftables/namespace/main.ts',
+      'cluster-program': 'bin/cluster-program.ts',
+      'lane-process': 'classroom/grading/grading-process-main.ts',
+    },
+    plugins: [bypassIndexes],
+  }),
+]);
+await build({ ...programOptions, entryPoints: ['scripts/build-content.ts'], splitting: false });
 const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
@@ -164,7 +175,7 @@ const bundles = await Promise.all([
   }),
 ]);
 writeLicenses(
-  [programs, ...bundles].map(({ metafile }) => metafile),
+  [...programs, ...bundles].map(({ metafile }) => metafile),
   'dist/THIRD-PARTY-LICENSES.txt',
 );
 await buildContent();

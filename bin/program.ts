@@ -8,6 +8,7 @@ import { addClusterCommands } from './program/cluster-commands.ts';
 import { helpGroups } from './program/help-groups.ts';
 import { collect, collectChoice, parseNonNegativeInt } from './program/option-parsers.ts';
 import { workspaceOption } from './program/options.ts';
+import { recoverWorkspace } from './session.ts';
 import { pager } from './terminal.ts';
 
 /** Defines the whole CLI. Each command's code is loaded only when it runs. */
@@ -23,11 +24,10 @@ export function createProgram(setExitCode: SetExitCode): Command {
     );
 
   // A clone lacks .course/, and an old backup has an outdated one. Fix that before any command.
-  program.hook('preAction', async (_, action) => {
+  program.hook('preAction', (_, action) => {
     const usesWorkspace = action.options.some(({ long }) => long === '--workspace');
     // The terminal UI reports this on its own screen.
-    if (usesWorkspace && action.name() !== 'launch')
-      (await import('./session.ts')).recoverWorkspace(action.opts().workspace);
+    if (usesWorkspace && action.name() !== 'launch') recoverWorkspace(action.opts().workspace);
   });
 
   const command = (words: string, description: string, example: string) =>

@@ -2,7 +2,6 @@
 
 export type { EarlyRequest } from './adjustments/early-requests.ts';
 export type { Assignment } from './assignment/assignment.ts';
-export { readAssignmentFile } from './assignment/assignment-file.ts';
 export { ClassInputError, NoClassError } from './assignment/class-input-error.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
 export type { CourseClass } from './class.ts';

@@ -91,6 +91,11 @@ export const openClassDatabase = lazy(
   async () => (await import('./store/postgres/class-database.ts')).ClassDatabase.open,
 );
 
+/** Reads an assignment file in any encoding. Throws ClassInputError if it can't be read. */
+export const readAssignmentFile = lazy(
+  async () => (await import('./assignment/assignment-file.ts')).readAssignmentFile,
+);
+
 /**
  * Parses an assignment.json, or creates an assignment of the whole course if `file` is null. Throws
  * ClassInputError.

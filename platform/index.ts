@@ -1,7 +1,7 @@
 // The public API for operating system and runtime differences.
 
 export { readBuildStamp } from './build-stamp.ts';
-export { enableCompileCache } from './compile-cache.ts';
+export { enableCompileCache, getCompileCacheEnv } from './compile-cache.ts';
 export { addToGroup, groupBy } from './group-by.ts';
 export { isNewerVersion } from './is-newer-version.ts';
 export { lazy } from './lazy.ts';

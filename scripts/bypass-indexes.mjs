@@ -17,7 +17,7 @@ export const bypassIndexes = {
       if (!indexes.has(index)) indexes.set(index, readReExports(index));
       return indexes.get(index).get(name) ?? index;
     };
-    onLoad({ filter: /\.tsx?$/ }, ({ path }) => ({
+    onLoad({ filter: /\.tsx?$/, namespace: 'file' }, ({ path }) => ({
       loader: path.endsWith('x') ? 'tsx' : 'ts',
       contents: readFileSync(path, 'utf8').replace(indexImport, (_, list, specifier) =>
         listValues(list)

@@ -20,9 +20,9 @@ import { UsageError } from '../../platform/index.ts';
 import { builtWords, findDueEnding } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { readCurrentProgress } from '../status.ts';
-import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { describeCheckpointObstacle } from './cluster/installed-programs.ts';
 import { suggestFirstOutage } from './on-call.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 /** Returns what follows the verdicts of `grade`: what to do next, and how the assignment stands. */
 export async function formatSummary(

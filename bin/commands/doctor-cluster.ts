@@ -1,11 +1,12 @@
 // The `doctor` checks for the live cluster.
+
 import { readFileSync } from 'node:fs';
 import { examinePods, findCluster, requireNftables } from '../../cluster/index.ts';
 import { MachineFault } from '../../grader/index.ts';
 import { findWorkspace } from '../../learner/index.ts';
-import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { outdatedClusterError } from './cluster/outdated-cluster.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 /** Reports the workspace's running cluster if another build of the course started it. */
 export async function checkRunningCluster(workspace?: string): Promise<DoctorFinding[]> {

@@ -8,7 +8,7 @@ import {
   type ResultRecord,
 } from '../../grader/index.ts';
 import { installIfNew, isStarted, type LearnerSession } from '../../learner/index.ts';
-import { UsageError } from '../../platform/index.ts';
+import { lazy, UsageError } from '../../platform/index.ts';
 import {
   findExercise,
   startTypeCheck,
@@ -24,10 +24,13 @@ import { printColored, printText } from '../terminal.ts';
 import { formatSummary } from './after-pass.ts';
 import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './format-record.ts';
 import { gradeExercise } from './grade-exercise.ts';
-import { watchWithLinesReporter } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-import { gradeOnSave } from './grade-watch.ts';
-import { printReport } from './print-report.ts';
+
+const watchWithLinesReporter = lazy(
+  async () => (await import('./grade-lines.ts')).watchWithLinesReporter,
+);
+const gradeOnSave = lazy(async () => (await import('./grade-watch.ts')).gradeOnSave);
+const printReport = lazy(async () => (await import('./print-report.ts')).printReport);
 
 /** Grades the exercises and prints their verdicts. The exit code is 1 if any of them fails. */
 export async function grade(ids: readonly string[], flags: GradeCommandOptions): Promise<ExitCode> {

@@ -146,7 +146,8 @@ async function findAssignment(
   { workspace, catalog, outline }: LearnerSession,
   explicitPath: string | undefined,
 ): Promise<Assignment | null> {
-  if (explicitPath !== undefined) return readAssignment(readAssignmentFile(explicitPath), catalog);
+  if (explicitPath !== undefined)
+    return readAssignment(await readAssignmentFile(explicitPath), catalog);
   const { chosen, invalid } = await findAssignments(workspace.dir, catalog, Date.now());
   // A file with another name may not be an assignment at all, so it only causes a warning.
   const damaged = invalid.find(({ name }) => name === 'assignment.json');

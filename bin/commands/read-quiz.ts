@@ -32,9 +32,9 @@ import {
   type ReviewQuestion,
 } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
-import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { formatShellBlock } from './cluster/goal/wording.ts';
 import { describeGoalObstacle } from './cluster/installed-programs.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 /** Questions to ask, and where their answers go. */
 export interface Quiz<Asked extends Question = Question> {

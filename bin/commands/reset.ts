@@ -18,8 +18,8 @@ import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 import { applyReplacement, describeApplied, listRisks } from './apply-replacement.ts';
-import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { confirm } from './confirm.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 interface ResetOptions {
   readonly list?: boolean;

@@ -6,7 +6,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 import { applyReplacement, describeApplied } from './apply-replacement.ts';
-import { addWorkspaceFlag } from './cluster/current-cluster.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 interface UndoOptions {
   readonly redo?: boolean;

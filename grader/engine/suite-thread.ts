@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import { getCompileCacheEnv } from '../../platform/index.ts';
 import { builtFile } from '../bundle/built-file.ts';
 import type {
   GradeCommand,
@@ -40,7 +41,7 @@ export class SuiteThread {
     const status = new ThreadStatus();
     const worker = new Worker(builtFile('suite-thread.js'), {
       workerData: { statusMemory: status.memory } satisfies ThreadData,
-      env: {},
+      env: getCompileCacheEnv(),
       resourceLimits: { maxOldGenerationSizeMb: maxHeapMb },
     });
     return new SuiteThread(worker, status);

@@ -41,7 +41,7 @@ export async function findAssignments(
   const invalid: FoundAssignments['invalid'][number][] = [];
   for (const name of names) {
     try {
-      const assignment = await readAssignment(readAssignmentFile(join(dir, name)), catalog);
+      const assignment = await readAssignment(await readAssignmentFile(join(dir, name)), catalog);
       // A second download of the same assignment is a correction, such as an extended deadline.
       const isSuperseded = valid.some(
         (later) =>

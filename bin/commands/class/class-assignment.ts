@@ -11,7 +11,7 @@ import { printData } from '../../terminal.ts';
 
 /** Prints the version of an assignment that can be shared with learners. */
 export async function classAssignment(path: string): Promise<void> {
-  const file = readAssignmentFile(path);
+  const file = await readAssignmentFile(path);
   const { catalog, outline } = await readCourseOutline(courseRoot);
   const { lessons = [], goals = [] } = await readAssignment(file, catalog);
   const lessonIds = itemsOf(outline).flatMap(({ kind, id }) => (kind === 'lesson' ? [id] : []));

@@ -60,7 +60,7 @@ async function writeAssignments(
     text: formatAssignment(week, { dueDay: days[index]!, timeZone, percentPerDay, count }),
   }));
   requireDirectoryPath(out);
-  const replaced = files.filter(existsWithOtherContent).map(({ path }) => path);
+  const replaced = await listConflicts(files);
   if (replaced.length > 0 && !options.force)
     throw new UsageError(
       `Nothing was written, because these files already exist with different content: ${replaced.join(', ')}.`,
@@ -77,8 +77,12 @@ async function writeAssignments(
   );
 }
 
-function existsWithOtherContent({ path, text }: WeekFile): boolean {
-  return existsSync(path) && readAssignmentFile(path).text !== text;
+/** Returns the paths of the files that already exist with other content. */
+async function listConflicts(files: readonly WeekFile[]): Promise<string[]> {
+  const paths: string[] = [];
+  for (const { path, text } of files)
+    if (existsSync(path) && (await readAssignmentFile(path)).text !== text) paths.push(path);
+  return paths;
 }
 
 function formatWeekday(day: string): string {

@@ -61,7 +61,7 @@ function describeOutcome(graded: number, isDone: boolean, hasRejectedJobs: boole
 async function listExercises(assignment: string | undefined) {
   const catalog = readCatalog(courseRoot);
   if (!assignment) return catalog;
-  const { exercises } = await readAssignment(readAssignmentFile(assignment), catalog);
+  const { exercises } = await readAssignment(await readAssignmentFile(assignment), catalog);
   const customized = new Map(exercises.map(({ exercise }) => [exercise.id, exercise]));
   return catalog.map((exercise) => customized.get(exercise.id) ?? exercise);
 }

@@ -1,15 +1,16 @@
-import { delimiter, resolve } from 'node:path';
+import { delimiter } from 'node:path';
 import {
   findCluster,
   getThrowawayCluster,
   type RunningCluster,
   type ThrowawayCluster,
 } from '../../../cluster/index.ts';
-import { courseVersion, MachineFault } from '../../../grader/index.ts';
-import { findWorkspace, quotePath } from '../../../learner/index.ts';
+import { courseVersion } from '../../../grader/index.ts';
+import { findWorkspace } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import { printText } from '../../terminal.ts';
+import { addWorkspaceFlag, addWorkspaceFlagToError } from '../workspace-flag.ts';
 import { outdatedClusterError } from './outdated-cluster.ts';
 
 /** The option that selects which workspace's cluster a command uses. */
@@ -20,28 +21,6 @@ export interface ClusterOptions {
 /** Returns the current workspace's directory. Throws UsageError. */
 export function findWorkspaceRoot({ workspace }: ClusterOptions): string {
   return findWorkspace({ from: process.cwd(), flag: workspace, courseVersion }).dir;
-}
-
-/**
- * Appends `--workspace` to the commands suggested in `text` if the user passed it, because they
- * would otherwise reach a different workspace and its cluster.
- */
-export function addWorkspaceFlag(text: string, { workspace }: ClusterOptions): string {
-  if (workspace === undefined) return text;
-  const cwd = process.cwd();
-  const flag = ` --workspace ${quotePath(resolve(cwd, workspace), cwd)}`;
-  return text.replace(
-    /npx course (cluster [a-z]+|reset [\w/-]+|undo|scene|built|quiz)/g,
-    (command) => command + flag,
-  );
-}
-
-/**
- * Applies `addWorkspaceFlag` to a machine error's suggested fix. Returns any other error unchanged.
- */
-export function addWorkspaceFlagToError(error: Error, options: ClusterOptions): Error {
-  if (!(error instanceof MachineFault)) return error;
-  return new UsageError(error.what, addWorkspaceFlag(error.fix, options));
 }
 
 /**

@@ -2,12 +2,8 @@ import { deleteCluster, stopCluster } from '../../../cluster/index.ts';
 import { t } from '../../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printText } from '../../terminal.ts';
-import {
-  addWorkspaceFlag,
-  type ClusterOptions,
-  findThrowaway,
-  findWorkspaceRoot,
-} from './current-cluster.ts';
+import { addWorkspaceFlag } from '../workspace-flag.ts';
+import { type ClusterOptions, findThrowaway, findWorkspaceRoot } from './current-cluster.ts';
 
 interface DownOptions extends ClusterOptions {
   readonly delete?: boolean;

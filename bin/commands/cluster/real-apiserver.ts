@@ -2,12 +2,8 @@ import { type RealApiserver, startRealApiserver } from '../../../cluster/index.t
 import { quotePath } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import {
-  addWorkspaceFlagToError,
-  type ClusterOptions,
-  findWorkspaceRoot,
-  requireCluster,
-} from './current-cluster.ts';
+import { addWorkspaceFlagToError } from '../workspace-flag.ts';
+import { type ClusterOptions, findWorkspaceRoot, requireCluster } from './current-cluster.ts';
 import { isInstalled } from './installed-programs.ts';
 
 const program = 'kube-apiserver';

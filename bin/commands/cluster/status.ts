@@ -3,7 +3,8 @@ import { padToWidth } from '../../../text/index.ts';
 import { joinItems, msg, plural, t } from '../../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
+import { addWorkspaceFlag } from '../workspace-flag.ts';
+import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { listStoppableComponents } from './stoppable-components.ts';
 import { formatAddons } from './wording.ts';
 

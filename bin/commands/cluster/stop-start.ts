@@ -1,6 +1,7 @@
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
+import { addWorkspaceFlag } from '../workspace-flag.ts';
+import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { listStoppableComponents, type StoppableComponent } from './stoppable-components.ts';
 
 type Verb = 'stop' | 'start';

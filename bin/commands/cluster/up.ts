@@ -8,13 +8,8 @@ import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
-import {
-  addWorkspaceFlag,
-  addWorkspaceFlagToError,
-  findWorkspaceRoot,
-  removeFinishedOutage,
-  warnIfOutdated,
-} from './current-cluster.ts';
+import { addWorkspaceFlag, addWorkspaceFlagToError } from '../workspace-flag.ts';
+import { findWorkspaceRoot, removeFinishedOutage, warnIfOutdated } from './current-cluster.ts';
 import { getKubectlInstallHint } from './installed-programs.ts';
 import {
   formatAlreadyRunning,

@@ -21,8 +21,8 @@ import {
   printData,
   printText,
 } from '../../terminal.ts';
-import { addWorkspaceFlag } from '../cluster/current-cluster.ts';
 import { suggestFirstOutage } from '../on-call.ts';
+import { addWorkspaceFlag } from '../workspace-flag.ts';
 import { playScene } from './play.ts';
 
 interface SceneOptions {

@@ -8,10 +8,6 @@ import { runGrading } from './run-grading.ts';
 import { createThreadSandboxProvider } from './thread-sandbox-provider.ts';
 import { ThreadStatus } from './thread-status.ts';
 
-// Preloaded because nearly every suite uses random input, and loading takes as long as starting a
-// sandbox.
-void import('fast-check');
-
 const threadStatus = new ThreadStatus((workerData as ThreadData).statusMemory);
 const port = parentPort!;
 threadStatus.threadId = getKernelThreadId();

@@ -1,10 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-// Imported to ensure a fresh build.
-import '../../../grader/bundle/built-file.ts';
+import { course } from '../../../bin/testing/course-process.ts';
+import { builtFile } from '../../../grader/bundle/built-file.ts';
+import { courseRoot } from '../../../grader/index.ts';
+import { createTempDir } from '../../support/create-temp-dir.ts';
 
-const chunks = join(import.meta.dirname, '../../../dist/chunks');
+const chunks = builtFile('chunks');
 
 /** Returns the code of a chunk and of everything that it imports statically. */
 function readWithImports(entry: string): string {
@@ -24,4 +27,33 @@ it('loads no large library before it knows which command to run', () => {
   const code = readWithImports(join(chunks, entry));
   expect(code).toContain('node_modules/commander/');
   expect(code.match(/node_modules\/(yaml|highlight\.js|isexe|react)\//g)).toBeNull();
+});
+
+/** Returns the files in dist/ that a command's main thread ran. */
+function listLoadedFiles(dir: string, ...args: string[]): string[] {
+  const coverage = createTempDir('course startup ');
+  course(dir, args, { NODE_V8_COVERAGE: coverage });
+  const urls = readdirSync(coverage)
+    .filter((name) => name.endsWith('-0.json'))
+    .flatMap((name) => JSON.parse(readFileSync(join(coverage, name), 'utf8')).result)
+    .map(({ url }) => url as string);
+  return urls.filter((url) => url.includes('/dist/chunks/')).map((url) => fileURLToPath(url));
+}
+
+// Without merge-startup-chunks.mjs, each of these loads about a hundred files.
+it.each([
+  ['list', [], 20, 500_000],
+  ['grade', ['start/warm-up'], 30, 700_000],
+])('loads few files and little code for %s', (command, args, maxFiles, maxBytes) => {
+  const dir = createTempDir('course startup ');
+  course(dir, ['init']);
+  copyFileSync(
+    join(courseRoot, 'grader/answer-keys/start/warm-up/reference.ts'),
+    join(dir, 'my-cluster/start/warm-up.ts'),
+  );
+  course(dir, ['grade', 'start/warm-up']);
+  const files = listLoadedFiles(dir, command, ...args);
+  expect(files).toContainEqual(expect.stringContaining(`${command}-`));
+  expect(files.length).toBeLessThan(maxFiles);
+  expect(files.reduce((sum, file) => sum + statSync(file).size, 0)).toBeLessThan(maxBytes);
 });

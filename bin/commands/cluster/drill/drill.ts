@@ -17,11 +17,8 @@ import {
 import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printColored } from '../../../terminal.ts';
-import {
-  addWorkspaceFlag,
-  type ClusterOptions,
-  requireUpToDateCluster,
-} from '../current-cluster.ts';
+import { addWorkspaceFlag } from '../../workspace-flag.ts';
+import { type ClusterOptions, requireUpToDateCluster } from '../current-cluster.ts';
 import { connectGoal } from '../goal/connect-goal.ts';
 import { withGoalErrors } from '../goal/goal.ts';
 import { findMissingPrerequisites } from '../goal/prerequisites.ts';
