@@ -1,7 +1,7 @@
 import type { Container } from 'course/kit';
 import type { Image } from './image.ts';
 import { versionsUpTo } from './tags.ts';
-import { apachePage, nginxPage } from './web-servers.ts';
+import { apachePage, linkNginxLogs, nginxPage } from './web-servers.ts';
 
 /** The shell library that the init containers in Bitnami's charts load. */
 const library = {
@@ -23,7 +23,11 @@ export const bitnamiImages: readonly Image[] = [
       portSettings: ['NGINX_HTTP_PORT_NUMBER', 'NGINX_HTTPS_PORT_NUMBER'],
     },
     hasTag: versionsUpTo([1, 39]),
-    files: { ...library, '/app/index.html': nginxPage },
+    files: {
+      ...library,
+      ...linkNginxLogs('/opt/bitnami/nginx/logs'),
+      '/app/index.html': nginxPage,
+    },
   },
   {
     names: ['bitnami/apache'],

@@ -1,6 +1,5 @@
 import type { MountedFile } from '#kubernetes-logic';
-import { scriptFile } from './image-files.ts';
-import { wrapperFolder } from './wrapper-scripts.ts';
+import { scriptFile, wrapperFolder } from './image-files.ts';
 
 /**
  * Creates wrapper scripts for `netstat`, `ss` and `ps` that hide the runtime's internals in an

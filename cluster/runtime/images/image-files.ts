@@ -1,41 +1,45 @@
 import type { MountedFile } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../platform/index.ts';
+import type { ImageFile } from '../shim/messages.ts';
 import { nameVariable } from '../shim/web/agnhost-ports.ts';
 import type { Image } from './image.ts';
 
-/** The directory for an image's programs. It comes last in PATH. */
+/** The directory for programs that shadow the host's. It comes first in a container's PATH. */
+export const wrapperFolder = '/opt/shims';
+/** The directory for substitutes for programs that the host may lack. It comes last in PATH. */
 export const imageFolder = '/opt/image';
+
+/** The part of an image that ends up in a container's file system. */
+export type Layer = Pick<Image, 'files' | 'scripts'>;
 
 /**
  * Returns the files that an image adds to a container. They include launchers, because manifests
  * also run the program by name, as in `nginx -g 'daemon off;'`.
  */
-export function imageFiles(image: Image, builtInCommand: readonly string[]): MountedFile[] {
+export function imageFiles(image: Image, builtInCommand: readonly string[]): ImageFile[] {
   const command = execLine(builtInCommand);
-  const files = [
-    ...Object.entries(image.files ?? {}).map(([path, text]) => ({ path, text })),
-    ...Object.entries(image.programs ?? {}).map(([name, real]) =>
-      scriptFile(`${imageFolder}/${name}`, execLine([real])),
+  const { runs, commands = [] } = image;
+  const launchers = commands.flatMap((name) => [`${wrapperFolder}/${name}`, `/${name}`]);
+  if (typeof runs === 'string')
+    launchers.push(`${runs === 'agnhost' ? '' : wrapperFolder}/${runs}`);
+  else if ('site' in runs && runs.site === 'nginx') launchers.push(`${wrapperFolder}/nginx`);
+  const files = [...layerFiles(image), ...launchers.map((path) => scriptFile(path, command))];
+  if (runs !== 'agnhost') return files;
+  // The real agnhost image has a second copy, which tests use to check which command a container
+  // ran.
+  return [...files, scriptFile('/agnhost-2', `export ${nameVariable}="$0"\n${command}`)];
+}
+
+/** Returns a layer's files, symlinks and scripts. A file that starts with `#!` is executable. */
+export function layerFiles({ files = {}, scripts = {} }: Layer): ImageFile[] {
+  return [
+    ...Object.entries(files).map(([path, content]) =>
+      typeof content === 'string'
+        ? { path, text: content, mode: content.startsWith('#!') ? 0o755 : 0o644 }
+        : { path, ...content },
     ),
-    ...Object.entries(image.scripts ?? {}).map(([name, text]) =>
-      scriptFile(`${imageFolder}/${name}`, text),
-    ),
-    ...(image.commands ?? []).flatMap((name) =>
-      [imageFolder, ''].map((folder) => scriptFile(`${folder}/${name}`, command)),
-    ),
+    ...Object.entries(scripts).map(([name, text]) => scriptFile(`${wrapperFolder}/${name}`, text)),
   ];
-  if (typeof image.runs === 'string') {
-    // The real agnhost image has a second copy, which tests use to check which command a container
-    // ran.
-    const secondCopy = scriptFile(`/${image.runs}-2`, `export ${nameVariable}="$0"\n${command}`);
-    const launcher = scriptFile(
-      `${image.runs === 'agnhost' ? '' : imageFolder}/${image.runs}`,
-      command,
-    );
-    return [...files, launcher, ...(image.runs === 'agnhost' ? [secondCopy] : [])];
-  }
-  if (!('site' in image.runs) || image.runs.site !== 'nginx') return files;
-  return [...files, scriptFile(`${imageFolder}/nginx`, command)];
 }
 
 /** Creates an executable shell script for a container. */

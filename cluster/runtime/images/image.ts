@@ -15,8 +15,8 @@ export interface Image {
   readonly runs: ImageProgram;
   /** By default every tag exists, and only sets the reported version. */
   readonly hasTag?: HasTag;
-  /** The image's files, by path. A container can modify them. */
-  readonly files?: Readonly<Record<string, string>>;
+  /** The image's files and symlinks, by path. A container can modify them, and a volume hides them. */
+  readonly files?: Readonly<Record<string, string | { readonly link: string }>>;
   /**
    * The program's names in the real image. A container's `command` can start it by any of them, in
    * any directory.
@@ -24,8 +24,6 @@ export interface Image {
   readonly commands?: readonly string[];
   /** Additional programs, as shell scripts by name. */
   readonly scripts?: Readonly<Record<string, string>>;
-  /** Aliases for host programs, which the host may lack. For example, `python` runs `python3`. */
-  readonly programs?: Readonly<Record<string, string>>;
   /**
    * Wrapper scripts, by program name, that confine host programs to the Pod's directory and to
    * loopback when Pods aren't isolated.
@@ -54,8 +52,6 @@ export type ImageProgram =
       readonly greeting?: string;
       /** The responses of the `pages` site, or a function that returns them for the image's tag. */
       readonly pages?: Pages | ((tag: string) => Pages);
-      /** The location of the certificate for serving HTTPS on port 443. */
-      readonly identity?: string;
     }
   | BuiltInTool
   | {

@@ -9,7 +9,7 @@ import { containerCommand } from './container-command.ts';
 import { expandVariables } from './expand-variables.ts';
 import { explainMissingImage, findImage } from './find-image.ts';
 import { hasProgram } from './has-program.ts';
-import { imageFiles, imageFolder } from './image-files.ts';
+import { imageFiles, wrapperFolder } from './image-files.ts';
 import { listServedPorts } from './served-ports.ts';
 
 it('finds an image by its base name, ignoring the registry, tag and digest', () => {
@@ -86,7 +86,7 @@ it("names the package to install when the host lacks an image's program", () => 
 
 it('the python image provides `python` as an alias for python3', () => {
   expect(imageFiles(findImage('python:3.12')!, [])).toEqual([
-    { path: `${imageFolder}/python`, text: '#!/bin/sh\nexec python3 "$@"\n', mode: 0o755 },
+    { path: `${wrapperFolder}/python`, text: '#!/bin/sh\nexec python3 "$@"\n', mode: 0o755 },
   ]);
 });
 

@@ -135,7 +135,7 @@ export const images: readonly Image[] = [
       args: ['python3'],
       needs: { program: 'python3', package: 'python3' },
     },
-    programs: { python: 'python3' },
+    scripts: { python: 'exec python3 "$@"' },
   },
   ...databases,
   ...apiClientImages,

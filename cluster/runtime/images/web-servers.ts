@@ -13,9 +13,52 @@ export const nginxPage = `<!DOCTYPE html>
 </html>
 `;
 
-const nginxFiles = { '/usr/share/nginx/html/index.html': nginxPage };
+const nginxConfig = `# The course's simplified nginx reads this file when it starts.
+error_log /var/log/nginx/error.log;
+
+events {}
+
+http {
+    access_log /var/log/nginx/access.log;
+
+    include /etc/nginx/conf.d/*.conf;
+}
+`;
+
+/** Returns links that send nginx's logs to the container's output, unless a volume hides them. */
+export function linkNginxLogs(folder: string): Image['files'] {
+  return {
+    [`${folder}/access.log`]: { link: '/dev/stdout' },
+    [`${folder}/error.log`]: { link: '/dev/stderr' },
+  };
+}
+
+/** Returns the files of an nginx image whose default server has these directives. */
+function createNginxFiles(...directives: readonly string[]): NonNullable<Image['files']> {
+  const lines = [...directives, 'server_name localhost', 'root /usr/share/nginx/html'];
+  return {
+    '/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n',
+    '/etc/nginx/nginx.conf': nginxConfig,
+    '/etc/nginx/conf.d/default.conf': `server {\n${lines.map((line) => `    ${line};\n`).join('')}}\n`,
+    '/usr/share/nginx/html/50x.html':
+      '<!DOCTYPE html>\n<title>Error</title>\n<h1>Server error</h1>\n',
+    '/usr/share/nginx/html/index.html': nginxPage,
+    ...linkNginxLogs('/var/log/nginx'),
+  };
+}
+
 export const apachePage = '<html><body><h1>It works!</h1></body></html>\n';
-const apacheFiles = { '/usr/local/apache2/htdocs/index.html': apachePage };
+
+function createApacheFiles(port: number): NonNullable<Image['files']> {
+  return {
+    '/usr/local/apache2/conf/httpd.conf': `# The course's simplified httpd always uses these settings. Changing them has no effect.
+Listen ${port}
+DocumentRoot "/usr/local/apache2/htdocs"
+CustomLog /proc/self/fd/1 common
+`,
+    '/usr/local/apache2/htdocs/index.html': apachePage,
+  };
+}
 
 /** The images of well-known web servers. A container can modify their files. */
 export const webServers: readonly Image[] = [
@@ -24,40 +67,48 @@ export const webServers: readonly Image[] = [
     description: 'A web server that serves /usr/share/nginx/html on port 80.',
     runs: { site: 'nginx', ports: [80] },
     hasTag: versionsUpTo([1, 39]),
-    files: nginxFiles,
+    files: createNginxFiles('listen 80'),
   },
   ...['nautilus', 'kitten'].map(
     (name): Image => ({
       names: [name],
       description: 'Reports which picture it would show, at /data.json on port 80.',
       runs: { site: 'nginx', ports: [80] },
-      files: { '/usr/share/nginx/html/data.json': `{"image": "${name}.jpg"}\n` },
+      files: {
+        ...createNginxFiles('listen 80'),
+        '/usr/share/nginx/html/data.json': `{"image": "${name}.jpg"}\n`,
+      },
     }),
   ),
   {
     names: ['nginxhttps'],
     description: 'The same, with HTTPS on port 443 and the certificate in /etc/nginx/ssl.',
-    runs: { site: 'nginx', ports: [80, 443], identity: '/etc/nginx/ssl' },
-    files: nginxFiles,
+    runs: { site: 'nginx', ports: [80, 443] },
+    files: createNginxFiles(
+      'listen 80',
+      'listen 443 ssl',
+      'ssl_certificate /etc/nginx/ssl/tls.crt',
+      'ssl_certificate_key /etc/nginx/ssl/tls.key',
+    ),
   },
   {
     names: ['httpd'],
     description: 'A web server that serves /usr/local/apache2/htdocs on port 80.',
     runs: { site: 'apache', ports: [80] },
-    commands: ['httpd-foreground'],
+    commands: ['httpd-foreground', 'httpd'],
     hasTag: versionsUpTo([2, 5]),
-    files: apacheFiles,
+    files: createApacheFiles(80),
   },
   {
     names: ['nginx-unprivileged'],
     description: 'The same as nginx, on port 8080.',
     runs: { site: 'nginx', ports: [8080] },
-    files: nginxFiles,
+    files: createNginxFiles('listen 8080'),
   },
   {
     names: ['apache'],
     description: 'The same as httpd, on port 8080.',
     runs: { site: 'apache', ports: [8080] },
-    files: apacheFiles,
+    files: createApacheFiles(8080),
   },
 ];

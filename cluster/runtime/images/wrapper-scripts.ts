@@ -2,9 +2,7 @@ import type { MountedFile } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './image.ts';
-
-/** The directory for wrapper scripts. It comes first in a container's PATH. */
-export const wrapperFolder = '/opt/shims';
+import { scriptFile, wrapperFolder } from './image-files.ts';
 
 /**
  * Creates the image's wrapper scripts, which shadow host programs in a container that isn't
@@ -20,9 +18,7 @@ export function createWrapperScripts(
     const real = locateProgram(name, folders);
     if (!real) return [];
     const lease = `lease_port() { ${leasePort.map(quoteShellArg).join(' ')} "$1"; }`;
-    const text = ['#!/bin/sh', 'set -e', `real=${quoteShellArg(real)}`, lease, script, ''].join(
-      '\n',
-    );
-    return [{ path: `${wrapperFolder}/${name}`, text, mode: 0o755 }];
+    const lines = ['set -e', `real=${quoteShellArg(real)}`, lease, script];
+    return scriptFile(`${wrapperFolder}/${name}`, lines.join('\n'));
   });
 }

@@ -7,11 +7,12 @@ import type {
   PodSandboxConfig,
 } from '#kubernetes-logic';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
+import { getBaseLayer } from '../images/base-layer.ts';
 import { clientFiles } from '../images/client-files.ts';
 import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
 import type { Image } from '../images/image.ts';
-import { imageFiles } from '../images/image-files.ts';
+import { imageFiles, layerFiles } from '../images/image-files.ts';
 import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
@@ -126,10 +127,12 @@ export class LocalPod {
     const client = environment.getBuiltInCommand('client', { image: reference }, context);
     const clients = clientFiles(environment.clientFolder, client, environment.hasProgram);
     const { hostname = this.identity.name } = this.config;
-    const baseFiles = [
+    const rootFiles = [
       { path: '/etc/hostname', text: `${hostname}\n` },
       ...clients,
+      ...layerFiles(getBaseLayer(reference)),
       ...imageFiles(image, builtInCommand),
+      ...environment.createWrappers(image, this.ip),
     ];
     const terminationMessagePath = container.terminationMessagePath || '/dev/termination-log';
     const rootfs = {
@@ -140,7 +143,7 @@ export class LocalPod {
       readOnly,
       hostPathChecks,
       terminationMessagePath,
-      image: [...baseFiles, ...this.#options.environment.createWrappers(image, this.ip)],
+      image: rootFiles,
     };
     this.process.createRootfs({ ...rootfs, ...resolveContainerUser(container, image) });
     const run = this.#createRun(id, container, restartCount);
@@ -166,7 +169,6 @@ export class LocalPod {
     const options = {
       image,
       site: runs.site,
-      ...(runs.identity && { identity: runs.identity }),
       ...(runs.greeting && { greeting: runs.greeting }),
       ...(pages && { pages }),
       ...(runs.layout && { layout: runs.layout }),

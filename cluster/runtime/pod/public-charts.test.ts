@@ -54,11 +54,7 @@ describeBothModes((isolated) => {
       { path: '/etc/nginx/conf.d/a.conf', text: 'server { gzip on; }' },
       { path: '/b.conf', text: 'evnts {}' },
     ];
-    const command = [
-      'sh',
-      '-c',
-      'PATH="$POD_FILES/opt/image"; exec 2>&1; nginx -t && nginx -t -c /b.conf',
-    ];
+    const command = ['sh', '-c', 'exec 2>&1; nginx -t && nginx -t -c /b.conf'];
     const uid = harness.run({ image: 'nginx', command }, { files });
     expect(await harness.waitForEvent('ended')).toMatchObject({ exitCode: 1 });
     expect(await harness.log(uid)).toMatch(

@@ -4,9 +4,9 @@ import { sendEvent } from './daemon-channel.ts';
 import type { Command, Rootfs } from './messages.ts';
 import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
 import { getProcessTree, listProcesses } from './process-table.ts';
-import { assertExecutableExists } from './rootfs/assert-executable-exists.ts';
 import { enterRootfs } from './rootfs/enter-rootfs.ts';
 import { getRootfsPath, type PodLayout } from './rootfs/pod-layout.ts';
+import { resolveExecutable } from './rootfs/resolve-executable.ts';
 import { readTerminationMessage } from './rootfs/termination-message.ts';
 import { killTree, sendSignal } from './send-signal.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
@@ -30,8 +30,8 @@ export class Commands {
 
   /** Starts a command and hands its streams to the daemon. */
   run(id: number, rootfs: Rootfs, options: Command): void {
-    assertExecutableExists(this.#layout, rootfs, options);
-    const { command, env, folder, terminal } = options;
+    const command = options.command.with(0, resolveExecutable(this.#layout, rootfs, options));
+    const { env, folder, terminal } = options;
     const fullCommand = terminal ? withTerminal(command) : command;
     const [program, ...args] = enterRootfs(this.#layout, rootfs, folder, fullCommand);
     const pipes = createOutputPipes(this.#layout.home, terminal ? 1 : 2);

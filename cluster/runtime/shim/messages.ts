@@ -24,11 +24,14 @@ export type ShimRequest =
   /** Updates the peer addresses that the shim listens on, and the Pod's DNS files. */
   | ({ readonly type: 'update-network' } & PodNetworkConfig);
 
+/** A file or symlink in an image. */
+export type ImageFile = MountedFile | { readonly path: string; readonly link: string };
+
 /** Describes the file system of one container. */
 export interface Rootfs extends ContainerFiles, SharedFolders {
   readonly container: string;
   /** The image's files, which the container can modify. */
-  readonly image: readonly MountedFile[];
+  readonly image: readonly ImageFile[];
   /** The user that its processes run as. Defaults to root. */
   readonly user?: {
     readonly uid: number;

@@ -1,9 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { type ClientName, clientPackages } from '../../images/client-files.ts';
 import { locateProgram } from '../../images/has-program.ts';
-import { imageFolder } from '../../images/image-files.ts';
+import { imageFolder, wrapperFolder } from '../../images/image-files.ts';
 import { formatInstallCommand } from '../../images/install-command.ts';
-import { wrapperFolder } from '../../images/wrapper-scripts.ts';
 import type { Client } from './client.ts';
 import { UnsupportedError, UsageError } from './options.ts';
 

@@ -84,5 +84,7 @@ it("lets nginx include all of a volume's files without its hidden entries", () =
     '/etc/nginx/nginx.conf': 'events {} http { include /sites/*; }',
     '/sites/shop': 'server { listen 8123; }',
   });
-  expect(JSON.stringify(loadConfig(mount(['/sites'], files).root))).toContain('8123');
+  expect(
+    JSON.stringify(loadConfig(mount(['/sites'], files).root, '/etc/nginx/nginx.conf')),
+  ).toContain('8123');
 });

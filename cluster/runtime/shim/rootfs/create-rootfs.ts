@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { ContainerFiles, MountedFile } from '#kubernetes-logic';
-import type { Rootfs } from '../messages.ts';
+import type { ImageFile, Rootfs } from '../messages.ts';
 import { writeMountedFile, writeVolume } from './atomic-writer.ts';
 import { createOverlays, findOverlays } from './overlays.ts';
 import {
@@ -56,11 +56,13 @@ export function createRootfs(layout: PodLayout, rootfs: Rootfs): void {
   const volumes = resolveVolumeMounts(layout, rootfs);
   if (!layout.system) for (const { path, folder } of volumes) linkInside(root, path, folder);
   const mounts = listMounts(rootfs);
-  const isHidden = ({ path }: MountedFile) => mounts.some((each) => path.startsWith(`${each}/`));
+  const isHidden = ({ path }: ImageFile) =>
+    mounts.some((each) => `${path}/`.startsWith(`${each}/`));
   const { files, folders = [] } = rootfs;
   const singleFiles = files.filter((file) => !findVolume(rootfs, file));
   for (const file of [...rootfs.image.filter((each) => !isHidden(each)), ...singleFiles])
-    writeMountedFile(findBaseFolder(layout, rootfs, file.path), file);
+    if ('link' in file) linkInside(findBaseFolder(layout, rootfs, file.path), file.path, file.link);
+    else writeMountedFile(findBaseFolder(layout, rootfs, file.path), file);
   for (const folder of folders)
     mkdirSync(findVolumeFolder(layout, rootfs, folder), { recursive: true });
   refreshMountedFiles(layout, rootfs, { files, folders });

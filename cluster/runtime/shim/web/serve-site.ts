@@ -2,7 +2,6 @@ import { readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { parseFlags } from './agnhost-ports.ts';
 import { formatAccessLog } from './format-access-log.ts';
-import type { LayoutName } from './nginx/layouts.ts';
 import type { Site } from './site.ts';
 
 /** A server's TLS certificate and key files, and the port that uses them. */
@@ -24,8 +23,8 @@ export interface ServeOptions {
    * port.
    */
   readonly sockets?: string;
-  /** Where nginx looks for its configuration. */
-  readonly layout?: LayoutName;
+  /** Writes a request's line to the access log. Defaults to standard output. */
+  readonly log?: (line: string, request: IncomingMessage) => void;
 }
 
 /**
@@ -40,7 +39,7 @@ export async function serve(
   options: ServeOptions,
   args: readonly string[] = [],
 ): Promise<void> {
-  const { image, identity } = options;
+  const { image, identity, log = (line) => console.log(line) } = options;
   // Loaded lazily to save memory, because few servers need it.
   const https = identity && (await import('node:https'));
   const isNginx = image.includes('nginx');
@@ -50,13 +49,13 @@ export async function serve(
       const client = request.socket.remoteAddress ?? '127.0.0.1';
       // nginx logs its own status, 499, as soon as a waiting client disconnects.
       const logDisconnect = () =>
-        console.log(formatAccessLog(request, { image, client, status: 499, length: 0 }));
+        log(formatAccessLog(request, { image, client, status: 499, length: 0 }), request);
       if (isNginx) response.once('close', logDisconnect);
       const { status = 200, type = 'text/plain', headers, body } = await site(request, host);
       if (isNginx && response.closed) return;
       response.off('close', logDisconnect);
       const length = Buffer.byteLength(body);
-      console.log(formatAccessLog(request, { image, client, status, length }));
+      log(formatAccessLog(request, { image, client, status, length }), request);
       response.writeHead(status, { 'Content-Type': type, 'Content-Length': length, ...headers });
       response.end(request.method === 'HEAD' ? undefined : body);
     };
@@ -75,7 +74,7 @@ export async function serve(
   }
 }
 
-/** Throws if a file is missing, just as nginx would exit. */
+/** Throws if a file is missing. */
 function readTlsFiles({ certificate, key }: TlsFiles): {
   readonly cert: Buffer;
   readonly key: Buffer;

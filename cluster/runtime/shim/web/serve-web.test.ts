@@ -29,7 +29,13 @@ async function serveAndGet(
   args: readonly string[] = [],
 ) {
   const port = ++lastPort;
+  if (options.site === 'nginx') {
+    const config = `error_log off; events {} http { server { listen ${port}; access_log /dev/stdout; } }`;
+    mkdirSync(join(folder, 'etc/nginx'), { recursive: true });
+    writeFileSync(join(folder, 'etc/nginx/nginx.conf'), config);
+  }
   serveWeb({ ...options, ports: [port], sockets: folder, root: folder }, args);
+  await vi.dynamicImportSettled();
   const before = process.cpuUsage();
   const [status, body, server] = await new Promise<[number, string, unknown]>((done, fail) => {
     const request = get({ socketPath: join(folder, String(port)), path }, async (response) => {

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { createLeaseHolderSite } from '../api-clients/lease-holder.ts';
 import { processIo } from '../api-clients/program-io.ts';
 import { parseFlags } from './agnhost-ports.ts';
@@ -7,11 +6,12 @@ import { colorSite, httpEchoSite, whoamiSite } from './exercise-sites.ts';
 import { fileSite } from './file-site.ts';
 import { guestbookSite } from './guestbook-site.ts';
 import { netexecSite } from './netexec-site.ts';
+import type { LayoutName } from './nginx/layouts.ts';
 import { createOrdersDbSite } from './orders-db-site.ts';
 import { type Pages, pagesSite } from './pages-site.ts';
 import { podinfoSite } from './podinfo-site.ts';
 import { type ServeOptions, serve } from './serve-site.ts';
-import { withServerHeader } from './server-header.ts';
+import { formatServerVersion, withServerHeader } from './server-header.ts';
 import type { Host, Site } from './site.ts';
 import {
   bootcampSite,
@@ -23,10 +23,10 @@ import {
 } from './small-sites.ts';
 
 /** The options that a built-in web server receives on its command line. */
-export interface WebOptions extends Omit<ServeOptions, 'identity'> {
+export interface WebOptions extends Omit<ServeOptions, 'identity' | 'log'> {
   readonly site: SiteName;
-  /** The directory with `tls.crt` and `tls.key`, for HTTPS on port 443. */
-  readonly identity?: string;
+  /** Where nginx looks for its configuration. */
+  readonly layout?: LayoutName;
   /** A line to log at startup. */
   readonly greeting?: string;
   /** The content for the `pages` site. */
@@ -50,8 +50,6 @@ const sites = {
   hostname: () => hostnameSite,
   leaseHolder: () => createLeaseHolderSite(processIo),
   netexec: () => netexecSite,
-  nginx: (root: string) =>
-    withServerHeader(fileSite(`${root}/usr/share/nginx/html`, 'nginx'), 'nginx'),
   ordersDb: createOrdersDbSite,
   pages: (_, { pages }) => pagesSite(pages),
   podinfo: (_, { flags }) => podinfoSite(flags),
@@ -65,31 +63,20 @@ interface SiteInput {
   readonly flags: Host['flags'];
 }
 
-export type SiteName = keyof typeof sites;
+export type SiteName = keyof typeof sites | 'nginx';
 
 /** Serves a site until SIGTERM. */
 export function serveWeb(input: WebOptions, args: readonly string[] = []): void {
-  const { site, root = '', identity, greeting, pages, ...options } = input;
+  const { site, root = '', layout, greeting, pages, ...options } = input;
   process.once('SIGTERM', () => process.exit(0));
   const flags = parseFlags(args);
-  const hasFlags = Object.keys(flags).some((flag) => flag !== 'g');
-  if (site === 'nginx' && (options.layout || hasFlags || hasNginxConfig(root))) {
-    // Loaded lazily, because few servers have a custom configuration.
-    void import('./nginx/run-nginx.ts').then(({ runNginx }) => runNginx(root, options, flags));
-    return;
-  }
-  const folder = `${root}${identity}`;
-  const files = { port: 443, certificate: `${folder}/tls.crt`, key: `${folder}/tls.key` };
-  serve(
-    sites[site](root, { pages, flags }),
-    { ...options, ...(identity && { identity: files }) },
-    args,
-  );
+  if (site === 'nginx')
+    // Loaded lazily, so that the other servers use less memory.
+    void import('./nginx/run-nginx.ts').then((nginx) =>
+      nginx.runNginx(root, options, flags, layout),
+    );
+  else if (site === 'apache' && 'v' in flags)
+    console.log(`Server version: ${formatServerVersion('Apache', options.image)}`);
+  else void serve(sites[site](root, { pages, flags }), options, args);
   if (greeting) console.log(greeting);
-}
-
-function hasNginxConfig(root: string): boolean {
-  return ['nginx.conf', 'conf.d', 'templates'].some((each) =>
-    existsSync(`${root}/etc/nginx/${each}`),
-  );
 }

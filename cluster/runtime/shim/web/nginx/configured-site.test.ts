@@ -5,9 +5,11 @@ import { Readable } from 'node:stream';
 import { expect, it, vi } from 'vitest';
 import { createTempDir } from '../../../../../test/support/create-temp-dir.ts';
 import { configuredSite } from './configured-site.ts';
+import { layouts } from './layouts.ts';
 import { getDirectiveArgs, listServers } from './list-servers.ts';
 import { loadConfig } from './load-config.ts';
 
+const { main, logs, generateConfig } = layouts.official;
 const config = `
 upstream others { server 127.0.0.9:1; }
 server {
@@ -24,10 +26,11 @@ it('serves requests according to the files in conf.d', async () => {
   for (const each of ['etc/nginx/conf.d', 'site']) mkdirSync(join(root, each), { recursive: true });
   writeFileSync(join(root, 'etc/nginx/conf.d/default.conf'), config);
   writeFileSync(join(root, 'site/index.html'), 'app');
-  const servers = listServers(loadConfig(root));
+  writeFileSync(join(root, main), 'http { include conf.d/*.conf; }');
+  const servers = listServers(loadConfig(root, main), logs);
   expect([...servers.byPort.keys()]).toEqual([7001]);
-  vi.spyOn(console, 'error').mockImplementation(() => {});
-  const site = configuredSite(servers, 7001, root);
+  const logError = vi.fn();
+  const { site } = configuredSite(servers, 7001, root, new Map([[`${logs}/error.log`, logError]]));
   const get = (url: string) => {
     const request = Object.assign(Readable.from([]), { url, headers: {}, socket: {} });
     const host = { name: 'web-1', image: 'nginx', flags: {} };
@@ -38,16 +41,19 @@ it('serves requests according to the files in conf.d', async () => {
   expect(await get('/old')).toMatchObject({ status: 301, headers: { location: '/new' } });
   expect(await get('/down')).toMatchObject({ status: 502 });
   expect(String((await get('/files/deep')).body)).toBe('app');
+  expect(logError.mock.calls).toEqual([[expect.stringContaining('upstream http://others')]]);
 });
 
 it('loads a server from a template with variables, and inherits from the http block', () => {
   const root = createTempDir('nginx-');
   const write = (path: string, text: string) => writeFileSync(join(root, 'etc/nginx', path), text);
-  mkdirSync(join(root, 'etc/nginx/templates'), { recursive: true });
+  for (const each of ['conf.d', 'templates'])
+    mkdirSync(join(root, 'etc/nginx', each), { recursive: true });
   write('nginx.conf', 'http { root /site; include conf.d/*.conf; }');
   write('templates/default.conf.template', 'server { listen $SITE_PORT; return 200 $uri; }');
   vi.stubEnv('SITE_PORT', '7002');
-  const [server] = listServers(loadConfig(root)).byPort.get(7002)!;
+  generateConfig(root);
+  const [server] = listServers(loadConfig(root, main), logs).byPort.get(7002)!;
   vi.unstubAllEnvs();
   expect(getDirectiveArgs(server!, 'return')).toEqual([['200', '$uri']]);
   expect(getDirectiveArgs(server!, 'root')).toEqual([['/site']]);

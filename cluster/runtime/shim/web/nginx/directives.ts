@@ -3,21 +3,23 @@
 
 const list = (names: string): readonly string[] => names.trim().split(/\s+/);
 
-/** The directives that a server inherits from the `http` block unless it sets them itself. */
+/** The directives that a server inherits from the blocks around it unless it sets them itself. */
 export const inherited = list(
-  'add_header proxy_set_header root ssl_certificate ssl_certificate_key',
+  'access_log add_header error_log proxy_set_header root ssl_certificate ssl_certificate_key',
 );
 
 /** The directives that the built-in nginx supports, by context. */
 export const supportedDirectives: Readonly<Record<string, readonly string[]>> = {
-  main: list('events http'),
+  main: list('error_log events http'),
   events: [],
   http: ['server', 'upstream', ...inherited],
   upstream: list('server'),
   server: list(
-    'add_header listen location proxy_set_header return root server_name ssl_certificate ssl_certificate_key try_files',
+    'access_log add_header error_log listen location proxy_set_header return root server_name ssl_certificate ssl_certificate_key try_files',
   ),
-  location: list('add_header alias proxy_pass proxy_set_header return root try_files'),
+  location: list(
+    'access_log add_header alias error_log proxy_pass proxy_set_header return root try_files',
+  ),
 };
 
 /** The contexts that allow a directive, and how many arguments it takes. */

@@ -1,5 +1,5 @@
 import { inherited } from './directives.ts';
-import type { Directive } from './parse-config.ts';
+import { type Directive, parseConfig } from './parse-config.ts';
 
 /** The servers defined by an nginx configuration. */
 export interface Servers {
@@ -9,12 +9,15 @@ export interface Servers {
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
 }
 
-export function listServers(config: readonly Directive[]): Servers {
+/** Lists a configuration's servers. Those that name no logs write to the `logs` directory. */
+export function listServers(config: readonly Directive[], logs: string): Servers {
   const http = config.flatMap((each) => (each.name === 'http' ? (each.block ?? []) : []));
-  const byPort = new Map<number, Directive[]>();
-  for (const server of http
+  const defaults = parseConfig(`access_log ${logs}/access.log; error_log ${logs}/error.log;`, '');
+  const servers = http
     .filter(({ name }) => name === 'server')
-    .map((each) => inherit(each, http)))
+    .map((server) => [http, config, defaults].reduce(inherit, server));
+  const byPort = new Map<number, Directive[]>();
+  for (const server of servers)
     for (const port of getListenPorts(server))
       byPort.set(port, [...(byPort.get(port) ?? []), server]);
   const upstreams = http
@@ -31,10 +34,10 @@ export function getDirectiveArgs({ block = [] }: Directive, name: string): (read
   return block.filter((each) => each.name === name).map(({ args }) => args);
 }
 
-function inherit(server: Directive, http: readonly Directive[]): Directive {
+function inherit(server: Directive, outer: readonly Directive[]): Directive {
   const isInherited = ({ name }: Directive) =>
     inherited.includes(name) && getDirectiveArgs(server, name).length === 0;
-  return { ...server, block: [...(server.block ?? []), ...http.filter(isInherited)] };
+  return { ...server, block: [...(server.block ?? []), ...outer.filter(isInherited)] };
 }
 
 function getListenPorts(server: Directive): Set<number> {

@@ -9,6 +9,7 @@ export interface ProxyOptions {
   readonly prefix: string;
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
   readonly headers: readonly (readonly string[])[];
+  readonly logError: (message: string) => void;
 }
 
 let roundRobinCounter = 0;
@@ -16,7 +17,7 @@ let roundRobinCounter = 0;
 /** Forwards a request to an upstream server and returns its response. */
 export async function proxyPass(
   request: IncomingMessage,
-  { target, prefix, upstreams, headers }: ProxyOptions,
+  { target, prefix, upstreams, headers, logError }: ProxyOptions,
 ): Promise<Page> {
   const [, authority = '', targetPath = ''] = /^https?:\/\/([^/]+)(.*)$/.exec(target) ?? [];
   const hosts = upstreams.get(authority) ?? [authority];
@@ -47,7 +48,7 @@ export async function proxyPass(
       body: await buffer(response),
     };
   } catch (error) {
-    console.error(`[error] ${(error as Error).message} while connecting to upstream ${target}`);
+    logError(`${(error as Error).message} while connecting to upstream ${target}`);
     return { status: 502, type: 'text/html', body: '<h1>502 Bad Gateway</h1>\n' };
   }
 }
