@@ -4,22 +4,22 @@ import type { Image } from './image.ts';
 export const apiClientImages: readonly Image[] = [
   {
     names: ['course-clerk'],
-    description: 'Sells a ticket every two seconds, and counts it in the ConfigMap `show`.',
+    // Sells a ticket every two seconds, and counts it in the ConfigMap `show`.
     runs: 'clerk',
   },
   {
     names: ['course-desk'],
-    description: "A web server on port 8080 that only serves while it can renew its Pod's Lease.",
+    // A web server on port 8080 that only serves while it can renew its Pod's Lease.
     runs: { site: 'leaseHolder', ports: [8080] },
   },
   {
     names: ['course-importer'],
-    description: 'Imports batches from a ConfigMap. It reads MAX_ATTEMPTS and SAVE_DUMPS.',
+    // Imports batches from a ConfigMap. It reads MAX_ATTEMPTS and SAVE_DUMPS.
     runs: 'importer',
   },
   {
     names: ['course-surveyor'],
-    description: "Lists its namespace's ConfigMaps for 30 minutes. It reads WORKERS.",
+    // Lists its namespace's ConfigMaps for 30 minutes. It reads WORKERS.
     runs: 'surveyor',
   },
 ];

@@ -15,7 +15,6 @@ const library = {
 export const bitnamiImages: readonly Image[] = [
   {
     names: ['bitnami/nginx'],
-    description: 'nginx, serving /app on port 8080.',
     runs: {
       site: 'nginx',
       layout: 'bitnami',
@@ -31,7 +30,6 @@ export const bitnamiImages: readonly Image[] = [
   },
   {
     names: ['bitnami/apache'],
-    description: 'httpd, serving /app on port 8080.',
     runs: { site: 'bitnamiApache', ports: [8080], portSettings: ['APACHE_HTTP_PORT_NUMBER'] },
     files: { ...library, '/app/index.html': apachePage },
   },

@@ -96,7 +96,6 @@ exec "$real" --no-defaults "$@" --datadir="$POD_FILES/var/lib/mysql" --bind-addr
 export const databases: readonly Image[] = [
   {
     names: ['redis', 'valkey'],
-    description: "This computer's redis-server, on port 6379.",
     runs: {
       entrypoint: [
         'sh',
@@ -113,7 +112,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['gb-redis-follower'],
-    description: 'The same, for the guestbook tutorial. It replicates the redis-leader Service.',
+    // For the guestbook tutorial.
     runs: {
       entrypoint: [],
       args: ['sh', '-c', 'exec redis-server --protected-mode no --replicaof redis-leader 6379'],
@@ -124,7 +123,6 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['postgres'],
-    description: "This computer's postgres, on port 5432.",
     runs: {
       entrypoint: ['sh', '-c', startPostgres, 'postgres'],
       args: [],
@@ -137,7 +135,6 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['mysql', 'mariadb'],
-    description: "This computer's mysqld, on port 3306.",
     runs: {
       entrypoint: ['sh', '-c', startMysql, 'mysqld'],
       args: [],

@@ -23,7 +23,6 @@ function getBookPage(tag: string): string {
 export const demoImages: readonly Image[] = [
   {
     names: ['hello-world'],
-    description: 'Prints a greeting and exits.',
     runs: {
       entrypoint: [
         'echo',
@@ -35,8 +34,7 @@ export const demoImages: readonly Image[] = [
   {
     names: ['kuard', 'kuard-amd64'],
     commands: ['kuard'],
-    description:
-      'The demo app from "Kubernetes: Up and Running", on port 8080: /healthy and /ready.',
+    // The demo app from "Kubernetes: Up and Running".
     runs: {
       site: 'pages',
       pages: {
@@ -49,12 +47,12 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['kubia'],
-    description: 'The demo app from "Kubernetes in Action", on port 8080.',
+    // The demo app from "Kubernetes in Action".
     runs: { site: 'pages', pages: "You've hit $(HOSTNAME)\n", ports: [8080] },
   },
   {
     names: ['kiada'],
-    description: 'The demo app from its second edition, on port 8080.',
+    // The demo app from its second edition.
     runs: {
       site: 'pages',
       pages: 'Kiada version $(TAG). Request processed by "$(HOSTNAME)".\n',
@@ -63,20 +61,17 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['k8sbook', 'getting-started-k8s'],
-    description: 'The demo pages from "The Kubernetes Book", one for each tag, on port 8080.',
+    // The demo pages from "The Kubernetes Book", one for each tag.
     runs: { site: 'pages', pages: getBookPage, ports: [8080] },
   },
   {
     names: ['podinfo'],
-    description:
-      'Serves details about its Pod on port 9898: /, /version, /healthz, /readyz, /env and more.',
     runs: { site: 'podinfo', ports: [9898], portSettings: ['port', 'port-metrics'] },
     commands: ['podinfo'],
     scripts: { podcli },
   },
   {
     names: ['hello-kubernetes'],
-    description: "Serves a page with its Pod's name on port 8080.",
     runs: {
       site: 'pages',
       pages:

@@ -10,8 +10,6 @@ import type { HasTag } from './tags.ts';
 export interface Image {
   /** A name with a publisher, such as `bitnami/nginx`, takes precedence over the bare name. */
   readonly names: readonly string[];
-  /** One line for the docs and for `status`. */
-  readonly description: string;
   readonly runs: ImageProgram;
   /** By default every tag exists, and only sets the reported version. */
   readonly hasTag?: HasTag;

@@ -64,7 +64,6 @@ CustomLog /proc/self/fd/1 common
 export const webServers: readonly Image[] = [
   {
     names: ['nginx', 'nginx-slim'],
-    description: 'A web server that serves /usr/share/nginx/html on port 80.',
     runs: { site: 'nginx', ports: [80] },
     hasTag: versionsUpTo([1, 39]),
     files: createNginxFiles('listen 80'),
@@ -72,7 +71,6 @@ export const webServers: readonly Image[] = [
   ...['nautilus', 'kitten'].map(
     (name): Image => ({
       names: [name],
-      description: 'Reports which picture it would show, at /data.json on port 80.',
       runs: { site: 'nginx', ports: [80] },
       files: {
         ...createNginxFiles('listen 80'),
@@ -82,7 +80,6 @@ export const webServers: readonly Image[] = [
   ),
   {
     names: ['nginxhttps'],
-    description: 'The same, with HTTPS on port 443 and the certificate in /etc/nginx/ssl.',
     runs: { site: 'nginx', ports: [80, 443] },
     files: createNginxFiles(
       'listen 80',
@@ -93,7 +90,6 @@ export const webServers: readonly Image[] = [
   },
   {
     names: ['httpd'],
-    description: 'A web server that serves /usr/local/apache2/htdocs on port 80.',
     runs: { site: 'apache', ports: [80] },
     commands: ['httpd-foreground', 'httpd'],
     hasTag: versionsUpTo([2, 5]),
@@ -101,13 +97,11 @@ export const webServers: readonly Image[] = [
   },
   {
     names: ['nginx-unprivileged'],
-    description: 'The same as nginx, on port 8080.',
     runs: { site: 'nginx', ports: [8080] },
     files: createNginxFiles('listen 8080'),
   },
   {
     names: ['apache'],
-    description: 'The same as httpd, on port 8080.',
     runs: { site: 'apache', ports: [8080] },
     files: createApacheFiles(8080),
   },
