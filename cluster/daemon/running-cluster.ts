@@ -42,11 +42,8 @@ export interface RunningCluster {
   get<T>(url: string, accept: string): Promise<T>;
   /** Sends any request other than a watch to the apiserver or etcd, as the admin. */
   request(request: NewRequest): Promise<CoreResponse>;
-  /**
-   * Runs a command in a container or reads its log. Resolves to null if an older version started
-   * the cluster.
-   */
-  accessContainer(request: ContainerRequest): Promise<ContainerResponse | null>;
+  /** Runs a command in a container or reads its log. */
+  accessContainer(request: ContainerRequest): Promise<ContainerResponse>;
   /** Switches to the currently saved files of these exercises, which must pass their tests. */
   loadParts(exercises: readonly string[]): Promise<null>;
 }

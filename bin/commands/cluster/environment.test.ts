@@ -15,13 +15,6 @@ it('points etcdctl at the client certificate that etcd requires', () => {
   });
 });
 
-it('omits the certificates for a cluster started by an older version', () => {
-  const older = { ...cluster, etcd: ['127.0.0.1:1'] } as unknown as RunningCluster;
-  const variables = getClusterEnvironment(older);
-  expect(variables.ETCDCTL_ENDPOINTS).toBe('127.0.0.1:1');
-  expect(variables).not.toHaveProperty('ETCDCTL_CACERT');
-});
-
 it("makes the cluster kubectl's default server if the kubeconfig is missing", () => {
   const running = { ...cluster, apiserver: 7443, etcd: [] } as unknown as RunningCluster;
   expect(getClusterEnvironment(running).KUBERNETES_MASTER).toBe('https://127.0.0.1:7443');

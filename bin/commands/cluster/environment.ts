@@ -8,8 +8,6 @@ import { needsEtcdctlApiVariable } from './etcdctl-version.ts';
  */
 export function getClusterEnvironment(cluster: RunningCluster): Record<string, string> {
   const { kubeconfig, etcd, etcdFiles } = cluster;
-  // A cluster that is still running from an older version of the course has no etcd certificates.
-  const etcdUsesTls = etcd.every((endpoint) => endpoint.startsWith('https:'));
   return {
     KUBECONFIG: kubeconfig,
     // kubectl's fallback if the user deletes the kubeconfig. The default is localhost:8080, where
@@ -18,11 +16,9 @@ export function getClusterEnvironment(cluster: RunningCluster): Record<string, s
     CURL_HOME: cluster.curlHome,
     ...(needsEtcdctlApiVariable() && { ETCDCTL_API: '3' }),
     ETCDCTL_ENDPOINTS: etcd.join(','),
-    ...(etcdUsesTls && {
-      ETCDCTL_CACERT: etcdFiles.authority,
-      ETCDCTL_CERT: etcdFiles.client.certificate,
-      ETCDCTL_KEY: etcdFiles.client.key,
-    }),
+    ETCDCTL_CACERT: etcdFiles.authority,
+    ETCDCTL_CERT: etcdFiles.client.certificate,
+    ETCDCTL_KEY: etcdFiles.client.key,
   };
 }
 

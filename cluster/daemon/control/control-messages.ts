@@ -34,7 +34,7 @@ export interface ControlResponses {
   interfere: null;
   get: unknown;
   request: CoreResponse;
-  inside: ContainerResponse | null;
+  inside: ContainerResponse;
   use: null;
   stop: null;
 }

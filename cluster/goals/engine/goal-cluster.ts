@@ -86,15 +86,9 @@ export interface ThrowawayManager {
 /** The transport between a goal and its cluster. */
 export interface GoalConnection {
   readonly request: (request: GoalRequest) => Promise<CoreResponse>;
-  /**
-   * Absent if the cluster can't run commands. Resolves to null if an older version started the
-   * cluster.
-   */
-  readonly accessContainer?: (request: ContainerRequest) => Promise<ContainerResponse | null>;
-  /**
-   * Returns the Ingress router's HTTPS port, or undefined if an older version started the cluster.
-   * Absent on simulated machines.
-   */
+  /** Absent if the connection is only used for API requests. */
+  readonly accessContainer?: (request: ContainerRequest) => Promise<ContainerResponse>;
+  /** Returns the Ingress router's HTTPS port, if it has one. Absent on simulated machines. */
   readonly findHttpsPort?: () => Promise<number | undefined>;
   /** Waits for one polling interval. */
   readonly pause: () => Promise<void>;

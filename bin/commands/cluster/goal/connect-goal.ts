@@ -14,6 +14,7 @@ import {
   findWorkspaceRoot,
   requireUpToDateCluster,
 } from '../current-cluster.ts';
+import { outdatedClusterError } from '../outdated-cluster.ts';
 
 const pauseMs = 250;
 
@@ -74,14 +75,15 @@ function withOwnCluster(options: ClusterOptions): WithCluster {
 function withThrowawayCluster(throwaway: ThrowawayCluster): WithCluster {
   const { goal, root } = throwaway;
   return async (send) => {
-    const response = await findCluster(root)
-      .then((cluster) => cluster && send(cluster))
-      .catch(() => undefined);
+    const cluster = await findCluster(root).catch(() => undefined);
+    const fix = t('To start the goal again, run: npx course cluster goal {goal}', { goal: goal! });
+    if (cluster?.isOutdated) throw new UsageError(outdatedClusterError().message, fix);
+    const response = cluster && (await send(cluster).catch(() => undefined));
     if (response !== undefined) return response;
     if (throwaway.goal === goal) throw new Error(t("it isn't running right now"));
     throw new UsageError(
       t('The throwaway cluster for the "{goal}" goal no longer exists.', { goal: goal! }),
-      t('To start the goal again, run: npx course cluster goal {goal}', { goal: goal! }),
+      fix,
     );
   };
 }

@@ -47,16 +47,3 @@ it('describes both ends of a connection, without repeating itself', () => {
     'from the external address `203.0.113.1` to a new Pod with `app=vault` in the namespace `default`',
   );
 });
-
-it("rejects instead of guessing when an older plugin doesn't support hypothetical Pods", async () => {
-  const oldConnection = { request: async () => ({ id: 0, told: [] }), pause: async () => {} };
-  const result = findAllowedConnection(
-    new GoalCluster('default', oldConnection),
-    [vault],
-    [vault],
-    80,
-  );
-  await expect(result).rejects.toThrow(
-    'this cluster was started by an older version of the course',
-  );
-});

@@ -78,19 +78,11 @@ export async function findDnsAddress(cluster: GoalCluster): Promise<string> {
   return service?.spec?.clusterIP ?? '';
 }
 
-async function queryNetworkPlugin(cluster: GoalCluster, query: PolicyQuery) {
-  const hasHypotheticalPod = [...query.from, ...query.to].some(({ madeUp }) => madeUp);
-  const about: PolicyQuery = hasHypotheticalPod ? { from: [], to: [], whatIf: query } : query;
+async function queryNetworkPlugin(cluster: GoalCluster, about: PolicyQuery) {
   const denied = await cluster.queryComponent<PolicyQueryResult>({ to: 'network plugin', about });
-  if (!denied)
-    throw new CannotTestError(
-      t("The check can't test a connection, because the network plugin isn't ready."),
-    );
-  if (denied.length === query.from.length) return denied;
+  if (denied) return denied;
   throw new CannotTestError(
-    t(
-      "The check can't test connections from other Pods, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.",
-    ),
+    t("The check can't test a connection, because the network plugin isn't ready."),
   );
 }
 

@@ -92,7 +92,12 @@ export class GoalHarness implements GoalConnection {
   };
 
   readonly accessContainer: NonNullable<GoalConnection['accessContainer']> = async (request) =>
-    this.#backend.machines[request.at.node]?.accessContainer(request) ?? null;
+    this.#backend.machines[request.at.node]?.accessContainer(request) ?? {
+      exitCode: null,
+      output: '',
+      errors: 'the Pod has no node',
+      isConfined: true,
+    };
 
   /** Opens a watch, and returns the events that it delivers at once. */
   async replayWatch(url: string): Promise<ObjectEvent[]> {

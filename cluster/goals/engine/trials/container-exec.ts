@@ -79,18 +79,12 @@ export async function curlFrom(
   return { status: Number(status), body };
 }
 
-async function accessContainer(
+function accessContainer(
   cluster: GoalCluster,
   { pod: { metadata, spec }, container = spec?.containers[0]?.name ?? '' }: ContainerRef,
   command?: readonly string[],
 ): Promise<ContainerResponse> {
   const { name, namespace = '', uid } = metadata;
   const at = { node: spec?.nodeName ?? '', namespace, pod: name, uid, container };
-  const response = await cluster.connection.accessContainer?.({ at, command });
-  if (response) return response;
-  throw new CannotTestError(
-    t(
-      "The check can't run a command in a Pod, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.",
-    ),
-  );
+  return cluster.connection.accessContainer!({ at, command });
 }

@@ -29,8 +29,7 @@ export class NetworkPolicyEvaluator {
   }
 
   /** Returns, for each peer in `from`, the indexes in `to` that it can't reach. */
-  listDenied({ from, to, isForecast, whatIf }: PolicyQuery): number[][] {
-    if (whatIf) return this.listDenied(whatIf);
+  listDenied({ from, to, isForecast }: PolicyQuery): number[][] {
     const policies = this.#listers.policies.list();
     const decide: IsAllowed = (source, target) =>
       this.#part.decide(policies, { from: source, ...target }).allowed;

@@ -24,11 +24,6 @@ export interface PolicyQuery {
    * decisions are cached.
    */
   readonly isForecast?: boolean;
-  /**
-   * A query to evaluate instead of this one. A plugin that doesn't support `madeUp` ignores it, and
-   * so can't mistake hypothetical Pods for plain addresses.
-   */
-  readonly whatIf?: PolicyQuery;
 }
 
 /**
