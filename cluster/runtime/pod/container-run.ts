@@ -36,6 +36,11 @@ export class ContainerRun {
   #killTimer: NodeJS.Timeout | undefined;
   #reason: string | undefined;
   #ended = false;
+  #resolveStarted = (): void => {};
+  /** Resolves once the container has started, or has failed to. */
+  readonly started = new Promise<void>((resolve) => {
+    this.#resolveStarted = resolve;
+  });
 
   constructor(
     readonly id: string,
@@ -60,11 +65,11 @@ export class ContainerRun {
     return this.#command;
   }
 
-  /** Runs the command to completion, and emits the `started` and `ended` events. */
-  async execute(pod: PodProcess, command: Command): Promise<void> {
+  /** Runs the command to completion after `turn`, and emits the `started` and `ended` events. */
+  async execute(pod: PodProcess, command: Command, turn?: Promise<void>): Promise<void> {
     this.#command = command;
     try {
-      await pod.ready;
+      await Promise.all([pod.ready, turn]);
       this.#running = await pod.run(command);
       const at = clusterNow();
       if (this.#gracePeriodSeconds !== undefined) this.stop(this.#gracePeriodSeconds);
@@ -73,6 +78,7 @@ export class ContainerRun {
         ? pause(attachDelayMs)
         : awaitServer(pod, this.container, exited);
       const earlyExitCode = await Promise.race([exited, ready]);
+      this.#resolveStarted();
       const emitStarted = () => this.#emit({ type: 'started', id: this.id, at });
       if (earlyExitCode === undefined) emitStarted();
       const exitCode = earlyExitCode ?? (await exited);
@@ -135,6 +141,7 @@ export class ContainerRun {
 
   #finish(exitCode: number, reason: string, message?: string): void {
     this.#ended = true;
+    this.#resolveStarted();
     clearTimeout(this.#killTimer);
     this.log.close();
     this.#emit({

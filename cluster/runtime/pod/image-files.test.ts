@@ -47,6 +47,12 @@ describeBothModes((isolated) => {
     expect(await harness.log(uid)).toBe('');
   });
 
+  it('a sidecar that starts right after nginx finds its logs', async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'nginx' }, { shared: { '/var/log/nginx': 'logs' } });
+    expect(await readInSidecar(uid, 'ls')).toBe('access.log\nerror.log\n');
+  });
+
   it('nginx follows the access_log of each server and location', async () => {
     harness = new TestMachine({ isolated });
     const text = 'server { access_log /logs/my.log; location /ok { access_log off; return 200; } }';

@@ -48,6 +48,8 @@ export interface PodOptions {
 export class LocalPod {
   readonly #runs = new Map<string, ContainerRun[]>();
   readonly #options: PodOptions;
+  /** The most recent run that mounts a shared volume. */
+  #lastSharingRun: ContainerRun | undefined;
   /** The shim process, which holds the sandbox. */
   readonly process: PodProcess;
 
@@ -147,7 +149,12 @@ export class LocalPod {
     };
     this.process.createRootfs({ ...rootfs, ...resolveContainerUser(container, image) });
     const run = this.#createRun(id, container, restartCount);
-    run.execute(this.process, { container: name, env, folder, terminal, command });
+    // Containers that share volumes start in order, so that a sidecar finds the log that a server
+    // creates. A real kubelet starts all of them in order, but its servers start faster.
+    const isSharing = Object.keys(shared).length > 0;
+    const turn = isSharing ? this.#lastSharingRun?.started : undefined;
+    if (isSharing) this.#lastSharingRun = run;
+    run.execute(this.process, { container: name, env, folder, terminal, command }, turn);
   }
 
   /** Updates the mounted files of a running container. */
