@@ -7,11 +7,12 @@ import type {
   PodSandboxConfig,
 } from '#kubernetes-logic';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
+import { getBaseLayer } from '../images/base-layer.ts';
 import { clientFiles } from '../images/client-files.ts';
 import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
 import type { Image } from '../images/image.ts';
-import { imageFiles } from '../images/image-files.ts';
+import { imageFiles, layerFiles } from '../images/image-files.ts';
 import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
@@ -47,6 +48,8 @@ export interface PodOptions {
 export class LocalPod {
   readonly #runs = new Map<string, ContainerRun[]>();
   readonly #options: PodOptions;
+  /** The most recent run that mounts a shared volume. */
+  #lastSharingRun: ContainerRun | undefined;
   /** The shim process, which holds the sandbox. */
   readonly process: PodProcess;
 
@@ -126,10 +129,12 @@ export class LocalPod {
     const client = environment.getBuiltInCommand('client', { image: reference }, context);
     const clients = clientFiles(environment.clientFolder, client, environment.hasProgram);
     const { hostname = this.identity.name } = this.config;
-    const baseFiles = [
+    const rootFiles = [
       { path: '/etc/hostname', text: `${hostname}\n` },
       ...clients,
+      ...layerFiles(getBaseLayer(reference)),
       ...imageFiles(image, builtInCommand),
+      ...environment.createWrappers(image, this.ip),
     ];
     const terminationMessagePath = container.terminationMessagePath || '/dev/termination-log';
     const rootfs = {
@@ -140,11 +145,16 @@ export class LocalPod {
       readOnly,
       hostPathChecks,
       terminationMessagePath,
-      image: [...baseFiles, ...this.#options.environment.createWrappers(image, this.ip)],
+      image: rootFiles,
     };
     this.process.createRootfs({ ...rootfs, ...resolveContainerUser(container, image) });
     const run = this.#createRun(id, container, restartCount);
-    run.execute(this.process, { container: name, env, folder, terminal, command });
+    // Containers that share volumes start in order, so that a sidecar finds the log that a server
+    // creates. A real kubelet starts all of them in order, but its servers start faster.
+    const isSharing = Object.keys(shared).length > 0;
+    const turn = isSharing ? this.#lastSharingRun?.started : undefined;
+    if (isSharing) this.#lastSharingRun = run;
+    run.execute(this.process, { container: name, env, folder, terminal, command }, turn);
   }
 
   /** Updates the mounted files of a running container. */
@@ -166,7 +176,6 @@ export class LocalPod {
     const options = {
       image,
       site: runs.site,
-      ...(runs.identity && { identity: runs.identity }),
       ...(runs.greeting && { greeting: runs.greeting }),
       ...(pages && { pages }),
       ...(runs.layout && { layout: runs.layout }),
