@@ -46,7 +46,7 @@ export { parseStepNumber, translateAwaitedStep, translateStepTitle } from './rep
 export { summarizeDifferences } from './report/summarize-differences.ts';
 export { formatTextReport, formatTypeErrors } from './report/text.ts';
 export { trapLines } from './report/trap-lines.ts';
-export { findLikelyTypeError, formatTypeError } from './report/type-errors.ts';
+export { splitTypeErrors, typeErrorLines } from './report/type-errors.ts';
 export { wording } from './report/wording.ts';
 export { wrapValueLine } from './report/wrap-value.ts';
 export { getCurrentProcessor } from './sandbox/processors.ts';

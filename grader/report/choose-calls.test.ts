@@ -116,3 +116,25 @@ it("shows only the last of a plain function's calls, unless the file keeps state
   expect(chooseCalls({ ...test, message: 'Your file remembers state.' })).toEqual(test.did);
   expect(chooseCalls({ ...test, compared: 'the two results' })).toEqual(test.did);
 });
+
+const request = (call: string) => `  your code called ${call}`;
+const afterAnError = [
+  'sync() -> false',
+  request('client.get("nodes") -> threw Error: not found'),
+  'sync() -> true',
+  request('client.create("nodes") -> 1'),
+  request('clock.now() -> 5'),
+  request('clock.now() -> 6'),
+  request('client.update("nodes") -> 2'),
+];
+
+it("prefers the failing call's requests to one that failed in an earlier call", () => {
+  expect(choose(afterAnError, 5)).toEqual([2, ...afterAnError.slice(2, 4), 2, afterAnError[6]]);
+});
+
+it('keeps the request that the received value names', () => {
+  const differences = [{ at: '', expected: '["update nodes"]', received: '["create nodes"]' }];
+  expect(chooseCalls({ did: afterAnError, differences }, { maxRows: 4 })).toContain(
+    afterAnError[3],
+  );
+});

@@ -39,8 +39,9 @@ const resultShare = 0.5;
 
 /**
  * Shortens a test's calls to fit the budget. The failing call with its arguments and the last error
- * during it are kept even if they don't fit. Next come other errors, calls that mention what the
- * failure is about, and the most recent calls. Long results are dropped before whole calls are.
+ * during it are kept even if they don't fit. Next come a call that shouldn't have happened, other
+ * errors, calls that mention what the failure is about, and the most recent calls. Long results are
+ * dropped before whole calls are.
  */
 export function chooseCalls(test: CallReport, options: CallBudget = {}): CallEntry[] {
   const { did } = test;
@@ -69,7 +70,13 @@ export function chooseCalls(test: CallReport, options: CallBudget = {}): CallEnt
 
   selection.require(failing, test.received ? omitLongResult(did[failing]!) : did[failing]!);
   if (after.includes(throws[0]!)) selection.require(throws[0]!);
-  selection.add(throws.slice(0, maxPreferredCalls));
+  selection.add(latestFirst.filter((i) => isUnexpectedCall(did[i]!, test)).slice(0, 1));
+  const lastThrows = throws.slice(0, maxPreferredCalls);
+  selection.add(lastThrows.filter((i) => i > failing));
+  // A request that failed in an earlier call often only sets the scene for the failing call's own.
+  if (lastThrows.some((i) => i < failing && requestPattern.test(did[i]!)))
+    selection.add(after.filter((i) => requestPattern.test(did[i]!)));
+  selection.add(lastThrows);
   selection.add(after.filter((i) => /^ +meanwhile /.test(did[i]!)));
   // The result can wait if the received value shows it, or if callbacks need the room.
   if (!test.compared?.startsWith('the result of') && described.length === after.length)
@@ -108,6 +115,8 @@ function areIndependent({ did, compared, message = '' }: CallReport): boolean {
 }
 
 const testCallPattern = /^(new )?[A-Za-z_$][\w$.]*(\(| ->| →| =|(, [\w$. ]+)*: \d+ calls? ?)/;
+/** Matches a callback with arguments, unlike a mere reading such as `clock.now()`. */
+const requestPattern = /^ +your code called (?:[\w$]+\.)*(\w+)\((?!\))/;
 const propertyReadPattern = /^[\w$.]+ ->/;
 const throwPattern = /\b(threw|throws|(rejected|refused|fails|failed) with)\b|: [45]\d\d [A-Z]/;
 
@@ -124,6 +133,15 @@ export function findFailingCall(did: readonly string[]): number {
     did.findLastIndex((call) => /^[^\s.]/.test(call)),
   ];
   return candidates.find((i) => i >= 0) ?? did.length - 1;
+}
+
+/** Returns whether the received value names a callback, as `"get leases"` does, and the expected one doesn't. */
+function isUnexpectedCall(call: string, { differences = [] }: CallReport): boolean {
+  const method = requestPattern.exec(call)?.[1];
+  const names = (value: string | null) => value?.includes(`"${method} `);
+  return (
+    !!method && differences.some(({ expected, received }) => names(received) && !names(expected))
+  );
 }
 
 function findRelated(

@@ -49,7 +49,7 @@ export function splitFailure(
     name: stripRulesFromName(test.name),
     cause,
     rules: allRules.filter((rule) => mentioned.includes(rule)),
-    mostRelevant: rankRules(test, mentioned, tests),
+    mostRelevant: test.trap?.isAsync ? [] : rankRules(test, mentioned, tests),
     note: stripRulesFromNote(note),
     input,
   };

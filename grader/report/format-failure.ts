@@ -17,6 +17,7 @@ import {
   truncate,
   truncateBlocks,
   wrapProse,
+  wrapRow,
   wrapValue,
 } from './rows.ts';
 import { translateStepTitle } from './step-title.ts';
@@ -35,8 +36,8 @@ export interface FailureOptions {
    * The numbered rules from the exercise's instructions, so that the relevant ones can be quoted.
    */
   readonly rules?: readonly Rule[];
-  /** The likely type error, already formatted. */
-  readonly typeError?: string;
+  /** The rows about the file's type errors. */
+  readonly typeErrors?: readonly string[];
   /** All of the verdict's tests, which help to tell which rule was broken. */
   readonly tests?: readonly TestResult[];
   /** The rows that a folded failure may take, from its title on. */
@@ -77,7 +78,7 @@ const [preferredCallRows, minCallRows] = [7, 4];
 const defaultRows = 19;
 
 /** A folded failure includes this much output. Longer output precedes it in full. */
-const maxOutputLines = 5;
+export const maxOutputLines = 5;
 
 interface Style extends Detail {
   readonly paint: Paint;
@@ -94,7 +95,7 @@ export function formatFailure(test: TestResult, options: FailureOptions = {}): s
   const printed = test.output ? test.output.trimEnd().split('\n') : [];
   const format = (detail: Detail, calls: readonly string[], paint: Paint): string =>
     joinBlocks(detail, [
-      ...summaryBlocks(test, parts, options.typeError ?? '', { ...detail, paint, fold }),
+      ...summaryBlocks(test, parts, options.typeErrors ?? [], { ...detail, paint, fold }),
       calls.length > 0
         ? [
             `  ${t('What the test did')}`,
@@ -123,7 +124,7 @@ export function formatFailure(test: TestResult, options: FailureOptions = {}): s
 function summaryBlocks(
   test: TestResult,
   parts: FailureParts,
-  typeError: string,
+  typeErrors: readonly string[],
   style: Style,
 ): string[][] {
   const { paint, fold, rowsEach } = style;
@@ -139,7 +140,7 @@ function summaryBlocks(
     ...titleLines(test, parts, style),
     ...(test.trap ? [formatTrap(test.trap)] : []),
     ...prose(parts.cause),
-    ...truncate(prose(typeError), rowsEach),
+    ...typeErrors.flatMap((row) => indent(row)),
     ...outputLines(truncate(printed, Math.min(maxOutputLines, rowsEach)), paint),
     ...ruleLines(parts, style),
   ];
@@ -259,13 +260,21 @@ function valueLines(label: string, value: string, tone: Tone, style: Style): str
 function callRows(test: TestResult, maxRows: number): string[] {
   const width = columns - 4;
   const did = test.did.map((call) => elideRepeatedError(call, test.message));
-  // Each argument is a block, so that a long one doesn't push the next off the screen.
   const blocks = chooseCalls({ ...test, did }, { maxRows, width }).flatMap((call) =>
     typeof call === 'number'
       ? [[wording.moreCalls(call)]]
-      : translateRepeatedError(call)
-          .split(/\n(?= {2}\w+: )/)
-          .map((part) => wrapValue(part, width)),
+      : splitIntoBlocks(translateRepeatedError(call), width),
   );
   return truncateBlocks(blocks, maxRows);
+}
+
+/**
+ * Splits a call into its arguments, or a suite's description into its sections. Each is shortened
+ * on its own, so that a long one doesn't push the next off the screen.
+ */
+function splitIntoBlocks(call: string, width: number): string[][] {
+  const sections = call.split(/\n(?=\w)/);
+  return sections.length > 1
+    ? sections.map((section) => section.split('\n').flatMap((row) => wrapRow(row, width)))
+    : call.split(/\n(?= {2}\w+: )/).map((argument) => wrapValue(argument, width));
 }

@@ -46,14 +46,17 @@ export function wrapProse(text: string, by = 2): string[] {
 
 /** Wraps a value between its fields. A field that's wider than a row is wrapped at spaces. */
 export function wrapValue(text: string, width: number): string[] {
-  return wrapValueLines(text, width).flatMap((row) => {
-    if (widthOf(row) <= width) return row;
-    const margin = row.search(/\S|$/);
-    const hang = margin > 0 ? 2 : 0;
-    return wrapLine(line(row.trim()), width - margin - hang).flatMap((part, i) =>
-      indent(plainText(part), margin + (i > 0 ? hang : 0)),
-    );
-  });
+  return wrapValueLines(text, width).flatMap((row) => wrapRow(row, width));
+}
+
+/** Wraps a row at spaces. If it's indented, its continuation is indented further. */
+export function wrapRow(row: string, width: number): string[] {
+  if (widthOf(row) <= width) return [row];
+  const margin = row.search(/\S|$/);
+  const hang = margin > 0 ? 2 : 0;
+  return wrapLine(line(row.trim()), width - margin - hang).flatMap((part, i) =>
+    indent(plainText(part), margin + (i > 0 ? hang : 0)),
+  );
 }
 
 /** Wraps text in a column next to its label. */

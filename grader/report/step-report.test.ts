@@ -18,6 +18,15 @@ const report = (tests: ReturnType<typeof createFakeTest>[], passedBefore: string
   formatStepReport(createFakeRecord({ tests }), { steps, passedBefore });
 
 describe('formatStepReport', () => {
+  it('shows the output of the first test after a pass, and of every test when unfolded', () => {
+    const tests = ['Replay', 'Live', 'Stories'].map((group) =>
+      createFakeTest(group, 'a', { output: `logged in ${group}\n` }),
+    );
+    expect(report(tests)).toMatch(/logged in Replay\nUse --unfold/);
+    const record = createFakeRecord({ tests, status: 'passed' });
+    expect(formatStepReport(record, { steps, unfold: true }).match(/logged in/g)).toHaveLength(3);
+  });
+
   it('shows what passes, then where to continue', () => {
     const text = report([
       createFakeTest('Replay', 'a'),

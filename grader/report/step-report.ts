@@ -14,10 +14,10 @@ import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { translateStepTitle } from './step-title.ts';
 import {
+  formatOtherOutput,
   formatProblem,
   formatRecordFailure,
   formatTypeErrors,
-  summarizeTypeErrors,
   type TextOptions,
 } from './text.ts';
 import { wording } from './wording.ts';
@@ -59,7 +59,6 @@ export function formatStepReport(
           // A terminal shows the end of the output, so everything else goes above the failure.
           summary,
           ...advice,
-          summarizeTypeErrors(record, failures[0]!),
           joinLines([
             formatPassedSteps(evaluated, paint),
             headline,
@@ -68,6 +67,7 @@ export function formatStepReport(
           formatLeadingFailure(failures, record, options),
         ]
       : [
+          formatOtherOutput(record, options),
           formatStepTable(evaluated, record, paint),
           headline,
           ...failures.map((test) => formatRecordFailure(test, record, options)),

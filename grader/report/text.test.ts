@@ -45,7 +45,6 @@ const typeErrors = [
   {
     at: { file: 'etcd/watch.ts', line: 3, column: 9 },
     message: "TS2322: Type 'string' is not assignable to type 'number'.",
-    affects: ['drain'],
   },
   {
     at: { file: 'etcd/watch.ts', line: 7, column: 1 },
@@ -66,6 +65,13 @@ describe('the text report', () => {
     const differences = [{ at: '[0]', expected: '"b"', received: '"a"' }];
     const text = formatFailure({ ...failed, expected: '["b"]', received: '["a"]', differences });
     expect(text).toContain('  expected, in full ["b"]\n');
+  });
+
+  it("keeps every heading when it shortens a suite's description", () => {
+    const headings = ['The input:', 'Your result:', 'The packet was checked against:'];
+    const did = [headings.map((text) => text + '\n  chain: a rule'.repeat(20)).join('\n')];
+    const text = formatFailure({ ...failed, did }, { fold: true });
+    for (const heading of headings) expect(text).toContain(heading);
   });
 
   it('indents every line of a multi-line call', () => {

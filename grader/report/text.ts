@@ -1,17 +1,18 @@
-import { padToWidth, widthOf } from '../../text/index.ts';
+import { padToWidth, plainText, widthOf } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
-import { getAwaitedStep, listFailures } from '../verdict/rules/test-state.ts';
+import { getAwaitedStep, isFailure, listFailures } from '../verdict/rules/test-state.ts';
 import type { Rule } from './brief-rules.ts';
-import { formatFailure } from './format-failure.ts';
+import { formatFailure, maxOutputLines } from './format-failure.ts';
 import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
+import { columns, indent, truncate } from './rows.ts';
 import { translateStepTitle } from './step-title.ts';
 import { formatTrap } from './trap-lines.ts';
-import { findLikelyTypeError, formatTypeError } from './type-errors.ts';
+import { typeErrorLines } from './type-errors.ts';
 import { getVerdictLabel, getVerdictSymbol } from './verdict-label.ts';
 import { wording } from './wording.ts';
 
@@ -50,13 +51,12 @@ export function formatTextReport(
     record.problem ? formatProblem(record, paint) : '',
     ...unfolded.map((test) => formatRecordFailure(test, record, { paint, unfold, rules })),
     formatFailureNames(failed.slice(unfolded.length), paint),
+    failed[0] && !unfold ? '' : formatOtherOutput(record, { unfold }),
     describeWaitingTests(record.tests),
     record.problem ? '' : describeSkippedTests(record.tests),
     ...listAdvice(record).map(wording.advice),
     formatNextAction(record, failed[0] ?? record.tests.find(getAwaitedStep), paint),
-    failed[0] && !unfold
-      ? summarizeTypeErrors(record, failed[0])
-      : formatTypeErrors(record, { paint, unfold }),
+    failed[0] && !unfold ? '' : formatTypeErrors(record, { paint, unfold }),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
@@ -99,15 +99,27 @@ function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, pain
   return [...rows, ...notes.map((note) => `  ${paint('quiet', note)}`)].join('\n');
 }
 
-/** Formats one of a record's failures. If it's folded, it includes the likely type error. */
+/** Formats one of a record's failures. If it's folded, it includes the type errors. */
 export function formatRecordFailure(
   test: TestResult,
-  { typeErrors, tests }: ResultRecord,
+  record: ResultRecord,
   { unfold, ...options }: TextOptions,
 ): string {
-  const likely = !unfold && findLikelyTypeError(test, typeErrors);
-  const typeError = likely ? wording.typeError(formatTypeError(likely)) : '';
-  return formatFailure(test, { ...options, fold: !unfold, typeError, tests });
+  const typeErrors = unfold
+    ? []
+    : typeErrorLines(record, test, columns - 2, t('Use --unfold to see all.')).map(plainText);
+  return formatFailure(test, { ...options, fold: !unfold, typeErrors, tests: record.tests });
+}
+
+/** Formats what the tests printed that didn't fail. Unless unfolded, it only quotes the first. */
+export function formatOtherOutput({ tests }: ResultRecord, { unfold }: TextOptions): string {
+  const printing = tests.filter((test) => test.output && !isFailure(test));
+  const blocks = (unfold ? printing : printing.slice(0, 1)).map(({ name, output }) => {
+    const rows = truncate(indent(output.trimEnd()), unfold ? Infinity : maxOutputLines);
+    return [t('Your code printed this in the test “{name}”:', { name }), ...rows].join('\n');
+  });
+  const hasMore = !unfold && printing.length > 1;
+  return [...blocks, ...(hasMore ? [t('Use --unfold to see all.')] : [])].join('\n');
 }
 
 /** Formats what stopped the tests, and the trap behind it. */
@@ -140,15 +152,6 @@ export function formatTypeErrors(
     ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
   );
   return [wording.typeErrors(typeErrors.length), ...lines].join('\n');
-}
-
-/**
- * Counts the type errors that a folded failure doesn't show. Listing them would put line numbers on
- * the screen that readers take for the cause.
- */
-export function summarizeTypeErrors({ typeErrors }: ResultRecord, failure: TestResult): string {
-  const count = (typeErrors?.length ?? 0) - (findLikelyTypeError(failure, typeErrors) ? 1 : 0);
-  return count > 0 ? wording.otherTypeErrors(count) : '';
 }
 
 function formatNextAction(

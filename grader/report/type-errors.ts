@@ -1,158 +1,76 @@
-import { t } from '../../text/messages.ts';
-import type { Difference, ResultRecord } from '../verdict/record.ts';
-import { type Failure, getSymptoms, type Symptoms } from '../verdict/symptoms.ts';
+// A type error may or may not be why a test fails, and nothing in a record can settle that. So every
+// failure comes with the file's type errors, and this only decides their order.
+import { type Line, line, truncateAtWord, wrapLine } from '../../text/index.ts';
+import { joinItems, joinSentences, plural, t } from '../../text/messages.ts';
+import type { TypeErrors } from '../type-error-context.ts';
+import type { ResultRecord } from '../verdict/record.ts';
+import { type Failure, getSymptoms } from '../verdict/symptoms.ts';
 
-/** A diagnostic from the type checker. */
-export type TypeDiagnostic = NonNullable<ResultRecord['typeErrors']>[number];
+const maxQuotedErrors = 3;
+/** The rows that the quoted errors share on a terminal. */
+const maxQuotedRows = 4;
+const maxListedLines = 4;
+/** The compiler's codes for "implicitly has an 'any' type", which only ask for an annotation. */
+const missingAnnotationPattern = /^TS70(0[568]|1[019]|2[23]|3[14]):/;
 
 /**
- * Returns the type error that caused a failure, if there's evidence for one. Most type errors are
- * also there when every test passes, so being near the failure isn't enough.
+ * Splits the type errors into the few to quote with a failure, and the others. The line that threw
+ * comes first, then the functions that the test called, and missing annotations come last.
  */
-export function findLikelyTypeError(
-  test: Failure,
-  typeErrors: ResultRecord['typeErrors'],
-): TypeDiagnostic | undefined {
-  const symptoms = getSymptoms(test);
-  return [explainsError, namesWrongValue, breaksCalledFunction]
-    .map((holds) => typeErrors?.find((error) => holds(error, symptoms)))
-    .find(Boolean);
-}
-
-/** Pairs errors at run time with the type errors that predict them. */
-const predictions: readonly (readonly [thrown: RegExp, predicted: RegExp])[] = [
-  [/not a function/, /^TS(2349|2722|6234):/],
-  [/not iterable/, /^TS(2488|2461):/],
-  [/constructor/i, /^TS(2348|2351):/],
-  [/constant variable|to const/, /^TS2588:/],
-  [/before initialization/, /^TS244[89]:/],
-  [/only a getter|read.?only/, /^TS254[02]:/],
-  [/, but it must be /, /^TS(2345|2554|2559):(?!.*\| undefined' is not)/],
-  [/ is undefined, but it must be /, /undefined' is not assignable/],
-  [/BigInt/, /'bigint'/],
-  [/convert undefined or null/, /^TS2769:|undefined' is not assignable/],
-];
-
-/** Returns whether a type error is on the line that threw, and is about the same thing. */
-function explainsError(diagnostic: TypeDiagnostic, { at, code, error }: Symptoms): boolean {
-  const { message } = diagnostic;
-  const offset = at?.file === diagnostic.at.file ? diagnostic.at.line - at.line : -1;
-  const isAtThrow = offset >= 0 && offset < code.split('\n').length;
-  const name = /'(.+?)'/.exec(message)?.[1] ?? '';
-  const missing = /([\w$]+) is not (?:defined|a function)/.exec(error)?.[1];
-  // An error that the suite caught has no location, but it still has the name.
-  if (
-    name === missing &&
-    /^TS(1361|2304|2339|255[012]|266[23]|2693|2724|2305|18004):/.test(message)
-  )
-    return isAtThrow || !at || /exported member/.test(message);
-  if (!isAtThrow || !error) return false;
-  if (explainsUndefined(message, name, code, error)) return true;
-  return predictions.some(([thrown, predicted]) => thrown.test(error) && predicted.test(message));
-}
-
-/** Returns whether the value that a type error names is the one that turned out to be missing. */
-function explainsUndefined(message: string, name: string, code: string, error: string): boolean {
-  if (!/ is possibly | does not exist on | before being assigned/.test(message)) return false;
-  const field = /\((?:reading|setting) '(.+?)'\)/.exec(error)?.[1];
-  if (!field)
-    return error.includes(`${name} is not iterable`) || error.includes(`${name} is undefined`);
-  const subject = message.includes(': Object is') ? '' : name;
-  const access = code.replace(/[?!]\./g, '.');
-  return access.includes(access.includes(`.${field}`) ? `${subject}.${field}` : `${subject}[`);
-}
-
-/** Returns whether a type error describes the very field or value that the test found wrong. */
-function namesWrongValue(diagnostic: TypeDiagnostic, symptoms: Symptoms): boolean {
-  const isInLastCall = !!diagnostic.within && diagnostic.within === symptoms.called.at(-1);
-  return (
-    comparesWithTypo(diagnostic, symptoms) ||
-    symptoms.differences.some((difference) =>
-      describesDifference(diagnostic, difference, isInLastCall),
-    )
-  );
-}
-
-function describesDifference(
-  { message, code = '', at }: TypeDiagnostic,
-  { at: path, expected, received }: Difference,
-  isInLastCall: boolean,
-): boolean {
-  const field = /\w*$/.exec(path)![0];
-  const word = /^(?:[\w#]+\.)*(\w*)/.exec(code.slice(at.column - 1))![1];
-  const missing = /Property '(\w+)' is missing|missing the following properties .*: (.*)/.exec(
-    message,
-  );
-  // An object that's stored first may get the rest of its fields later.
-  if (missing)
-    return (
-      received === null &&
-      !/^\s*(const|let|var) /.test(code) &&
-      (missing[1] ?? missing[2]!).split(', ').includes(field)
-    );
-  if (/^TS(2353|2561):/.test(message)) return expected === null && word === field;
-  if (/^TS(2355|2366):/.test(message))
-    return isInLastCall && path === '' && received === 'undefined';
-  if (/ is possibly 'undefined'/.test(message))
-    return received === 'NaN' && field !== '' && code.includes(` ${field}: `);
-  if (
-    expected &&
-    received?.startsWith('"') &&
-    isMisspelling(received, expected) &&
-    message.includes(received)
-  )
-    return true;
-  const [, actual, declared] =
-    /^TS2322: Type '(.*)' is not assignable to type '(.*)'/.exec(message) ?? [];
-  const isSameValue =
-    path === '' ? isInLastCall && word === 'return' : field !== '' && word === field;
-  if (!actual || !declared || !isSameValue || expected === null) return false;
-  const value = received ?? 'undefined';
-  if (actual === value) return true;
-  const kind = getKind(value);
-  const hasKind = (type: string) => type.split(' | ').map(getKind).includes(kind);
-  return kind !== getKind(expected) && hasKind(actual) && !hasKind(declared);
-}
-
-/** Classifies a printed value or a type, roughly as `typeof` would. */
-function getKind(text: string): string {
-  if (/^\[|\[\]$/.test(text)) return 'array';
-  if (/^["']/.test(text)) return 'string';
-  if (/^(-?\d|NaN|-?Infinity)/.test(text)) return 'number';
-  if (/^(true|false)$/.test(text)) return 'boolean';
-  return /^[a-z]+$/.test(text) ? text : 'object';
-}
-
-/** Detects a comparison with a string that can't occur, when the failure shows its right spelling. */
-function comparesWithTypo(
-  { message, code = '' }: TypeDiagnostic,
-  { calls, expected }: Symptoms,
-): boolean {
-  const written = /^TS(?:2367: .* and|2678: Type) '"(\w+)"'/.exec(message)?.[1];
-  if (!written) return false;
-
-  const shown = `${calls} ${expected}`.match(/(?<=")\w+/g) ?? [];
-  return shown.some((word) => !code.includes(word) && isMisspelling(written, word));
-}
-
-/** Allows for the wrong case, and for swapped or doubled letters. */
-function isMisspelling(written: string, word: string): boolean {
-  const simplify = (text: string) => [...new Set(text.toLowerCase())].sort().join('');
-  return /[a-z]{3}/i.test(word) && simplify(written) === simplify(word);
-}
-
-/** Returns whether the test ran into a bug such as a misspelled property or a missing argument. */
-function breaksCalledFunction(
-  { affects }: TypeDiagnostic,
-  { called, hasOwnCause }: Symptoms,
-): boolean {
-  return !hasOwnCause && called.some((name) => affects?.includes(name));
+export function splitTypeErrors(
+  { typeErrors }: ResultRecord,
+  failure: Failure,
+): { quoted: TypeErrors; others: TypeErrors } {
+  const { at, called } = getSymptoms(failure);
+  const rank = (error: TypeErrors[number]): number => {
+    if (missingAnnotationPattern.test(error.message)) return 3;
+    if (error.at.file === at?.file && error.at.line === at.line) return 0;
+    return called.includes(error.within ?? '') ? 1 : 2;
+  };
+  const sorted = (typeErrors ?? []).toSorted((a, b) => rank(a) - rank(b));
+  // A file without annotations has dozens of those errors, and one is enough to say so.
+  const quoted = sorted.slice(0, maxQuotedErrors).filter((error, i) => i === 0 || rank(error) < 3);
+  return { quoted, others: sorted.slice(quoted.length) };
 }
 
 /**
- * Formats a type error without its TS code, which means nothing to a learner:
- * `line 48: Property 'x' does not exist`.
+ * Renders the type errors that go with a failure: always the first, the next ones if they fit, and
+ * the line numbers of the rest. `howToList` tells the reader how to see them all.
  */
-export function formatTypeError({ at, message }: TypeDiagnostic): string {
-  return t('line {line}: {message}', { line: at.line, message: message.replace(/^TS\d+: /, '') });
+export function typeErrorLines(
+  record: ResultRecord,
+  failure: Failure,
+  width: number,
+  howToList: string,
+): Line[] {
+  const { quoted, others } = splitTypeErrors(record, failure);
+  const rows: Line[] = [];
+  for (const error of quoted) {
+    const wrapped = wrapLine(truncateAtWord(line(formatTypeError(error)), 3 * width), width);
+    if (rows.length > 0 && rows.length + wrapped.length > maxQuotedRows) others.unshift(error);
+    else rows.push(...wrapped);
+  }
+  if (others.length === 0) return rows;
+  return [...rows, ...wrapLine(line(joinSentences([listLines(others), howToList])), width)];
+}
+
+function listLines(errors: TypeErrors): string {
+  const lines = [...new Set(errors.map(({ at }) => String(at.line)))];
+  const listed = lines.length > maxListedLines ? [...lines.slice(0, maxListedLines), '…'] : lines;
+  return plural(
+    'Another type error on line {lines}.',
+    'More type errors on lines {lines}.',
+    lines.length,
+    {
+      lines: joinItems(listed),
+    },
+  );
+}
+
+/** Formats a type error without its TS code, which means nothing to a learner. */
+function formatTypeError({ at, message }: TypeErrors[number]): string {
+  return t('Type error on line {line}: {message}', {
+    line: at.line,
+    message: message.replace(/^TS\d+: /, ''),
+  });
 }

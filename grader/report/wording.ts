@@ -41,13 +41,6 @@ export const wording = {
     }),
   rule: (number: number, text: string) => t('Rule {number}: {text}', { number, text }),
   checksRules: (rules: string) => t('This test checks {rules} of the brief.', { rules }),
-  typeError: (error: string) => t('Type error on {error}', { error }),
-  otherTypeErrors: (count: number) =>
-    plural(
-      'Found {count} type error that seems unrelated. Use --unfold to see it.',
-      'Found {count} type errors that seem unrelated. Use --unfold to see them.',
-      count,
-    ),
   moreCalls: (count: number) =>
     plural('... {count} more call ...', '... {count} more calls ...', count),
   blockingTest: ({ group, name }: TestResult) =>
@@ -71,8 +64,8 @@ export const wording = {
   andMore: (count: number) => t('... and {count} more (use --unfold to see all)', { count }),
   typeErrors: (count: number) =>
     plural(
-      "Found {count} type error (type errors don't affect the verdict):",
-      "Found {count} type errors (type errors don't affect the verdict):",
+      'Found {count} type error. It costs no points, but may be a bug:',
+      'Found {count} type errors. They cost no points, but may be bugs:',
       count,
     ),
   hintAndTrace: (exercise: string) =>

@@ -207,17 +207,6 @@ export const callRules: readonly Rule[] = [
     ),
   },
   {
-    name: 'require-new',
-    on: /^Call/,
-    test: (node) => /^[A-Z]\w*(?=<|$)/.exec(splitCall(node).callee)?.[0],
-    evidence: {
-      kind: 'error',
-      holds: ({ error }, { text }) =>
-        /constructor/i.test(error) && error.includes(` ${/^\w+/.exec(text)} `),
-    },
-    message: msg("A class can't be called like a function. Write `new {fix}(...)`."),
-  },
-  {
     name: 'no-keyword-argument',
     on: /^ArgList/,
     test: (node) =>

@@ -1,9 +1,6 @@
 import { msg } from '../../text/messages.ts';
 import {
-  findAncestor,
   findChild,
-  functionPattern,
-  isCondition,
   listResults,
   type Node,
   resolveVariable,
@@ -12,12 +9,9 @@ import {
 } from '../syntax/syntax-tree.ts';
 import type { Symptoms } from '../verdict/symptoms.ts';
 import { listNumbers, neverRight, shows } from './evidence.ts';
-import { inferElementType, inferType, is, isNullable } from './infer-type.ts';
+import { inferElementType, inferType, is } from './infer-type.ts';
 import type { Rule } from './rule.ts';
 
-const asyncMessage = msg(
-  'An `async` function returns a Promise instead of its result or its error. The exercises are synchronous, so remove `async` and `await`.',
-);
 const comparatorMessage = msg(
   'Without a comparator, elements are compared as strings, so 10 comes before 9. Pass `(a, b) => a - b`, or compare a field.',
 );
@@ -92,15 +86,6 @@ export const callbackRules: readonly Rule[] = [
     ),
   },
   {
-    name: 'no-async-callback',
-    on: /^Call/,
-    test: (node) =>
-      /^(forEach|filter|some|every|find)$/.test(splitCall(node).property) &&
-      findChild(getCallback(node), 'async'),
-    evidence: neverRight,
-    message: asyncMessage,
-  },
-  {
     name: 'callback-parameter-order',
     on: /^Call/,
     test: (node) => {
@@ -142,27 +127,6 @@ export const callbackRules: readonly Rule[] = [
     message: msg(
       'A method or `function` loses its `this` when you pass it as a callback. Use an arrow function: `(x) => this.method(x)`.',
     ),
-  },
-  {
-    name: 'no-misused-promise',
-    on: /^(Call|VariableName)/,
-    test: (node) =>
-      is(node, 'promise') &&
-      !isNullable(node) &&
-      (isCondition(node) ||
-        node.parent?.name === 'ForOfSpec' ||
-        !/^(then|catch|finally|)$/.test(splitAccess(node.parent).property) ||
-        (node.parent?.name === 'ExpressionStatement' &&
-          findChild(findAncestor(node, functionPattern), 'async'))),
-    evidence: neverRight,
-    message: asyncMessage,
-  },
-  {
-    name: 'no-async-function',
-    on: /^async$/,
-    test: () => true,
-    evidence: shows(({ description }) => description.includes('returned a Promise')),
-    message: asyncMessage,
   },
 ];
 

@@ -38,18 +38,6 @@ export const collectionRules: readonly Rule[] = [
     message: msg("`in` doesn't see the entries of a Map or Set. Write `collection.has(key)`."),
   },
   {
-    name: 'no-map-brackets',
-    on: /^Member/,
-    test: (node) =>
-      splitAccess(node).index &&
-      is(node.children[0], 'map', 'set') &&
-      !isUsedAsObject(node.children[0]!),
-    evidence: neverRight,
-    message: msg(
-      "Brackets don't reach the entries of a Map or Set. Use `.get(key)`, `.set(key, value)`, `.has(key)` or `.delete(key)`, and `.add(key)` for a Set.",
-    ),
-  },
-  {
     name: 'no-map-as-object',
     on: /^Call/,
     test: (node) =>

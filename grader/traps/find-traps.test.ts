@@ -1,7 +1,10 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { formatTextReport } from '../report/text.ts';
+import { redactForClass } from '../verdict/class-view.ts';
+import type { TestResult } from '../verdict/record.ts';
 import { createFakeRecord, createFakeTest, fakeExercise } from '../verdict/testing/fake-record.ts';
 import { addTraps, createTrapFinder } from './find-traps.ts';
+import { hasTraps } from './with-traps.ts';
 
 const wrongValue = { message: '', at: null };
 
@@ -62,11 +65,38 @@ it("prints the trap, the type error and the output before a failure's values", (
   const at = { file: 'etcd/watch.ts', line: 3, column: 1 };
   const record = createFakeRecord({
     tests: [test],
-    typeErrors: [{ at, message: 'TS2339: No.', affects: ['other'] }],
+    typeErrors: [{ at, message: 'TS2339: No.' }],
   });
   expect(formatTextReport(addTraps(record, functions[0]!, ''), fakeExercise)).toMatch(
     /works\n {2}Check line 1: .*course\/typescript.*Type error on line 3.*hello.*expected/s,
   );
+});
+
+describe('a file that postpones work', () => {
+  const source = 'export function later(run) { setTimeout(run); }\nexport function now() {}';
+  const rules = [{ number: 1, text: 'Call the handler.', groups: [] }];
+  const grade = (test: Partial<TestResult>) =>
+    addTraps(
+      createFakeRecord({ tests: [createFakeTest('A', 'works (rule 1)', test)] }),
+      source,
+      '',
+    );
+  const failed = grade({ status: 'failed', did: ['later(run)'] });
+
+  it('gets a note instead of a rule that it may well follow', () => {
+    const text = formatTextReport(failed, fakeExercise, { rules });
+    expect(text).toMatch(/Check line 1: .*`setTimeout`.*checks rule 1/s);
+    expect(text).not.toContain('Call the handler');
+  });
+
+  it("keeps the note in a class's view", () => {
+    expect(formatTextReport(redactForClass(failed), fakeExercise)).toContain('`setTimeout`');
+  });
+
+  it('gets no note if it passes, or fails in another function', () => {
+    expect(hasTraps(grade({ did: ['later(run)'] }))).toBe(false);
+    expect(hasTraps(grade({ status: 'failed', did: ['now()'] }))).toBe(false);
+  });
 });
 
 it("doesn't take the commit subject in a git conflict marker for another language", () => {

@@ -4,6 +4,7 @@ import { type Node, parseSource, type SourceFile } from '../syntax/syntax-tree.t
 import type { ResultRecord, Trap } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 import { type Failure, getSymptoms } from '../verdict/symptoms.ts';
+import { asyncRules } from './async-rules.ts';
 import { callRules } from './call-rules.ts';
 import { callbackRules } from './callback-rules.ts';
 import { collectionRules } from './collection-rules.ts';
@@ -20,6 +21,7 @@ import { statementRules } from './statement-rules.ts';
 import { truthinessRules } from './truthiness-rules.ts';
 
 export const rules: readonly Rule[] = [
+  ...asyncRules,
   ...nameRules,
   ...loopRules,
   ...collectionRules,
@@ -79,7 +81,8 @@ export function createTrapFinder(
     if (!best) return undefined;
     const { rule, node, line, code, fix } = best;
     const values = { name: quote(node.text), fix: quote(fix) };
-    return { line, code: quote(code), message: rule.message, values };
+    const trap = { line, code: quote(code), message: rule.message, values };
+    return asyncRules.includes(rule) ? { ...trap, isAsync: true } : trap;
   };
 }
 

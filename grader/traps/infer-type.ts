@@ -38,7 +38,6 @@ const kindPatterns = {
   map: /^(Readonly)?Map\b/,
   set: /^(Readonly)?Set\b/,
   object: /^(Readonly<|Partial<)?Record<|^\{|^object$/,
-  promise: /^Promise\b/,
   iterator: /^Iterator$/,
   string: /^string$/,
   number: /^number$/,

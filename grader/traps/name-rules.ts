@@ -12,10 +12,6 @@ import { alwaysThrows, neverRight, throws } from './evidence.ts';
 import { inferType, is } from './infer-type.ts';
 import type { Rule } from './rule.ts';
 
-const undeclaredMessage = msg(
-  'A variable must be declared, and exists only inside its braces. Write `let {name}` in a block that contains all of its uses.',
-);
-
 /** Traps in using the names of another language. */
 export const nameRules: readonly Rule[] = [
   {
@@ -27,17 +23,6 @@ export const nameRules: readonly Rule[] = [
     message: msg("JavaScript doesn't define `{name}`. Write `{fix}`."),
   },
   {
-    name: 'require-this',
-    on: /^VariableName/,
-    test: (node) =>
-      !resolveVariable(node) &&
-      findAncestor(node, /^ClassBody$/)?.text.match(
-        new RegExp(`(this\\.|private |readonly |^  )${node.text}\\b`, 'm'),
-      ),
-    evidence: throws(({ text }) => ` ${text} is not defined`),
-    message: msg("Fields and methods aren't in scope on their own. Write `this.{name}`."),
-  },
-  {
     name: 'block-scoped-var',
     on: /^VariableName/,
     test: (node) =>
@@ -47,29 +32,8 @@ export const nameRules: readonly Rule[] = [
       (listDefinitions(node).some(({ parent }) => parent?.name === 'VariableDeclaration') ||
         (node.parent?.name === 'AssignmentExpression' && node.parent.children[0] === node)),
     evidence: throws(({ text }) => ` ${text} is not defined`),
-    message: undeclaredMessage,
-  },
-  {
-    name: 'no-undeclared-assignment',
-    on: /^VariableName/,
-    test: (node) => isAssigned(node) && !mayBeDeclared(node),
-    evidence: {
-      ...alwaysThrows,
-      // If the error wasn't caught, the failure's own message has the fix.
-      holds: (symptoms, node) => !symptoms.at && alwaysThrows.holds(symptoms, node),
-    },
-    message: undeclaredMessage,
-  },
-  {
-    name: 'no-type-as-value',
-    on: /^VariableName/,
-    test: ({ text, file }) =>
-      /^[A-Z]\w*$/.test(text) &&
-      new RegExp(`(type |interface |: )${text}\\b`).test(file.text) &&
-      !text.endsWith('Error'),
-    evidence: throws(({ text }) => ` ${text} is not defined`),
     message: msg(
-      "`{name}` is only a type, and types don't exist at run time. Create a value with `{ field: value }`, and test for one with `'field' in object`.",
+      'A variable must be declared, and exists only inside its braces. Write `let {name}` in a block that contains all of its uses.',
     ),
   },
   {

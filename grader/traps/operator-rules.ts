@@ -1,6 +1,6 @@
 import { msg } from '../../text/messages.ts';
 import { getStatement, resolveVariable } from '../syntax/syntax-tree.ts';
-import { listNumbers, neverRight, shows, showsNaN } from './evidence.ts';
+import { listNumbers, neverRight, shows } from './evidence.ts';
 import { is } from './infer-type.ts';
 import type { Rule } from './rule.ts';
 
@@ -51,14 +51,6 @@ export const operatorRules: readonly Rule[] = [
     message: msg(
       'Arithmetic on text yields `NaN`. Compare with `a < b ? -1 : a > b ? 1 : 0`, repeat with `text.repeat(n)`, and format with a template literal.',
     ),
-  },
-  {
-    name: 'no-unparsed-number',
-    on: /^Binary/,
-    test: ({ children: [left, operator] }) =>
-      /^[-*%]$/.test(operator?.text ?? '') && is(left, 'string') && !/version/i.test(left!.text),
-    evidence: showsNaN,
-    message: msg('Arithmetic on text such as `25%` yields `NaN`. Convert it to a number first.'),
   },
   {
     name: 'no-mixed-operands',

@@ -19,7 +19,7 @@ import { styles } from './testing/restyle.ts';
 const wrongValue = { message: '', at: null };
 const examples = [...neverRightExamples, ...symptomExamples];
 const wrap = (code: string) =>
-  `async function run(xs: number[], map: Map<number, number>, counts: Record<string, number>, pod: Pod, key: string) {\n${code}\n}`;
+  `function run(xs: number[], map: Map<number, number>, counts: Record<string, number>, pod: Pod, key: string) {\n${code}\n}`;
 
 function explain(code: string, failure?: Partial<Failure>): string | undefined {
   const trap = createTrapFinder(wrap(code), '')({ ...wrongValue, code, ...failure });

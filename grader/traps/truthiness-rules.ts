@@ -124,32 +124,42 @@ function isStoredAsField(node: Node): boolean {
   );
 }
 
+/** Matches a test's own words for an empty collection, since not every suite prints its input. */
+const emptinessPattern = /\b(empty|no|none|nothing|missing|neither|without)\b/i;
+
 /** Returns whether the failure is what skipping this test for emptiness would cause. */
-function showsEmptyResult(
-  { title, error, code, expected, received }: Symptoms,
-  node: Node,
-): boolean {
+function showsEmptyResult(symptoms: Symptoms, node: Node): boolean {
+  const { description, error, code, expected, received, hasOwnCause } = symptoms;
   if (/undefined|empty array/.test(error) && code)
     return !!findAncestor(node, functionPattern)?.text.includes(code.split('\n')[0]!.trim());
+  // Only the negated form makes sense as a guard against a missing value.
+  if (node.parent?.name !== 'UnaryExpression') return !hasOwnCause;
 
   const { text } = getStatement(node);
   if (text.includes('throw '))
     return (expected.match(/[A-Z]\w+/g) ?? []).some((name) => text.includes(name));
-  const field = `${getName(node)}: []`;
   // An empty list in place of a full one has another cause.
-  if (received.includes(field) && !expected.includes(`${getName(node)}: `)) return true;
+  if (showsEmpty(received, node) && !expected.includes(`${getName(node)}: `)) return true;
   const result = /^if ?\(!.*\)[\s{]*return (null|undefined)\b/.exec(text)?.[1];
-  if (result)
-    return expected === result && /^(null|undefined|NaN|-?Infinity|""|\[\])$|: \[\]/.test(received);
-  return node.name === 'CallExpression' || /\b(empty|no|none|nothing|missing)\b/.test(title);
+  if (result) return expected === result;
+  const onlyLeaves = /^if ?\(!\w+\)[\s{]*(return|break)[\s;}]*$/.test(text);
+  return onlyLeaves ? emptinessPattern.test(description) : !hasOwnCause;
 }
 
-function showsEmptyInput({ calls, called, expected, received }: Symptoms, node: Node): boolean {
-  const showsEmpty = (text: string) =>
-    ['[]', '{}'].some((empty) => text.includes(`${getName(node)}: ${empty}`));
+/** Detects `pods: []` in a printed value, or `pods []` in a suite's prose. */
+function showsEmpty(text: string, node: Node): boolean {
+  return [': []', ': {}', ' []'].some((empty) => text.includes(getName(node) + empty));
+}
+
+function showsEmptyInput(symptoms: Symptoms, node: Node): boolean {
+  const { description, calls, called, expected, received } = symptoms;
   // The empty collection on the screen may be the one that this guard returned.
-  if (showsEmpty(getStatement(node).text)) return false;
-  if (showsEmpty(`${calls} ${received}`) && !expected.includes(`${getName(node)}: `)) return true;
+  if (showsEmpty(getStatement(node).text, node)) return false;
+  const field = `${getName(node)}: `;
+  if (showsEmpty(`${calls} ${received}`, node) && !expected.includes(field)) return true;
+  // A field that's never missing makes the condition constant, so the suite's words are enough.
+  if (node.name === 'MemberExpression' && is(node, 'array') && !isNullable(node))
+    return !calls.includes(field) && emptinessPattern.test(description);
   const parameters = resolveVariable(node)?.parent;
   const name = findChild(parameters?.parent, 'VariableDefinition')?.text;
   if (parameters?.name !== 'ParamList' || name !== called.at(-1)) return false;

@@ -34,7 +34,7 @@ export function redactForClass(
 
 function redactTest(test: TestResult, number: number, visibility: Visibility): TestResult {
   if (visibility === 'values') return test;
-  const { group, name, status, at, output, isRootCause } = test;
+  const { group, name, status, at, output, isRootCause, trap } = test;
   const title = visibility === 'names' ? { id: test.id, name } : anonymizeTitle(group, number);
   const hidden = {
     did: [],
@@ -43,7 +43,9 @@ function redactTest(test: TestResult, number: number, visibility: Visibility): T
     message: '',
     seed: null,
   };
-  return { ...title, group, status, at, output, ...hidden, ...(isRootCause && { isRootCause }) };
+  // Other traps depend on the values that the test used, so they would reveal something about those.
+  const optional = { ...(isRootCause && { isRootCause }), ...(trap?.isAsync && { trap }) };
+  return { ...title, group, status, at, output, ...hidden, ...optional };
 }
 
 /** Matches a step's number and name as stubs write them. */

@@ -18,6 +18,8 @@ const trapSchema = v.object({
   /** An English message id, translated and filled in with `values` when it's shown. */
   message: v.string(),
   values: v.record(v.string(), v.string()),
+  /** Set if the line postpones work, which can fail a test although the file follows every rule. */
+  isAsync: v.exactOptional(v.boolean()),
 });
 
 const testSchema = v.object({
@@ -118,7 +120,7 @@ const recordSchema = v.object({
         within: v.exactOptional(v.string()),
         /** The line of source, with its indentation and without its comment. */
         code: v.exactOptional(v.string()),
-        /** The functions that can run this line. Only set if the error is a bug at run time too. */
+        /** Only in older records: the functions that can run this line. */
         affects: v.exactOptional(v.array(v.string())),
       }),
     ),

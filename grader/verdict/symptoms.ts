@@ -3,10 +3,8 @@ import type { Difference, SourceLocation, TestResult } from './record.ts';
 /** A failed test, or the problem that stopped a whole grading. */
 export type Failure = Pick<TestResult, 'message' | 'at'> & Partial<TestResult>;
 
-/** What a failure reveals about its cause. Traps and type errors are checked against this. */
+/** What a failure reveals about its cause. Traps are checked against this. */
 export interface Symptoms {
-  /** The test's name. */
-  readonly title: string;
   /** The test's name and message. */
   readonly description: string;
   /** The errors that JavaScript itself threw, even if the suite caught them, or ''. */
@@ -33,7 +31,6 @@ export function getSymptoms(failure: Failure): Symptoms {
   const received = failure.received ?? '';
   const shown = [message, received, ...did].join('\n');
   return {
-    title: name,
     description: `${name} ${message}`,
     error: shown.match(/\b(Type|Reference|Range)Error\b.*/g)?.join('\n') ?? '',
     at,

@@ -2,12 +2,12 @@ import { primerId } from '../../../exercises/index.ts';
 import {
   addLineNumbers,
   chooseCalls,
-  findLikelyTypeError,
   formatCallers,
   issuesUrl,
   type ResultRecord,
   type SourceLocation,
   splitFailure,
+  splitTypeErrors,
   type TestResult,
 } from '../../../grader/index.ts';
 import { getGroupHints } from '../../../presenter/index.ts';
@@ -33,12 +33,18 @@ type Problem = NonNullable<ResultRecord['problem']>;
 /** Renders a failed test: what went wrong, where, the rules that it checks, and its calls. */
 export function failureMarkup(
   test: TestResult,
-  { typeErrors, tests }: ResultRecord,
+  record: ResultRecord,
   options: VerdictOptions,
   isOpen: boolean,
 ): Markup {
-  const { name, cause, note, input, mostRelevant } = splitFailure(test, options.text.rules, tests);
-  const typeError = findLikelyTypeError(test, typeErrors);
+  const { name, cause, note, input, mostRelevant } = splitFailure(
+    test,
+    options.text.rules,
+    record.tests,
+  );
+  const typeErrors = splitTypeErrors(record, test).quoted.map(({ at, message }) =>
+    row(t('Type error'), markup`${locationMarkup(at, options)} ${message}`),
+  );
   const rules = mostRelevant.map(({ number, text, translation }) =>
     row(t('Rule {number}', { number }), inlineCodeMarkup(translation ?? text)),
   );
@@ -49,7 +55,7 @@ export function failureMarkup(
   return markup`<details class="failure"${isOpen && markup` open`}><summary lang="en">${inlineCodeMarkup(name)}</summary>
 ${trapRow(test, options)}
 ${[cause, note].map((text) => text && markup`<p lang="en">${inlineCodeMarkup(text)}</p>`)}
-${typeError ? row(t('Type error'), markup`${locationMarkup(typeError.at, options)} ${typeError.message}`) : null}
+${typeErrors}
 ${preRow(msg('Your log'), test.output)}
 ${test.compared ? row(t('Compared'), markup`<span lang="en">${inlineCodeMarkup(test.compared)}</span>`) : null}${valuesMarkup(test)}
 ${sourceRow(test, options)}

@@ -77,3 +77,9 @@ it.each(['passed', 'failed'] as const)('shows top-level output once if the file 
   const { text } = verdictMarkup({ ...notStarted, record }, options);
   expect(text.match(/&lt;hello/g)).toHaveLength(1);
 });
+
+it('shows a type error inside the failure, even if nothing ties it to the test', () => {
+  const typeErrors = [{ at: throws.at, message: "TS2540: Cannot assign to 'pods'." }];
+  const [failure] = show([fails, passes, passes], { typeErrors }).pane.split('</details>');
+  expect(failure).toMatch(/Type error.*Line 9.*Cannot assign/s);
+});

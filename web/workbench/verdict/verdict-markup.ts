@@ -108,7 +108,7 @@ function typeErrorsMarkup({ typeErrors }: ResultRecord, options: VerdictOptions)
   const entries = (typeErrors ?? []).map(
     ({ at, message }) => markup`<p>${locationMarkup(at, options)} ${message}</p>`,
   );
-  return collapse(msg('Type errors, which don’t affect your points ({count})'), entries);
+  return collapse(msg('All type errors ({count})'), entries);
 }
 
 function collapse(label: string, entries: readonly Markup[]): Markup | false {

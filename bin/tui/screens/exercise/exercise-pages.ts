@@ -131,9 +131,11 @@ const layOutVerdict = memoizeLast(
     if (!record) return createFoldPage([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
     const width = panelInnerWidth(layout.verdict) - cursorWidth;
+    const footer = typeErrorNote(record, folds, width);
+    // A short note covers the last rows, so that nothing moves when it arrives. A long one needs room.
     const parts = verdictEntries(record, folds, {
       width,
-      height: layout.height - 2,
+      height: layout.height - 2 - (footer.length > 2 ? footer.length : 0),
       points: exercise?.points ?? {},
       isAssigned: findAssignmentOf(outline, id) !== undefined,
       rules: text && exercise ? getRules(text, exercise) : [],
@@ -148,7 +150,7 @@ const layOutVerdict = memoizeLast(
       screenReader,
       pathOf,
     });
-    return createFoldPage(parts, layout.height - 2, typeErrorNote(record, folds, width));
+    return createFoldPage(parts, layout.height - 2, footer);
   },
 );
 

@@ -61,19 +61,7 @@ export const messages = {
   logContinues: msg('… scroll down for the full log'),
   failuresBelow: (count: number) =>
     plural(', {count} more failure', ', {count} more failures', count),
-  typeError: (error: string, others: number) =>
-    others > 0
-      ? t('Type error on {error} (1 of {count}; press G, then Enter, to list them)', {
-          error,
-          count: others + 1,
-        })
-      : t('Type error on {error}', { error }),
-  typeErrors: (count: number) =>
-    plural(
-      '{count} type error (no effect on the verdict)',
-      '{count} type errors (no effect on the verdict)',
-      count,
-    ),
+  typeErrors: (count: number) => plural('{count} type error', '{count} type errors', count),
   printed: (count: number) =>
     plural(
       'your code printed output in {count} test',
