@@ -1,6 +1,10 @@
+import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
+import { launcherFile } from './learner/launcher-script.ts';
 import { layerNames } from './test/import-rules.ts';
 import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
 
@@ -56,7 +60,7 @@ function defineProject(
 
 // The project's own tests. See CONTRIBUTING.md for the tiers, and vitest.suites.config.ts for the
 // hidden suites.
-export default defineConfig({
+const courseConfig = defineConfig({
   plugins: [skipCacheForDynamicImports],
   oxc: { jsx: { development: false } },
   resolve: {
@@ -105,3 +109,17 @@ export default defineConfig({
     ],
   },
 });
+
+function isInWorkspace(dir: string): boolean {
+  if (dir === resolve(resolvePath('.')) || dir === dirname(dir)) return false;
+  return existsSync(join(dir, launcherFile)) || isInWorkspace(dirname(dir));
+}
+
+const { root = '.' } = parseArgs({
+  options: { root: { type: 'string', short: 'r' } },
+  strict: false,
+}).values;
+
+// Vitest 4 looks for its config in parent directories, so a learner's workspace inside the clone
+// finds this file unless it has its own. It gets vitest's defaults, as it would anywhere else.
+export default isInWorkspace(resolve(String(root))) ? {} : courseConfig;
