@@ -15,9 +15,11 @@ const ignoredPattern = /\.test\.tsx?$|\/testing$|^cluster\/kubernetes\/found$|^g
 export function computeStamp() {
   const commit = readCommit('.');
   const hash = createHash('sha256');
-  // Every other layer that's built has an index.ts. Lessons are read at run time.
+  // Every other layer that's built has an index.ts. Lessons are read at run time. A learner's
+  // workspace may have one too, but only that has a package.json.
+  const isLayer = (dir) => existsSync(`${dir}/index.ts`) && !existsSync(`${dir}/package.json`);
   const sourceDirs = readdirSync('.').filter(
-    (dir) => ['bin', 'libraries', 'scripts'].includes(dir) || existsSync(`${dir}/index.ts`),
+    (dir) => ['bin', 'libraries', 'scripts'].includes(dir) || isLayer(dir),
   );
   for (const path of [...rootFiles.filter(existsSync), ...sourceDirs.flatMap(listSources)].sort())
     hash.update(`\0${path}\0`).update(readFileSync(path));

@@ -112,6 +112,7 @@ it('builds once for concurrent callers, and again after a source file changes', 
   expect(countBuilds()).toBe(1);
   touch('grader/index.test.ts');
   touch('grader/testing/made-record.ts');
+  for (const file of ['package.json', 'index.ts']) touch(`my-cluster/${file}`);
   await runScript();
   expect(countBuilds()).toBe(1);
   touch('grader/index.ts');

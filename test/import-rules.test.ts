@@ -18,7 +18,10 @@ describe('import rules', () => {
   });
 
   it('cover exactly the front ends, the libraries and the top-level directories with an index.ts', () => {
-    const found = readdirSync(root).filter((dir) => existsSync(join(root, dir, 'index.ts')));
+    const has = (dir: string, file: string) => existsSync(join(root, dir, file));
+    const found = readdirSync(root).filter(
+      (dir) => has(dir, 'index.ts') && !has(dir, 'package.json'),
+    );
     expect(new Set(layerNames)).toEqual(new Set([...found, 'bin', 'libraries', 'web']));
   });
 

@@ -33,12 +33,16 @@ export function extractMessages(
   );
 }
 
-/** Lists the files of every layer. All but the front ends and the libraries have an `index.ts`. */
+/**
+ * Lists the files of every layer. All but the front ends and the libraries have an `index.ts`, and
+ * unlike a learner's workspace, none has a package.json.
+ */
 function listFiles(root: string): string[] {
   return readdirSync(root)
     .filter(
       (dir) => ['bin', 'libraries', 'web'].includes(dir) || existsSync(join(root, dir, 'index.ts')),
     )
+    .filter((dir) => !existsSync(join(root, dir, 'package.json')))
     .flatMap((dir) =>
       readdirSync(join(root, dir), { recursive: true, encoding: 'utf8' }).map(
         (path) => `${dir}/${path.replaceAll(sep, '/')}`,
