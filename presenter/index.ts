@@ -54,6 +54,7 @@ export { moreHeading, referenceBlocks } from './lesson/reference-blocks.ts';
 export { memoizeLast } from './memoize-last.ts';
 export { createGraderPort } from './ports/grader-port.ts';
 export { LearnerContext } from './ports/learner-context.ts';
+export { hasPassingVersionToRestore } from './ports/plan-target.ts';
 export type {
   ClockPort,
   EditorPosition,

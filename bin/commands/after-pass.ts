@@ -6,10 +6,8 @@ import {
   announceMilestone,
   assignmentMessages,
   findMilestoneReachedBy,
-  findVersion,
   formatAssignmentLines,
   formatEarnedPoints,
-  getCurrentId,
   isCheckpointPending,
   isReadyToHandIn,
   nextItem,
@@ -17,7 +15,7 @@ import {
   scoreAssignment,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { builtWords, findDueEnding } from '../../presenter/index.ts';
+import { builtWords, findDueEnding, hasPassingVersionToRestore } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { readCurrentProgress } from '../status.ts';
 import { addWorkspaceFlag } from './cluster/current-cluster.ts';
@@ -58,9 +56,7 @@ function formatSuggestions(
   options: { readonly workspace?: string },
 ): string {
   if (status !== 'passed') {
-    const passing = findVersion(session.workspace, exercise, 'passing');
-    // After an upgrade, the very code that once passed may fail.
-    if (!passing || passing.id === getCurrentId(session.workspace, exercise)) return '';
+    if (!hasPassingVersionToRestore(session.workspace, exercise)) return '';
     const advice = t('To get your last passing version back: npx course reset {id} --to passing', {
       id: exercise.id,
     });

@@ -1,4 +1,13 @@
-import { planReset, planUndo, type Replacement, requireVersion } from '../../learner/index.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import {
+  findVersion,
+  getCurrentId,
+  planReset,
+  planUndo,
+  type Replacement,
+  requireVersion,
+  type Workspace,
+} from '../../learner/index.ts';
 import type { LearnerContext } from './learner-context.ts';
 import type { ResetTarget } from './ports.ts';
 
@@ -17,4 +26,10 @@ export function planTarget(
     exercise,
     requireVersion(workspace, exercise, target.version).sources,
   );
+}
+
+/** Returns whether to offer the last passing version, because restoring it would change something. */
+export function hasPassingVersionToRestore(workspace: Workspace, exercise: Exercise): boolean {
+  const passing = findVersion(workspace, exercise, 'passing');
+  return passing !== undefined && passing.id !== getCurrentId(workspace, exercise);
 }

@@ -104,6 +104,45 @@ describeInBrowsers((context) => {
     await visitor.expectText('#headline').not.toMatch(/Passed/);
   });
 
+  it.each([
+    ['', 'Reset', 'Restore the last passing version', 'Undo the last reset'],
+    ['zh-CN/', '重置', '恢复最近通过的版本', '撤销上一次重置'],
+  ])(
+    'restores the last passing version, and keeps the text that it replaces: /%s',
+    async (language, reset, restore, undo) => {
+      const address = `${language}workbench.html#start/warm-up`;
+      const visitor = await context.visit(`restore${language.length}`, address);
+      const { tab } = visitor;
+      const openDialog = () => visitor.click('.tools button', reset);
+      await visitor.expectText('.cm-content').toContain('chooseNode');
+      await visitor.writeBeforeReturn(warmUpSolution);
+      await visitor.expectText('#headline').toMatch(/100.+100/);
+      await openDialog();
+      await visitor.expectText('#dialog[open] .actions').toMatch(/\S/);
+      await visitor.expectText('#dialog .actions').not.toContain(restore);
+      await tab.press('Escape');
+
+      await visitor.paste('// Rewritten, and not saved yet');
+      await openDialog();
+      await visitor.expectText('#dialog[open] .actions').toContain(restore);
+      expect(await visitor.listA11yViolations()).toEqual([]);
+      for (const key of ['Tab', 'Tab']) await tab.press(key);
+      await visitor.expectText('#dialog :focus').toBe(restore);
+      await tab.press('Enter');
+      await visitor.expectText('.cm-content').toContain('chooseNode');
+      await visitor.expectText('#headline').toMatch(/100.+100/);
+      await visitor.expectText('.tools :focus').toBe(reset);
+
+      await visitor.waitUntilSaved();
+      await visitor.reload();
+      await visitor.expectText('#headline').toMatch(/100.+100/);
+      await openDialog();
+      await visitor.click('#dialog button', undo);
+      await visitor.click('#dialog [name=accept]');
+      await visitor.expectText('.cm-content').toBe('// Rewritten, and not saved yet');
+    },
+  );
+
   it('unfinished typing is neither shown as a failure nor counted as an attempt', async () => {
     const visitor = await visit('pause');
     await visitor.openWarmUp();

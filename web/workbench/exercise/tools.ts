@@ -1,5 +1,9 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import type { DiffLine, ResetTarget } from '../../../presenter/index.ts';
+import {
+  type DiffLine,
+  hasPassingVersionToRestore,
+  type ResetTarget,
+} from '../../../presenter/index.ts';
 import { Markup, markup } from '../../../text/index.ts';
 import { msg, t } from '../../../text/messages.ts';
 import { element } from '../../frame/element.ts';
@@ -32,9 +36,8 @@ export function createTools(
       progress.saveSolutionSeen(id);
       showDialog(t('Reference solution'), highlightCode(workspace.solution(id)));
     },
-    reset: () => showDialog(t('Start this exercise over?'), resetMarkup(workspace.canUndo(id))),
-    confirmReset: () => reviewAndReset(id, 'stub', workbench),
-    undoReset: () => reviewAndReset(id, 'undo', workbench),
+    reset: () => showDialog(t('Reset this exercise?'), resetMarkup(exercise, workbench)),
+    resetTo: (choice) => reviewAndReset(id, resetChoices[choice as ResetChoice], workbench),
     async trace(test) {
       const body = showDialog(
         t('The test, step by step'),
@@ -50,20 +53,30 @@ export function createTools(
   };
 }
 
-function resetMarkup(canUndo: boolean): Markup {
-  return markup`<p>${t('This replaces your file with the stub. Your version is backed up first, and you can restore it from this dialog.')}</p>
-<div class="actions"><button type="button" class="primary" data-action="confirmReset">${t('Reset to the stub')}</button>
-${canUndo && actionButton('undoReset', msg('Undo the last reset'))}</div>`;
+const resetChoices = {
+  passing: { target: { version: 'passing' }, label: msg('Restore the last passing version') },
+  stub: { target: 'stub', label: msg('Reset to the stub') },
+  undo: { target: 'undo', label: msg('Undo the last reset') },
+} as const;
+
+type ResetChoice = keyof typeof resetChoices;
+
+function resetMarkup(exercise: Exercise, { context, workspace }: Workbench): Markup {
+  const button = (choice: ResetChoice) =>
+    actionButton('resetTo', resetChoices[choice].label, choice);
+  const hasPassing = hasPassingVersionToRestore(context.requiredSession.workspace, exercise);
+  return markup`<p>${t('This replaces your file. Your current code is saved first, and you can get it back from this dialog.')}</p>
+<div class="actions">${hasPassing && button('passing')}${button('stub')}${workspace.canUndo(exercise.id) && button('undo')}</div>`;
 }
 
 /** Replaces the files, but asks first if the review has warnings. Closing the dialog cancels. */
 async function reviewAndReset(
   id: string,
-  target: Extract<ResetTarget, string>,
+  { target, label }: { target: ResetTarget; label: string },
   { editor, grader, workspace }: Workbench,
 ): Promise<void> {
   const dialog = element<HTMLDialogElement>('dialog');
-  const title = target === 'stub' ? t('Reset to the stub') : t('Undo the last reset');
+  const title = t(label);
   editor.save();
   const form = showCancelableDialog(
     title,
