@@ -151,10 +151,8 @@ export function parseTypeErrors(text: string, file: string): TypeErrors {
 export function createTsconfig(files: readonly string[]): object {
   const built = join(kitTypes, 'index.d.ts');
   const kit = existsSync(built) ? built : join(courseRoot, 'exercises', 'kit', 'index.ts');
-  // Treat every file as a module, so names in files that have no exports yet don't clash.
-  const compilerOptions = { ...learnerCompilerOptions(kit), moduleDetection: 'force' };
   // Always include the kit, because it declares globals such as `console`.
-  return { compilerOptions, files: [...files, kit] };
+  return { compilerOptions: learnerCompilerOptions(kit), files: [...files, kit] };
 }
 
 function runCompiler(

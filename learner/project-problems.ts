@@ -76,6 +76,6 @@ function checkTsconfig(dir: string): ProjectProblem | null {
   if (!option && !target) return null;
   return {
     message: `tsconfig.json has ${option ?? target}, so vitest may run your files differently than the grader does.`,
-    fix: option ? 'Remove that option.' : 'Set it to "es2023".',
+    fix: option ? 'Remove that option.' : 'Set it to "esnext".',
   };
 }

@@ -54,6 +54,31 @@ it("adds launch.json to an old workspace only once, and keeps the learner's own"
   expect(readFileSync(path, 'utf8')).toBe('{}');
 });
 
+it('upgrades an old tsconfig.json, unless the learner has edited it', () => {
+  const { workspace, contents } = createTestWorkspace();
+  const path = join(workspace.dir, 'tsconfig.json');
+  const compilerOptions = {
+    target: 'es2023',
+    lib: ['es2023'],
+    module: 'preserve',
+    moduleResolution: 'bundler',
+    types: [],
+    strict: true,
+    skipLibCheck: true,
+    noEmit: true,
+    allowImportingTsExtensions: true,
+    paths: { 'course/kit': ['./.course/types/index.d.ts'] },
+  };
+  const old = `${JSON.stringify({ compilerOptions, include: ['**/*.ts'] }, null, 2)}\n`;
+  const refresh = (text: string) => {
+    write(path, text);
+    refreshWorkspace(workspace, contents);
+    return readFileSync(path, 'utf8');
+  };
+  expect(refresh(old)).toBe(workspaceFiles['tsconfig.json']);
+  expect(refresh(`// Mine\n${old}`)).toBe(`// Mine\n${old}`);
+});
+
 it.each([
   ['0.9.0', '1.0.0'],
   ['1.1.0', '1.1.0'],

@@ -23,7 +23,9 @@ const outdatedHashes: Readonly<Record<string, readonly string[]>> = {
     '8e3a3380286889661efb8a0b120c9087bc833628e96e50d35f4bf58ad2b17c05',
     '0a476df359d12d1c49d05773febbc9ae1796e9f190b1a66d0932ef0f0f5e3dce',
     'abc4a018209d176fc3f6a98996315435be3be408c08dd3ae4c269b041062d7f2',
+    '697b11ab2378436e76eea8122ca4204f1d61780faa75bc3dc8fda3de56c5b10e',
   ],
+  'tsconfig.json': ['c8c90deb540422a286e44ef15269ae177553d92360b1cab40cf76d8b58bd239b'],
   '.gitignore': ['da5185673d2688a5c75163a67d60d33c9d906823d3f5b7a3ef4a124502a9f802'],
 };
 

@@ -1,6 +1,11 @@
 import { build } from 'esbuild';
 import { courseRoot, courseVersion, kitModule } from '../grader/index.ts';
 
+/** With the sandbox's polyfills, what runs under the grader also runs under Node and vitest. */
+const entryPoint = `export * from './exercises/kit/index.ts';
+import { installPolyfills } from './grader/boundary/realm/polyfills/install.ts';
+installPolyfills();`;
+
 /**
  * Bundles `course/kit` for workspaces. It isn't minified, because learners step into it, and it
  * doesn't depend on the machine, because they commit it. The first line tells an older course
@@ -9,7 +14,7 @@ import { courseRoot, courseVersion, kitModule } from '../grader/index.ts';
 export async function buildKit(): Promise<void> {
   await build({
     absWorkingDir: courseRoot,
-    entryPoints: ['exercises/kit/index.ts'],
+    stdin: { contents: entryPoint, resolveDir: courseRoot },
     outfile: kitModule,
     bundle: true,
     format: 'esm',

@@ -1,6 +1,7 @@
 // A learner's file must see the same environment on every machine. If it can't, the record must say
 // why.
 import { afterAll, expect, it } from 'vitest';
+import { portableExpressions } from '../boundary/realm/testing/built-ins.ts';
 import { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import { blameOldNode } from '../verdict/newer-node.ts';
 import { Grader } from './grader.ts';
@@ -30,6 +31,11 @@ it('passes a file that uses language features added in Node 24', async () => {
     const { odd } = Object.groupBy(new Set([1]).union(new Set([3])).values().map((n) => n), () => 'odd');
     if (!closed || odd.length !== 2 || !/[\\p{L}--b]/v.test('a')) throw new Error('wrong');`;
   expect(await gradeWith(code)).toMatchObject({ status: 'passed', problem: null });
+});
+
+it('passes a file that uses every newer feature that the type checker accepts', async () => {
+  const record = await gradeWith(portableExpressions.map((code) => `;${code}`).join('\n'));
+  expect(record).toMatchObject({ status: 'passed', problem: null });
 });
 
 it.each([

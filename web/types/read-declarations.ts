@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import ts from 'typescript-6';
 import { learnerCompilerOptions } from '../../grader/compiler-options.ts';
 import { type FileContents, kitFolder, libraryFolder } from './type-files.ts';
 
 const kitTypesDir = 'dist/kit-types';
+/** Maps a library's names to its file. TypeScript exports this without a type. */
+const libMap: ReadonlyMap<string, string> = Reflect.get(ts, 'libMap');
 
 /**
  * Reads, at build time, the kit's declarations and the TypeScript lib files that a workspace's
@@ -10,18 +13,17 @@ const kitTypesDir = 'dist/kit-types';
  */
 export function readDeclarations(): FileContents {
   const texts: Record<string, string> = {};
-  const names = new Set((learnerCompilerOptions('') as { lib: string[] }).lib);
-  for (const name of names) {
-    const text = readFileSync(`node_modules/typescript-6/lib/lib.${name}.d.ts`, 'utf8');
-    texts[`${libraryFolder}/lib.${name}.d.ts`] = text;
-    for (const [, referencedLib] of text.matchAll(/<reference lib="(.+?)"/g))
-      names.add(referencedLib!);
-  }
+  const libraries = new Set((learnerCompilerOptions('') as { lib: string[] }).lib);
+  const add = (path: string, source: string): void => {
+    texts[path] = readFileSync(source, 'utf8');
+    for (const [, name] of texts[path].matchAll(/<reference lib="(.+?)"/g)) libraries.add(name!);
+  };
   for (const name of readdirSync(kitTypesDir, { recursive: true, encoding: 'utf8' }).sort())
     if (name.endsWith('.d.ts'))
-      texts[`${kitFolder}/${name.replaceAll('\\', '/')}`] = readFileSync(
-        `${kitTypesDir}/${name}`,
-        'utf8',
-      );
+      add(`${kitFolder}/${name.replaceAll('\\', '/')}`, `${kitTypesDir}/${name}`);
+  for (const name of libraries) {
+    const file = libMap.get(name)!;
+    add(`${libraryFolder}/${file}`, `node_modules/typescript-6/lib/${file}`);
+  }
   return texts;
 }

@@ -3,12 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
+import {
+  portableExpressions,
+  unportableExpressions,
+} from '../../grader/boundary/realm/testing/built-ins.ts';
+import { createRealm } from '../../grader/boundary/realm/testing/create-realm.ts';
 import { courseRoot, findTypeErrors } from '../../grader/index.ts';
 import { splitCases } from '../../test/support/nightly.ts';
 import { readDeclarations } from './read-declarations.ts';
 import { TypeService } from './type-service.ts';
 
 const service = new TypeService(readDeclarations());
+const realm = createRealm();
 const path = '/my-cluster/part/file.ts';
 
 /** Opens a text, and returns the offset of its `|` cursor marker. */
@@ -31,19 +37,50 @@ for (const [{ id, dir }, options] of splitCases(readCatalog(courseRoot), 3))
       expect(check(readFileSync(file, 'utf8')), file).toEqual([]);
   });
 
+async function checkInInstalledCourse(text: string): Promise<string[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'course-types-test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'file.ts'), text);
+  const errors = (await findTypeErrors(folder, ['file.ts']))!.get('file.ts')!;
+  return errors.map(({ at, message }) => `${at.line}:${at.column} ${message}`);
+}
+
 it('reports the same errors as the installed course', async () => {
   const text = `import type { Pod } from 'course/kit';
 export const name = (pod: Pod): string => pod.metdata;
 export const first: number = [1].toSorted()[0];
 export const loose = (what) => console.log(what, document, process);`;
-  const folder = mkdtempSync(join(tmpdir(), 'course-types-test-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, 'file.ts'), text);
-  const installed = (await findTypeErrors(folder, ['file.ts']))!.get('file.ts')!;
+  const installed = await checkInInstalledCourse(text);
   expect(installed).toHaveLength(4);
-  expect(check(text)).toEqual(
-    installed.map(({ at, message }) => `${at.line}:${at.column} ${message}`),
-  );
+  expect(check(text)).toEqual(installed);
+});
+
+it('accepts the features that work on every Node version, like the installed course', async () => {
+  const text = [...portableExpressions, '/[\\p{L}--b]/v'].join(';\n');
+  expect([check(text), await checkInInstalledCourse(text)]).toEqual([[], []]);
+});
+
+it("rejects the features that don't, like the installed course", async () => {
+  const text = unportableExpressions.join(';\n');
+  for (const errors of [check(text), await checkInInstalledCourse(text)])
+    expect(errors.map((error) => Number.parseInt(error, 10))).toEqual(
+      unportableExpressions.map((_, i) => i + 1),
+    );
+});
+
+it.each([
+  ...'globalThis Array Error Iterator Map Math Object Promise RegExp String Symbol URL'.split(' '),
+  ...['[]', "''", '/a/', '[].values()', 'new Map()', 'new WeakMap()', 'new Set()'],
+  ...["new URL('a:')", 'new URLSearchParams()'],
+])('suggests only members of %s that exist in a sandbox', (value) => {
+  const names = service
+    .suggest(open(`(${value}).|`))
+    .map(({ name }) => name)
+    // These stand for `[Symbol.…]` and for an iterator's optional methods.
+    .filter((name) => !['Symbol', 'return', 'throw'].includes(name));
+  expect(names.length).toBeGreaterThan(3);
+  const missing = `${JSON.stringify(names)}.filter((name) => !(name in Object(${value}))).join()`;
+  expect(realm(missing)).toBe('');
 });
 
 it('picks up changes to an imported file', () => {

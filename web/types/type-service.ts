@@ -36,10 +36,7 @@ export interface Description {
 }
 
 const kitIndex = `${kitFolder}/index.d.ts`;
-const { options } = ts.convertCompilerOptionsFromJson(
-  { ...learnerCompilerOptions(kitIndex), moduleDetection: 'force' },
-  '/',
-);
+const { options } = ts.convertCompilerOptionsFromJson(learnerCompilerOptions(kitIndex), '/');
 const preferences: ts.UserPreferences = { includeCompletionsWithInsertText: true };
 
 /** Provides diagnostics, completions and hover info for the most recently opened file. */

@@ -1,10 +1,11 @@
 // Uses a workspace with Node, npm, git and vitest. npm is offline and has an empty cache, so any
 // attempt to fetch the package named `course` fails the test.
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
+import { portableExpressions } from '../../../grader/boundary/realm/testing/built-ins.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot, courseVersion } from '../../../grader/index.ts';
 import { createTempDir, write } from '../../../learner/testing/temporary-course.ts';
@@ -60,6 +61,36 @@ it("the README's test passes and type-checks, and `npx course` works afterward",
     expect(run(vitest, dir)).toMatch(/Test Files +1 passed \(1\)/);
     expect(run('npx course --version', dir)).toContain(courseVersion);
   }
+});
+
+it("in a clone, vitest runs the workspace's tests, with the learner's config if there is one", () => {
+  const clone = createTempDir();
+  for (const name of readdirSync(courseRoot).filter((name) => name !== 'my-cluster'))
+    (name === 'vitest.config.ts' ? copyFileSync : symlinkSync)(
+      join(courseRoot, name),
+      join(clone, name),
+    );
+  const inClone = join(clone, 'my-cluster');
+  renameSync(workspace, inClone);
+  for (const name of ['start/a.test.ts', 'start/b.test.ts', 'mine.check.ts'])
+    write(join(inClone, name), "import { test } from 'vitest';\ntest('passes', () => {});");
+  const vitest = `node "${join(courseRoot, 'node_modules/vitest/vitest.mjs')}" run`;
+  expect(run(vitest, join(inClone, 'start'))).toContain('2 passed (2)');
+  expect(run(`${vitest} --root my-cluster`, clone)).toContain('2 passed (2)');
+  write(join(inClone, 'vite.config.js'), "export default { test: { include: ['*.check.ts'] } };");
+  expect(run(vitest, inClone)).toContain('1 passed (1)');
+});
+
+it('newer built-ins type-check and run under vitest, even with an edited old tsconfig.json', () => {
+  const config = JSON.parse(readFileSync(join(workspace, 'tsconfig.json'), 'utf8'));
+  Object.assign(config.compilerOptions, { target: 'es2023', lib: ['es2023'] });
+  write(join(workspace, 'tsconfig.json'), JSON.stringify(config));
+  const tests = portableExpressions.map((code, i) => `test('${i}', () => void (${code}));`);
+  const imports = "import 'course/kit';\nimport { test } from 'vitest';";
+  write(join(workspace, 'new.test.ts'), [imports, ...tests].join('\n'));
+  symlinkSync(join(courseRoot, 'node_modules/vitest'), join(workspace, 'node_modules/vitest'));
+  run(`"${join(courseRoot, 'node_modules/.bin/tsc')}"`);
+  expect(run('node node_modules/vitest/vitest.mjs run')).toContain(`${tests.length} passed`);
 });
 
 it.each(['my-cluster', 'mine'])('an older project named %s gets the kit, and keeps it', (name) => {
