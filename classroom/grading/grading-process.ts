@@ -4,10 +4,10 @@ import type { TryResult } from '../store/job-queue.ts';
 import type { GradingMessage, GradingProcessOptions } from './grading-protocol.ts';
 
 /**
- * No grading should take this long: the engine stops one once the student's code has used five
- * times a test's time limit.
+ * No grading should take this long for each test group: the engine leaves a group once the
+ * student's code has used five times a test's time limit.
  */
-const responseTimeoutMs = 5 * 60_000;
+const timeoutPerGroupMs = 5 * 60_000;
 
 /**
  * The process is replaced after this many files, so that leaks don't grow with the class size. A
@@ -43,7 +43,8 @@ export class GradingProcess {
 
   private sendRequest(child: ChildProcess, request: GradingMessage): Promise<TryResult> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => child.kill('SIGKILL'), responseTimeoutMs);
+      const timeoutMs = timeoutPerGroupMs * Object.keys(request.exercise.points).length;
+      const timer = setTimeout(() => child.kill('SIGKILL'), timeoutMs);
       const settle = (result: TryResult) => {
         clearTimeout(timer);
         child.off('message', onMessage);

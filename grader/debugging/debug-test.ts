@@ -69,13 +69,13 @@ async function runTest(
     entry: { ...(await submission.readEntry()), types: declaredTypes(exercise) },
     texts: readExerciseTexts(exercise),
     seed,
+    timeLimitMs,
     trace: false,
     untilFailed: undefined,
     only: { id, replay },
     reuseSandbox: false,
   };
   const run = new GradingRun(thread, pool, submission, {
-    timeLimitMs,
     owner: undefined,
     prestartNextSandbox: false,
   });

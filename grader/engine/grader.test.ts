@@ -332,18 +332,18 @@ describe('code that never returns', () => {
     );
   });
 
-  it('ends the grading after losing three sandboxes', async () => {
+  it('in a constructor leaves the points of the group that needs no instance', async () => {
     const record = await gradeAlone(
       referenceWith(
         "constructor(readonly owner = 'nobody') {}",
         "constructor(readonly owner = 'nobody') { process.exit(3); }",
       ),
     );
-    const ended = record.tests.filter(({ status }) => status !== 'not-run');
-    expect(ended.map(({ message }) => message)).toEqual(
-      Array(3).fill('Your code terminated its own process (exit code 3).'),
-    );
-    expect(record).toMatchObject({ status: 'failed', points: 0, boxesEnded: 3 });
+    expect(record.tests.slice(0, 2)).toMatchObject([
+      { status: 'failed', message: 'Your code terminated its own process (exit code 3).' },
+      { status: 'not-run' },
+    ]);
+    expect(record.groups).toContainEqual({ group: 'Cipher', earned: 10, worth: 10 });
   });
 
   it('still shows what it printed before hanging', async () => {
@@ -362,21 +362,14 @@ describe('code that never returns', () => {
     expect(record).toMatchObject({ status: 'timed-out', problem: { kind: 'timed-out' } });
   });
 
-  it("can't use more than five times the time limit across all tests", async () => {
-    const slow =
-      'const end = process.cpuUsage().user + 2.4e5; while (process.cpuUsage().user < end);';
-    const text = [
-      ['write(key: string, text: string): Note {', slow],
-      [decipher, slow],
-    ].reduce(
-      (sum, [find, more]) => sum.replace(find!, `${find} ${more}`),
-      readReferenceSource(notebook),
-    );
-    const record = await gradeAlone(text);
-    expect(record.status).toBe('timed-out');
-    const timedOut = record.tests.find(({ status }) => status === 'timed-out')!;
-    expect(record.tests.slice(record.tests.indexOf(timedOut) + 2).length).toBeGreaterThan(0);
-    expect(record.tests.at(-1)!.status).toBe('not-run');
+  it("can't use more than five times the time limit in one group", async () => {
+    const get = 'const note = this.notes.get(key);';
+    const { tests } = await gradeAlone(referenceWith(get, `while (this.owner === 'ada');\n${get}`));
+    const getGroup = (title: string) =>
+      tests.filter(({ group }) => group === title).map(({ status }) => status);
+    expect(getGroup('Notes').filter((status) => status === 'timed-out')).toHaveLength(5);
+    expect(getGroup('Notes').at(-1)).toBe('not-run');
+    expect(getGroup('Cipher')).toEqual(['passed', 'passed']);
   });
 });
 

@@ -55,9 +55,9 @@ export interface GradeRequest {
    */
   readonly processor?: number | undefined;
   /**
-   * Called as soon as the first test times out, or fails in a `slow` exercise, with a record in
-   * which later tests haven't run. It's for display only: grading continues and may award more
-   * points.
+   * Called as soon as the first test times out or crashes, or fails in a `slow` exercise, with a
+   * record in which later tests haven't run. It's for display only: grading continues and may award
+   * more points.
    */
   readonly onEarly?: ((early: ResultRecord) => void) | undefined;
   /** Cancels the grading. The promise then rejects with GradingCancelled. */
@@ -178,10 +178,10 @@ export class Grader {
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
       const only = request.only && { only: { id: request.only, replay: null } };
-      const scope = { untilFailed, pointsOnly, slow: exercise.slow, ...only };
+      const { slow, timeLimitMs } = exercise;
+      const scope = { untilFailed, pointsOnly, slow, timeLimitMs, ...only };
       const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
-        timeLimitMs: exercise.timeLimitMs,
         wallClockFactor: request.wallClockFactor,
         owner: owner ?? anonymousOwner,
         processor: request.processor,

@@ -11,7 +11,7 @@ import type {
   ThreadResponses,
 } from './thread/protocol.ts';
 import type { RawRun } from './thread/raw-run.ts';
-import { type TimeoutKind, totalLimitFactor } from './time/time-budget.ts';
+import type { TimeoutKind } from './time/time-budget.ts';
 import { Watchdog } from './time/watchdog.ts';
 
 /**
@@ -27,7 +27,6 @@ export type RunOutcome =
 type FinishedRun = { readonly run: RawRun } | { readonly internalError: string };
 
 export interface RunOptions {
-  readonly timeLimitMs: number;
   /** Lets a test take this multiple of its time limit in wall-clock time. */
   readonly wallClockFactor?: number | undefined;
   /** Identifies whose files these are. Files with the same owner may reuse a sandbox. */
@@ -36,7 +35,7 @@ export interface RunOptions {
   readonly processor?: number | undefined;
   /** Starts the next sandbox as soon as one is taken. */
   readonly prestartNextSandbox: boolean;
-  /** Receives the results so far when the first test times out, or fails in a slow exercise. */
+  /** Receives the results so far at the first timeout or crash. See GradeRequest. */
   readonly onEarly?: (run: RawRun) => void;
 }
 
@@ -76,12 +75,7 @@ export class GradingRun implements ThreadHost {
       );
     };
     signal.addEventListener('abort', cancel, { once: true });
-    const { timeLimitMs, wallClockFactor } = this.options;
-    const limits = {
-      test: timeLimitMs,
-      total: timeLimitMs * totalLimitFactor,
-      ...(wallClockFactor !== undefined && { wallClockFactor }),
-    };
+    const limits = { test: command.timeLimitMs, wallClockFactor: this.options.wallClockFactor };
     this.watchdog = new Watchdog(this.thread.status, limits, (kind) => this.handleTimeout(kind));
     const outcome = await new Promise<FinishedRun>((resolve) => {
       this.finish = resolve;
@@ -154,11 +148,7 @@ export class GradingRun implements ThreadHost {
   private handleTimeout(kind: TimeoutKind): void {
     if (kind === 'stuck') this.finish({ internalError: 'the suite never finished' });
     else if (kind === 'starved') this.sandbox.kill({ reason: 'starved', detail: '' });
-    else if (kind === 'test') this.sandbox.stop({ reason: 'timed-out', detail: '' });
-    else {
-      this.isStopped = true;
-      this.sandbox.stop({ reason: 'timed-out', detail: 'time limit for the whole suite' });
-    }
+    else this.sandbox.stop({ reason: 'timed-out', detail: '' });
   }
 
   /** Kills the sandbox and allows no new ones, so the remaining tests can't run. */

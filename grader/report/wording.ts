@@ -64,8 +64,8 @@ export const wording = {
     plural('{count} more test failed:', '{count} more tests failed:', count),
   notRun: (count: number) =>
     plural(
-      '{count} test was skipped because your code crashed or timed out too often, or took too long.',
-      '{count} tests were skipped because your code crashed or timed out too often, or took too long.',
+      '{count} test was skipped because your code crashed or ran out of time in earlier tests.',
+      '{count} tests were skipped because your code crashed or ran out of time in earlier tests.',
       count,
     ),
   andMore: (count: number) => t('... and {count} more (use --unfold to see all)', { count }),

@@ -38,8 +38,7 @@ export class LearnerPart {
    * hangs.
    */
   startWatchdog(onStuck: () => void): void {
-    const limits = { test: this.timeLimitMs, total: Number.POSITIVE_INFINITY };
-    this.watchdog = new Watchdog(this.status, limits, (exceeded) =>
+    this.watchdog = new Watchdog(this.status, { test: this.timeLimitMs }, (exceeded) =>
       this.onTimeout(exceeded, onStuck),
     );
     this.watchdog.track(this.sandbox.process);

@@ -3,6 +3,7 @@ import type {
   GradeCommand,
   SuiteRunner as NodeSuiteRunner,
   RawRun,
+  RawTest,
   RunOptions,
   RunOutcome,
   Submission,
@@ -29,48 +30,50 @@ export class SuiteRunner implements Pick<NodeSuiteRunner, keyof NodeSuiteRunner>
   async close(): Promise<void> {}
 
   /**
-   * If a test hangs its worker, reruns the suite with that test marked as timed out, so later tests
-   * can still earn points.
+   * If a test hangs its worker, a new worker marks it as timed out and continues from there, so
+   * later tests can still earn points.
    */
   async run(
     grade: GradeCommand,
     submission: Submission,
-    { timeLimitMs, onEarly }: RunOptions,
+    { onEarly }: RunOptions,
     signal: AbortSignal,
   ): Promise<RunOutcome> {
     const { unsupportedReason, tests } = grade.suite as SiteSuite;
     if (unsupportedReason) return { run: createUnsupportedRun(tests, unsupportedReason) };
     const imports = await readImports(grade.entry, submission);
-    const hungTests: number[] = [];
+    const hungTests: string[] = [];
+    const finished: RawTest[] = [];
+    let current = '';
+    const onProgress = (progress: WorkerProgress) => {
+      if (progress.type === 'test') current = progress.id;
+      if (progress.type === 'result') finished.push(progress.result);
+      if (progress.type === 'early') onEarly?.(progress.run);
+    };
     while (!signal.aborted) {
-      const outcome = await runOnce({ grade, imports, timeLimitMs, hungTests }, onEarly, signal);
-      if (typeof outcome !== 'number') return outcome;
-      if (hungTests.includes(outcome)) return { internalError: 'the suite never finishes' };
-      hungTests.push(outcome);
+      const outcome = await runOnce({ grade, imports, hungTests, finished }, onProgress, signal);
+      if (outcome !== 'silent') return outcome;
+      if (hungTests.includes(current)) return { internalError: 'the suite never finishes' };
+      hungTests.push(current);
     }
     return 'cancelled';
   }
 }
 
-/** Runs the suite in one worker. Returns the outcome, or the index of the test that hung. */
+/** Runs the suite in one worker. Returns the outcome, or `silent` if the worker hung. */
 async function runOnce(
   command: GradingCommand,
-  onEarly: RunOptions['onEarly'],
+  onProgress: (progress: WorkerProgress) => void,
   signal: AbortSignal,
-): Promise<RunOutcome | number> {
+): Promise<RunOutcome | 'silent'> {
   const worker = FreshWorker.take();
   const stop = () => worker.stop();
   signal.addEventListener('abort', stop);
-  let test = 0;
-  const onProgress = (progress: WorkerProgress) => {
-    if (progress.type === 'test') test = progress.test;
-    if (progress.type === 'early') onEarly?.(progress.run);
-  };
-  const result = await worker.send(command, { timeLimitMs: command.timeLimitMs, onProgress });
+  const result = await worker.send(command, { timeLimitMs: command.grade.timeLimitMs, onProgress });
   signal.removeEventListener('abort', stop);
   stop();
   if (signal.aborted) return 'cancelled';
-  if (result === 'silent') return test;
+  if (result === 'silent') return result;
   if (result.type === 'done') return { run: result.run };
   return { internalError: result.type === 'error' ? result.message : 'unexpected response' };
 }

@@ -9,7 +9,6 @@ import {
   printValue,
   type QueryHost,
   type ReceivedFrame,
-  SandboxUnavailableError,
   type SessionChannel,
 } from '../../grader/browser.ts';
 import { withBuiltinMethods } from './builtin-methods.ts';
@@ -23,10 +22,7 @@ const { parse, stringify } = JSON;
 /** Creates a provider of sandboxes that run in this same worker. */
 export function createDirectSandboxProvider(imports: Imports, time: LearnerTime): SandboxProvider {
   return {
-    take() {
-      if (time.isUsedUp) throw new SandboxUnavailableError('the grading was stopped', 'over');
-      return new DirectSandbox(time);
-    },
+    take: () => new DirectSandbox(time),
     onReady() {},
     onWait() {},
     getLoss: () => time.loss!,

@@ -10,7 +10,7 @@ let time: LearnerTime;
 
 /** Starts a cluster's core, or runs one exchange with it. Errors from the core propagate. */
 export function driveCore({ command, text, load }: CoreCommand): WorkerResult {
-  if (load) time = new LearnerTime({ testMs: load.timeLimitMs, totalMs: Number.POSITIVE_INFINITY });
+  if (load) time = new LearnerTime(load.timeLimitMs);
   time.startTest();
   try {
     const output = charge(time, () => {

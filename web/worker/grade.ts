@@ -1,5 +1,5 @@
 import type { RawRun } from '../../grader/browser.ts';
-import { runGrading, totalLimitFactor } from '../../grader/browser.ts';
+import { runGrading } from '../../grader/browser.ts';
 import { createDirectSandboxProvider } from './direct-sandbox.ts';
 import { LearnerTime } from './learner-time.ts';
 import { postToPage } from './post-to-page.ts';
@@ -8,16 +8,19 @@ import { asNodeStack } from './stack.ts';
 
 /** Runs a suite against the learner's code. Throws if the suite itself is broken. */
 export async function grade(command: GradingCommand): Promise<WorkerResult> {
-  const { imports, timeLimitMs, hungTests } = command;
-  const time = new LearnerTime({ testMs: timeLimitMs, totalMs: timeLimitMs * totalLimitFactor });
-  let test = 0;
+  const { imports, hungTests, finished } = command;
+  const { timeLimitMs } = command.grade;
+  const time = new LearnerTime(timeLimitMs);
   const { run } = await runGrading(command.grade, createDirectSandboxProvider(imports, time), {
-    onTestStart() {
-      test += 1;
-      postToPage({ type: 'test', test });
+    finished,
+    onTestStart(id) {
+      postToPage({ type: 'test', id });
       time.startTest();
-      time.loss = hungTests.includes(test) ? { reason: 'timed-out', detail: '' } : undefined;
+      time.loss = hungTests.includes(id) ? { reason: 'timed-out', detail: '' } : undefined;
+      if (time.loss) time.add(timeLimitMs);
     },
+    onTestResult: (result) => postToPage({ type: 'result', result }),
+    getUsedMs: () => time.usedMs,
     onEarlyResult: (early) => postToPage({ type: 'early', run: normalizeRun(early) }),
   });
   return { type: 'done', run: normalizeRun(run) };

@@ -21,14 +21,11 @@ let iterations = 0;
 export class LearnerTime {
   /** Set when the current sandbox must stop, with the reason. */
   loss: SandboxLoss | undefined;
+  /** The time charged in all tests so far. */
+  usedMs = 0;
   private testMs = 0;
-  private totalMs = 0;
 
-  constructor(private readonly limits: { readonly testMs: number; readonly totalMs: number }) {}
-
-  get isUsedUp(): boolean {
-    return this.totalMs >= this.limits.totalMs;
-  }
+  constructor(private readonly timeLimitMs: number) {}
 
   startTest(): void {
     this.testMs = 0;
@@ -36,10 +33,10 @@ export class LearnerTime {
 
   add(ms: number): void {
     this.testMs += ms;
-    this.totalMs += ms;
-    if (this.testMs < this.limits.testMs && !this.isUsedUp) return;
-    const detail = this.isUsedUp ? 'all tests together' : '';
-    this.loss ??= { reason: 'timed-out', detail, stack: restoreFileNames(new Error().stack ?? '') };
+    this.usedMs += ms;
+    if (this.loss || this.testMs < this.timeLimitMs) return;
+    const stack = restoreFileNames(new Error().stack ?? '');
+    this.loss = { reason: 'timed-out', detail: '', stack };
   }
 }
 
@@ -62,12 +59,13 @@ export function charge<T>(time: LearnerTime | undefined, work: () => T): T {
 
 /**
  * Called on every iteration of a learner's loop. Once time is up it throws every time, so a `catch`
- * can't keep the loop going.
+ * can't keep the loop going. It also throws between calls, where only a promise callback can be
+ * running: no test would pay for that loop, and a sandbox never runs one.
  */
 export function guardLoop(): void {
   iterations += 1;
   if (iterations % iterationsPerCheck === 0) checkClock();
-  if (charged?.loss) throw new Error('out of time');
+  if (!charged || charged.loss) throw new Error('out of time');
 }
 
 /** Keeps this worker busy until it has done `workMs` of work. */

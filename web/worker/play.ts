@@ -24,7 +24,7 @@ function createPart(spec: PartSpec): Part {
   const { id } = spec;
   if ('reference' in spec)
     return { id, module: loadTrusted(spec.reference, `${id}.js`), sandbox: null };
-  const time = new LearnerTime({ testMs: spec.timeLimitMs, totalMs: Number.POSITIVE_INFINITY });
+  const time = new LearnerTime(spec.timeLimitMs);
   const session = new Session(
     createDirectSandboxProvider(spec.imports, time),
     spec.entry,

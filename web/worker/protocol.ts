@@ -6,6 +6,7 @@ import type {
   PlayCommand,
   PlayEvent,
   RawRun,
+  RawTest,
 } from '../../grader/browser.ts';
 
 /** The name of the function that every loop iteration in a learner's file calls. */
@@ -24,10 +25,13 @@ export interface SandboxOptions {
 }
 
 /** A command to run a suite once. */
-export interface GradingCommand extends SandboxOptions {
+export interface GradingCommand {
   readonly grade: GradeCommand;
-  /** The numbers of the tests that hung earlier workers. Loading the file counts as test 1. */
-  readonly hungTests: readonly number[];
+  readonly imports: Imports;
+  /** The ids of the tests that hung earlier workers. Loading the file counts as a test. */
+  readonly hungTests: readonly string[];
+  /** The results that those workers had reported by then. */
+  readonly finished: readonly RawTest[];
 }
 
 /** A part in a simulation: either the reference solution or the learner's code. */
@@ -57,7 +61,8 @@ export type WorkerCommand = GradingCommand | PlayCommand<PartSpec> | CoreCommand
 /** A message from the worker while it's running. Each one also serves as a heartbeat. */
 export type WorkerProgress =
   | { readonly type: 'alive' }
-  | { readonly type: 'test'; readonly test: number }
+  | { readonly type: 'test'; readonly id: string }
+  | { readonly type: 'result'; readonly result: RawTest }
   | { readonly type: 'early'; readonly run: RawRun };
 
 /** The worker's final reply to a command. */

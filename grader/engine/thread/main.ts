@@ -22,6 +22,7 @@ const emit = (event: ThreadEvent) => port.postMessage(event);
 async function grade(command: GradeCommand): Promise<ThreadEvent> {
   const result = await runGrading(command, provider, {
     onTestStart: () => threadStatus.nextTest(),
+    getUsedMs: () => threadStatus.usedMs,
     onEarlyResult: (run) => emit({ type: 'early', run }),
   });
   return { type: 'done', ...result };

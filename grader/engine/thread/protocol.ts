@@ -27,13 +27,15 @@ export interface GradeCommand {
   readonly entry: EntryFile;
   readonly texts: ExerciseTexts;
   readonly seed: number;
+  /** The time limit for one test. */
+  readonly timeLimitMs: number;
   /** Record a step-by-step trace for each failed test. */
   readonly trace: boolean;
   /** See GradeRequest. */
   readonly untilFailed: readonly string[] | undefined;
   /** See GradeRequest. */
   readonly pointsOnly?: boolean | undefined;
-  /** Report early on the first failure, not just on the first timeout. */
+  /** Report early on the first failure, not just on the first timeout or crash. */
   readonly slow?: boolean | undefined;
   /** Run only this test, and only the random input that `replay` identifies. */
   readonly only?: { readonly id: string; readonly replay: Replay | null };

@@ -29,6 +29,10 @@ export interface RawTest {
   /** Advice that a passed test left for the learner. */
   readonly advice?: string;
   readonly isRootCause?: boolean;
+  /** The time that the learner's code used in this test and its hooks. */
+  readonly usedMs?: number;
+  /** True if the learner's code crashed or had to be stopped. */
+  readonly lostSandbox?: boolean;
   /**
    * The errors and argument mutations that the sandbox recorded. Only set when a failed test is
    * rerun to diagnose it.

@@ -11,7 +11,7 @@ import type { RawRun } from './raw-run.ts';
 import { runSuite } from './run-suite.ts';
 import type { TestLog } from './smallest-input.ts';
 import { createSuiteRequire } from './suite-require.ts';
-import type { SuiteRunOptions } from './suite-run-options.ts';
+import type { SuiteHost } from './suite-run-options.ts';
 
 /**
  * Runs a suite against the learner's code, in sandboxes from `provider`. Throws if the suite itself
@@ -20,9 +20,9 @@ import type { SuiteRunOptions } from './suite-run-options.ts';
 export async function runGrading(
   command: GradeCommand,
   provider: SandboxProvider,
-  listener: Pick<SuiteRunOptions, 'onTestStart' | 'onEarlyResult'>,
+  host: SuiteHost,
 ): Promise<{ run: RawRun; sandboxReusable: boolean }> {
-  const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = command;
+  const { suite, entry, seed, trace, only, watching } = command;
   const glossary = new Glossary(command.texts, entry.code);
   const session = new Session(
     provider,
@@ -40,17 +40,7 @@ export async function runGrading(
     testLog,
     replay,
   );
-  const suiteRun = await runSuite({
-    suite,
-    session,
-    require,
-    trace,
-    untilFailed,
-    pointsOnly,
-    slow: command.slow,
-    only: only?.id,
-    ...listener,
-  });
+  const suiteRun = await runSuite({ ...command, ...host, session, require });
   const watched = watching && parseWatchReport(session.fetchWatchReport());
   const run = watched
     ? { ...suiteRun, tests: suiteRun.tests.map((test) => ({ ...test, watched })) }

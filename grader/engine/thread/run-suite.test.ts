@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { SandboxUnavailableError } from '../../boundary/loss-errors.ts';
+import { SandboxLostError, SandboxUnavailableError } from '../../boundary/loss-errors.ts';
 import type { Session } from '../../boundary/session.ts';
 import { hashText } from '../../bundle/hash.ts';
+import type { RawRun } from './raw-run.ts';
 import { runSuite } from './run-suite.ts';
 import { createSuiteRequire } from './suite-require.ts';
+import type { SuiteRunOptions } from './suite-run-options.ts';
+
+const timeLimitMs = 3000;
 
 /** Creates a fake session that does nothing. */
 function createFakeSession(): Session {
@@ -15,36 +19,54 @@ function createFakeSession(): Session {
     readLastResult: noop,
     findThrower: noop,
   };
-  const session = { log, losses: 0, printed: '', open() {}, startTest() {}, stackOf() {} };
+  const startTest = () => Object.assign(session, { lost: undefined });
+  const session: object = { log, losses: 0, printed: '', open() {}, startTest, stackOf() {} };
   return session as unknown as Session;
 }
 
 /**
  * Runs a suite and returns each test's status. The suite can call `failToStart` to simulate an
- * unavailable sandbox.
+ * unavailable sandbox, and `work`, `loop` or `crash` to simulate the learner's code.
  */
-async function run(source: string, untilFailed?: readonly string[], pointsOnly?: boolean) {
+async function run(source: string, options: Partial<SuiteRunOptions> = {}) {
+  const session = createFakeSession();
+  let usedMs = 0;
+  const work = (ms: number) => {
+    usedMs += ms;
+  };
+  const lose = (reason: SandboxLostError['reason'], ms: number) => () => {
+    work(ms);
+    session.lost = new SandboxLostError(reason);
+    throw session.lost;
+  };
+  const learner = { work, loop: lose('timed-out', timeLimitMs), crash: lose('ended', 0) };
   const failToStart = () => {
     throw new SandboxUnavailableError('no box is left', 'no-box');
   };
-  const code = `const { failToStart } = require('#exercise/x');
+  const code = `const { crash, failToStart, loop, work } = require('#exercise/x');
     const { afterAll, beforeAll, describe, expect, it } = require('vitest');
     const fail = () => { throw new Error('a hook failed'); };
+    const pass = () => {};
+    const group = (name, ...tests) =>
+      describe(name, () => tests.forEach((test, i) => it('test ' + i, test)));
     ${source}`;
   const suite = { code, hash: hashText(code), tests: [], externals: [], inputs: {} };
   const { tests, problem } = await runSuite({
     suite,
-    session: createFakeSession(),
+    session,
+    timeLimitMs,
     trace: false,
-    untilFailed,
-    pointsOnly,
+    untilFailed: undefined,
     onTestStart: () => {},
-    require: await createSuiteRequire({ failToStart }, suite, 1),
+    getUsedMs: () => usedMs,
+    require: await createSuiteRequire({ failToStart, ...learner }, suite, 1),
+    ...options,
   });
   return {
     statuses: Object.fromEntries(tests.map(({ id, status }) => [id, status])),
     tests,
     problem,
+    usedMs,
   };
 }
 
@@ -88,7 +110,11 @@ describe('beforeAll and afterAll hooks', () => {
 
 it('stops once all tests in untilFailed have failed', async () => {
   const suite = `for (const name of ['a', 'b', 'c']) it(name, () => expect(1).toBe(2));`;
-  expect((await run(suite, ['b'])).statuses).toEqual({ a: 'failed', b: 'failed', c: 'not-run' });
+  expect((await run(suite, { untilFailed: ['b'] })).statuses).toEqual({
+    a: 'failed',
+    b: 'failed',
+    c: 'not-run',
+  });
 });
 
 it("explains why a suite can't be collected", async () => {
@@ -101,11 +127,95 @@ it('skips the rest of a group after its first test fails when pointsOnly is set'
   const groups = `
     describe('lost', () => { it('a', fail); it('b', () => {}); });
     describe('begun', () => { it('a', () => {}); it('b', fail); it('c', () => {}); });`;
-  expect((await run(groups, undefined, true)).statuses).toEqual({
+  expect((await run(groups, { pointsOnly: true })).statuses).toEqual({
     'lost > a': 'failed',
     'lost > b': 'not-run',
     'begun > a': 'passed',
     'begun > b': 'failed',
     'begun > c': 'passed',
   });
+});
+
+describe('a loop or a crash', () => {
+  /** Returns the statuses of each group's tests, in order. */
+  async function runGroups(source: string, options?: Partial<SuiteRunOptions>) {
+    const { tests } = await run(source, options);
+    const groups: Record<string, string[]> = {};
+    for (const { group, status } of tests) groups[group] = [...(groups[group] ?? []), status];
+    return groups;
+  }
+
+  it('costs only its own test, in every group', async () => {
+    const tests = 'pass, loop, loop, crash, crash, crash, loop, loop, pass';
+    const [loops, crashes] = [Array(2).fill('timed-out'), Array(3).fill('failed')];
+    const statuses = ['passed', ...loops, ...crashes, ...loops, 'passed'];
+    expect(await runGroups(`group('a', ${tests}); group('b', ${tests});`)).toEqual({
+      a: statuses,
+      b: statuses,
+    });
+  });
+
+  it('ends its group at the fifth timeout, and no other group', async () => {
+    const source = `group('a', pass, ...Array(6).fill(loop)); group('b', pass);`;
+    expect(await runGroups(source)).toEqual({
+      a: ['passed', ...Array(5).fill('timed-out'), 'not-run'],
+      b: ['passed'],
+    });
+  });
+
+  it("ends a group that can't earn points, unlike an ordinary failure", async () => {
+    const source = `group('a', crash, pass); group('b', fail, pass, loop, pass); group('c', pass);`;
+    expect(await runGroups(source)).toEqual({
+      a: ['failed', 'not-run'],
+      b: ['failed', 'passed', 'timed-out', 'not-run'],
+      c: ['passed'],
+    });
+  });
+
+  it('in every test and hook takes one time limit per group', async () => {
+    const { usedMs } = await run(`
+      group('a', loop, loop, loop);
+      describe('b', () => {
+        for (const name of ['x', 'y']) describe(name, () => { beforeAll(loop); it('z', loop); });
+      });`);
+    expect(usedMs).toBe(2 * timeLimitMs);
+  });
+
+  it('in a hook is charged once, however many tests it fails', async () => {
+    const { statuses } = await run(`describe('a', () => {
+      it('first', pass);
+      describe('hooked', () => { beforeAll(loop); group('many', ...Array(6).fill(pass)); });
+      it('last', pass);
+    });`);
+    expect(statuses['a > last']).toBe('passed');
+  });
+
+  it.each(['loop', 'crash'])('is reported before the next test runs: %s', async (mistake) => {
+    const early: RawRun[] = [];
+    await run(`group('a', fail); group('b', pass, ${mistake}, ${mistake});`, {
+      onEarlyResult: (run) => early.push(run),
+    });
+    const hasRun = early.map(({ tests }) => tests.map(({ status }) => status !== 'not-run'));
+    expect(hasRun).toEqual([[true, true, true, false]]);
+  });
+
+  it('has the same effect if a second worker continues the run', async () => {
+    const source = `group('a', pass, ...Array(6).fill(loop)); group('b', loop, pass);`;
+    const whole = await run(source);
+    const continued = await run(source, { finished: whole.tests.slice(0, 4) });
+    expect(continued.statuses).toEqual(whole.statuses);
+    expect(continued.usedMs).toBe(whole.usedMs - 3 * timeLimitMs);
+  });
+});
+
+it('gives each group five times the time limit, even if no test times out', async () => {
+  const { tests } = await run(`
+    const slow = () => work(2500);
+    group('a', ...Array(7).fill(slow));
+    group('b', slow);`);
+  expect(tests.map(({ status }) => status)).toEqual([
+    ...Array(6).fill('passed'),
+    'not-run',
+    'passed',
+  ]);
 });

@@ -10,14 +10,13 @@ import { flattenTests, type Group, skipAllExcept, type Test } from './runner/gro
 import { type Failure, type RunListener, runTests } from './runner/run-tests.ts';
 import type { SuiteRunOptions } from './suite-run-options.ts';
 
-/** The remaining tests are skipped once this many sandboxes have been lost. */
-const maxLostSandboxes = 3;
+/** A group starts no more tests once it has used this many times the time limit for one test. */
+const groupLimitFactor = 5;
 
 /**
  * Runs a compiled test suite against the learner's code, which `options.session` reaches in a
  * sandbox. It loads the file, collects the tests and runs them in order. It stops early if the file
- * doesn't load, too many sandboxes are lost, or all the tests in `untilFailed` have failed. Throws
- * if the suite itself is broken.
+ * doesn't load or all the tests in `untilFailed` have failed. Throws if the suite itself is broken.
  */
 export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
   const run = new SuiteRun(options);
@@ -27,26 +26,24 @@ export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
 }
 
 class SuiteRun implements RunListener {
+  stopped = false;
   private problem: RawProblem | null = null;
   private output = '';
   private tests: readonly Test[] = [];
   private hasReportedEarly = false;
-  private finished = false;
-  private readonly results = new Map<Test, RawTest>();
+  private recordedMs = 0;
+  private readonly results: Map<string, RawTest>;
   private readonly awaitedFailures: Set<string> | undefined;
 
   constructor(private readonly options: SuiteRunOptions) {
+    this.results = new Map(options.finished?.map((result) => [result.id, result]));
     this.awaitedFailures = options.untilFailed && new Set(options.untilFailed);
-  }
-
-  get stopped(): boolean {
-    return this.finished || this.options.session.losses >= maxLostSandboxes;
   }
 
   /** Loads the learner's file once, before any test. If it fails to load, no test runs. */
   loadLearnerFile(): void {
     const { session } = this.options;
-    this.options.onTestStart();
+    this.options.onTestStart('load');
     try {
       session.open();
       this.output = session.printed;
@@ -61,7 +58,7 @@ class SuiteRun implements RunListener {
     session.mayCall = false;
     try {
       const all = await collectSuite(() => runSuiteCode(suite.code, require));
-      const selected = only === undefined ? all : skipAllExcept(all, only);
+      const selected = only === undefined ? all : skipAllExcept(all, only.id);
       this.tests = flattenTests(selected);
       return selected;
     } finally {
@@ -69,18 +66,27 @@ class SuiteRun implements RunListener {
     }
   }
 
-  shouldSkip(test: Test): boolean {
-    if (!this.options.pointsOnly) return false;
-    const first = [...this.results.values()].find(({ group }) => group === test.group);
-    return first !== undefined && first.status !== 'passed';
+  /**
+   * Decides from the test's own group alone, so a loop or a crash never keeps another group from
+   * running. A group whose first test failed can't earn points, so it isn't worth a second timeout
+   * or crash. A file that always loops therefore takes one time limit per group.
+   */
+  shouldSkip({ id, group }: Test): boolean {
+    if (this.results.has(id)) return true;
+    const { pointsOnly, timeLimitMs } = this.options;
+    const earlier = [...this.results.values()].filter((result) => result.group === group);
+    const canEarnPoints = earlier[0] === undefined || earlier[0].status === 'passed';
+    if (!canEarnPoints && (pointsOnly || earlier.some((result) => result.lostSandbox))) return true;
+    const groupMs = earlier.reduce((sum, { usedMs = 0 }) => sum + usedMs, 0);
+    return groupMs >= timeLimitMs * groupLimitFactor;
   }
 
-  onTestStart(): void {
+  onTestStart(id: string): void {
     takeAttached();
     takeSeedAsked();
     resetPropertyIndex();
     this.options.session.startTest();
-    this.options.onTestStart();
+    this.options.onTestStart(id);
   }
 
   onTestEnd(test: Test, failure: Failure | null): void {
@@ -88,7 +94,7 @@ class SuiteRun implements RunListener {
     // Losing the sandbox fails the test, even if the test mistook that for the error it expected.
     const effectiveFailure = lost ? { error: lost } : failure;
     if (effectiveFailure) this.fail([test], effectiveFailure);
-    else this.results.set(test, describePass(test, printed));
+    else this.record(describePass(test, printed));
   }
 
   /**
@@ -98,15 +104,24 @@ class SuiteRun implements RunListener {
   onGroupFailure(group: Group, failure: Failure): void {
     if (this.stopped) return;
     const tests = flattenTests(group).filter(({ run }) => run);
-    const notRun = tests.filter((test) => !this.results.has(test));
+    const notRun = tests.filter((test) => !this.results.has(test.id));
     this.fail(notRun.length > 0 ? notRun : tests.slice(-1), failure);
   }
 
   /** Returns the results so far. */
   snapshot(): RawRun {
     const { boxesEnded, losses: sandboxesLost } = this.options.session;
-    const tests = this.tests.map((test) => this.results.get(test) ?? describeNotRun(test));
+    const tests = this.tests.map((test) => this.results.get(test.id) ?? describeNotRun(test));
     return { tests, problem: this.problem, output: this.output, boxesEnded, sandboxesLost };
+  }
+
+  /** Stores a result, and charges it the time since the previous one. */
+  private record(test: RawTest): void {
+    const totalMs = this.options.getUsedMs();
+    const result = { ...test, usedMs: totalMs - this.recordedMs };
+    this.recordedMs = totalMs;
+    this.results.set(test.id, result);
+    this.options.onTestResult?.(result);
   }
 
   private fail(tests: readonly Test[], { error }: Failure): void {
@@ -116,19 +131,20 @@ class SuiteRun implements RunListener {
       return;
     }
     const failure = describeFailure(error, tests[0]?.name ?? '', this.options);
+    const lostSandbox = this.options.session.lost !== undefined;
     for (const test of tests) {
-      this.results.set(test, { ...describeNotRun(test), ...failure });
+      this.record({ ...describeNotRun(test), ...failure, lostSandbox });
       this.awaitedFailures?.delete(test.id);
     }
-    this.finished ||= this.awaitedFailures?.size === 0;
-    const isUrgent = this.options.slow ? isFailure(failure) : failure.status === 'timed-out';
+    this.stopped ||= this.awaitedFailures?.size === 0;
+    const isUrgent = lostSandbox || (this.options.slow && isFailure(failure));
     if (!isUrgent || this.hasReportedEarly) return;
     this.hasReportedEarly = true;
     this.options.onEarlyResult?.(this.snapshot());
   }
 
   private stopWith(problem: RawProblem | null): void {
-    this.finished = true;
+    this.stopped = true;
     this.problem ??= problem;
   }
 }

@@ -1,29 +1,32 @@
 import type { Session } from '../../boundary/session.ts';
 import type { Require } from '../../bundle/run-code.ts';
-import type { SuiteCode } from './protocol.ts';
-import type { RawRun } from './raw-run.ts';
+import type { GradeCommand } from './protocol.ts';
+import type { RawRun, RawTest } from './raw-run.ts';
+
+/** Connects a run to the worker that it's in, which enforces the time limit for each test. */
+export interface SuiteHost {
+  /** The results from a worker that hung. These tests don't run again. */
+  readonly finished?: readonly RawTest[];
+  /** Called before each test with its id, and with another unique id before loading or hooks. */
+  onTestStart(id: string): void;
+  onTestResult?(result: RawTest): void;
+  /** Returns the time that the learner's code has used so far. */
+  getUsedMs(): number;
+  /**
+   * Called with the results so far at the first timeout or crash, or at the first failure in a slow
+   * suite. The run continues, because later tests can still earn points.
+   */
+  onEarlyResult?(run: RawRun): void;
+}
 
 /** The options for one run of a suite against a session's code. */
-export interface SuiteRunOptions {
-  readonly suite: SuiteCode;
+export interface SuiteRunOptions
+  extends SuiteHost,
+    Pick<
+      GradeCommand,
+      'suite' | 'timeLimitMs' | 'trace' | 'untilFailed' | 'pointsOnly' | 'slow' | 'only'
+    > {
   readonly session: Session;
   /** Resolves the suite's imports. */
   readonly require: Require;
-  /** Record a step-by-step trace for each failed test. */
-  readonly trace: boolean;
-  /** Stop once at least one test has failed, including all tests with these ids. */
-  readonly untilFailed: readonly string[] | undefined;
-  /** Skip the rest of a group if its first test fails. */
-  readonly pointsOnly?: boolean | undefined;
-  /** Run only the test with this id. */
-  readonly only?: string | undefined;
-  /** See GradeCommand. */
-  readonly slow?: boolean | undefined;
-  /** Called before each test. */
-  onTestStart(): void;
-  /**
-   * Called with the results so far at the first timeout, or at the first failure in a slow suite.
-   * The run continues, because later tests can still earn points.
-   */
-  onEarlyResult?(run: RawRun): void;
 }

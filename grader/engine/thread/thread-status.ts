@@ -33,6 +33,15 @@ export class ThreadStatus {
     return Atomics.load(this.slots, slot.waits);
   }
 
+  /** The time that the watchdog has charged to the learner's code in this grading. */
+  get usedMs(): number {
+    return Atomics.load(this.slots, slot.usedMs);
+  }
+
+  set usedMs(ms: number) {
+    Atomics.store(this.slots, slot.usedMs, Math.round(ms));
+  }
+
   /** The suite thread's kernel id, or 0 if unknown. */
   get threadId(): number {
     return Atomics.load(this.slots, slot.threadId);
@@ -58,5 +67,5 @@ export class ThreadStatus {
   }
 }
 
-const slot = { wakeFlag: 0, test: 1, waiting: 2, threadId: 3, waits: 4 } as const;
+const slot = { wakeFlag: 0, test: 1, waiting: 2, threadId: 3, waits: 4, usedMs: 5 } as const;
 const slotCount = Object.keys(slot).length;

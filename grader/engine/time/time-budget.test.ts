@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TimeBudget, type TimeoutKind, type TimeSample } from './time-budget.ts';
 
-const limits = { test: 3000, total: 15_000 };
+const limits = { test: 3000 };
 const busySecond: TimeSample = {
   elapsedMs: 1000,
   test: 1,
@@ -38,7 +38,7 @@ describe('TimeBudget', () => {
   });
 
   it("doesn't charge sleep caused by a stalled grader", () => {
-    const budget = new TimeBudget({ test: 1000, total: 5000 });
+    const budget = new TimeBudget({ test: 1000 });
     expect(budget.record({ ...busySecond, cpuMs: 0, asleep: true })).toBeNull();
   });
 
@@ -62,6 +62,7 @@ describe('TimeBudget', () => {
   it('charges a test no more than its limit, even if the sample is late', () => {
     const budget = new TimeBudget(limits);
     expect(budget.record({ ...busySecond, cpuMs: 20_000 })).toBe('test');
+    expect(budget.usedMs).toBe(3000);
     expect(budget.record({ ...busySecond, test: 2 })).toBeNull();
   });
 
@@ -70,8 +71,9 @@ describe('TimeBudget', () => {
     expect(sampleUntilTimeout(() => computing)).toEqual({ verdict: 'stuck', samples: 30 });
   });
 
-  it('resets the limit for each test, but enforces the total', () => {
-    const slow = (n: number): TimeSample => ({ ...busySecond, test: Math.floor(n / 2) });
-    expect(sampleUntilTimeout(slow)).toEqual({ verdict: 'total', samples: 15 });
+  it('resets the limit for each test, and adds up their time', () => {
+    const budget = new TimeBudget(limits);
+    for (let test = 0; test < 20; test++) expect(budget.record({ ...busySecond, test })).toBeNull();
+    expect(budget.usedMs).toBe(20_000);
   });
 });

@@ -15,22 +15,19 @@ export interface TimeSample {
 /** Time limits in milliseconds. */
 export interface TimeLimits {
   readonly test: number;
-  readonly total: number;
   /**
    * On a loaded machine, a test may take this many times its limit in wall-clock time. Defaults to
    * 10.
    */
-  readonly wallClockFactor?: number;
+  readonly wallClockFactor?: number | undefined;
 }
 
 /**
- * The limit that was exceeded: the learner's time for one `test` or in `total`, or wall-clock time
- * because the learner's code got too little CPU (`starved`) or the suite itself hangs (`stuck`).
+ * The limit that was exceeded: the learner's time for one `test`, or wall-clock time because the
+ * learner's code got too little CPU (`starved`) or the suite itself hangs (`stuck`).
  */
-export type TimeoutKind = 'test' | 'total' | 'starved' | 'stuck';
+export type TimeoutKind = 'test' | 'starved' | 'stuck';
 
-/** All tests together may take this many times the limit for one test. */
-export const totalLimitFactor = 5;
 export const sampleIntervalMs = 100;
 const defaultWallClockFactor = 10;
 /**
@@ -44,8 +41,10 @@ const maxSampleGapMs = 1000;
  * waiting for a busy CPU, so a file gets the same verdict under any load.
  */
 export class TimeBudget {
+  /** The time charged in all tests so far. */
+  usedMs = 0;
   private test = -1;
-  private charged = { test: 0, total: 0 };
+  private testMs = 0;
   private wallClockMs = 0;
 
   constructor(private readonly limits: TimeLimits) {}
@@ -56,12 +55,11 @@ export class TimeBudget {
     if (sample.test !== this.test) this.startTest(sample.test);
     // Time beyond the test's limit isn't charged, because it depends on how quickly we stop the
     // test.
-    const charge = Math.min(getChargeMs(sample), this.limits.test - this.charged.test);
-    this.charged.test += charge;
-    this.charged.total += charge;
+    const charge = Math.min(getChargeMs(sample), this.limits.test - this.testMs);
+    this.testMs += charge;
+    this.usedMs += charge;
     this.wallClockMs += sample.elapsedMs;
-    if (this.charged.total >= this.limits.total) return 'total';
-    if (this.charged.test >= this.limits.test) return 'test';
+    if (this.testMs >= this.limits.test) return 'test';
     const { test, wallClockFactor = defaultWallClockFactor } = this.limits;
     if (this.wallClockMs < test * wallClockFactor) return null;
     return sample.waiting ? 'starved' : 'stuck';
@@ -69,7 +67,7 @@ export class TimeBudget {
 
   private startTest(test: number): void {
     this.test = test;
-    this.charged.test = 0;
+    this.testMs = 0;
     this.wallClockMs = 0;
   }
 }

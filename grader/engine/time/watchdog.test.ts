@@ -24,7 +24,7 @@ function watchEndlessCall(share: number): [seconds: number, verdict: TimeoutKind
   const spins = vi.spyOn(globalThis, 'setImmediate');
   const status = new ThreadStatus();
   let verdict: TimeoutKind | undefined;
-  const watchdog = new Watchdog(status, { test: 3000, total: 15_000 }, (exceeded) => {
+  const watchdog = new Watchdog(status, { test: 3000 }, (exceeded) => {
     verdict = exceeded;
   });
   watchdog.track(sandbox);

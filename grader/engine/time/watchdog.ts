@@ -5,7 +5,7 @@ import type { ThreadStatus } from '../thread/thread-status.ts';
 import { sampleIntervalMs, TimeBudget, type TimeLimits, type TimeoutKind } from './time-budget.ts';
 
 /**
- * Enforces a grading's time limits. It samples from the main thread, which never blocks on the
+ * Enforces each test's time limit. It samples from the main thread, which never blocks on the
  * learner's code.
  */
 export class Watchdog {
@@ -22,6 +22,7 @@ export class Watchdog {
     private readonly onTimeout: (exceeded: TimeoutKind) => void,
   ) {
     this.budget = new TimeBudget(limits);
+    status.usedMs = 0;
     this.timer = setInterval(() => this.sample(), sampleIntervalMs);
   }
 
@@ -49,6 +50,7 @@ export class Watchdog {
       cpuMs: times?.cpuMs ?? Math.min(estimatedMs, elapsedMs),
       asleep: times?.asleep === true && isThreadAsleep(this.status.threadId),
     });
+    this.status.usedMs = this.budget.usedMs;
     if (exceeded) this.onTimeout(exceeded);
   }
 

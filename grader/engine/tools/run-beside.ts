@@ -5,7 +5,7 @@ import { runBatchLocally } from './local-batch.ts';
  * Runs one of the suite's functions inside the sandbox, next to `target`, which must come from the
  * learner's code. The function is sent as source text, so it can only use its arguments and the
  * standard globals. Its result stays in the sandbox, where the learner's code can use it directly,
- * with its own `this`.
+ * with its own `this`. Don't keep it for a later test, which gets a new sandbox after a crash.
  */
 export function runBeside<Args extends unknown[], Result>(
   target: object,

@@ -81,7 +81,7 @@ export function findFailures<Test extends GroupedTest>(
 /**
  * Returns the tests as the learner sees them: failures in later steps are shown as waiting, as if
  * the step threw NotImplemented. A timeout stays visible, because it decides the verdict's status
- * and can keep other tests from running.
+ * and can keep other tests in its group from running.
  */
 export function maskLaterFailures<Test extends GroupedTest>(
   steps: readonly EvaluatedStep[],

@@ -313,6 +313,29 @@ for (const [kind, options, ids] of [
       expect(points).toBeGreaterThan(0);
     });
 
+    it.each([
+      ['a loop', 'for (;;);'],
+      [
+        'a hang outside a loop',
+        '(function f(n: number): void { if (n) f(n - 1), f(n - 1); })(99);',
+      ],
+    ])('still tries every step after %s in each of them', nightly, async (_, mistake) => {
+      const { tests } = await grade(warmUp.id, warmUpWith(mistake), shortLimitMs);
+      const tried = tests.filter(({ status }) => status !== 'not-run');
+      expect(tried.map(({ group, status }) => [group, status])).toEqual(
+        Object.keys(warmUp.points).map((group) => [group, 'timed-out']),
+      );
+    });
+
+    it.each([
+      '(async () => { for (;;) await 0; })();',
+      '(function again(): void { Promise.resolve().then(again); })();',
+    ])("doesn't wait for the promise callbacks of `%s`", async (code) => {
+      const text = readReferenceSource(warmUp).replace(/^ {2}const ready/m, `${code}\n$&`);
+      expect(text).toContain(code);
+      expect((await grade(warmUp.id, { [warmUp.file]: text }, shortLimitMs)).status).toBe('passed');
+    });
+
     it('stops a simulation whose file throws or loops', async () => {
       const thrown = await simulateInBoth(warmUp.id, warmUpWith("} throw new Error('no'); {"));
       expect(thrown.at(-1)!.sentences.at(-1)).toBe(`This happened in ${warmUp.file}, line 2.`);

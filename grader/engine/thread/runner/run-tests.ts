@@ -13,7 +13,7 @@ export interface RunListener {
   /** Returns true if the test doesn't need to run. */
   shouldSkip?(test: Test): boolean;
   /** Called before each test and its hooks, and before a group's beforeAll hooks. */
-  onTestStart(): void;
+  onTestStart(id: string): void;
   /** Called after a test and its hooks, with their first failure. */
   onTestEnd(test: Test, failure: Failure | null): void;
   /** Called when beforeAll or afterAll fails. If beforeAll fails, none of the group's tests run. */
@@ -36,8 +36,8 @@ export function* runTests(
   inherited: EachHooks = { before: [], after: [] },
 ): Coroutine<void> {
   const { beforeAll, beforeEach, afterEach, afterAll } = group.hooks;
-  if (listener.stopped || !flattenTests(group).some(({ run }) => run)) return;
-  if (beforeAll.length > 0) listener.onTestStart();
+  if (!flattenTests(group).some((test) => shouldRun(test, listener))) return;
+  if (beforeAll.length > 0) listener.onTestStart(['beforeAll', ...group.titles].join(' > '));
   const eachHooks = {
     before: [...inherited.before, ...beforeEach],
     after: [...afterEach.toReversed(), ...inherited.after],
@@ -56,14 +56,18 @@ function* runTest(
   { before, after }: EachHooks,
 ): Coroutine<void> {
   const { run } = test;
-  if (!run || listener.stopped || listener.shouldSkip?.(test)) return;
-  listener.onTestStart();
+  if (!shouldRun(test, listener)) return;
+  listener.onTestStart(test.id);
   listener.onTestEnd(
     test,
     yield* runWithHooks(before, after, function* () {
-      yield run();
+      yield run!();
     }),
   );
+}
+
+function shouldRun(test: Test, listener: RunListener): boolean {
+  return test.run !== null && !listener.stopped && !listener.shouldSkip?.(test);
 }
 
 /**

@@ -1,6 +1,6 @@
 import { deepEqual, type Pod } from 'course/kit';
 import fc from 'fast-check';
-import { beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { type Candidate, type Fits, selectVictims } from '#exercise/scheduler/preemption';
 import { attachCalls, batch, copyBack, runBeside } from '#suite';
@@ -33,12 +33,9 @@ import { testProtectedVictims } from './protected-victims.ts';
 export function testVictims(): void {
   /**
    * `fits` callbacks for 0 to 12 free CPUs. They run in the learner's sandbox, because calling back
-   * into the suite is slow.
+   * into the suite is slow. Each test creates its own, since it may get a new sandbox.
    */
-  let sandboxFits: Fits[];
-  beforeAll(() => {
-    sandboxFits = runBeside(selectVictims, createFitsCallbacks);
-  });
+  const createSandboxFits = (): Fits[] => runBeside(selectVictims, createFitsCallbacks);
 
   it('picks only the Pods that have to go as victims (rules 7 to 10)', () => {
     const info = nodeInfo('n1', pod('batch', 10), pod('db', 500), pod('web', 50));
@@ -226,7 +223,7 @@ export function testVictims(): void {
     attachCalls(() => [
       'selectVictims(shop, nodeInfo, [], fits)\n  The node has 30 lower-priority Pods. shop fits alongside 5 of them.',
     ]);
-    const result = selectVictims(shop, nodeInfo('n1', ...pods), [], sandboxFits[5]!);
+    const result = selectVictims(shop, nodeInfo('n1', ...pods), [], createSandboxFits()[5]!);
     expect(result?.victims.length, 'Compared: the number of victims').toBe(25);
   });
 
@@ -242,6 +239,7 @@ export function testVictims(): void {
 
   it('handles random nodes', () => {
     const localFits = createFitsCallbacks();
+    const sandboxFits = createSandboxFits();
     const property = fc.property(casesOf(anyNode, 60), (nodes) => {
       const cases = nodes.map(({ pods, freeCpus, disruptionsAllowed }) => {
         const info = nodeInfo('n1', ...pods.map(createWebPod));
