@@ -32,6 +32,7 @@ export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { SuiteRunner } from './engine/suite-runner.ts';
+export { describeNotRun } from './engine/thread/describe-test.ts';
 export type { GradeCommand, SuiteCode } from './engine/thread/protocol.ts';
 export type { RawRun, RawTest } from './engine/thread/raw-run.ts';
 export { runGrading } from './engine/thread/run-grading.ts';

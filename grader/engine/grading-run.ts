@@ -49,6 +49,7 @@ const cancelGraceMs = 2000;
  */
 export class GradingRun implements ThreadHost {
   private readonly sandbox: CurrentSandbox;
+  /** Once this is set, no new sandbox starts, so the remaining tests can't run. */
   private isStopped = false;
   private sandboxReusable = false;
   private watchdog: Watchdog | undefined;
@@ -68,7 +69,8 @@ export class GradingRun implements ThreadHost {
     if (signal.aborted) return 'cancelled';
     let graceTimer: NodeJS.Timeout | undefined;
     const cancel = () => {
-      this.stop();
+      this.isStopped = true;
+      this.sandbox.kill();
       graceTimer = setTimeout(
         () => this.finish({ internalError: 'the suite could not be stopped' }),
         cancelGraceMs,
@@ -149,11 +151,5 @@ export class GradingRun implements ThreadHost {
     if (kind === 'stuck') this.finish({ internalError: 'the suite never finished' });
     else if (kind === 'starved') this.sandbox.kill({ reason: 'starved', detail: '' });
     else this.sandbox.stop({ reason: 'timed-out', detail: '' });
-  }
-
-  /** Kills the sandbox and allows no new ones, so the remaining tests can't run. */
-  private stop(): void {
-    this.isStopped = true;
-    this.sandbox.kill();
   }
 }

@@ -8,6 +8,7 @@ import type {
   RunOutcome,
   Submission,
 } from '../../grader/browser.ts';
+import { describeNotRun } from '../../grader/browser.ts';
 import type { GradingCommand, WorkerProgress } from '../worker/protocol.ts';
 import { FreshWorker } from './fresh-worker.ts';
 import { readImports } from './read-imports.ts';
@@ -79,24 +80,9 @@ async function runOnce(
 }
 
 function createUnsupportedRun(ids: readonly string[], message: string): RawRun {
-  const emptyDetails = {
-    did: [],
-    expected: null,
-    received: null,
-    message: '',
-    stack: null,
-    output: '',
-  };
   const tests = ids.map((id) => {
     const [group = '', ...rest] = id.split(' > ');
-    return {
-      id,
-      group,
-      name: rest.join(' > '),
-      status: 'not-run',
-      random: false,
-      ...emptyDetails,
-    } as const;
+    return describeNotRun({ id, group, name: rest.join(' > ') });
   });
   return {
     tests,

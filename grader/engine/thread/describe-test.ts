@@ -15,7 +15,7 @@ import type { SuiteRunOptions } from './suite-run-options.ts';
  */
 type FailureDetails = Omit<RawTest, 'id' | 'group' | 'name'>;
 
-export function describeNotRun({ id, group, name }: Test): RawTest {
+export function describeNotRun({ id, group, name }: Omit<Test, 'run'>): RawTest {
   const emptyDetails = { did: [], expected: null, received: null, message: '', stack: null };
   return { id, group, name, status: 'not-run', ...emptyDetails, output: '', random: false };
 }
