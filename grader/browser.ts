@@ -11,7 +11,6 @@ export { ChannelClosed } from './boundary/frame.ts';
 export {
   type SandboxLoss,
   SandboxLostError,
-  SandboxUnavailableError,
 } from './boundary/loss-errors.ts';
 export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
 export { installGlobals } from './boundary/realm/globals.ts';
