@@ -11,7 +11,6 @@ export { ChannelClosed } from './boundary/frame.ts';
 export {
   type SandboxLoss,
   SandboxLostError,
-  SandboxUnavailableError,
 } from './boundary/loss-errors.ts';
 export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
 export { installGlobals } from './boundary/realm/globals.ts';
@@ -32,10 +31,10 @@ export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { SuiteRunner } from './engine/suite-runner.ts';
+export { describeNotRun } from './engine/thread/describe-test.ts';
 export type { GradeCommand, SuiteCode } from './engine/thread/protocol.ts';
-export type { RawRun } from './engine/thread/raw-run.ts';
+export type { RawRun, RawTest } from './engine/thread/raw-run.ts';
 export { runGrading } from './engine/thread/run-grading.ts';
-export { totalLimitFactor } from './engine/time/time-budget.ts';
 export { createWorkMeter } from './engine/time/work-meter.ts';
 export type { SimulationCode } from './simulation/built-simulation.ts';
 export { readBuiltSimulation } from './simulation/built-simulation.ts';
