@@ -1,9 +1,10 @@
 // How the progress from two computers combines. What the learner has done only adds up, and of two
 // choices the later one wins. Scroll positions stay on their computer, and so does an exercise's
 // status, which follows the files there.
+import { isDeepStrictEqual } from 'node:util';
 import { exerciseProgress } from './exercise-progress.ts';
+import { mergeAnswer } from './merge-answers.ts';
 import {
-  type Answer,
   type ExerciseProgress,
   type GoalProgress,
   goalProgress,
@@ -17,24 +18,30 @@ import {
 const choices = ['current', 'showsAll', 'language', 'seenEnd'] as const;
 type Choice = (typeof choices)[number];
 
-/** Adds what `theirs` knows to `ours`. Merging the same progress again changes nothing. */
+/** Adds what `theirs` knows to `ours`. Neither the order of merges nor repeating one matters. */
 export function mergeProgress(ours: Progress, theirs: Progress): Progress {
-  const { lessons, exercises, goals, changedAt, ...chosen } = findNews(ours, theirs);
+  const news = findNews(ours, theirs);
+  if (Object.keys(news).length === 0) return ours;
+  const { lessons, exercises, goals, changedAt, ...chosen } = news;
+  // Their lessons and passes must not advance the estimated dates of our choices.
+  const dated = dateChoices(ours, ours, 0);
   return {
-    ...ours,
+    ...dated,
     ...chosen,
     // The screen that was open here is behind, so start from the map's next step.
     ...('current' in chosen && { place: noProgress.place }),
     lessons: { ...ours.lessons, ...lessons },
     exercises: { ...ours.exercises, ...exercises },
     ...(goals && { goals: { ...ours.goals, ...goals } }),
-    ...(changedAt && { changedAt: { ...ours.changedAt, ...changedAt } }),
+    ...(changedAt && { changedAt: { ...dated.changedAt, ...changedAt } }),
   };
 }
 
 /** Returns the entries and choices that merging `theirs` would change, with their merged values. */
 export function findNews(ours: Progress, theirs: Progress): Partial<Progress> {
-  const newer = choices.filter((each) => getChangedAt(theirs, each) > getChangedAt(ours, each));
+  const newer = choices.filter((each) =>
+    isLater([getChangedAt(theirs, each), theirs[each]], [getChangedAt(ours, each), ours[each]]),
+  );
   const tables = Object.entries({
     lessons: mergeEntries(theirs.lessons, (id) => lessonProgress(ours, id), mergeLesson),
     exercises: mergeEntries(theirs.exercises, (id) => exerciseProgress(ours, id), mergeExercise),
@@ -48,7 +55,7 @@ export function findNews(ours: Progress, theirs: Progress): Partial<Progress> {
 export function dateChoices(before: Progress, after: Progress, now: number): Progress {
   const dates = choices.flatMap((each) => {
     const date = getChangedAt(before, each);
-    if (!isEqual(before[each], after[each])) return [[each, Math.max(now, date + 1)]];
+    if (!isDeepStrictEqual(before[each], after[each])) return [[each, Math.max(now, date + 1)]];
     // An estimated date is saved too, or it would advance with every pass.
     return date >= 0 && date !== before.changedAt?.[each] ? [[each, date]] : [];
   });
@@ -76,7 +83,7 @@ function mergeEntries<Entry>(
   const merged = Object.entries(theirs).map(
     ([id, each]) => [id, merge(getOurs(id), each)] as const,
   );
-  return Object.fromEntries(merged.filter(([id, each]) => !isEqual(each, getOurs(id))));
+  return Object.fromEntries(merged.filter(([id, each]) => !isDeepStrictEqual(each, getOurs(id))));
 }
 
 function mergeLesson(ours: LessonProgress, theirs: LessonProgress): LessonProgress {
@@ -87,18 +94,15 @@ function mergeLesson(ours: LessonProgress, theirs: LessonProgress): LessonProgre
   };
 }
 
-function mergeAnswer(ours: Answer, theirs: Answer): Answer {
-  const { last, reviewedAt = 0 } = theirs;
-  return reviewedAt > (ours.reviewedAt ?? 0) ? { ...ours, last, reviewedAt } : ours;
-}
-
 function mergeExercise(ours: ExerciseProgress, theirs: ExerciseProgress): ExerciseProgress {
-  const { attempts, attemptHash } = theirs.attempts > ours.attempts ? theirs : ours;
+  const { attemptHash: ourHash, ...rest } = ours;
+  const hasLaterAttempt = isLater([theirs.attempts, theirs.attemptHash], [ours.attempts, ourHash]);
+  const { attempts, attemptHash } = hasLaterAttempt ? theirs : ours;
   const checkpoint =
     theirs.checkpoint === 'finished' ? 'finished' : (ours.checkpoint ?? theirs.checkpoint);
   const questions = [ours, theirs].flatMap((each) => each.checkpointQuestions ?? []);
   return {
-    ...ours,
+    ...rest,
     ...pickEarlier('firstPassedAt', ours, theirs),
     attempts,
     ...(attemptHash !== undefined && { attemptHash }),
@@ -135,7 +139,9 @@ function mergeValues<Value>(
   return Object.fromEntries(merged);
 }
 
-/** Comparing JSON is enough, because merging keeps the order of our keys. */
-function isEqual(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+type Dated = readonly [date: number, value: unknown];
+
+/** The values break a tie, or else each computer would keep its own. */
+function isLater([date, value = '']: Dated, [otherDate, other = '']: Dated): boolean {
+  return date === otherDate ? JSON.stringify(value) > JSON.stringify(other) : date > otherDate;
 }

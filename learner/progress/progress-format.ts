@@ -14,6 +14,8 @@ const startPosition = { block: 0, line: 0 };
 const AnswerSchema = v.looseObject({
   first: count,
   last: count,
+  firstAt: v.exactOptional(v.number()),
+  lastAt: v.exactOptional(v.number()),
   reviewedAt: v.exactOptional(v.number()),
 });
 

@@ -29,6 +29,9 @@ export interface Answer {
   /** The first answer ever given, which is the one that's scored. */
   readonly first: number;
   readonly last: number;
+  /** When `first` and `last` were saved, for merging. Earlier versions wrote neither. */
+  readonly firstAt?: number;
+  readonly lastAt?: number;
   /** When a checkpoint last asked the question, if one has. */
   readonly reviewedAt?: number;
 }

@@ -7,6 +7,7 @@ import { withStateLock } from '../disk/state-lock.ts';
 import { readIfExists } from '../disk/try-read.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
+import { dateAnswers } from './merge-answers.ts';
 import { dateChoices } from './merge-progress.ts';
 import { parseProgress, serializeProgress } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';
@@ -92,7 +93,8 @@ function update(
 ): Progress {
   const saved = readOrRepair(paths, notify);
   const before = isInSync(paths.dir, saved) ? saved : syncProgress(paths.dir, saved);
-  const changed = dateChoices(before, change(before), Date.now());
+  const now = Date.now();
+  const changed = dateAnswers(before, dateChoices(before, change(before), now), now);
   if (changed === saved) return saved;
   const after = hasNews(before, changed) ? syncProgress(paths.dir, changed) : changed;
   writeBackup(paths);

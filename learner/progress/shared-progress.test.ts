@@ -59,6 +59,35 @@ it('combines what two computers did separately, without writing more files', () 
   }
 });
 
+it('shares each correction of an answer', () => {
+  const [laptop, desktop] = [createComputer(), createComputer()];
+  for (const last of [2, 1, 2, 0]) {
+    laptop.update((before) => answerQuestion(before, 'a', 'q', last));
+    desktop.pull(laptop);
+    expect(desktop.read().lessons.a?.answers.q).toMatchObject({ first: 2, last });
+  }
+});
+
+it.each([[{ first: 2, last: 2 }], [{ first: 1, last: 2 }], [{ first: 0, last: 2, reviewedAt: 5 }]])(
+  'shares the correction that an earlier version made to %j',
+  (answer) => {
+    const [laptop, desktop] = [createComputer(), createComputer()];
+    const shared = { lessons: { a: { answers: { q: answer } } } };
+    const corrected = { lessons: { a: { answers: { q: { ...answer, last: 0 } } } } };
+    for (const [{ dir, folder }, saved] of [
+      [laptop, corrected],
+      [desktop, shared],
+    ] as const) {
+      write(join(folder, 'old.json'), serializeProgress(shared));
+      const progress = serializeProgress({ ...saved, sharedFiles: ['old.json'] });
+      write(join(dir, '.course/progress.json'), progress);
+    }
+    expect(laptop.update((before) => markLessonRead(before, 'b', 1))).toMatchObject(corrected);
+    desktop.pull(laptop);
+    expect(desktop.read()).toMatchObject(corrected);
+  },
+);
+
 it('keeps one file outside git, which browsing leaves alone', () => {
   const { update, folder } = createComputer();
   for (const lesson of ['a', 'b', 'c']) update((before) => markLessonRead(before, lesson, 1));

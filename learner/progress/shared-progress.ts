@@ -13,6 +13,7 @@ import { unlessMissing } from '../disk/disk-errors.ts';
 import { readIfExists } from '../disk/try-read.ts';
 import { listTrackedFiles } from '../git.ts';
 import { statePath } from '../workspace.ts';
+import { dateAnswers } from './merge-answers.ts';
 import { findNews, mergeProgress } from './merge-progress.ts';
 import { parseProgress, serializeSharedProgress } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';
@@ -40,7 +41,9 @@ export function syncProgress(dir: string, progress: Progress): Progress {
   const folder = join(dir, sharedProgressFolder);
   const names = listSharedFiles(dir);
   const files = names.flatMap((name) => readSharedFile(folder, name) ?? []);
-  const merged = mergeFiles(progress, files);
+  // Earlier versions didn't date a corrected answer, but it's later than the files that they'd seen.
+  const seen = files.filter(({ name }) => progress.sharedFiles?.includes(name));
+  const merged = mergeFiles(dateAnswers(mergeFiles(noProgress, seen), progress, 0), files);
   if (!hasNews(mergeFiles(noProgress, files), merged)) return { ...merged, sharedFiles: names };
 
   const tracked = listTrackedFiles(folder) ?? names;
