@@ -7,9 +7,11 @@ import {
   describeLostWorkspace,
   findLostWorkspace,
   type LostWorkspace,
+  listKnownWorkspaces,
   listLostWorkspaces,
   listNearbyWorkspaces,
 } from './mirror/lost-workspaces.ts';
+import { toRealPath } from './mirror/mirror-store.ts';
 import { infoPath, isWorkspace, stateFolder, statePath } from './state-path.ts';
 import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
@@ -88,7 +90,7 @@ export function describeMissingWorkspace(from: string): string {
 /** What may have become of a workspace that wasn't found. */
 export interface EarlierWork {
   readonly lost: LostWorkspace | null;
-  /** Workspaces that exist under another name, as the user would type them. */
+  /** Workspaces that exist under another name or elsewhere, as the user would type them. */
   readonly nearby: readonly string[];
 }
 
@@ -97,7 +99,8 @@ export function findEarlierWork(from: string, dir?: string): EarlierWork {
   const expected = dir ?? join(from, defaultWorkspace);
   return {
     lost: findLostWorkspace(expected) ?? (dir ? null : (listLostWorkspaces(from)[0] ?? null)),
-    nearby: listNearbyWorkspaces(expected)
+    nearby: [...new Set([...listNearbyWorkspaces(expected), ...listKnownWorkspaces()])]
+      .filter((other) => other !== toRealPath(expected))
       .slice(0, maxSuggestions)
       .map((other) => quotePath(other, from)),
   };

@@ -156,11 +156,13 @@ function nothingToRestoreError(dir: string): UsageError {
     ...findEarlierWork(process.cwd(), dir),
     lost: listLostWorkspaces()[0] ?? null,
   };
+  const advice = t(
+    'Pass the path that the workspace had. To restore a single file, run `npx course reset EXERCISE --to graded`.',
+  );
   return new UsageError(
     t("There's no deleted workspace to restore in {dir}.", { dir }),
-    describeEarlierWork(elsewhere, process.cwd()).join('\n') ||
-      t(
-        'Pass the path that the workspace had. To restore a single file, run `npx course reset EXERCISE --to graded`.',
-      ),
+    [...describeEarlierWork(elsewhere, process.cwd()), ...(elsewhere.lost ? [] : [advice])].join(
+      '\n',
+    ),
   );
 }

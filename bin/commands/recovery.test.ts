@@ -6,7 +6,9 @@ import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, hasPassed, openProgress } from '../../learner/index.ts';
 import { createTempDir } from '../../learner/testing/temporary-course.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { openUi } from '../testing/open-ui.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 import { shareGrader } from '../testing/share-grader.ts';
 import { Computer, createTwoComputers } from '../testing/two-computers.ts';
 import { type Answer, askIfAttended } from './confirm.ts';
@@ -53,6 +55,33 @@ beforeEach(async () => {
   vi.stubEnv('XDG_DATA_HOME', pc.dataDir);
 });
 afterEach(() => void vi.unstubAllEnvs());
+
+describe('in another directory', () => {
+  const formatPointer = (dir: string) => `--workspace ${quoteShellArg(dir)}.`;
+  const runElsewhere = async (...args: string[]) => {
+    const { out, err } = await runCourseInProcess(createTempDir(), args, {
+      XDG_DATA_HOME: pc.dataDir,
+    });
+    return out + err;
+  };
+
+  it.each(['launch', 'list', 'grade', 'init', 'init --restore', 'undo --workspace typo'])(
+    "%s points to the learner's workspace",
+    async (commandLine) => {
+      expect(await runElsewhere(...commandLine.split(' '))).toContain(formatPointer(pc.dir));
+    },
+  );
+
+  it('points to where a workspace was moved, and not to where it was', async () => {
+    const moved = join(createTempDir(), 'moved');
+    renameSync(pc.dir, moved);
+    expect(await runElsewhere('grade')).not.toContain("There's a workspace");
+    await pc.course('list', '--workspace', moved);
+    expect((await runElsewhere('grade')).match(/(?<=go there or pass ).*/g)).toEqual([
+      formatPointer(moved),
+    ]);
+  });
+});
 
 describe('init --restore', () => {
   it('keeps work from another computer in a new clone, and adds what was never pushed', async () => {

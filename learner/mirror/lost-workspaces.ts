@@ -60,6 +60,14 @@ export function listNearbyWorkspaces(dir: string): string[] {
   return [...new Set(workspaces)].filter((other) => other !== toRealPath(dir));
 }
 
+/** Lists the workspaces on this computer that still exist, the most recently used first. */
+export function listKnownWorkspaces(): string[] {
+  return listLabels()
+    .filter(({ dir, mirror }) => isWorkspace(dir) && ownsMirror(dir, mirror))
+    .sort((a, b) => getSavedAt(b.mirror) - getSavedAt(a.mirror))
+    .map(({ dir }) => dir);
+}
+
 /** Says what can be restored. */
 export function describeLostWorkspace({ savedAt, exercises }: LostWorkspace): string {
   const locale = getMessages()?.language ?? 'en-GB';

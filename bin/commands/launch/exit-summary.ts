@@ -3,7 +3,9 @@ import { findCluster } from '../../../cluster/index.ts';
 import { issuesUrl, type ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
+  describeEarlierWork,
   findDueCheckpoint,
+  findEarlierWork,
   findInterruptedCheckpoint,
   formatAssignmentLines,
   formatCheckpointTitle,
@@ -52,6 +54,10 @@ export function printExitSummary(
     if (obstacle) printText(`${obstacle}\n\n`);
     printText(wrapExitMessage(text, getTerminalInfo().columns, command));
   }
+  // The first screen's commands disappear with it, just when the learner needs them.
+  if (!context.session)
+    for (const note of describeEarlierWork(findEarlierWork(process.cwd()), process.cwd()))
+      printText(`${note}\n`);
   if (context.session?.notices.notice)
     printText(`${context.session.notices.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.success;
