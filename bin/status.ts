@@ -2,8 +2,10 @@ import type { Exercise } from '../exercises/index.ts';
 import type { Grader } from '../grader/index.ts';
 import {
   currentExercise,
+  describeLostPasses,
   exerciseProgress,
   findCurrentExercise,
+  hasLostPass,
   hasPassed,
   isGraderFailure,
   isStarted,
@@ -66,6 +68,15 @@ export async function readWorkspaceProgress(
 ): Promise<Progress> {
   if (!workspace) return noProgress;
   return readCurrentProgress({ workspace, catalog, progress: openProgress(workspace) });
+}
+
+/** Warns about the exercises that passed before and fail now, for example after an upgrade. */
+export function printLostPasses(
+  { workspace, catalog }: Omit<StatusScope, 'progress'>,
+  progress: Progress,
+): void {
+  const lost = catalog.filter(({ id }) => hasLostPass(progress, id));
+  if (lost.length > 0) printText(`\n${describeLostPasses(workspace, lost)}\n`);
 }
 
 /**

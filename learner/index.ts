@@ -185,7 +185,9 @@ export { type ExerciseUpdate, planUpdate, updateWorkspace } from './update/updat
 export { planScaffoldUpdate } from './upgrade-scaffold-files.ts';
 export { findRisks, type Risk } from './versions/find-risks.ts';
 export { formatScore, formatVersions, shortenId } from './versions/format-version.ts';
+export { recheckPasses } from './versions/grade-version.ts';
 export { findBetterVersion, planRestore } from './versions/lost-files.ts';
+export { describeLostPasses, hasLostPass } from './versions/lost-passes.ts';
 export {
   planReset,
   type ReplacedFile,

@@ -22,6 +22,7 @@ import {
 } from '../../grader/index.ts';
 import {
   describeHandIn,
+  describeLostPasses,
   findAssignments,
   type HandInPart,
   hasPassed,
@@ -60,7 +61,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   if (started.length === 0)
     throw new UsageError(
       `You haven't started any exercise${assignment ? ` from "${assignment.title}"` : ''} in ${workspace.dir}.`,
-      describeLostPasses(session, exercises, new Map()) ??
+      warnOfLostPasses(session, exercises, new Map()) ??
         (assignment
           ? `The assignment covers ${exercises.map(({ id }) => id).join(', ')}.`
           : 'To get started, run: npx course launch'),
@@ -96,7 +97,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   printText(
     `${from ? 'To change the name on it' : 'To add your name'}: npx course hand-in --from "NAME, ID"\n`,
   );
-  for (const each of [warning, describeLostPasses(session, exercises, records)])
+  for (const each of [warning, warnOfLostPasses(session, exercises, records)])
     if (each) printText(`\n${each}\n`);
   return exitCode.success;
 }
@@ -125,8 +126,8 @@ function reportGoals({ progress }: LearnerSession, assigned: readonly string[]):
 }
 
 /** An earlier archive can't reveal every loss, because it may be gone too, or never have existed. */
-function describeLostPasses(
-  { progress }: LearnerSession,
+function warnOfLostPasses(
+  { workspace, progress }: LearnerSession,
   exercises: readonly Exercise[],
   records: ReadonlyMap<string, ResultRecord>,
 ): string | null {
@@ -134,12 +135,7 @@ function describeLostPasses(
   const lost = exercises.filter(
     ({ id }) => hasPassed(history, id) && records.get(id)?.status !== 'passed',
   );
-  if (lost.length === 0) return null;
-  return [
-    t("Warning: these exercises passed before, but don't now:"),
-    ...lost.map(({ id }) => `  ${id}`),
-    t('To get a passing version back, run `npx course reset EXERCISE --to passing`.'),
-  ].join('\n');
+  return describeLostPasses(workspace, lost);
 }
 
 async function findAssignment(

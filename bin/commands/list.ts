@@ -19,7 +19,7 @@ import {
 } from '../../learner/index.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { startSession } from '../session.ts';
-import { readCurrentProgress } from '../status.ts';
+import { printLostPasses, readCurrentProgress } from '../status.ts';
 import { printColored, printJson, printText, shouldUseColor } from '../terminal.ts';
 import { formatOutline } from './format-outline.ts';
 
@@ -58,7 +58,8 @@ export async function list({ all, json, workspace }: ListOptions): Promise<void>
       getVerdict,
     ),
   );
-  if (!found) printText(`\n${describeMissingWorkspace(process.cwd())}\n`);
+  if (session) printLostPasses(session, progress);
+  else printText(`\n${describeMissingWorkspace(process.cwd())}\n`);
 }
 
 function outlineToJson(outline: Outline, progress: Progress): object {

@@ -6,6 +6,7 @@ import {
   planReset,
   type ReplacedFile,
   recallVerdict,
+  recheckPasses,
   replaceFiles,
   requireVersion,
   shortenId,
@@ -17,6 +18,7 @@ import { t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
+import { withLazyGrader } from '../with-grader.ts';
 import { applyReplacement, describeApplied, listRisks } from './apply-replacement.ts';
 import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { confirm } from './confirm.ts';
@@ -32,8 +34,11 @@ interface ResetOptions {
 export async function reset(id: string, options: ResetOptions): Promise<void> {
   activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
-  const exercise = findExercise(session.catalog, id, session.workspace);
-  recallVerdict(session.workspace, exercise);
+  const { catalog, workspace } = session;
+  const exercise = findExercise(catalog, id, workspace);
+  recallVerdict(workspace, exercise);
+  if (options.list || options.to === 'passing')
+    await withLazyGrader((getGrader) => recheckPasses({ workspace, getGrader }, exercise));
   const run = options.list ? listVersions : options.to === undefined ? resetToStub : resetToVersion;
   const lines = await run(session, exercise, options);
   printText(addWorkspaceFlag(`${lines.join('\n')}\n`, options));
@@ -71,13 +76,21 @@ async function resetToVersion(
 ): Promise<string[]> {
   const { file } = exercise;
   const selector = parseVersion(options.to!);
-  const { id, sources } = requireVersion(session.workspace, exercise, selector);
+  const { id, score, sources } = requireVersion(session.workspace, exercise, selector);
   const replacement = planReset(session.workspace, exercise, sources);
   const applied = await applyReplacement(session, replacement, options);
   const retry = `npx course reset ${exercise.id} --to ${shortenId(id)} --yes`;
   const lines = describeApplied(applied, retry);
   if (applied.replaced.some(({ backupPath }) => backupPath))
     lines.push(t('To reverse this, run "npx course undo".'));
+  if (selector === 'passing' && !score?.passed)
+    return [
+      t("The last version of {file} that passed doesn't any more, and no other one does.", {
+        file,
+      }),
+      ...lines,
+      t('To see why: npx course grade {id}', { id: exercise.id }),
+    ];
   if (lines.length > 0) return lines;
   return selector === 'passing'
     ? [t('{file} is already your last passing version.', { file })]

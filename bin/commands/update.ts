@@ -9,6 +9,7 @@ import {
   readCourseOutline,
   updateWorkspace,
 } from '../../learner/index.ts';
+import { printLostPasses, readWorkspaceProgress } from '../status.ts';
 import { printText } from '../terminal.ts';
 import { printProjectProblems } from './print-project-problems.ts';
 
@@ -35,7 +36,9 @@ export async function update({ dryRun, workspace: flag }: UpdateOptions): Promis
       ? `Your workspace is up to date with course ${courseVersion}.\n`
       : `${[...lines, '', formatFooter(updates, Boolean(dryRun))].join('\n')}\n`,
   );
-  if (!dryRun) printProjectProblems(workspace.dir);
+  if (dryRun) return;
+  printProjectProblems(workspace.dir);
+  printLostPasses({ workspace, catalog }, await readWorkspaceProgress(workspace, catalog));
 }
 
 const groups: readonly (readonly [kind: UpdateStep['kind'], word: string, note: string])[] = [

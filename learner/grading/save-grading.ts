@@ -23,6 +23,7 @@ import {
 import { setCurrent } from '../progress/progress-state.ts';
 import { isStarted } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
+import { recheckPasses } from '../versions/grade-version.ts';
 import { getVersionId, hashFiles, type Score } from '../versions/log.ts';
 import { isScoreSaved, listVersions, saveVersion, toScore } from '../versions/versions.ts';
 import { infoPath, type Workspace } from '../workspace.ts';
@@ -39,13 +40,16 @@ import { hashInputs, readVerdict, saveVerdict, type WorkspaceRecord } from './ve
  */
 export type GradingTrigger = 'request' | 'watch' | 'refresh';
 
-/** Grades the learner's files for an exercise, and saves them as a version. */
+/**
+ * Grades the learner's files for an exercise, and saves them as a version. After a failure, also
+ * finds out which earlier version still passes, because every front end then offers it.
+ */
 export async function gradeFiles(
   grader: Pick<Grader, 'grade'>,
   workspace: Workspace,
   request: Omit<GradeRequest, 'root'>,
 ): Promise<WorkspaceRecord> {
-  const { exercise, seed } = request;
+  const { exercise, seed, signal } = request;
   const sources = readSources(workspace.dir, exercise.file);
   const inputHash = hashInputs(exercise, sources);
   const record = await grader.grade({ ...request, root: workspace.dir });
@@ -55,6 +59,8 @@ export async function gradeFiles(
   if (isStarted(workspace, exercise))
     trySaveVersion(workspace, exercise, sources, isRepeatable ? toScore(record) : undefined);
   if (!isRepeatable) return record;
+  const scope = { workspace, getGrader: async () => grader, signal };
+  if (record.status !== 'passed') await recheckPasses(scope, exercise).catch(ignoreDiskError);
   const unstartedStep = findUnstartedStep(exercise, record, {
     stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
     source: decodeText(sources.get(exercise.file) ?? new Uint8Array()),
@@ -112,7 +118,6 @@ export function recallVerdict(workspace: Workspace, exercise: Exercise): ResultR
   return record;
 }
 
-/** A full or read-only disk must not cost the learner their verdict. `doctor` reports both. */
 function trySaveVersion(
   workspace: Workspace,
   exercise: Exercise,
@@ -122,8 +127,13 @@ function trySaveVersion(
   try {
     saveVersion(workspace, exercise, sources, { event: 'graded', score });
   } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
+    ignoreDiskError(error);
   }
+}
+
+/** A full or read-only disk must not cost the learner their verdict. `doctor` reports both. */
+function ignoreDiskError(error: unknown): void {
+  if (!(error instanceof UsageError)) throw error;
 }
 
 /** Reduces a record to what the learner's progress keeps of it. */

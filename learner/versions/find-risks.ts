@@ -1,22 +1,18 @@
 // The rule for every write to a learner's code. A missing file or an untouched stub may be filled
 // in. Anything else is saved first (see replace-files.ts), and the learner is asked if an exercise
 // would lose points, or if work would be replaced that they don't expect to lose.
-import { randomUUID } from 'node:crypto';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync } from 'node:fs';
 import type { Exercise } from '../../exercises/index.ts';
-import { type Grader, readSources, type Sources } from '../../grader/index.ts';
+import { readSources, type Sources } from '../../grader/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
-import { withDiskErrors } from '../disk/disk-errors.ts';
-import { ensureOwnedDir } from '../disk/owner.ts';
 import { gradeFiles, recallVerdict } from '../grading/save-grading.ts';
-import { isGraderFailure } from '../progress/exercise-progress.ts';
 import { isStarted, isUntouched } from '../saved-stub.ts';
-import { learnerFile, statePath, type Workspace } from '../workspace.ts';
+import { learnerFile } from '../workspace.ts';
 import { formatScore, rankScore } from './format-version.ts';
+import { gradeSources, type VersionScope } from './grade-version.ts';
 import { getVersionId, hashFiles, type Score } from './log.ts';
 import { type Replacement, selectChanges } from './replace-files.ts';
-import { listVersions, toScore } from './versions.ts';
+import { isScoreCurrent, listVersions, toScore } from './versions.ts';
 
 /** A reason to ask before a replacement. */
 export interface Risk {
@@ -28,11 +24,8 @@ export interface Risk {
 }
 
 /** What it takes to find out how a replacement affects each exercise. */
-export interface RiskScope {
-  readonly workspace: Workspace;
+export interface RiskScope extends VersionScope {
   readonly catalog: readonly Exercise[];
-  /** Only called for code whose score isn't known yet. */
-  readonly getGrader: () => Promise<Pick<Grader, 'grade'>>;
 }
 
 /** Returns the reasons to ask the learner before a replacement. */
@@ -107,28 +100,14 @@ async function findLoss(
   return { before: formatScore(before), after: formatScore(after) };
 }
 
-/** Looks up the score of files that aren't in the workspace, or else grades a temporary copy. */
+/** Looks up the score of files that aren't in the workspace, or else grades them. */
 async function findScore(
-  { workspace, getGrader }: RiskScope,
+  scope: RiskScope,
   exercise: Exercise,
   sources: Sources,
 ): Promise<Score | undefined> {
   const id = getVersionId(hashFiles(sources));
-  const saved = listVersions(workspace, exercise).find((version) => version.id === id)?.score;
-  if (saved?.points !== undefined) return saved;
-  const root = statePath(workspace.dir, 'tmp', randomUUID());
-  try {
-    withDiskErrors(workspace.dir, () => writeSources(root, sources));
-    const record = await (await getGrader()).grade({ exercise, root, owner: workspace.id });
-    return isGraderFailure(record) ? undefined : toScore(record);
-  } finally {
-    rmSync(root, { recursive: true, force: true });
-  }
-}
-
-function writeSources(root: string, sources: Sources): void {
-  for (const [file, content] of sources) {
-    ensureOwnedDir(dirname(join(root, file)));
-    writeFileSync(join(root, file), content);
-  }
+  const saved = listVersions(scope.workspace, exercise).find((version) => version.id === id);
+  if (saved && isScoreCurrent(exercise, saved)) return saved.score;
+  return gradeSources(scope, exercise, sources);
 }

@@ -34,6 +34,8 @@ const VersionEntrySchema = v.object({
       maxPoints: v.optional(v.number()),
     }),
   ),
+  /** Identifies the grader and the tests that gave the score. Earlier releases didn't record it. */
+  gradedBy: v.optional(v.string()),
 });
 
 const JournalEntrySchema = v.object({
@@ -128,11 +130,11 @@ export function openJournal(dir: string): Log<JournalEntry> {
 export function appendVersion(
   log: Log<VersionEntry>,
   sources: Sources,
-  { at, event, score }: Pick<VersionEntry, 'at' | 'event' | 'score'>,
+  { at, event, score, gradedBy }: Pick<VersionEntry, 'at' | 'event' | 'score' | 'gradedBy'>,
 ): void {
   const files = hashFiles(sources);
   const bytes = [...sources.values()].reduce((total, { length }) => total + length, 0);
-  log.append({ format: 'course/version/v1', at, event, files, bytes, score }, sources, {
+  log.append({ format: 'course/version/v1', at, event, files, bytes, score, gradedBy }, sources, {
     label: getVersionLabel(files, score),
     fsync: score?.passed === true,
   });

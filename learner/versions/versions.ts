@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type ResultRecord, readSources, type Sources } from '../../grader/index.ts';
+import {
+  courseVersion,
+  getSuiteHash,
+  graderRevision,
+  type ResultRecord,
+  readSources,
+  type Sources,
+} from '../../grader/index.ts';
 import { groupBy, UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { withStateLock } from '../disk/state-lock.ts';
@@ -42,6 +49,7 @@ export interface Version {
   readonly restoredAt: number | undefined;
   /** The result of its latest grading. */
   readonly score: Score | undefined;
+  readonly gradedBy: string | undefined;
 }
 
 /** Lists an exercise's versions, the most recently seen first. */
@@ -55,6 +63,20 @@ export function listVersions(workspace: Workspace, exercise: ExerciseRef): Versi
     .map(([id, entries]) => toVersion(id, entries))
     .filter(isWork)
     .sort((a, b) => b.seenAt - a.seenAt);
+}
+
+/** Lists the versions that have ever passed, the latest first. */
+export function listOncePassed(workspace: Workspace, exercise: ExerciseRef): Version[] {
+  return sortByTime(listVersions(workspace, exercise), 'passedAt');
+}
+
+/** Returns whether a version's score comes from the course as it is now. */
+export function isScoreCurrent(exercise: ExerciseRef, { gradedBy }: Version): boolean {
+  return gradedBy === identifyGrader(exercise);
+}
+
+function identifyGrader({ id }: ExerciseRef): string {
+  return `${courseVersion}+${graderRevision} ${getSuiteHash(id)}`;
 }
 
 /** Returns a version's files, or null if they're damaged in both the workspace and its mirror. */
@@ -72,17 +94,18 @@ export function getCurrentId({ dir }: Workspace, exercise: ExerciseRef): string 
 }
 
 /**
- * Finds a version by the start of its id, or the last one that passed. A number selects the nth most
- * recently graded one that differs from the files, and `graded` is 1. Skipping the current one
- * matters because an accidental overwrite is graded too.
+ * Finds a version by the start of its id, or the latest one that still passes. A number selects the
+ * nth most recently graded one that differs from the files, and `graded` is 1. Skipping the current
+ * one matters because an accidental overwrite is graded too.
  */
 export function findVersion(
   workspace: Workspace,
   exercise: ExerciseRef,
   selector: string,
 ): Version | undefined {
+  if (selector === 'passing')
+    return listOncePassed(workspace, exercise).find(({ score }) => score?.passed);
   const versions = listVersions(workspace, exercise);
-  if (selector === 'passing') return sortByTime(versions, 'passedAt')[0];
   if (selector !== 'graded' && !/^\d{1,3}$/.test(selector))
     return versions.find(({ id }) => id.startsWith(selector));
   const currentId = getCurrentId(workspace, exercise);
@@ -95,10 +118,13 @@ export function requireVersion(
   workspace: Workspace,
   exercise: ExerciseRef,
   selector: string,
-): { id: string; sources: Sources } {
-  const version = findVersion(workspace, exercise, selector);
+): Version & { sources: Sources } {
+  // If an upgrade fails them all, the last one that passed is still the best place to start.
+  const version =
+    findVersion(workspace, exercise, selector) ??
+    (selector === 'passing' ? listOncePassed(workspace, exercise)[0] : undefined);
   const sources = version && readVersion(workspace, exercise, version);
-  if (sources) return { id: version.id, sources };
+  if (sources) return { ...version, sources };
   const values = { file: exercise.file, version: selector };
   const advice = t(
     'Run `npx course reset {id} --list` to see the saved versions. If you use git, look there too.',
@@ -117,18 +143,23 @@ export function saveVersion(
   { dir }: Workspace,
   exercise: ExerciseRef,
   sources: Sources,
-  { event, score }: Pick<VersionEntry, 'event' | 'score'>,
+  { event, score, at }: Pick<VersionEntry, 'event' | 'score'> & { readonly at?: number },
 ): void {
   if (!sources.has(exercise.file)) return;
   const log = openVersionLog(dir, exercise.id);
   withStateLock(dir, () => {
     const entries = log.read();
     const last = entries.at(-1);
+    const gradedBy = score && identifyGrader(exercise);
     const isRepeat =
       last?.event === event &&
-      isDeepStrictEqual([last.files, last.score], [hashFiles(sources), score]);
+      isDeepStrictEqual(
+        [last.files, last.score, last.gradedBy],
+        [hashFiles(sources), score, gradedBy],
+      );
     // A repeat gets the same name, so it only repairs what's damaged.
-    appendVersion(log, sources, { at: isRepeat ? last.at : getNextTime(entries), event, score });
+    at ??= isRepeat ? last.at : getNextTime(entries);
+    appendVersion(log, sources, { at, event, score, gradedBy });
     const { mirror, error } = syncMirror(dir, { logs: [log.name] });
     // The mirror is only pruned once it's merged, so an older copy never decides what it keeps.
     const prunable = listPrunable(log);
@@ -154,6 +185,7 @@ export function toScore({ status, points, maxPoints }: ResultRecord): Score {
 }
 
 function toVersion(id: string, entries: readonly Named<VersionEntry>[]): Version {
+  const scored = entries.findLast(({ score }) => score);
   return {
     id,
     files: entries[0]!.files,
@@ -162,7 +194,8 @@ function toVersion(id: string, entries: readonly Named<VersionEntry>[]): Version
     gradedAt: entries.findLast(({ event }) => event === 'graded')?.at,
     passedAt: entries.findLast(({ score }) => score?.passed)?.at,
     restoredAt: entries.findLast(({ event }) => event === 'restored')?.at,
-    score: entries.findLast(({ score }) => score)?.score,
+    score: scored?.score,
+    gradedBy: scored?.gradedBy,
   };
 }
 
