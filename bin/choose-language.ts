@@ -5,7 +5,7 @@ import { courseRoot } from '../grader/index.ts';
 import { peekProgress, tryFindWorkspace } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { originalLanguage, pickLanguage } from '../text/index.ts';
-import { setMessages } from '../text/messages.ts';
+import { getMessages, setMessages } from '../text/messages.ts';
 import { findCharsetLimitation, listLocaleTags } from './locale.ts';
 
 /**
@@ -85,8 +85,13 @@ export function getCurrentLanguage(flag?: string): string {
  * printing machine-readable output.
  */
 export function activateLanguage(language: string): string {
-  setMessages(readMessages(courseRoot, language));
+  if (language !== getActiveLanguage()) setMessages(readMessages(courseRoot, language));
   return language;
+}
+
+/** Returns the language of this command's output. program.ts activates it before the command runs. */
+export function getActiveLanguage(): string {
+  return getMessages()?.language ?? originalLanguage;
 }
 
 /**

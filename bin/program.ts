@@ -5,6 +5,7 @@ import type { SetExitCode } from './exit-code.ts';
 import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
 import { addClusterCommands } from './program/cluster-commands.ts';
+import { activateLanguageFor } from './program/command-language.ts';
 import { helpGroups } from './program/help-groups.ts';
 import { collect, collectChoice, parseNonNegativeInt } from './program/option-parsers.ts';
 import { workspaceOption } from './program/options.ts';
@@ -24,10 +25,13 @@ export function createProgram(setExitCode: SetExitCode): Command {
 
   // A clone lacks .course/, and an old backup has an outdated one. Fix that before any command.
   program.hook('preAction', async (_, action) => {
+    await activateLanguageFor(action);
     const usesWorkspace = action.options.some(({ long }) => long === '--workspace');
     // The terminal UI reports this on its own screen.
-    if (usesWorkspace && action.name() !== 'launch')
-      (await import('./session.ts')).recoverWorkspace(action.opts().workspace);
+    if (!usesWorkspace || action.name() === 'launch') return;
+    const { recoverWorkspace } = await import('./session.ts');
+    // The progress that came back may have a language setting.
+    if (recoverWorkspace(action.opts().workspace)) await activateLanguageFor(action);
   });
 
   const command = (words: string, description: string, example: string) =>

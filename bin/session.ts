@@ -46,20 +46,25 @@ export async function startSession(
 
 /**
  * Recreates .course/ if the current workspace is a fresh git clone, and merges it with its copy in
- * the data directory. Reports what happened on stderr.
+ * the data directory. Reports what happened on stderr, and returns whether anything did.
  */
-export function recoverWorkspace(flag: string | undefined): void {
+export function recoverWorkspace(flag: string | undefined): boolean {
   const search = { from: process.cwd(), flag, courseVersion };
   const readExercises = () => readCatalog(courseRoot);
   // A command that needs the workspace says itself why it's unusable. Others work without one.
   const cloned = unlessUsageError(() => completeClone(search, readExercises), printNotice);
   const workspace = cloned ?? unlessUsageError(() => tryFindWorkspace(search));
-  if (!workspace) return;
+  if (!workspace) return false;
   if (cloned)
-    printNotice(`${workspace.dir} was missing .course/, which git ignores. It has been recreated.`);
+    printNotice(
+      t('{dir} was missing .course/, which git ignores. It has been recreated.', {
+        dir: workspace.dir,
+      }),
+    );
   const options = { from: search.from, isClone: cloned !== null };
   const notice = unlessUsageError(() => catchUpWithMirror(workspace, readExercises, options));
   if (notice) printNotice(notice);
+  return Boolean(cloned ?? notice);
 }
 
 function unlessUsageError<T>(action: () => T, report?: (message: string) => void): T | null {

@@ -1,5 +1,6 @@
 import { UsageError } from '../platform/index.ts';
 import { closestId } from '../text/index.ts';
+import { t } from '../text/messages.ts';
 import type { LessonHead } from './lesson.ts';
 
 /**
@@ -13,17 +14,17 @@ export function findLesson<L extends LessonHead>(lessons: readonly L[], id: stri
   if (matches.length === 1) return matches[0]!;
   if (matches.length > 1)
     throw new UsageError(
-      `"${id}" matches ${matches.length} lessons.`,
-      `Specify one: ${matches.map((lesson) => lesson.id).join(' or ')}.`,
+      t('"{id}" matches {count} lessons.', { id, count: matches.length }),
+      t('Specify one: {ids}.', { ids: matches.map((lesson) => lesson.id).join(t('items:: or ')) }),
     );
   const suggestion = closestId(
     id,
     lessons.map((lesson) => lesson.id),
   );
   throw new UsageError(
-    `There is no lesson "${id}".`,
+    t('There is no lesson "{id}".', { id }),
     suggestion === undefined
-      ? 'This course has no lessons.'
-      : `Did you mean "${suggestion}"? Run \`npx course list\` to see them all.`,
+      ? t('This course has no lessons.')
+      : t('Did you mean "{suggestion}"? Run `npx course list` to see them all.', { suggestion }),
   );
 }

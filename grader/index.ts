@@ -24,6 +24,7 @@ export {
 } from './report/brief-rules.ts';
 export { issuesUrl, withIssuesUrl } from './report/bug-report.ts';
 export type { CallEntry } from './report/call-selection.ts';
+export { elideRepeatedError, translateCall } from './report/call-wording.ts';
 export { chooseCalls, findFailingCall } from './report/choose-calls.ts';
 export { escapeMarkdown, formatBlockQuote, formatCodeBlock } from './report/escape-markdown.ts';
 export { formatExerciseMarkdown } from './report/exercise-markdown.ts';
@@ -38,7 +39,6 @@ export { addLineNumbers } from './report/line-numbers.ts';
 export { formatLinesReport } from './report/lines.ts';
 export { ansiPaint, type Paint, plainPaint } from './report/paint.ts';
 export { describeSkippedTests, describeWaitingTests } from './report/pending-tests.ts';
-export { elideRepeatedError, translateRepeatedError } from './report/repeated-error.ts';
 export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';
 export { describeOtherStep, formatStepReport } from './report/step-report.ts';

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { t } from '../text/messages.ts';
 import { readIfExists } from './disk/try-read.ts';
 import { kitFile, launcherFile } from './launcher-script.ts';
 import {
@@ -27,10 +28,12 @@ export function findProjectProblems(dir: string): ProjectProblem[] {
 
 /** The advice avoids `npx course`, which depends on package.json. */
 function describeUnusableManifest(dir: string): ProjectProblem {
-  const exists = existsSync(join(dir, 'package.json'));
+  const command = `node ${launcherFile} init .`;
+  if (!existsSync(join(dir, 'package.json')))
+    return describeMissing('package.json', t('Run this in your workspace: {command}', { command }));
   return {
-    message: `package.json is ${exists ? 'invalid' : 'missing'}, so Node and vitest can't find course/kit.`,
-    fix: `${exists ? 'Fix its JSON or delete it, then run' : 'Run'} this in your workspace: node ${launcherFile} init .`,
+    message: t("package.json is invalid, so Node and vitest can't find course/kit."),
+    fix: t('Fix its JSON or delete it, then run this in your workspace: {command}', { command }),
   };
 }
 
@@ -39,9 +42,11 @@ function checkModuleType({ type }: Manifest): ProjectProblem | null {
   return {
     message:
       type === undefined
-        ? 'package.json has no "type", so Node prints a warning when it runs your files.'
-        : `package.json has "type": ${JSON.stringify(type)}, so Node can't run your files.`,
-    fix: 'Run "npm pkg set type=module", and rename any CommonJS files from .js to .cjs.',
+        ? t('package.json has no "type", so Node prints a warning when it runs your files.')
+        : t('package.json has "type": {type}, so Node can\'t run your files.', {
+            type: JSON.stringify(type),
+          }),
+    fix: t('Run "npm pkg set type=module", and rename any CommonJS files from .js to .cjs.'),
   };
 }
 
@@ -49,14 +54,21 @@ function checkKit(dir: string, manifest: Manifest): ProjectProblem | null {
   const spec = getCourseSpec(manifest);
   if (spec !== undefined && !dependsOnLocalPackage(manifest))
     return {
-      message: `package.json depends on course@${spec}, which isn't the package that provides course/kit.`,
-      fix: 'Run "npm uninstall course", then "npx course update".',
+      message: t(
+        "package.json depends on course@{spec}, which isn't the package that provides course/kit.",
+        { spec },
+      ),
+      fix: t('Run "npm uninstall course", then "npx course update".'),
     };
   const kit = isSelfReferencing(manifest) ? kitFile : 'node_modules/course/kit.mjs';
   if (existsSync(join(dir, kit))) return null;
+  return describeMissing(kit, t('Run "npm install" in your workspace.'));
+}
+
+function describeMissing(file: string, fix: string): ProjectProblem {
   return {
-    message: `${kit} is missing, so Node and vitest can't find course/kit.`,
-    fix: 'Run "npm install" in your workspace.',
+    message: t("{file} is missing, so Node and vitest can't find course/kit.", { file }),
+    fix,
   };
 }
 
@@ -73,9 +85,13 @@ function checkTsconfig(dir: string): ProjectProblem | null {
   const target =
     !text.includes('"useDefineForClassFields"') &&
     /"target"\s*:\s*"es(?:\d|201\d|202[01])"/i.exec(text)?.[0];
-  if (!option && !target) return null;
+  const found = option ?? target;
+  if (!found) return null;
   return {
-    message: `tsconfig.json has ${option ?? target}, so vitest may run your files differently than the grader does.`,
-    fix: option ? 'Remove that option.' : 'Set it to "es2023".',
+    message: t(
+      'tsconfig.json has {option}, so vitest may run your files differently than the grader does.',
+      { option: found },
+    ),
+    fix: option ? t('Remove that option.') : t('Set it to "{target}".', { target: 'es2023' }),
   };
 }

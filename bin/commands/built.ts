@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { builtWords, renderBuiltPage, saveBuiltPage } from '../../presenter/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { getActiveLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 import { printData, printText } from '../terminal.ts';
@@ -10,7 +10,7 @@ import { printData, printText } from '../terminal.ts';
  * UsageError.
  */
 export async function built(options: { workspace?: string; save?: boolean }): Promise<void> {
-  const language = activateLanguage(getCurrentLanguage(options.workspace));
+  const language = getActiveLanguage();
   const session = await openSession(options.workspace, language);
   await readCurrentProgress(session);
   const page = renderBuiltPage(session);

@@ -10,7 +10,7 @@ import {
 import { chooseFailingTest, chooseTest, type LearnerSession } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
@@ -34,7 +34,6 @@ interface DebugOptions {
  * verdict. The debugging session doesn't affect the verdict.
  */
 export async function debug(id: string | undefined, options: DebugOptions): Promise<ExitCode> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const exercise = id
     ? findExercise(session.catalog, id, session.workspace)
@@ -62,15 +61,18 @@ function pickTest(record: ResultRecord, query: string | undefined): TestResult |
     const failing = chooseFailingTest(record);
     if (!failing)
       printText(
-        `All tests pass, so there's no failing test to debug. To step through one anyway, add --test "${record.tests[0]!.name}"\n\n`,
+        t(
+          'All tests pass, so there\'s no failing test to debug. To step through one anyway, add --test "{name}"\n\n',
+          { name: record.tests[0]!.name },
+        ),
       );
     return failing;
   }
   const test = chooseTest(record, query);
   if (test) return test;
   throw new UsageError(
-    `No test in ${record.exercise} matches "${query}".`,
-    `Available tests:\n${record.tests.map(({ id }) => `  ${id}`).join('\n')}`,
+    t('No test in {id} matches "{query}".', { id: record.exercise, query }),
+    [t('Available tests:'), ...record.tests.map(({ id }) => id)].join('\n  '),
   );
 }
 
@@ -93,9 +95,9 @@ async function rerunWithDebugger({
   const abort = () => controller.abort();
   process.once('SIGINT', abort).once('SIGTERM', abort);
   printText(
-    `Debugging this test:\n  ${test.id}\n\n${formatTestDebugInstructions(debugPort.port)}\n`,
+    `${t('Debugging this test:')}\n  ${test.id}\n\n${formatTestDebugInstructions(debugPort.port)}\n`,
   );
-  debugPort.onDebugger(() => printText('Debugger connected.\n'));
+  debugPort.onDebugger(() => printText(t('Debugger connected.\n')));
   try {
     await debugTest({
       exercise,
@@ -106,14 +108,14 @@ async function rerunWithDebugger({
       debugPort,
       signal: controller.signal,
     });
-    printText(controller.signal.aborted ? '\nStopped.\n\n' : 'The test has finished.\n\n');
+    printText(controller.signal.aborted ? t('\nStopped.\n\n') : t('The test has finished.\n\n'));
   } finally {
     process.off('SIGINT', abort).off('SIGTERM', abort);
   }
 }
 
 async function waitForEnter(): Promise<void> {
-  printText('\nPress Enter to return to the course.');
+  printText(t('\nPress Enter to return to the course.'));
   await once(process.stdin, 'data');
   process.stdin.destroy();
 }

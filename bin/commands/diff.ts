@@ -9,7 +9,6 @@ import {
 import { findExercise, readReferenceSolution } from '../../presenter/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printColored, shouldUseColor } from '../terminal.ts';
 
@@ -24,7 +23,6 @@ const tones = { added: 'good', removed: 'bad', 'hunk-header': 'link', same: null
  * the reference solution.
  */
 export async function diff(id: string, options: DiffOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id, workspace);
   const { file } = exercise;

@@ -16,7 +16,8 @@ import {
   withDiagnostics,
   withTypeErrors,
 } from '../../presenter/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { t } from '../../text/messages.ts';
+import { getActiveLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
@@ -36,12 +37,7 @@ export async function grade(ids: readonly string[], flags: GradeCommandOptions):
   try {
     // Start the grader's thread and sandbox while the workspace is being read.
     grader.warmUp();
-    // Every other reporter is read by programs, so it stays English.
-    const language =
-      options.reporter === 'text'
-        ? activateLanguage(getCurrentLanguage(options.workspace))
-        : undefined;
-    const session = await openSession(options.workspace, language);
+    const session = await openSession(options.workspace, getActiveLanguage());
     const exercises = await chooseExercises(grader, session, ids, options);
     if (!options.all) for (const each of exercises) installIfNew(session.workspace, each);
     if (options.watch && options.reporter === 'lines')
@@ -66,8 +62,11 @@ async function chooseExercises(
 ): Promise<Exercise[]> {
   if ((all || assigned) && ids.length > 0)
     throw new UsageError(
-      `You can't combine ${all ? '--all' : '--assigned'} with ${ids.join(' ')}.`,
-      'Use one or the other.',
+      t("You can't combine {flag} with {ids}.", {
+        flag: all ? '--all' : '--assigned',
+        ids: ids.join(' '),
+      }),
+      t('Use one or the other.'),
     );
   const exercises = all
     ? [...session.catalog]
@@ -78,8 +77,8 @@ async function chooseExercises(
   if (watch && reporter === 'lines') return exercises;
   if (watch && exercises.length > 1)
     throw new UsageError(
-      `--watch takes one exercise, but got ${exercises.length}.`,
-      "Specify the one you're working on.",
+      t('--watch takes one exercise, but got {count}.', { count: exercises.length }),
+      t("Specify the one you're working on."),
     );
   if (watch && reporter !== 'text' && reporter !== 'json')
     throw new UsageError(

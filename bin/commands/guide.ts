@@ -7,8 +7,8 @@ import {
 import { courseRoot } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
-import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { joinItems, t } from '../../text/messages.ts';
+import { getActiveLanguage } from '../choose-language.ts';
 import { printMarkdown } from './brief.ts';
 
 /**
@@ -18,12 +18,12 @@ import { printMarkdown } from './brief.ts';
 export async function guide(name: string, options: { readonly answer?: boolean }): Promise<void> {
   const catalog = readCatalog(courseRoot);
   const exercise = findExercise(catalog, name);
-  const preferredLanguage = activateLanguage(getCurrentLanguage());
+  const preferredLanguage = getActiveLanguage();
   const content = readGuide(exercise, preferredLanguage);
   if (!content)
     throw new UsageError(
-      `${exercise.id} has no guide.`,
-      `Exercises with a guide: ${listExercisesWithGuide(catalog).join(', ')}.`,
+      t('{id} has no guide.', { id: exercise.id }),
+      t('Exercises with a guide: {ids}.', { ids: joinItems(listExercisesWithGuide(catalog)) }),
     );
   const answerHint = t('To see the answer: `npx course guide {id} --answer`', { id: exercise.id });
   const text = `${content.text}\n${options.answer ? content.answer : answerHint}`;

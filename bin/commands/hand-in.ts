@@ -34,7 +34,7 @@ import {
   writeZip,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { t } from '../../text/messages.ts';
+import { joinItems, t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
@@ -55,47 +55,62 @@ interface HandInOptions {
 export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const session = await openSession(options.workspace);
   const { workspace } = session;
+  const { dir } = workspace;
   const assignment = await findAssignment(session, options.assignment);
   const exercises = assignment?.exercises.map(({ exercise }) => exercise) ?? session.catalog;
   const started = exercises.filter((exercise) => isStarted(workspace, exercise));
   if (started.length === 0)
     throw new UsageError(
-      `You haven't started any exercise${assignment ? ` from "${assignment.title}"` : ''} in ${workspace.dir}.`,
+      assignment
+        ? t('You haven\'t started any exercise from "{title}" in {dir}.', {
+            title: assignment.title,
+            dir,
+          })
+        : t("You haven't started any exercise in {dir}.", { dir }),
       warnOfLostPasses(session, exercises, new Map()) ??
         (assignment
-          ? `The assignment covers ${exercises.map(({ id }) => id).join(', ')}.`
-          : 'To get started, run: npx course launch'),
+          ? t('The assignment covers {ids}.', { ids: joinItems(exercises.map(({ id }) => id)) })
+          : t('To get started, run: npx course launch')),
     );
   const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
   const from = await resolveSubmitterName(workspace, options.from);
   // Hash first, so that a save during the grading shows up as a change.
-  const tree = openSourceTree(workspace.dir);
+  const tree = openSourceTree(dir);
   const hashes = new Map(started.map(({ id, file }) => [id, hashSolution(tree, file)]));
   const records = await gradeAll(session, started);
   const parts: HandInPart[] = exercises
     .filter((exercise) => assignment || started.includes(exercise))
     .map((exercise) => ({ exercise, record: records.get(exercise.id) ?? null }));
-  const files = started.flatMap(({ file }) => [file, ...readSources(workspace.dir, file).keys()]);
+  const files = started.flatMap(({ file }) => [file, ...readSources(dir, file).keys()]);
   const now = new Date();
   const goals = reportGoals(session, assignment?.goals ?? []);
-  const { text, scores } = describeHandIn({ assignment, from, parts, goals, now, courseVersion });
+  const { text, translation, scores } = describeHandIn({
+    assignment,
+    from,
+    parts,
+    goals,
+    now,
+    courseVersion,
+  });
   const warning = await keepBetterArchive(path, scores);
   await writeZip(path, {
-    root: workspace.dir,
+    root: dir,
     files: [...new Set(files)],
     notes: {
       [handInFileName]: `${text}\n${describeInputs(records, hashes)}\n${formatScores(scores)}\n`,
     },
     now,
   });
-  printText(`${text}\n`);
+  printText(`${translation}\n`);
   if (goals.reached.length + goals.notReached.length > 0)
     printText(
       `${t('The archive tells your teacher which of these goals you reached. They earn no points.')}\n`,
     );
-  printText(`Upload this file as is:\n  ${path}\n`);
+  printText(`${t('Upload this file as is:')}\n  ${path}\n`);
   printText(
-    `${from ? 'To change the name on it' : 'To add your name'}: npx course hand-in --from "NAME, ID"\n`,
+    from
+      ? t('To change the name on it: npx course hand-in --from "NAME, ID"\n')
+      : t('To add your name: npx course hand-in --from "NAME, ID"\n'),
   );
   for (const each of [warning, warnOfLostPasses(session, exercises, records)])
     if (each) printText(`\n${each}\n`);
@@ -163,11 +178,16 @@ function resolveArchivePath(out: string | undefined, name: string): string {
   const outPath = resolve(out ?? '.');
   const path = isFolder(outPath) || out?.endsWith('/') ? join(outPath, name) : outPath;
   if (isFolder(path))
-    throw new UsageError(`${path} is a directory.`, 'Pass a different name to --out.');
+    throw new UsageError(
+      t('{path} is a directory.', { path }),
+      t('Pass a different name to --out.'),
+    );
   if (isFolder(dirname(path))) return path;
   throw new UsageError(
-    `Can't write the archive, because the directory ${dirname(path)} doesn't exist.`,
-    'Create it, or pass a different path to --out.',
+    t("Can't write the archive, because the directory {dir} doesn't exist.", {
+      dir: dirname(path),
+    }),
+    t('Create it, or pass a different path to --out.'),
   );
 }
 

@@ -17,7 +17,7 @@ import {
 import { UsageError } from '../../platform/index.ts';
 import { evaluateBySteps, findExercise, suggestHintGroup } from '../../presenter/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
-import { t } from '../../text/messages.ts';
+import { joinItems, t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
@@ -82,8 +82,10 @@ function findGroupHints(allHints: readonly HintLadder[], requestedGroup: string)
   );
   if (found) return found;
   throw new UsageError(
-    `There's no test group named "${requestedGroup}".`,
-    `Available groups: ${allHints.map(({ group }) => group).join(', ')}.`,
+    t('There\'s no test group named "{name}".', { name: requestedGroup }),
+    t('Available groups: {groups}.', {
+      groups: joinItems(allHints.map(({ group }) => translateStepTitle(group))),
+    }),
   );
 }
 
@@ -91,8 +93,11 @@ function parseHintLevel(levelArg: string, { group, levels }: HintLadder): number
   const number = Number(levelArg);
   if (Number.isInteger(number) && number >= 1 && number <= levels.length) return number;
   throw new UsageError(
-    `There's no hint "${levelArg}" for ${group}.`,
-    `Use a number from 1 to ${levels.length}, or omit it to get the next hint.`,
+    t('There\'s no hint "{hint}" for {group}.', {
+      hint: levelArg,
+      group: translateStepTitle(group),
+    }),
+    t('Use a number from 1 to {total}, or omit it to get the next hint.', { total: levels.length }),
   );
 }
 

@@ -8,6 +8,7 @@ import { widthOf } from '../../text/index.ts';
 import { course } from '../testing/course-process.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 import { shareGrader } from '../testing/share-grader.ts';
+import { createTwoComputers } from '../testing/two-computers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-language-'));
 const chinese = { LANG: 'zh_CN.UTF-8' };
@@ -50,10 +51,41 @@ it.each([
   'hint etcd/mvcc-store 1 --group 压缩',
   'diff etcd/watch',
   'reset etcd/watch --yes',
+  'hand-in --from 李雷',
+  'update',
 ])('%s prints no English sentences', async (commandLine) => {
   const text = await run(commandLine);
   expect(text).toMatch(han);
   expect(text).not.toMatch(/\b(the|is|of|Next|Left|Available)\b/);
+});
+
+it.each([
+  'reset etcd/watch',
+  'undo --redo',
+  'solution etcd/watch',
+  'brief etcd/wach',
+  'read etcd/revision',
+  'guide nothing',
+  'types Pd',
+  'hint etcd/watch 9',
+  'hand-in --out missing/',
+])('%s reports its error in the same language', async (commandLine) => {
+  const { code, err } = await runCourseInProcess(folder, commandLine.split(' '), chinese);
+  expect(code).toBe(2);
+  for (const line of err.trim().split('\n')) expect(line).toMatch(han);
+});
+
+it('translates the notices about a clone, and then follows the setting that came with it', async () => {
+  const [laptop, desktop] = await createTwoComputers(mkdtempSync(join(folder, 'computers-')));
+  await laptop.course('language', 'zh-CN');
+  laptop.commit();
+  laptop.git('push');
+  desktop.clone();
+  expect((await desktop.course('list')).out).toContain(notice);
+  desktop.remove('.course');
+  const env = { ...chinese, XDG_DATA_HOME: desktop.dataDir };
+  const { err } = await runCourseInProcess(desktop.home, ['list'], env);
+  for (const line of err.trim().split('\n')) expect(line).toMatch(han);
 });
 
 it('grade aligns its table of translated steps within 80 columns', () => {
@@ -94,6 +126,18 @@ it('quotes the same rules from the translated brief', async () => {
   expect(translated.match(/(?<=^ +规则 )\d+(?=：)/gm)).toEqual(
     original.match(/(?<=^ +Rule )\d+(?=:)/gm),
   );
+});
+
+it.each(['grade', 'grade --unfold', 'trace'])('%s translates the call log', async (command) => {
+  const reference = join(courseRoot, 'grader/answer-keys/etcd/mvcc-store/reference.ts');
+  const home = mkdtempSync(join(folder, 'throws-'));
+  await runCourseInProcess(home, ['init']);
+  const throws = "\nMvccStore.prototype.put = () => { throw new Error('oops'); };\n";
+  writeFileSync(join(home, 'my-cluster/etcd/mvcc-store.ts'), readFileSync(reference) + throws);
+  const args = [...command.split(' '), 'etcd/mvcc-store'];
+  const { out } = await runCourseInProcess(home, args, chinese);
+  expect(out).toContain('-> 抛出');
+  expect(out).not.toContain('-> threw');
 });
 
 it('stores the same results and progress in every language', async () => {

@@ -17,7 +17,7 @@ import {
   tryFindWorkspace,
   type VerdictLookup,
 } from '../../learner/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { getActiveLanguage } from '../choose-language.ts';
 import { startSession } from '../session.ts';
 import { printLostPasses, readCurrentProgress } from '../status.ts';
 import { printColored, printJson, printText, shouldUseColor } from '../terminal.ts';
@@ -34,8 +34,7 @@ interface ListOptions {
  * done.
  */
 export async function list({ all, json, workspace }: ListOptions): Promise<void> {
-  const language = json ? undefined : activateLanguage(getCurrentLanguage(workspace));
-  const course = await readCourseOutline(courseRoot, language);
+  const course = await readCourseOutline(courseRoot, getActiveLanguage());
   const found = tryFindWorkspace({ from: process.cwd(), flag: workspace, courseVersion });
   const session = found && (await startSession(course, found));
   const { outline } = session ?? course;

@@ -13,7 +13,6 @@ import {
   setPlace,
 } from '../../learner/index.ts';
 import { findExercise } from '../../presenter/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 
@@ -26,7 +25,6 @@ interface OpenOptions {
  * current exercise.
  */
 export async function open(id: string, options: OpenOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id, workspace);
   installIfNew(workspace, exercise);

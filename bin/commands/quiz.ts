@@ -11,7 +11,7 @@ import {
 import type { ProgressFile } from '../../learner/index.ts';
 import type { PrintOptions } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { getActiveLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
@@ -30,7 +30,7 @@ type Ask = (prompt: string) => Promise<string>;
  * terminal, prints the questions instead.
  */
 export async function quiz(id: string, { answers, workspace }: QuizOptions): Promise<void> {
-  const language = activateLanguage(getCurrentLanguage(workspace));
+  const language = getActiveLanguage();
   const chosen = await readQuiz(id, language, workspace);
   const style = getPageStyle();
   if (answers || !process.stdin.isTTY || !process.stdout.isTTY) {

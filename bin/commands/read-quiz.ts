@@ -66,8 +66,8 @@ function readLessonQuiz(id: string, language: string): Quiz {
   const questions = listQuestions(lesson);
   if (questions.length === 0)
     throw new UsageError(
-      `The lesson ${lesson.id} has no questions.`,
-      'Run "npx course list" to see the lessons.',
+      t('The lesson {id} has no questions.', { id: lesson.id }),
+      t('Run "npx course list" to see the lessons.'),
     );
   return {
     id: lesson.id,

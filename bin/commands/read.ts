@@ -8,12 +8,12 @@ import {
 } from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { formatCd } from '../../learner/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { getActiveLanguage } from '../choose-language.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
 
 /** Prints a lesson as text, for pagers and pipes. */
 export function read(id: string): void {
-  const language = activateLanguage(getCurrentLanguage());
+  const language = getActiveLanguage();
   const head = findLesson(readLessonHeads(courseRoot, language), id);
   const lesson = readLesson(
     head,

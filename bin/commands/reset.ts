@@ -15,7 +15,6 @@ import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { padToWidth, widthOf } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 import { withLazyGrader } from '../with-grader.ts';
@@ -32,7 +31,6 @@ interface ResetOptions {
 
 /** Lists an exercise's versions, or saves its files and restores one of them or the stub. */
 export async function reset(id: string, options: ResetOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const { catalog, workspace } = session;
   const exercise = findExercise(catalog, id, workspace);
@@ -115,8 +113,10 @@ async function resetToStub(
   const { file } = exercise;
   if (!yes && !process.stdin.isTTY)
     throw new UsageError(
-      `Resetting ${file} needs your confirmation, but there's no terminal to prompt in.`,
-      'Add --yes to confirm.',
+      t("Resetting {file} needs your confirmation, but there's no terminal to prompt in.", {
+        file,
+      }),
+      t('Add --yes to confirm.'),
     );
   const replacement = planReset(session.workspace, exercise);
   const warnings = (await listRisks(session, replacement)).map(({ message }) => message);

@@ -14,7 +14,6 @@ import {
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { joinItems, msg, t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import type { RecordedFrame } from './format-simulation.ts';
 import { chooseOwnParts, type OwnParts, type OwnPartsOptions } from './own-parts.ts';
@@ -41,7 +40,6 @@ export interface ScheduledChoice {
  * fail.
  */
 export async function simulate(id: string, options: SimulateOptions): Promise<ExitCode> {
-  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const catalog = readCatalog(courseRoot);
   const owner = findOwner(catalog, id);
   const parts = await chooseOwnParts(

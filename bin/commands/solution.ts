@@ -1,7 +1,7 @@
 import { hasPassed, markSolutionSeen } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise, readReferenceSolution } from '../../presenter/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { t } from '../../text/messages.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 
@@ -12,15 +12,14 @@ interface SolutionOptions {
 
 /** Prints the reference solution once the learner has passed. */
 export async function solution(id: string, { unlock, workspace }: SolutionOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(workspace));
   const session = await openSession(workspace);
   const exercise = findExercise(session.catalog, id, session.workspace);
   const { progress } = session;
   if (!unlock) await readCurrentProgress({ ...session, catalog: [exercise] });
   if (!unlock && !hasPassed(progress.read(), exercise.id))
     throw new UsageError(
-      `The reference solution for ${exercise.id} unlocks once you pass the exercise.`,
-      `If you're stuck, run "npx course hint ${exercise.id}".`,
+      t('The reference solution for {id} unlocks once you pass the exercise.', { id: exercise.id }),
+      t('If you\'re stuck, run "npx course hint {id}".', { id: exercise.id }),
     );
   progress.update((before) => markSolutionSeen(before, exercise.id));
   process.stdout.write(readReferenceSolution(exercise));

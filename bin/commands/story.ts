@@ -2,7 +2,6 @@ import { getStoryOwner } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { msg } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';
 import { findCulprits } from './find-culprits.ts';
@@ -29,7 +28,6 @@ interface StoryOptions extends OwnPartsOptions {
  * reference solutions, and the exit code is 1.
  */
 export async function story(options: StoryOptions): Promise<ExitCode> {
-  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const { id } = getStoryOwner(courseRoot);
   const catalog = readCatalog(courseRoot);
   const parts = await chooseOwnParts({ id, label: msg('target::the story') }, catalog, options);

@@ -1,10 +1,9 @@
-import { formatTextReport, type ResultRecord } from '../../grader/index.ts';
+import { formatTextReport, type ResultRecord, translateCall } from '../../grader/index.ts';
 import { type Trace, traceTest } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { indentLines, type Line, line, numberLines, renderLines } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import {
@@ -28,7 +27,6 @@ interface TraceOptions {
  * because a test failed.
  */
 export async function trace(id: string, options: TraceOptions): Promise<ExitCode> {
-  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id, workspace);
   const { test, seed } = options;
@@ -59,8 +57,8 @@ function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: st
   const failing = record.tests.filter(({ status }) => status !== 'passed').map(({ id }) => id);
   if (test !== undefined && failing.length > 0)
     throw new UsageError(
-      `No failing test in ${record.exercise} matches "${test}".`,
-      `Failing tests:\n${failing.map((each) => `  ${each}`).join('\n')}`,
+      t('No failing test in {id} matches "{test}".', { id: record.exercise, test }),
+      [t('Failing tests:'), ...failing].join('\n  '),
     );
   const message = t("All tests in {exercise} pass, so there's no failure to replay.", {
     exercise: record.exercise,
@@ -84,7 +82,7 @@ function formatTraceText({ exercise, seed, test, steps }: Trace): string {
     ...numberLines(steps, style.width, { digits }),
     [],
     line(t('Result')),
-    ...formatValue(t('failure::compared'), test.compared ?? null),
+    ...formatValue(t('failure::compared'), test.compared ? translateCall(test.compared) : null),
     ...formatValue(t('failure::expected'), test.expected),
     ...formatValue(t('failure::received'), test.received),
     ...test.message.split('\n').map((row) => line(`  ${row}`)),

@@ -13,6 +13,7 @@ import {
   searchKit,
 } from '../../presenter/index.ts';
 import { type Line, line, renderLines } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { renderDeclaration, renderTypeList } from '../kit-types/render-types.ts';
 import { openSession } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
@@ -35,7 +36,7 @@ export async function types(name: string | undefined, options: TypesOptions): Pr
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const imports = listKitImports(stub).map((each) => kit.get(each)!);
   if (options.json) return printJson({ exercise: exercise.id, imports });
-  print(formatTypeList(`${exercise.file} imports from course/kit:`, imports));
+  print(formatTypeList(t('{file} imports from course/kit:', { file: exercise.file }), imports));
 }
 
 function findExerciseOrSuggestType(name: string, kit: KitTypes): Exercise {
@@ -45,23 +46,29 @@ function findExerciseOrSuggestType(name: string, kit: KitTypes): Exercise {
   const matches = searchKit(kit, name).slice(0, 5);
   const suggestion = matches.length > 0 ? matches.join(', ') : closest(name, [...kit.keys()]);
   throw new UsageError(
-    `course/kit doesn't export "${name}".`,
-    `Did you mean ${suggestion}? Run "npx course types <exercise>" to list a stub's imports.`,
+    t('course/kit doesn\'t export "{name}".', { name }),
+    t('Did you mean {suggestion}? Run "npx course types <exercise>" to list a stub\'s imports.', {
+      suggestion,
+    }),
   );
 }
 
 function printType(type: KitType, kit: KitTypes): void {
   const used = type.uses.map((name) => kit.get(name)!);
-  const related = used.length > 0 ? [[], ...formatTypeList('Related types:', used)] : [];
+  const related = used.length > 0 ? [[], ...formatTypeList(t('Related types:'), used)] : [];
   print([...renderDeclaration(type, getPageStyle().width), ...related]);
 }
 
 /** Formats a list of types, followed by the command that shows one of them. */
 function formatTypeList(heading: string, listed: readonly KitType[]): Line[] {
   const [first] = listed;
-  if (!first) return [line(`${heading} nothing`)];
+  if (!first) return [line(`${heading} ${t('imports::nothing')}`)];
   const lines = renderTypeList(heading, listed, getPageStyle().width);
-  return [...lines, [], line(`To see one of them: npx course types ${first.name}`)];
+  return [
+    ...lines,
+    [],
+    line(t('To see one of them: npx course types {name}', { name: first.name })),
+  ];
 }
 
 function print(lines: readonly Line[]): void {

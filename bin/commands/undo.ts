@@ -1,7 +1,6 @@
 import { planRedo, planUndo } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
@@ -19,13 +18,14 @@ interface UndoOptions {
  * before that.
  */
 export async function undo(options: UndoOptions): Promise<ExitCode> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const { workspace } = session;
   const replacement = options.redo ? planRedo(workspace) : planUndo(workspace);
   if (!replacement)
     throw new UsageError(
-      `Nothing to ${options.redo ? 'redo' : 'undo'} in ${workspace.dir}.`,
+      options.redo
+        ? t('Nothing to redo in {dir}.', { dir: workspace.dir })
+        : t('Nothing to undo in {dir}.', { dir: workspace.dir }),
       t(
         'This command reverses a reset or update. To get back a file that was deleted or overwritten, run `npx course reset EXERCISE --to graded`, or use `--to passing` for your last passing version.',
       ),

@@ -9,6 +9,9 @@ import {
   readCourseOutline,
   updateWorkspace,
 } from '../../learner/index.ts';
+import { sum } from '../../platform/index.ts';
+import { padToWidth } from '../../text/index.ts';
+import { joinItems, msg, plural, t } from '../../text/messages.ts';
 import { printLostPasses, readWorkspaceProgress } from '../status.ts';
 import { printText } from '../terminal.ts';
 import { printProjectProblems } from './print-project-problems.ts';
@@ -28,12 +31,16 @@ export async function update({ dryRun, workspace: flag }: UpdateOptions): Promis
   const updates = runUpdate(workspace, contents);
   const lines = [
     ...summarize(updates),
-    ...formatGroup('setup', scaffold, "The workspace's supporting files. Your edits are kept."),
+    ...formatGroup(
+      t('update::setup'),
+      scaffold,
+      t("The workspace's supporting files. Your edits are kept."),
+    ),
     ...updates.flatMap(describeConflict),
   ];
   printText(
     lines.length === 0
-      ? `Your workspace is up to date with course ${courseVersion}.\n`
+      ? t('Your workspace is up to date with course {version}.\n', { version: courseVersion })
       : `${[...lines, '', formatFooter(updates, Boolean(dryRun))].join('\n')}\n`,
   );
   if (dryRun) return;
@@ -42,10 +49,22 @@ export async function update({ dryRun, workspace: flag }: UpdateOptions): Promis
 }
 
 const groups: readonly (readonly [kind: UpdateStep['kind'], word: string, note: string])[] = [
-  ['new', 'new', 'New in the course.'],
-  ['updated', 'updated', "Stubs that you hadn't edited are replaced with the new ones."],
-  ['merged', 'merged', 'Your edits are kept. To review them: npx course diff NAME'],
-  ['deleted', 'absent', "Deleted files aren't recreated. To get one: npx course reset NAME"],
+  ['new', msg('update::new'), msg('New in the course.')],
+  [
+    'updated',
+    msg('update::updated'),
+    msg("Stubs that you hadn't edited are replaced with the new ones."),
+  ],
+  [
+    'merged',
+    msg('update::merged'),
+    msg('Your edits are kept. To review them: npx course diff NAME'),
+  ],
+  [
+    'deleted',
+    msg('update::absent'),
+    msg("Deleted files aren't recreated. To get one: npx course reset NAME"),
+  ],
 ];
 
 function summarize(updates: readonly ExerciseUpdate[]): string[] {
@@ -54,31 +73,42 @@ function summarize(updates: readonly ExerciseUpdate[]): string[] {
       step.kind === kind ? exercise.file : [],
     );
     // Name every merged file, since the learner may want to review it.
-    return formatGroup(word, files, note, kind === 'merged' ? files.length : 1);
+    return formatGroup(t(word), files, t(note), kind === 'merged' ? files.length : 1);
   });
 }
 
 function formatGroup(word: string, files: readonly string[], note: string, shown = 2): string[] {
   if (files.length === 0) return [];
-  const rest = files.length > shown ? ` and ${files.length - shown} more` : '';
-  return [`  ${word.padEnd(9)}${files.slice(0, shown).join(', ')}${rest}`, `           ${note}`];
+  const rest =
+    files.length > shown ? t('files:: and {count} more', { count: files.length - shown }) : '';
+  return [
+    `  ${padToWidth(word, 9)}${joinItems(files.slice(0, shown))}${rest}`,
+    `           ${note}`,
+  ];
 }
 
 function describeConflict({ exercise, step }: ExerciseUpdate): string[] {
   if (step.kind !== 'left') return [];
-  const note = `Your edits conflict with the new stub at ${formatLineRanges(step.lines)}, so your file is unchanged. To compare them: npx course diff ${exercise.id}`;
-  return formatGroup('skipped', [exercise.file], note);
+  const note = t(
+    'Your edits conflict with the new stub at {lines}, so your file is unchanged. To compare them: npx course diff {id}',
+    { lines: formatLineRanges(step.lines), id: exercise.id },
+  );
+  return formatGroup(t('update::skipped'), [exercise.file], note);
 }
 
 function formatLineRanges(lines: readonly LineRange[]): string {
   const ranges = lines.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`));
-  const isPlural = lines.length > 1 || lines.some(({ first, last }) => first !== last);
-  return `${isPlural ? 'lines' : 'line'} ${ranges.join(', ')}`;
+  const count = sum(lines.map(({ first, last }) => last - first + 1));
+  return plural('line {ranges}', 'lines {ranges}', count, { ranges: joinItems(ranges) });
 }
 
 function formatFooter(updates: readonly ExerciseUpdate[], dryRun: boolean): string {
-  if (dryRun) return 'Nothing has changed yet. Run without --dry-run to apply the update.';
+  if (dryRun) return t('Nothing has changed yet. Run without --dry-run to apply the update.');
   const replaced = updates.filter(({ step }) => step.kind === 'updated' || step.kind === 'merged');
-  if (replaced.length === 0) return 'None of your code was changed.';
-  return `Each exercise was backed up before it was changed. Run "npx course undo" to restore ${replaced.length > 1 ? 'them, most recent first' : 'it'}.`;
+  if (replaced.length === 0) return t('None of your code was changed.');
+  return plural(
+    'Each exercise was backed up before it was changed. Run "npx course undo" to restore it.',
+    'Each exercise was backed up before it was changed. Run "npx course undo" to restore them, most recent first.',
+    replaced.length,
+  );
 }

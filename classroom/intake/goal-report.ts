@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { msg, t } from '../../text/messages.ts';
 import { listOf } from '../store/stored-json.ts';
 
 export const GoalReportSchema = v.object({
@@ -14,7 +15,7 @@ export const GoalReportSchema = v.object({
  */
 export type GoalReport = Readonly<v.InferOutput<typeof GoalReportSchema>>;
 
-const labels = { reached: 'Goals reached', notReached: 'Goals not reached' } as const;
+const labels = { reached: msg('Goals reached'), notReached: msg('Goals not reached') } as const;
 
 /** More than twice what all the course's goals need. */
 const maxListLength = 2000;
@@ -23,7 +24,7 @@ const maxListLength = 2000;
 export function formatGoalReport(report: GoalReport): string[] {
   return (['reached', 'notReached'] as const)
     .filter((list) => report[list].length > 0)
-    .map((list) => `${labels[list]}: ${report[list].join(', ')}`);
+    .map((list) => `${t(labels[list])}: ${report[list].join(', ')}`);
 }
 
 /** Reads the goals in a hand-in.txt, ignoring malformed lines. Returns null if there are none. */

@@ -1,4 +1,5 @@
 import { escapeControlChars } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 
 /**
  * The file that `course hand-in` adds to its archive. Its "From:" line, the signature, names the
@@ -11,7 +12,7 @@ export const maxSignatureLength = 200;
 
 /** Formats the line that names a submission's author. */
 export function formatSignature(from: string): string {
-  return `From: ${from}`;
+  return t('From: {name}', { name: from });
 }
 
 /** Returns the author named in a hand-in.txt, or undefined if the line is missing. */

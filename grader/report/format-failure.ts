@@ -2,12 +2,12 @@ import { padToWidth } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
+import { elideRepeatedError, translateCall } from './call-wording.ts';
 import { chooseCalls } from './choose-calls.ts';
 import { type FailureParts, splitFailure } from './failure-parts.ts';
 import { addLineNumbers } from './line-numbers.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { withReadablePath } from './readable-path.ts';
-import { elideRepeatedError, translateRepeatedError } from './repeated-error.ts';
 import {
   columns,
   countRows,
@@ -104,7 +104,7 @@ export function formatFailure(test: TestResult, options: FailureOptions = {}): s
       fold ? [] : outputLines(printed, paint),
       test.seed === null ? [] : [`  ${wording.seed(test.seed)}`],
     ]);
-  if (!fold) return format(fullDetail, test.did, paint);
+  if (!fold) return format(fullDetail, test.did.map(translateCall), paint);
 
   const allCalls = callRows(test, rows);
   const getRoom = (detail: Detail): number =>
@@ -151,7 +151,7 @@ function summaryBlocks(
   return [
     ...(parts.rules.length > 0 ? [heading, note] : [[...heading, ...note]]),
     [
-      ...labelProse(t('failure::compared'), test.compared ?? ''),
+      ...labelProse(t('failure::compared'), translateCall(test.compared ?? '')),
       ...(differences.length > 0 ? differenceLines(differences, style) : fullValues),
     ],
     locationLines(test, style),
@@ -263,7 +263,7 @@ function callRows(test: TestResult, maxRows: number): string[] {
   const blocks = chooseCalls({ ...test, did }, { maxRows, width }).flatMap((call) =>
     typeof call === 'number'
       ? [[wording.moreCalls(call)]]
-      : translateRepeatedError(call)
+      : translateCall(call)
           .split(/\n(?= {2}\w+: )/)
           .map((part) => wrapValue(part, width)),
   );

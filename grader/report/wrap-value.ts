@@ -1,3 +1,5 @@
+import { widthOf } from '../../text/index.ts';
+
 /** One row of a wrapped line: the characters `from` to `to`, indented by `indent` columns. */
 export interface WrappedRow {
   readonly from: number;
@@ -21,7 +23,7 @@ export function wrapValueLine(text: string, width: number): WrappedRow[] {
   const margin = text.length - text.trimStart().length;
   const starts = [{ from: margin, indent: margin }];
   const fits = (to: number, { from, indent } = starts.at(-1)!) =>
-    indent + text.slice(from, to).trimEnd().length <= width;
+    indent + widthOf(text.slice(from, to).trimEnd()) <= width;
 
   const layOut = (breakPoints: readonly BreakPoint[], to: number, minIndent: number): void => {
     if (fits(to) || breakPoints.length === 0) return;

@@ -6,6 +6,7 @@ import {
   getExerciseSteps,
   type ResultRecord,
   type TestResult,
+  translateCall,
 } from '../../grader/index.ts';
 
 /** The result of replaying a failing test, with the steps that it took. */
@@ -40,7 +41,12 @@ export async function traceTest(
   const [leading = failed[0]] = findFailures(steps, failed);
   const test = query === undefined ? leading : findTest(failed, query);
   if (!test) return record;
-  return { exercise: record.exercise, seed: record.seed, test, steps: test.trace ?? [] };
+  return {
+    exercise: record.exercise,
+    seed: record.seed,
+    test,
+    steps: (test.trace ?? []).map(translateCall),
+  };
 }
 
 function findTest(failed: readonly TestResult[], query: string): TestResult | undefined {

@@ -7,7 +7,7 @@ import {
 } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
-import { withMessages } from '../../text/messages.ts';
+import { getMessages, t, withMessages } from '../../text/messages.ts';
 import {
   formatEarnedPoints,
   type Score,
@@ -34,10 +34,14 @@ export interface HandInDetails {
 }
 
 /**
- * Describes what a submission contains and lacks. `text` is for the learner and whoever opens the
- * archive, and `scores` is for the course.
+ * Describes what a submission contains and lacks. `text` is for whoever opens the archive,
+ * `translation` is for the learner, and `scores` is for the course.
  */
-export function describeHandIn(details: HandInDetails): { text: string; scores: HandInScore[] } {
+export function describeHandIn(details: HandInDetails): {
+  text: string;
+  translation: string;
+  scores: HandInScore[];
+} {
   const { assignment, parts } = details;
   const verdictOf = ({ id }: Exercise) =>
     parts.find(({ exercise }) => exercise.id === id)?.record ?? null;
@@ -45,6 +49,7 @@ export function describeHandIn(details: HandInDetails): { text: string; scores: 
   return {
     // The text goes into the archive, which must not depend on the learner's language.
     text: withMessages(undefined, () => formatHandIn(details, scores)),
+    translation: formatHandIn(details, scores),
     scores: parts.map((part) => scorePart(part, scores)),
   };
 }
@@ -70,7 +75,7 @@ function formatHandIn(
   const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
   const due = assignment?.dueMs ?? null;
   return [
-    assignment ? `${assignment.title}: your submission` : 'Your submission',
+    assignment ? t('{title}: your submission', { title: assignment.title }) : t('Your submission'),
     ...(from ? [formatSignature(from)] : []),
     '',
     ...parts.map(
@@ -79,30 +84,45 @@ function formatHandIn(
     ),
     '',
     ...(assignment && scores
-      ? [`You have ${formatEarnedPoints(scores)}. ${assignmentMessages.counts[assignment.count]}`]
+      ? [
+          t('You have {points}. {rule}', {
+            points: formatEarnedPoints(scores),
+            rule: assignmentMessages.counts[assignment.count],
+          }),
+        ]
       : []),
     ...formatGoalReport(goals),
-    ...(due === null
-      ? []
-      : [`Due ${formatLocalTime(new Date(due))}.${formatLateWarning(due, now)}`]),
-    `Created ${formatLocalTime(now)} with course version ${courseVersion}. These points were calculated on your computer.`,
+    ...(due === null ? [] : [formatDeadline(due, now)]),
+    t(
+      'Created {time} with course version {version}. These points were calculated on your computer.',
+      { time: formatLocalTime(now), version: courseVersion },
+    ),
     '',
   ].join('\n');
 }
 
 function formatPartStatus(record: ResultRecord | null, score: Score | undefined): string {
-  if (!record) return 'missing: not started';
-  if (record.problem) return `included, but doesn't run: ${record.problem.message.split('\n')[0]}`;
+  if (!record) return t('missing: not started');
+  if (record.problem)
+    return t("included, but doesn't run: {reason}", {
+      reason: record.problem.message.split('\n')[0]!,
+    });
   return formatEarnedPoints(getPoints(record, score));
 }
 
-function formatLateWarning(dueMs: number, now: Date): string {
-  return now.getTime() > dueMs ? ' The deadline has passed, so this may count as late.' : '';
+function formatDeadline(dueMs: number, now: Date): string {
+  const time = formatLocalTime(new Date(dueMs));
+  return now.getTime() > dueMs
+    ? t('Due {time}. The deadline has passed, so this may count as late.', { time })
+    : t('Due {time}.', { time });
 }
 
 /** Formats a time in the local time zone, such as `22 Dec 2026, 18:03 CET`. */
 function formatLocalTime(time: Date): string {
   const dateOptions = { day: 'numeric', month: 'short', year: 'numeric' } as const;
   const timeOptions = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
-  return time.toLocaleString('en-GB', { ...dateOptions, ...timeOptions });
+  return time.toLocaleString(getMessages()?.language ?? 'en-GB', {
+    ...dateOptions,
+    ...timeOptions,
+  });
 }

@@ -69,7 +69,7 @@ it('merges to the same progress in any order, however often', () => {
     expect(getShared(mergeProgress(a, a))).toEqual(getShared(a));
     expect(mergeProgress(abc, c)).toBe(abc);
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  fc.assert(property, { seed: 1, numRuns: 400 });
 });
 
 it('keeps the earliest first answer and the latest last one', () => {

@@ -109,7 +109,7 @@ export function parseProgress(text: string, path: string): Progress | { readonly
     v.pipe(v.string(), v.parseJson(), v.looseObject({ format: v.string() })),
     text,
   );
-  if (!json.success) return { broken: "it isn't JSON, or has no format field" };
+  if (!json.success) return { broken: t("it isn't JSON, or has no format field") };
   if (/^course\/progress\/v\d+$/.test(json.output.format) && json.output.format !== format)
     throw new UsageError(
       t('{path} uses the format {found}, but this version of the course uses {format}.', {
@@ -120,7 +120,8 @@ export function parseProgress(text: string, path: string): Progress | { readonly
       t('Use the newer version of the course that wrote it.'),
     );
   const { format: fileFormat, ...rest } = json.output;
-  if (fileFormat !== format) return { broken: `its format is "${fileFormat}"` };
+  if (fileFormat !== format)
+    return { broken: t('its format is "{format}"', { format: fileFormat }) };
   const result = v.safeParse(ProgressSchema, rest);
   if (result.success) return withCurrentGroups(result.output);
   const [issue] = result.issues;

@@ -4,6 +4,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import type { Workspace } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { closestId, listMatchingIds } from '../../text/index.ts';
+import { joinSentences, t } from '../../text/messages.ts';
 
 /**
  * Finds an exercise by id, by its bare name if that's unique, or by the path of its file. Throws a
@@ -24,10 +25,10 @@ export function findExercise(
       : findByPath(catalog, `${query}.ts`, workspace);
   if (match) return match;
   const closest = closestId(query, ids);
-  const suggestion = closest === undefined ? '' : `Did you mean ${closest}? `;
+  const suggestion = closest === undefined ? '' : t('Did you mean {closest}?', { closest });
   throw new UsageError(
-    `There's no exercise named "${id}".`,
-    `${suggestion}Run "npx course list" to see the exercises.`,
+    t('There\'s no exercise named "{id}".', { id }),
+    joinSentences([suggestion, t('Run "npx course list" to see the exercises.')]),
   );
 }
 
@@ -42,7 +43,13 @@ function findByPath(
   const root = absolute.slice(0, -exercise.file.length);
   if (existsSync(root) && realpathSync(root) === realpathSync(workspace.dir)) return exercise;
   throw new UsageError(
-    `${path} isn't the file for ${exercise.id} in the workspace ${workspace.dir}.`,
-    `Specify ${exercise.id} to use this workspace's file, or choose another one with --workspace DIR.`,
+    t("{path} isn't the file for {id} in the workspace {dir}.", {
+      path,
+      id: exercise.id,
+      dir: workspace.dir,
+    }),
+    t("Specify {id} to use this workspace's file, or choose another one with --workspace DIR.", {
+      id: exercise.id,
+    }),
   );
 }

@@ -1,6 +1,5 @@
 import { deleteCluster, stopCluster } from '../../../cluster/index.ts';
 import { t } from '../../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printText } from '../../terminal.ts';
 import {
   addWorkspaceFlag,
@@ -18,7 +17,6 @@ interface DownOptions extends ClusterOptions {
  * running, deletes that one instead.
  */
 export async function down(options: DownOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const throwaway = await findThrowaway(options);
   if (throwaway) {
     await throwaway.remove();

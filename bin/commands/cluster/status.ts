@@ -1,7 +1,6 @@
 import type { ClusterView, PauseLocation, RunningCluster } from '../../../cluster/index.ts';
 import { padToWidth } from '../../../text/index.ts';
 import { joinItems, msg, plural, t } from '../../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { listStoppableComponents } from './stoppable-components.ts';
@@ -17,7 +16,6 @@ interface StatusOptions extends ClusterOptions {
  * the reference solution.
  */
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
-  if (!json) activateLanguage(getCurrentLanguage(options.workspace));
   const cluster = await requireCluster(options);
   const [view, mappings] = await Promise.all([cluster.view(), cluster.listReachable()]);
   if (json)

@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterDebugPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
+import { t } from '../../../text/messages.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
@@ -32,7 +32,6 @@ interface UpOptions extends OwnPartsOptions {
 
 /** Starts the cluster in the background and suggests what to do next. */
 export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const root = findWorkspaceRoot(options);
   await removeFinishedOutage(options);
   const { own } = await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
@@ -53,7 +52,7 @@ export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise
     const { debugPort: activePort } = running;
     const debugHint = activePort
       ? `\n${formatClusterDebugInstructions(activePort)}`
-      : notInDebugModeMessage;
+      : t(notInDebugModeMessage);
     return void printText(
       addWorkspaceFlag(formatAlreadyRunning(running) + (debugPort ? debugHint : ''), options),
     );
@@ -78,8 +77,10 @@ async function applyGpuCount(root: string, count: number): Promise<void> {
   if (!cluster) return;
   await setGpus(cluster, count).catch((error: Error) => {
     throw new UsageError(
-      `The cluster is running, but its GPUs couldn't be set: ${error.message}`,
-      'To look for the cause, run: npx course cluster status',
+      t("The cluster is running, but its GPUs couldn't be set: {reason}", {
+        reason: error.message,
+      }),
+      t('To look for the cause, run: npx course cluster status'),
     );
   });
   printText(formatGpuCount(count));
@@ -92,9 +93,11 @@ async function applyGpuCount(root: string, count: number): Promise<void> {
 function explainStartFailure(error: Error, options: OwnPartsOptions): Error {
   if (describeSystemError(error)) return addWorkspaceFlagToError(error, options);
   return new UsageError(
-    `The cluster failed to start: ${error.message}`,
+    t('The cluster failed to start: {reason}', { reason: error.message }),
     addWorkspaceFlag(
-      'This computer may be too busy or low on memory. Close other programs, then try again: npx course cluster up',
+      t(
+        'This computer may be too busy or low on memory. Close other programs, then try again: npx course cluster up',
+      ),
       options,
     ),
   );

@@ -8,7 +8,7 @@ import {
   createWorkspacePort,
   LearnerContext,
 } from '../../../presenter/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
+import { activateLanguage, getActiveLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { readCurrentProgress } from '../../status.ts';
 import { printText } from '../../terminal.ts';
@@ -66,7 +66,7 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
 
 /** Loads the course in the learner's language, along with the workspace and its assignment. */
 export async function openLearnerContext(flag: string | undefined): Promise<LearnerContext> {
-  const initialLanguage = activateLanguage(getCurrentLanguage(flag));
+  const initialLanguage = getActiveLanguage();
   const context = new LearnerContext(await readCourseOutline(courseRoot, initialLanguage), flag);
   // Check again: the constructor repairs a cloned workspace, which restores the progress file and
   // its language setting.

@@ -5,7 +5,7 @@ import { findWorkspace } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { findExercise } from '../../../presenter/index.ts';
 import { renderLines } from '../../../text/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
+import { t } from '../../../text/messages.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { getPageStyle, printColored, printJson, printText } from '../../terminal.ts';
 import { formatAdvice, renderReport } from './render-report.ts';
@@ -18,7 +18,6 @@ interface NftablesOptions {
 
 /** Sends real connections through the learner's nftables rules and prints where they went. */
 export async function nftables(options: NftablesOptions): Promise<ExitCode> {
-  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const exercise = findExercise(readCatalog(courseRoot), 'proxy/nftables');
   const search = { from: process.cwd(), flag: options.workspace, courseVersion };
   const root = options.references ? null : findWorkspace(search).dir;
@@ -42,6 +41,6 @@ async function createReport(exercise: Exercise, root: string | null): Promise<Nf
   } catch (error) {
     if (!(error instanceof MissingPartError)) throw error;
     if (error.isLearnerFile) return { syncs: [], problem: error.message };
-    throw new UsageError(error.message, 'To use your own file, leave out --references.');
+    throw new UsageError(error.message, t('To use your own file, leave out --references.'));
   }
 }

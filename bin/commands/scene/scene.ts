@@ -5,7 +5,6 @@ import { UsageError } from '../../../platform/index.ts';
 import { findExercise } from '../../../presenter/index.ts';
 import { escapeControlChars, type Line, plainText, renderLines } from '../../../text/index.ts';
 import { joinItems, joinSentences, t } from '../../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import {
   renderCommand,
@@ -39,7 +38,6 @@ const readingPauseMs = 600;
  * carry a `picture` (a diagram of the cluster), and the latest one is drawn between steps.
  */
 export async function scene(name: string | undefined, options: SceneOptions): Promise<ExitCode> {
-  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const id = name === undefined ? await findLastPassed(session) : findScene(session, name);
   const controller = new AbortController();

@@ -9,6 +9,7 @@ import {
   type SourceLocation,
   splitFailure,
   type TestResult,
+  translateCall,
 } from '../../../grader/index.ts';
 import { getGroupHints } from '../../../presenter/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
@@ -43,7 +44,9 @@ export function failureMarkup(
     row(t('Rule {number}', { number }), inlineCodeMarkup(translation ?? text)),
   );
   const calls = chooseCalls(test).map((call) =>
-    typeof call === 'number' ? t('… {count} more in the trace', { count: call }) : call,
+    typeof call === 'number'
+      ? t('… {count} more in the trace', { count: call })
+      : translateCall(call),
   );
   const hasHints = getGroupHints(options.text, test.group).length > 0;
   return markup`<details class="failure"${isOpen && markup` open`}><summary lang="en">${inlineCodeMarkup(name)}</summary>
@@ -51,7 +54,7 @@ ${trapRow(test, options)}
 ${[cause, note].map((text) => text && markup`<p lang="en">${inlineCodeMarkup(text)}</p>`)}
 ${typeError ? row(t('Type error'), markup`${locationMarkup(typeError.at, options)} ${typeError.message}`) : null}
 ${preRow(msg('Your log'), test.output)}
-${test.compared ? row(t('Compared'), markup`<span lang="en">${inlineCodeMarkup(test.compared)}</span>`) : null}${valuesMarkup(test)}
+${test.compared ? row(t('Compared'), markup`<span lang="en">${inlineCodeMarkup(translateCall(test.compared))}</span>`) : null}${valuesMarkup(test)}
 ${sourceRow(test, options)}
 ${rules}
 ${preRow(msg('Input'), input)}${preRow(msg('Calls'), calls.join('\n'))}

@@ -14,7 +14,7 @@ import {
   markGoalReached,
   openProgress,
 } from '../../../../learner/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
+import { getActiveLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printColored } from '../../../terminal.ts';
 import {
@@ -41,7 +41,7 @@ const pace = { now: () => performance.now(), pause: () => setTimeout(250) };
 /** Runs a timed series of goals and prints the results by exam domain. */
 export async function drill(options: DrillOptions): Promise<ExitCode> {
   const request = { ...options, seed: options.seed ?? randomInt(100_000) };
-  const language = activateLanguage(getCurrentLanguage(options.workspace));
+  const language = getActiveLanguage();
   const goals = readGoals(courseRoot, language);
   const plan = planDrill(goals, request, await findMissingPrerequisites(goals));
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });

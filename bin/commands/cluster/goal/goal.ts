@@ -23,7 +23,7 @@ import {
 } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
+import { getActiveLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
@@ -75,7 +75,7 @@ interface GoalResult {
  * so that the learner can keep trying, and after an outage, so that they can look around.
  */
 export async function goal(name: string | undefined, options: GoalOptions): Promise<ExitCode> {
-  const language = activateLanguage(getCurrentLanguage(options.workspace));
+  const language = getActiveLanguage();
   const goals = readGoals(courseRoot, language);
   const selected = name === undefined ? undefined : findGoal(goals, name, options);
   if (options.leave) return leaveGoal(options);

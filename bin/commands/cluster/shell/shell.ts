@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RunningCluster } from '../../../../cluster/index.ts';
-import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
 import { formatColored, printText } from '../../../terminal.ts';
 import {
   type ClusterOptions,
@@ -26,7 +25,6 @@ export type Notify = (text: string) => void;
 
 /** Opens the user's shell with kubectl and etcdctl connected to the cluster. */
 export async function shell(options: ClusterOptions & { readonly drill?: boolean }): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const throwaway = options.drill ? undefined : await findThrowaway(options, { opensShell: true });
   const root = throwaway?.root ?? findWorkspaceRoot(options);
   const cluster = await requireCluster(options, root);

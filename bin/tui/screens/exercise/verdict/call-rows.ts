@@ -3,7 +3,7 @@ import {
   chooseCalls,
   elideRepeatedError,
   findFailingCall,
-  translateRepeatedError,
+  translateCall,
 } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
 import type { TestResult } from '../../../ports.ts';
@@ -48,7 +48,7 @@ function skipToDifferingItem(call: string, at = ''): string {
 function renderCalls(calls: readonly CallEntry[], width: number): Line[] {
   return calls.flatMap((call) =>
     typeof call === 'string'
-      ? wrapValueText(translateRepeatedError(call), width)
+      ? wrapValueText(translateCall(call), width)
       : [[span(messages.moreCalls(call), 'muted')]],
   );
 }

@@ -1,4 +1,9 @@
-import { addLineNumbers, type FailureParts, formatCallers } from '../../../../../grader/index.ts';
+import {
+  addLineNumbers,
+  type FailureParts,
+  formatCallers,
+  translateCall,
+} from '../../../../../grader/index.ts';
 import {
   indentLines,
   type Line,
@@ -133,7 +138,10 @@ function layOutSummary(
       : []),
     ...ruleRows(parts, width, budget.rules),
     ...(isNoteInSummary ? note : []),
-    ...labelLines(t('failure::compared'), wrapRecordText(test.compared ?? '', width)),
+    ...labelLines(
+      t('failure::compared'),
+      wrapRecordText(translateCall(test.compared ?? ''), width),
+    ),
     ...values,
     ...labelLines(t('failure::at'), locationRows(test, options, width, budget.code)),
     ...labelLines(t('failure::your log'), logFits ? log : logTailRows(test, width, budget.log)),
