@@ -8,13 +8,13 @@ import { readCatalog, readTextFile, type TextFile } from '../../exercises/index.
 import { courseRoot } from '../../grader/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { renderLines } from '../../text/index.ts';
-import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
+import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
 
 /** Prints an exercise's brief, for pagers and pipes. Throws UsageError. */
 export async function brief(name: string): Promise<void> {
   const exercise = findExercise(readCatalog(courseRoot), name);
-  await printMarkdown(readTextFile(exercise, 'brief', activateLanguage(getCurrentLanguage())));
+  await printMarkdown(readTextFile(exercise, 'brief', getActiveLanguage()));
 }
 
 /** Renders a Markdown file, with each link's URL after its text. */

@@ -18,7 +18,7 @@ import { UsageError } from '../../platform/index.ts';
 import { evaluateBySteps, findExercise, suggestHintGroup } from '../../presenter/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
+import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
@@ -34,7 +34,7 @@ export async function hint(
   levelArg: string | undefined,
   options: HintOptions,
 ): Promise<void> {
-  const preferredLanguage = activateLanguage(getCurrentLanguage(options.workspace));
+  const preferredLanguage = getActiveLanguage();
   const session = await openSession(options.workspace);
   const exercise = findExercise(session.catalog, id, session.workspace);
   const file = readTextFile(exercise, 'hints', preferredLanguage);

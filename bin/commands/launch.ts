@@ -12,7 +12,7 @@ import {
   tryFindWorkspace,
 } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
+import { activateLanguage, getActiveLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { recoverWorkspace } from '../session.ts';
 import { readWorkspaceProgress } from '../status.ts';
@@ -32,10 +32,9 @@ export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
     const { launchUi } = await import('./launch/launch-ui.ts');
     return launchUi(workspace);
   }
-  recoverWorkspace(workspace);
+  if (recoverWorkspace(workspace)) activateLanguage(getCurrentLanguage(workspace));
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const language = activateLanguage(getCurrentLanguage(workspace));
-  const course = await readCourseOutline(courseRoot, language);
+  const course = await readCourseOutline(courseRoot, getActiveLanguage());
   const { outline } = existingWorkspace
     ? await followAssignment(course, existingWorkspace.dir)
     : course;
