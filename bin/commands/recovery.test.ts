@@ -77,7 +77,7 @@ describe('in another directory', () => {
     renameSync(pc.dir, moved);
     expect(await runElsewhere('grade')).not.toContain("There's a workspace");
     await pc.course('list', '--workspace', moved);
-    expect((await runElsewhere('grade')).match(/(?<=go there or pass ).*/g)).toEqual([
+    expect((await runElsewhere('grade')).match(/(?<=To use it, go there or pass ).*/g)).toEqual([
       formatPointer(moved),
     ]);
   });

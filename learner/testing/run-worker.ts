@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll } from 'vitest';
 import type { CourseContents } from '../create-workspace.ts';
@@ -30,6 +31,9 @@ export function prepareWorker(): void {
     const dir = realpathSync(mkdtempSync(join(tmpdir(), 'course-worker-')));
     chmodSync(dir, 0o755);
     bundle = join(dir, 'worker.cjs');
+    // Saving a version needs the course's version, and `nobody` may be unable to read the clone.
+    mkdirSync(join(dir, 'lessons'));
+    writeFileSync(join(dir, 'package.json'), '{ "version": "1.0.0" }');
     buildSync({
       entryPoints: [join(import.meta.dirname, 'worker.ts')],
       outfile: bundle,
@@ -37,6 +41,7 @@ export function prepareWorker(): void {
       platform: 'node',
       format: 'cjs',
       target: 'node20',
+      define: { 'import.meta.url': JSON.stringify(pathToFileURL(bundle).href) },
       // Reachable through the layers' indexes, but unused here and impossible to bundle.
       external: ['@stryker-mutator/instrumenter', '@dodona/dolos-lib', 'libsql', 'esbuild'],
       logLevel: 'error',
