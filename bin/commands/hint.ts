@@ -17,8 +17,8 @@ import {
 import { UsageError } from '../../platform/index.ts';
 import { evaluateBySteps, findExercise, suggestHintGroup } from '../../presenter/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
-import { t } from '../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
+import { joinItems, t } from '../../text/messages.ts';
+import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
@@ -34,7 +34,7 @@ export async function hint(
   levelArg: string | undefined,
   options: HintOptions,
 ): Promise<void> {
-  const preferredLanguage = activateLanguage(getCurrentLanguage(options.workspace));
+  const preferredLanguage = getActiveLanguage();
   const session = await openSession(options.workspace);
   const exercise = findExercise(session.catalog, id, session.workspace);
   const file = readTextFile(exercise, 'hints', preferredLanguage);
@@ -82,8 +82,10 @@ function findGroupHints(allHints: readonly HintLadder[], requestedGroup: string)
   );
   if (found) return found;
   throw new UsageError(
-    `There's no test group named "${requestedGroup}".`,
-    `Available groups: ${allHints.map(({ group }) => group).join(', ')}.`,
+    t('There\'s no test group named "{name}".', { name: requestedGroup }),
+    t('Available groups: {groups}.', {
+      groups: joinItems(allHints.map(({ group }) => translateStepTitle(group))),
+    }),
   );
 }
 
@@ -91,8 +93,11 @@ function parseHintLevel(levelArg: string, { group, levels }: HintLadder): number
   const number = Number(levelArg);
   if (Number.isInteger(number) && number >= 1 && number <= levels.length) return number;
   throw new UsageError(
-    `There's no hint "${levelArg}" for ${group}.`,
-    `Use a number from 1 to ${levels.length}, or omit it to get the next hint.`,
+    t('There\'s no hint "{hint}" for {group}.', {
+      hint: levelArg,
+      group: translateStepTitle(group),
+    }),
+    t('Use a number from 1 to {total}, or omit it to get the next hint.', { total: levels.length }),
   );
 }
 

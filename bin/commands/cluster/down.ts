@@ -1,6 +1,5 @@
 import { deleteCluster, stopCluster } from '../../../cluster/index.ts';
 import { t } from '../../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printText } from '../../terminal.ts';
 import { addWorkspaceFlag } from '../workspace-flag.ts';
 import { type ClusterOptions, findThrowaway, findWorkspaceRoot } from './current-cluster.ts';
@@ -14,7 +13,6 @@ interface DownOptions extends ClusterOptions {
  * running, deletes that one instead.
  */
 export async function down(options: DownOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(options.workspace));
   const throwaway = await findThrowaway(options);
   if (throwaway) {
     await throwaway.remove();

@@ -1,7 +1,6 @@
 import type { ClusterView, PauseLocation, RunningCluster } from '../../../cluster/index.ts';
 import { padToWidth } from '../../../text/index.ts';
 import { joinItems, msg, plural, t } from '../../../text/messages.ts';
-import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { addWorkspaceFlag } from '../workspace-flag.ts';
 import { type ClusterOptions, requireCluster } from './current-cluster.ts';
@@ -18,7 +17,6 @@ interface StatusOptions extends ClusterOptions {
  * the reference solution.
  */
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
-  if (!json) activateLanguage(getCurrentLanguage(options.workspace));
   const cluster = await requireCluster(options);
   const [view, mappings] = await Promise.all([cluster.view(), cluster.listReachable()]);
   if (json)
