@@ -119,6 +119,13 @@ it.each([
   expect(err).toMatch(/isn't available in "fr"[\s\S]*en, zh-CN/);
 });
 
+it.each([[['types', 'Pod']], [['update', '--dry-run']]])(
+  '%j still succeeds with an unknown language',
+  async (args) => {
+    expect((await runCourseInProcess(folder, args, { COURSE_LANGUAGE: 'fr' })).code).toBe(0);
+  },
+);
+
 it('quotes the same rules from the translated brief', async () => {
   const grade = (env: Record<string, string>) => run('grade etcd/mvcc-store --seed 1', env);
   const [original, translated] = [await grade(english), await grade(chinese)];

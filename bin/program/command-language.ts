@@ -1,15 +1,23 @@
 import type { Command } from 'commander';
+import { UsageError } from '../../platform/index.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 
 /** The tools for teachers, authors and maintenance, and those that imitate real programs. */
 const englishCommandPattern =
   /^(class|author|completion|doctor|cluster (?!(up|down|status|shell|goal|drill)$))/;
 
+/** With an unknown COURSE_LANGUAGE, these use English, because scripts rely on them to succeed. */
+const lenientCommands = ['hand-in', 'types', 'update'];
+
 /** Switches to the learner's language, unless the command stays in English or prints for a program. */
 export function activateLanguageFor(command: Command): void {
   const { json, reporter = 'text', workspace } = command.opts();
   if (json || reporter !== 'text' || englishCommandPattern.test(getPath(command))) return;
-  activateLanguage(getCurrentLanguage(workspace));
+  try {
+    activateLanguage(getCurrentLanguage(workspace));
+  } catch (error) {
+    if (!(error instanceof UsageError && lenientCommands.includes(getPath(command)))) throw error;
+  }
 }
 
 function getPath(command: Command): string {
