@@ -51,8 +51,6 @@ export interface Failure {
 
 export interface ClusterOptions extends Loaders {
   readonly parts: ClusterParts;
-  /** The parts that are the learner's files. */
-  readonly learnerExercises?: readonly string[] | undefined;
   readonly clock: Clock;
   /** Seeds all randomness: generated names, tie-breaking and elections. */
   readonly seed: number;
@@ -231,7 +229,6 @@ export class Cluster {
       parts,
       clock,
       metrics,
-      learnerExercises: this.#options.learnerExercises,
       measureQueue: this.#measureQueue,
       caches,
       controllers: listControllers(this.#components).filter(({ operates }) => !operates),

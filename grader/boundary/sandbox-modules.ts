@@ -1,4 +1,5 @@
 import * as kitModule from 'course/kit';
+import { passByValue } from './by-value/pass-by-value.ts';
 import { narrowExports } from './declared/narrow-exports.ts';
 import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
 import type { CompiledFunction, RealmHost } from './realm/realm-host.ts';
@@ -58,7 +59,10 @@ export function createModuleLoader(
     if (specifier === 'course/kit') return kit;
     const response = query({ queryType: 'module', from, specifier }) as ModuleResponse;
     if ('rejected' in response) throw new ImportError(response.rejected);
-    return load(response);
+    const exported = run(response.file, response.code);
+    // Only an exercise's file has types, and only the course's code requires it with them. Their
+    // calls stay inside this sandbox, so the channel doesn't copy the values.
+    return response.types ? passByValue(exported, response.types) : exported;
   }
 
   return { load };

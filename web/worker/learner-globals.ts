@@ -21,9 +21,9 @@ const inheritedMethods = 'addEventListener dispatchEvent';
  */
 export function installLearnerGlobals(): void {
   const hostFunctions = createHostFunctions(performance, crypto);
-  // A sandbox imitates these, and the site already has them.
+  // A sandbox imitates these, and the site already has them. The browser's `structuredClone` isn't
+  // among them, because it rejects the lazy copies that a file receives in a cluster.
   const own = {
-    structuredClone,
     atob,
     btoa,
     TextEncoder,

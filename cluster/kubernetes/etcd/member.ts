@@ -27,6 +27,11 @@ export interface MemberConfig {
   readonly voters: readonly number[];
   /** Records the writes that the members apply. */
   readonly log?: CommitLog | undefined;
+  /**
+   * The parsed entries of the current Raft log, by their text. All members apply the same entries,
+   * and parsing each one only once lets them share its values in memory.
+   */
+  readonly proposals: Map<string, Proposal>;
 }
 
 /**
@@ -123,8 +128,9 @@ export class Member implements ClusterNode {
 
   /** Applies the entries committed since the last call. */
   apply(): void {
+    const { proposals } = this.#config;
     const entries = this.#raft.takeCommitted();
-    this.#results = entries.flatMap((entry) => this.state.apply(entry) ?? []);
+    this.#results = entries.flatMap((entry) => this.state.apply(entry, proposals) ?? []);
     for (const { data } of entries) this.#appliedCharacters += data.length;
     this.#syncLessorRole();
   }
@@ -139,7 +145,9 @@ export class Member implements ClusterNode {
    * this at the same time.
    */
   truncateLog(entries: readonly Entry[]): void {
-    for (const entry of entries.slice(this.appliedIndex)) this.state.apply(entry);
+    const { proposals } = this.#config;
+    for (const entry of entries.slice(this.appliedIndex)) this.state.apply(entry, proposals);
+    proposals.clear();
     this.#truncatedCount = this.state.applied;
     this.#appliedCharacters = 0;
     this.#log = this.#newLog();

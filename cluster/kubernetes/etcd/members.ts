@@ -4,6 +4,7 @@ import { Member } from './member.ts';
 import type { EtcdParts } from './parts.ts';
 import { CommitLog } from './saved/commit-log.ts';
 import { parseSavedState, type SavedLines } from './saved/saved-state.ts';
+import type { Proposal } from './state-machine.ts';
 import { getLogFullness, truncateLogs } from './truncate-logs.ts';
 import { EtcdUnavailableError } from './unavailable-error.ts';
 import type { Write } from './write.ts';
@@ -36,8 +37,9 @@ export class Members {
   constructor(parts: EtcdParts, clock: Clock, random: Random, lines?: SavedLines) {
     let saved = lines && parseSavedState(lines);
     const log = saved && new CommitLog(saved.index);
+    const proposals = new Map<string, Proposal>();
     const startMember = (id: number, previous?: Member) =>
-      new Member({ parts, clock, voters, log }, id, previous, saved);
+      new Member({ parts, clock, voters, log, proposals }, id, previous, saved);
     this.#cluster = new Cluster(voters, random, startMember, new BlankTrace());
     this.#log = log;
     // A member that restarts later uses its own state.

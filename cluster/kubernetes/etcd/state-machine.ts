@@ -64,12 +64,12 @@ export class StateMachine {
   }
 
   /** Applies the next log entry. Returns undefined for a leader's first entry, which is empty. */
-  apply(entry: Entry): ApplyResult | undefined {
-    const { term, data } = entry;
+  apply({ term, data }: Entry, proposals: Map<string, Proposal>): ApplyResult | undefined {
     this.applied += 1;
     this.appliedTerm = term;
     if (data === '') return undefined;
-    const { id, write } = parseProposal(entry);
+    if (!proposals.has(data)) proposals.set(data, JSON.parse(data));
+    const { id, write } = proposals.get(data)!;
     const outcome = this.#tryExecute(write);
     if ('value' in outcome) this.#log?.record({ index: this.applied, term, write });
     return { id, ...outcome };
@@ -127,16 +127,4 @@ export class StateMachine {
         return leases.revoke(write.lease);
     }
   }
-}
-
-/**
- * All members apply the same entries. Parsing each one only once lets them share its values in
- * memory.
- */
-const parsedProposals = new WeakMap<Entry, Proposal>();
-
-function parseProposal(entry: Entry): Proposal {
-  const proposal = parsedProposals.get(entry) ?? (JSON.parse(entry.data) as Proposal);
-  parsedProposals.set(entry, proposal);
-  return proposal;
 }

@@ -132,7 +132,6 @@ export class LiveCluster {
       metrics,
       meter: this.#meter,
       parts,
-      learnerExercises: options.learnerExercises,
       ...loaders,
       clock,
       seed,

@@ -20,7 +20,6 @@ import type { Metrics } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { MeasureQueue } from '../prometheus/queue-metrics.ts';
 import type { Caches } from './caches.ts';
-import { createCopyingInformer } from './copying-informer.ts';
 import { Discovery } from './discovery.ts';
 
 /** The exercise that provides the informers and work queues for all controllers. */
@@ -48,8 +47,6 @@ const [firstRetryMs, maxRetryMs] = [5, 1_000_000];
 /** The controller manager's dependencies. */
 export interface ManagerContext {
   readonly parts: ClusterParts;
-  /** The parts that are the learner's files. */
-  readonly learnerExercises?: readonly string[] | undefined;
   readonly controllers: readonly ControllerDefinition[];
   /** Returns an API client with the named controller's identity. */
   readonly clientOf: (controller: string) => Client;
@@ -108,7 +105,6 @@ export class ControllerRunner implements Component {
     const queue = new part.RateLimitingQueue(clock);
     this.#queue = queueName && measureQueue ? measureQueue(queueName, queue) : queue;
     const resources: ResourceName[] = [];
-    const runsLearnerCode = definition.parts.some((id) => context.learnerExercises?.includes(id));
     this.#running = start({
       parts,
       clock,
@@ -122,7 +118,7 @@ export class ControllerRunner implements Component {
         // These go back to the informer's own file, where its methods wouldn't be bound.
         this.#informers.push({ hasSynced: () => informer.hasSynced() });
         resources.push(resource);
-        return runsLearnerCode ? createCopyingInformer(informer) : informer;
+        return informer;
       },
       catchUp: () => caches.catchUp(resources),
       expectations: () => new part.ControllerExpectations(clock),

@@ -16,7 +16,9 @@ import {
 import {
   chooseMember,
   type Fields,
+  hasNothingToNarrow,
   isLiteral,
+  isObject,
   isOfType,
   mapFields,
   mapItems,
@@ -46,9 +48,9 @@ export function narrowExports<T extends object>(exported: T, types: DeclaredExpo
  * The type of a method that neither takes nor returns course types. It's still wrapped, because it
  * needs the right `this`.
  */
-const anyMethod: FunctionType = { kind: 'function', parameters: [], result: null };
+export const anyMethod: FunctionType = { kind: 'function', parameters: [], result: null };
 
-class Narrower {
+export class Narrower {
   /** Maps each copy or proxy to its original, which is restored when the value comes back. */
   private readonly originals = { out: new WeakMap<object, object>(), in: new WeakMap() };
   private readonly proxies = new WeakMap<FunctionType | LiveType, WeakMap<object, object>>();
@@ -66,7 +68,7 @@ class Narrower {
       case undefined:
         return value;
       case 'data':
-        if (!isOfType(value, type)) return value;
+        if (hasNothingToNarrow(value, type) || !isOfType(value, type)) return value;
         return direction === 'out' ? this.narrow(value, type) : this.receive(value, type);
       case 'union':
         return this.convert(value, chooseMember(value, type), direction);
@@ -189,10 +191,9 @@ function toExtensible(target: object): object {
   return assign(isArray(target) ? [] : create(getPrototypeOf(target)), target);
 }
 
-function lookUpType(types: DeclaredExports, name: string | symbol): DeclaredType | undefined {
+export function lookUpType(
+  types: DeclaredExports,
+  name: string | symbol,
+): DeclaredType | undefined {
   return hasOwn(types, name) ? types[name as string] : undefined;
-}
-
-function isObject(value: unknown): value is object {
-  return (typeof value === 'object' && value !== null) || typeof value === 'function';
 }

@@ -9,6 +9,10 @@ const { getPrototypeOf, hasOwn, is } = Object;
 const { isArray } = Array;
 const getStringTag = (value: unknown) => Object.prototype.toString.call(value);
 
+export function isObject(value: unknown): value is object {
+  return (typeof value === 'object' && value !== null) || typeof value === 'function';
+}
+
 /**
  * Returns true for an object literal, and false for a class instance or an object without a
  * prototype.
@@ -25,6 +29,17 @@ export function isOfType(value: object, { fields }: DataType): value is Fields {
   if (!isLiteral(value) && getStringTag(value) !== '[object Object]') return false;
   for (const name in fields)
     if (fields[name]!.isNeeded && (value as Fields)[name] === undefined) return false;
+  return true;
+}
+
+/** Returns true for an object literal that has only declared fields, with nothing inside them. */
+export function hasNothingToNarrow(value: object, { fields }: DataType): boolean {
+  if (!isLiteral(value)) return false;
+  for (const name in value) {
+    const item = (value as Fields)[name];
+    const isEmpty = isArray(item) ? item.length === 0 : !isObject(item);
+    if (!isEmpty || item === undefined || !hasOwn(fields, name)) return false;
+  }
   return true;
 }
 

@@ -86,17 +86,16 @@ export class CallTap {
    */
   #tapPart(exercise: string, part: object): object {
     const { stoodIn } = part as { stoodIn?: Set<string> };
-    const recordings = [this.#scene, this.#goal];
     const observerOf =
       (name: string): Observer =>
       (args, run) => {
         this.#counts.set(exercise, (this.#counts.get(exercise) ?? 0) + 1);
-        return recordings.some((recording) => recording.selects(exercise, name))
+        return this.#scene.selects(exercise, name) || this.#goal.selects(exercise, name)
           ? this.#record({ exercise, name, args }, run, stoodIn)
           : run();
       };
     const followsResult = (name: string) =>
-      recordings.some((recording) => recording.selectsMethodsOf(exercise, name));
+      this.#scene.selectsMethodsOf(exercise, name) || this.#goal.selectsMethodsOf(exercise, name);
     const learnerExports = Object.entries(part).filter(([name]) => !(name in kit));
     return {
       ...part,

@@ -68,17 +68,18 @@ class CallWatcher {
   /** Frozen objects aren't wrapped, because a proxy isn't allowed to replace their methods. */
   #watchObject(name: string, target: unknown): unknown {
     if (typeof target !== 'object' || target === null || Object.isFrozen(target)) return target;
-    const methods = new Map<string, Callable>();
+    const methods = new Map<string | symbol, Callable>();
     const proxy = new Proxy(target, {
       get: (_, member) => {
+        const watched = methods.get(member);
+        if (watched) return watched;
         const value: unknown = Reflect.get(target, member);
         if (typeof value !== 'function' || typeof member !== 'string' || member === 'constructor')
           return value;
         // Look the method up on every call, because the field may be reassigned.
         const method: Callable = (...args) =>
           Reflect.apply(Reflect.get(target, member), target, args);
-        if (!methods.has(member))
-          methods.set(member, this.#watchFunction(`${name}.${member}`, method));
+        methods.set(member, this.#watchFunction(`${name}.${member}`, method));
         return methods.get(member);
       },
       set: (_, member, value) => Reflect.set(target, member, value),
