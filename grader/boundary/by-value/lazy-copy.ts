@@ -1,6 +1,7 @@
 // A deep copy of every argument would cost more than the cluster's own work, because a call often
 // receives all Pods and reads a few fields of each. A lazy copy only copies the objects that are
 // read, and remembers whether anything was written.
+import { isObject } from '../declared/plain-values.ts';
 
 /** An array or an object literal. */
 export type Data = Record<PropertyKey, unknown>;
@@ -50,7 +51,7 @@ export class LazyCopy implements ProxyHandler<Data> {
   get(fields: Data, key: PropertyKey, receiver: unknown): unknown {
     if (key === handlerKey) return receiver === this.proxy ? this : undefined;
     const value = fields[key];
-    const isChild = typeof value === 'object' && this.sharesChildren && hasOwn(fields, key);
+    const isChild = isObject(value) && this.sharesChildren && hasOwn(fields, key);
     return isChild ? this.group.copy(value) : value;
   }
 

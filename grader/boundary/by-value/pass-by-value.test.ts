@@ -80,6 +80,12 @@ it("copies what a lister returns, and what it passes to the file's handlers", ()
   expect(pods).toEqual([createPod()]);
 });
 
+it('copies what the functions in a list return', () => {
+  const pod = createPod();
+  load((sources: (() => Pod)[]) => sources[0]!().spec.containers.pop())([() => pod]);
+  expect(pod).toEqual(createPod());
+});
+
 it('protects inputs that a file keeps, and outputs that it changes later', () => {
   class Cache {
     readonly #pods: Pod[] = [];
