@@ -11,7 +11,7 @@ afterEach(() => {
 });
 
 it('sets ETCDCTL_API only for an etcdctl that needs it, because newer ones warn about it', () => {
-  const cluster = { kubeconfig: '/kubeconfig', etcd: ['127.0.0.1:1'] };
+  const cluster = { kubeconfig: '/kubeconfig', etcd: ['127.0.0.1:1'], etcdFiles: { client: {} } };
   const getApiVariableFor = (script: string) => {
     writeFileSync(join(folder, 'etcdctl'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     return getClusterEnvironment(cluster as never).ETCDCTL_API;
