@@ -126,6 +126,12 @@ export class Session implements Sender, CallbackSession {
     this.sawPromise = false;
     this.activeCallbacks = [];
     this.callbacks.takeFailure();
+    // This can't wait for `open`, which runs after the first call's arguments have been encoded.
+    if (this.lost) {
+      this.side = this.createSide();
+      this.labels.clear();
+      this.suiteLabels.clear();
+    }
     this.lost = undefined;
     this.channel?.startTest();
   }
@@ -137,9 +143,6 @@ export class Session implements Sender, CallbackSession {
   open(): void {
     if (this.lost) throw this.lost;
     if (this.channel) return;
-    this.side = this.createSide();
-    this.labels.clear();
-    this.suiteLabels.clear();
     this.channel = this.takeReadySandbox();
     const { printed } = this;
     const { frame, text } = this.exchange(

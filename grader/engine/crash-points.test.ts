@@ -18,6 +18,8 @@ it.each([
   ['etcd/mvcc-store', /^ {2}deleteRange\(.*\{$/m, 'options.rangeEnd !== undefined'],
   // Later tests in this group pass callbacks that live in the sandbox.
   ['scheduler/preemption', /^ {2}const lower = .*$/m, 'priorityOf(pod) === 1'],
+  // Each test's first call passes an object with methods.
+  ['etcd/watch', /^ {2}#addPrevious\(.*\{$/m, "event.type === 'DELETE'"],
 ])('a branch of %s that crashes earns as much as one that throws', async (id, line, condition) => {
   const exercise = readCatalog(courseRoot).find((each) => each.id === id)!;
   const gradeWith = (mistake: string) => {
