@@ -6,8 +6,9 @@ import type { Trap } from '../verdict/record.ts';
 /** Renders the note about a trap: the line, the explanation, and any `advice` on learning more. */
 export function trapLines(trap: Trap | undefined, width: number, advice?: string): Line[] {
   if (!trap) return [];
+  const where = trap.file ? `${trap.line} (${trap.file})` : trap.line;
   return [
-    line(t('Check line {line}: {code}', { line: trap.line, code: trap.code }), 'strong'),
+    line(t('Check line {line}: {code}', { line: where, code: trap.code }), 'strong'),
     line(t(trap.message, trap.values)),
     ...(advice ? [line(advice, 'muted')] : []),
   ].flatMap((each) => wrapLine(each, width));

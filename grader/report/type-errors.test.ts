@@ -37,7 +37,8 @@ beforeAll(async () => {
 function report(file: string, failure: Partial<TestResult> = {}): string {
   const tests = [createFakeTest('A', 'works', { status: 'failed', expected: '1', ...failure })];
   const record = createFakeRecord({ tests, typeErrors: checked!.get(file)! });
-  return formatTextReport(record, fakeExercise).replace(/\s+/g, ' ');
+  const submission = { ...record.submission, file };
+  return formatTextReport({ ...record, submission }, fakeExercise).replace(/\s+/g, ' ');
 }
 
 it.each([...mistakes.entries()])('quotes type error %i with any failure', (i, [, message]) => {

@@ -44,18 +44,20 @@ export function typeErrorLines(
   howToList: string,
 ): Line[] {
   const { quoted, others } = splitTypeErrors(record, failure);
+  const { file } = record.submission;
   const rows: Line[] = [];
   for (const error of quoted) {
-    const wrapped = wrapLine(truncateAtWord(line(formatTypeError(error)), 3 * width), width);
+    const wrapped = wrapLine(truncateAtWord(line(formatTypeError(error, file)), 3 * width), width);
     if (rows.length > 0 && rows.length + wrapped.length > maxQuotedRows) others.unshift(error);
     else rows.push(...wrapped);
   }
   if (others.length === 0) return rows;
-  return [...rows, ...wrapLine(line(joinSentences([listLines(others), howToList])), width)];
+  return [...rows, ...wrapLine(line(joinSentences([listLines(others, file), howToList])), width)];
 }
 
-function listLines(errors: TypeErrors): string {
-  const lines = [...new Set(errors.map(({ at }) => String(at.line)))];
+function listLines(errors: TypeErrors, file: string): string {
+  const sorted = errors.toSorted((a, b) => a.at.line - b.at.line);
+  const lines = [...new Set(sorted.map(({ at }) => formatLine(at, file)))];
   const listed = lines.length > maxListedLines ? [...lines.slice(0, maxListedLines), '…'] : lines;
   return plural(
     'Another type error on line {lines}.',
@@ -68,9 +70,14 @@ function listLines(errors: TypeErrors): string {
 }
 
 /** Formats a type error without its TS code, which means nothing to a learner. */
-function formatTypeError({ at, message }: TypeErrors[number]): string {
+function formatTypeError({ at, message }: TypeErrors[number], file: string): string {
   return t('Type error on line {line}: {message}', {
-    line: at.line,
+    line: formatLine(at, file),
     message: message.replace(/^TS\d+: /, ''),
   });
+}
+
+/** Formats a line number, along with its file unless that's the exercise's own. */
+function formatLine(at: TypeErrors[number]['at'], file: string): string {
+  return at.file === file ? String(at.line) : `${at.line} (${at.file})`;
 }

@@ -39,14 +39,20 @@ const maxLineLength = 500;
 const maxQuotedLength = 120;
 
 /** Returns the record with the likeliest trap, if any, added to its problem and to each failure. */
-export function addTraps(record: ResultRecord, source: string, stub: string): ResultRecord {
+export function addTraps(
+  record: ResultRecord,
+  source: string,
+  stub: string,
+  imported: ReadonlyMap<string, string> = new Map(),
+): ResultRecord {
   const { problem, submission } = record;
   const findTrap = createTrapFinder(source, stub);
+  const findImportedTrap = createImportedTrapFinder(source, imported);
   const explain = <T extends Failure>(failure: T, isSyntaxError = false): T => {
     const at = failure.at?.file === submission.file ? failure.at : null;
     const trap = isSyntaxError
       ? at && findSyntaxTrap(source, at.line)
-      : findTrap({ ...failure, at });
+      : (findTrap({ ...failure, at }) ?? findImportedTrap({ ...failure, at: null }));
     return trap ? { ...failure, trap } : failure;
   };
   return {
@@ -54,6 +60,22 @@ export function addTraps(record: ResultRecord, source: string, stub: string): Re
     problem: problem?.at ? explain(problem, problem.kind === 'syntax') : problem,
     tests: record.tests.map((test) => (isFailure(test) ? explain(test) : test)),
   };
+}
+
+/** Finds postponed work in the imported files, each parsed with the others to follow the calls. */
+function createImportedTrapFinder(
+  source: string,
+  imported: ReadonlyMap<string, string>,
+): (failure: Failure) => Trap | undefined {
+  const finders = Array.from(imported, ([file, text]) => {
+    const others = [source, ...imported.values()].filter((each) => each !== text).join('\n');
+    return { file, find: createTrapFinder(`${text}\n${others}`, others) };
+  });
+  return (failure) =>
+    finders.flatMap(({ file, find }) => {
+      const trap = find(failure);
+      return trap?.isAsync ? { ...trap, file } : [];
+    })[0];
 }
 
 function findSyntaxTrap(source: string, errorLine: number): Trap | undefined {

@@ -15,11 +15,18 @@ export async function withTraps(
   { dir, file }: Exercise,
 ): Promise<ResultRecord> {
   if (!record.problem?.at && !record.tests.some(isFailure)) return record;
-  const source = readSources(root, file).get(file);
+  const sources = readSources(root, file);
+  const source = sources.get(file);
   if (!source || source.length > maxSourceBytes) return record;
+  const others = [...sources].filter(([path]) => path !== file);
+  // Each imported file is parsed along with all the others.
+  const bytes = [...sources.values()].reduce((sum, { length }) => sum + length, 0);
+  const imported = others.length * bytes > maxSourceBytes ? [] : others;
   try {
     const { addTraps } = await import('./find-traps.ts');
-    return addTraps(record, source.toString(), readFileSync(join(dir, publicFiles.stub), 'utf8'));
+    const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
+    const texts = new Map(imported.map(([path, content]) => [path, content.toString()]));
+    return addTraps(record, source.toString(), stub, texts);
   } catch {
     // The site may be offline, or the code nested too deeply. Neither should cost the verdict.
     return record;

@@ -13,6 +13,8 @@ const differenceSchema = v.object({
 });
 
 const trapSchema = v.object({
+  /** Set if the line is in a file that the exercise's file imports. */
+  file: v.exactOptional(v.string()),
   line: v.number(),
   code: v.string(),
   /** An English message id, translated and filled in with `values` when it's shown. */

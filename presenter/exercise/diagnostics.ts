@@ -1,13 +1,13 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { findTypeErrors, type ResultRecord, withTraps } from '../../grader/index.ts';
+import { findTypeErrors, type ResultRecord, readSources, withTraps } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 
-/** Returns the type errors in a learner's file. See `ResultRecord.typeErrors`. */
+/** Returns the type errors in a learner's file and the files that it imports. See `ResultRecord.typeErrors`. */
 export type TypeCheck = () => Promise<ResultRecord['typeErrors']>;
 
 /** Returns a function that type-checks the learner's file each time it's called. */
-export function createTypeCheck({ workspace }: LearnerSession, { file }: Exercise): TypeCheck {
-  return async () => (await findTypeErrors(workspace.dir, [file]))?.get(file) ?? null;
+export function createTypeCheck(session: LearnerSession, exercise: Exercise): TypeCheck {
+  return () => startTypeCheck(session, [exercise])(exercise)();
 }
 
 /**
@@ -18,15 +18,18 @@ export function startTypeCheck(
   { workspace }: LearnerSession,
   exercises: readonly Exercise[],
 ): (exercise: Exercise) => TypeCheck {
-  const pendingErrors = findTypeErrors(
-    workspace.dir,
-    exercises.map(({ file }) => file),
+  const solutions = new Map(
+    exercises.map(({ file }) => [file, [...readSources(workspace.dir, file).keys()]]),
   );
+  const pendingErrors = findTypeErrors(workspace.dir, [...new Set([...solutions.values()].flat())]);
   // If grading throws, nothing awaits this promise, so avoid an unhandled rejection.
   pendingErrors.catch(() => {});
   return ({ file }) =>
-    async () =>
-      (await pendingErrors)?.get(file) ?? null;
+    async () => {
+      const checked = await pendingErrors;
+      if (!checked?.has(file)) return null;
+      return solutions.get(file)!.flatMap((each) => checked.get(each) ?? []);
+    };
 }
 
 /** Adds what helps a person to read a verdict: type errors and language traps. */

@@ -89,7 +89,7 @@ export function locationMarkup(
 
 function trapRow({ trap }: Pick<TestResult, 'trap'>, options: VerdictOptions): Markup | null {
   if (!trap) return null;
-  const at = { file: options.exercise.file, line: trap.line, column: 1 };
+  const at = { file: trap.file ?? options.exercise.file, line: trap.line, column: 1 };
   return row(
     t('trap::check'),
     markup`${locationMarkup(at, options)} <code>${trap.code}</code><br>${inlineCodeMarkup(t(trap.message, trap.values))} <a href="${lessonAddress(primerId)}">${t('New to TypeScript?')}</a>`,
