@@ -61,8 +61,7 @@ export class SimulationRunner<Spec> {
   }: Extract<PlayCommand<Spec>, { begin: object }>['begin']) {
     this.currentFrame = undefined;
     this.parts = specs.map((spec) => this.loadPart(spec));
-    // Start the sandboxes up front. Starting one resets its references, which would lose a callback
-    // passed in the first call.
+    // Load the files up front, so that an error in one is reported before the first frame.
     for (const { sandbox } of this.parts) sandbox?.session.open();
     const first = this.parts[0]!.module;
     const modules = Object.fromEntries(this.parts.map(({ id, module }) => [id, module]));
