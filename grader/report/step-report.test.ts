@@ -27,6 +27,16 @@ describe('formatStepReport', () => {
     expect(formatStepReport(record, { steps, unfold: true }).match(/logged in/g)).toHaveLength(3);
   });
 
+  it('says when unfolded that tests were skipped after a timeout', () => {
+    const tests = [
+      createFakeTest('Replay', 'a', { status: 'timed-out', message: 'Timed out.' }),
+      createFakeTest('Replay', 'b', { status: 'not-run' }),
+      createFakeTest('Live', 'c'),
+    ];
+    const text = formatStepReport(createFakeRecord({ tests }), { steps, unfold: true });
+    expect(text).toContain('1 test was skipped because your code crashed or ran out of time');
+  });
+
   it('shows what passes, then where to continue', () => {
     const text = report([
       createFakeTest('Replay', 'a'),

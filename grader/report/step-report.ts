@@ -12,6 +12,7 @@ import {
 } from '../verdict/rules/steps.ts';
 import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { type Paint, plainPaint } from './paint.ts';
+import { describeSkippedTests } from './pending-tests.ts';
 import { translateStepTitle } from './step-title.ts';
 import {
   formatOtherOutput,
@@ -71,6 +72,7 @@ export function formatStepReport(
           formatStepTable(evaluated, record, paint),
           headline,
           ...failures.map((test) => formatRecordFailure(test, record, options)),
+          record.problem ? '' : describeSkippedTests(record.tests),
           ...advice,
           failures.length > 0
             ? wording.briefAndHint(record.exercise)

@@ -2,7 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { findTypeErrors, type ResultRecord, readSources, withTraps } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 
-/** Returns the type errors in a learner's file and the files that it imports. See `ResultRecord.typeErrors`. */
+/** Returns the type errors in a learner's file and its imports. See `ResultRecord.typeErrors`. */
 export type TypeCheck = () => Promise<ResultRecord['typeErrors']>;
 
 /** Returns a function that type-checks the learner's file each time it's called. */
