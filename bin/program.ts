@@ -12,8 +12,11 @@ import { workspaceOption } from './program/options.ts';
 import { recoverWorkspace } from './session.ts';
 import { pager } from './terminal.ts';
 
-/** Defines the whole CLI. Each command's code is loaded only when it runs. */
-export function createProgram(setExitCode: SetExitCode): Command {
+/**
+ * Defines the CLI. Each command's code is loaded only when it runs. If `commandName` is a learner's
+ * command, the large `cluster`, `class` and `author` groups are left out, so that it starts sooner.
+ */
+export function createProgram(setExitCode: SetExitCode, commandName?: string): Command {
   const program = new Command('course')
     .description('Learn how Kubernetes works by building it.')
     .version(courseVersion)
@@ -404,6 +407,9 @@ export function createProgram(setExitCode: SetExitCode): Command {
     .option('--json', 'print JSON')
     .action(async (options) => (await import('./commands/doctor.ts')).doctor(options));
 
+  const isDefined = program.commands.some((each) => each.name() === commandName);
+  // Completion needs to know every command.
+  if (isDefined && commandName !== 'completion') return program;
   addClusterCommands(program, setExitCode);
   addClassCommands(program, setExitCode);
   addAuthorCommands(program, setExitCode);

@@ -24,10 +24,11 @@ async function runCommand(args: readonly string[]): Promise<ExitCode> {
   const suggestion = suggestCommand(args[0] ?? '');
   if (suggestion) return fail(`error: unknown command '${args[0]}'\n${suggestion}`, exitCode.usage);
   let code: ExitCode = exitCode.success;
+  const words = args.length > 0 ? args : ['launch'];
   try {
     await createProgram((commandCode) => {
       code = commandCode;
-    }).parseAsync(args.length > 0 ? [...args] : ['launch'], { from: 'user' });
+    }, words[0]).parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
     return reportError(error);
