@@ -38,7 +38,7 @@ it('quotes a type error in an imported file', async () => {
   expect(await report('drain()')).toContain("Type error on line 1 (etcd/later.ts): Type 'number'");
 });
 
-it('points at a timer in an imported file, if the test can have reached it', async () => {
+it('points at a timer in an imported file, if the test may have reached it', async () => {
   expect(await report('cancel()')).toContain('Check line 2 (etcd/later.ts): export function later');
   expect(await report('drain()')).not.toContain('Check line');
 });
