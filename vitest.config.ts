@@ -7,6 +7,7 @@ import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from '
 import { launcherFile } from './learner/launcher-script.ts';
 import { layerNames } from './test/import-rules.ts';
 import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
+import { RoundRobinSequencer } from './test/support/round-robin-sequencer.ts';
 
 const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
@@ -90,6 +91,7 @@ const courseConfig = defineConfig({
       COURSE_LANGUAGE: '',
     },
     setupFiles: ['test/support/load-tls-first.ts', 'test/support/own-data-directory.ts'],
+    sequence: { sequencer: RoundRobinSequencer },
     experimental: { fsModuleCache: true },
     tags: [
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },

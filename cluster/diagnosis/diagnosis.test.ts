@@ -5,7 +5,7 @@ import { type PartName, partNames } from '#cluster';
 import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
-import { nightly, splitCases } from '../../test/support/nightly.ts';
+import { defineSample, nightly } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import { stages } from './diagnosis.ts';
 import { diagnoseSources } from './testing/diagnose-sources.ts';
@@ -59,11 +59,12 @@ const mutantNames: Readonly<Record<string, string>> = {
 };
 
 const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as PartName));
+const tierOf = defineSample(partNames, ['etcd/mvcc-store', 'etcd/watch', 'etcd/txn-cas-cad']);
 const references = await loadReferences();
 
 describe('detects a mutant and names its exercise as the suspect', () => {
-  for (const [exercise, tier] of splitCases(exercises, 3))
-    it(exercise.id, tier, async () => {
+  for (const exercise of exercises)
+    it(exercise.id, tierOf(exercise.id), async () => {
       const mutant = (await readKillableMutants(exercise)).find(
         ({ name }) => name === mutantNames[exercise.id],
       );

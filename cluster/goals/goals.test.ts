@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readCompleteChinese } from '../../content/testing/complete-chinese.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { nightlyUnless } from '../../test/support/nightly.ts';
+import { defineSample } from '../../test/support/nightly.ts';
 import { setMessages } from '../../text/messages.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
@@ -25,7 +25,10 @@ const chinese = readCompleteChinese();
  * Every goal is solved in every run, but only these are also tested with shortcuts and cleared. They
  * cover volumes, custom resources, webhooks, cleanup hooks and throwaway clusters.
  */
-const sample = ['bakery', 'castle', 'cellar', 'library', 'orchard', 'post-office', 'warehouse'];
+const tierOf = defineSample(
+  goals.map(({ name }) => name),
+  ['bakery', 'castle', 'cellar', 'library', 'orchard', 'post-office', 'warehouse'],
+);
 let parts: ClusterParts;
 beforeAll(async () => {
   parts = await loadReferences();
@@ -40,10 +43,9 @@ it.each(goals)(
   },
 );
 
-// Build goals need real containers, so they're tested in test/e2e/cluster/goal-plays.test.ts
-// instead.
+// Build goals need real containers, so they're tested in test/e2e/cluster/goal-plays/ instead.
 describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal) => {
-  const tier = nightlyUnless(sample.includes(goal.name));
+  const tier = tierOf(goal.name);
   let harness: GoalHarness;
   let cluster: GoalCluster;
   let rules: GoalRules;

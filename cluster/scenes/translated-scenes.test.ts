@@ -6,7 +6,7 @@ import { drawCluster } from '#simulation';
 import { readCompleteChinese } from '../../content/testing/complete-chinese.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { nightlyUnless, splitCases } from '../../test/support/nightly.ts';
+import { defineSample, nightlyUnless } from '../../test/support/nightly.ts';
 import { setMessages } from '../../text/messages.ts';
 import { finaleId, loadScene } from './load-scene.ts';
 import { playUnfinished, rehearseScene } from './rehearse-scene.ts';
@@ -25,10 +25,13 @@ const indistinct = {
   messages: Object.fromEntries(Object.keys(chinese.messages).map((id) => [id, '?'])),
 };
 const sceneIds = readCatalog(courseRoot).flatMap(({ id, hasScene }) => (hasScene ? [id] : []));
-const sample = ['etcd/watch', 'controllers/replicaset', finaleId];
+const tierOf = defineSample(
+  [...sceneIds, finaleId],
+  ['etcd/watch', 'controllers/replicaset', finaleId],
+);
 
 for (const id of [...sceneIds, finaleId])
-  it(`narrates ${id} in Chinese`, nightlyUnless(sample.includes(id)), async () => {
+  it(`narrates ${id} in Chinese`, tierOf(id), async () => {
     setMessages(chinese);
     const scene = await loadScene(id);
     const events = await rehearseScene(scene, Object.keys(scene.listens));
@@ -50,20 +53,24 @@ const unfinishedCases = [
   ['kubelet/compute-pod-actions', 'restarts-what-has-succeeded'],
 ] as const;
 
-for (const [[id, name], tier] of splitCases(unfinishedCases, 2))
-  it(`plays ${id} the same way in any language for ${name}`, tier, async () => {
-    const { write } = unfinishedFiles.find((each) => each.id === id && each.name === name)!;
-    const path = join(root, `${id}.ts`);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, await write(id));
-    const play = async () =>
-      (await playUnfinished(await loadScene(id), root))
-        .filter(({ kind }) => kind !== 'picture')
-        .map(withoutText);
-    const english = await play();
-    setMessages(indistinct);
-    expect(await play()).toEqual(english);
-  });
+for (const [id, name] of unfinishedCases)
+  it(
+    `plays ${id} the same way in any language for ${name}`,
+    nightlyUnless(id === 'etcd/mvcc-store'),
+    async () => {
+      const { write } = unfinishedFiles.find((each) => each.id === id && each.name === name)!;
+      const path = join(root, `${id}.ts`);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, await write(id));
+      const play = async () =>
+        (await playUnfinished(await loadScene(id), root))
+          .filter(({ kind }) => kind !== 'picture')
+          .map(withoutText);
+      const english = await play();
+      setMessages(indistinct);
+      expect(await play()).toEqual(english);
+    },
+  );
 
 it.each([
   [[4], 'right'],

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { splitCases } from '../../test/support/nightly.ts';
+import { nightlyUnless } from '../../test/support/nightly.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
 import { escapeControlChars } from '../../text/escape-control-chars.ts';
 import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
@@ -54,9 +54,11 @@ describe('the malicious solutions in threats/', () => {
 
 if (!hasBubblewrap) reportSkipped('the threat tests that need bubblewrap');
 
-// Each level takes half a minute, so only the strongest one is part of every test run.
-for (const [[user, level], tier] of splitCases(allLevels))
-  describe(`graded by ${user}`, tier, () => {
+// Each level takes half a minute. Every run tries the sandbox that this machine grades classes in.
+const sampleSandbox = hasBubblewrap ? 'bubblewrap' : 'process';
+
+for (const [user, level] of allLevels)
+  describe(`graded by ${user}`, nightlyUnless(level.sandbox === sampleSandbox), () => {
     const course = new ShippedCourse();
     let threats: Threat[];
     let graded: Map<string, GradedThreat>;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
-import { splitCases } from '../../test/support/nightly.ts';
+import { defineSample } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from './grader.ts';
 import { applyMutant, fixtureRoot, readKillableMutants } from './testing/exercises.ts';
@@ -18,7 +18,16 @@ const isComplete = (exercise: Exercise) =>
   [secretFiles.suite, secretFiles.reference, secretFiles.mutants].every((file) =>
     existsSync(join(exercise.answerKey, file)),
   );
-const completeExercises = [fixtureRoot, courseRoot].flatMap(readCatalog).filter(isComplete);
+const catalog = readCatalog(courseRoot);
+const getComponent = ({ id }: Exercise) => id.split('/')[0]!;
+/** Starting plain vitest is slow, so it runs a whole component's suites at once. */
+const groups = new Map([
+  ['the fixture', readCatalog(fixtureRoot).filter(isComplete)],
+  ...catalog
+    .map(getComponent)
+    .map((name) => [name, catalog.filter((each) => getComponent(each) === name)] as const),
+]);
+const tierOf = defineSample([...groups.keys()], ['the fixture', 'start']);
 
 afterAll(async () => {
   await grader.close();
@@ -71,12 +80,9 @@ const allPassed = (verdicts: Verdicts) => Object.values(verdicts).every((passed)
 
 // The author check and vitest.suites.config.ts already verify that both pass every reference. The
 // two tests run concurrently, so the engine grades one while plain vitest runs the other.
-for (const [exercises, tier] of splitCases([
-  completeExercises.slice(0, 2),
-  completeExercises.slice(2),
-]))
-  describe(`the engine and plain vitest agree on every test in ${exercises.length} exercises`, {
-    ...tier,
+for (const [name, exercises] of groups)
+  describe(`the engine and plain vitest agree on every test of ${name}`, {
+    ...tierOf(name),
     timeout: 600_000,
     concurrent: true,
   }, () => {

@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { conformanceAreas } from '../../cluster/conformance/areas.ts';
+import type { ConformanceArea } from '../../cluster/conformance/conformance-check.ts';
 import {
   getHostCapabilities,
   selectRunnableChecks,
@@ -17,31 +20,45 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.remove());
 
-/**
- * An area lists related checks together, such as one for each kind of volume and file mode. Taking
- * every fourth one therefore samples its topics evenly.
- */
-const isInSample = (index: number) => index % 4 === 0;
+/** About a quarter of the checks, from every topic of every area. */
+const sample = readFileSync(join(import.meta.dirname, 'conformance-sample.txt'), 'utf8')
+  .trim()
+  .split('\n');
 
-it('passes a sample of the conformance tests with the reference solutions', async () => {
-  expect(await runChecks(isInSample)).toEqual([]);
-}, 900_000);
-
-it('passes the other conformance tests', { ...nightly, timeout: 1_800_000 }, async () => {
-  expect(await runChecks((index) => !isInSample(index))).toEqual([]);
+it('has a sample of existing checks from every area', () => {
+  const sampled = conformanceAreas.map(({ checks }) =>
+    checks.map(({ name }) => name).filter((name) => sample.includes(name)),
+  );
+  expect(sampled).not.toContainEqual([]);
+  expect(sampled.flat().sort()).toEqual(sample.toSorted());
 });
 
-/** Runs the checks at the selected positions in each area, and returns the failures. */
-async function runChecks(isSelected: (index: number) => boolean): Promise<object[]> {
+it('passes a sample of the conformance tests with the reference solutions', async () => {
+  expect(await runChecks(conformanceAreas, (name) => sample.includes(name))).toEqual([]);
+}, 900_000);
+
+it.for(conformanceAreas)(
+  'passes every conformance test of $name',
+  { ...nightly, timeout: 900_000 },
+  async (area) => {
+    expect(await runChecks([area], () => true)).toEqual([]);
+  },
+);
+
+/** Runs the selected checks of these areas, and returns the failures. */
+async function runChecks(
+  selectedAreas: readonly ConformanceArea[],
+  isSelected: (name: string) => boolean,
+): Promise<object[]> {
   const { certificates, cluster } = workspace;
   const { apiserver: port, request } = cluster;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
-  const areas = conformanceAreas.map((area) =>
+  const areas = selectedAreas.map((area) =>
     selectRunnableChecks(area, getHostCapabilities(findIsolation().isAvailable)),
   );
   const unsupported = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
   for (const reason of new Set(unsupported.map((each) => each.why))) reportSkipped(reason);
-  const checks = areas.flatMap((area) => area.checks.filter((_, index) => isSelected(index)));
+  const checks = areas.flatMap((area) => area.checks.filter(({ name }) => isSelected(name)));
   const failed: object[] = [];
   await runConformanceChecks({ port, certificates, compact }, checks, ({ check, mismatch }) => {
     if (mismatch) failed.push({ test: check.name, ...mismatch });

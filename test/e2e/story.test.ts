@@ -7,7 +7,7 @@ import { getStoryOwner } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
 import { courseRoot, listSimulationParts } from '../../grader/index.ts';
-import { splitCases } from '../support/nightly.ts';
+import { nightlyUnless } from '../support/nightly.ts';
 
 const catalog = readCatalog(courseRoot);
 const parts = listSimulationParts(getStoryOwner(courseRoot).id);
@@ -44,8 +44,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("the story blames a bug on the learner's file that contains it", () => {
-  for (const [[id, name], tier] of splitCases(mistakes))
-    it(`${id} ${name}`, tier, async () => {
+  for (const [id, name] of mistakes)
+    it(`${id} ${name}`, nightlyUnless(id === 'etcd/txn-cas-cad'), async () => {
       const mutant = (await readKillableMutants(exercise(id))).find((each) => each.name === name)!;
       writeFileSync(learnerPath(id), applyMutant(exercise(id), mutant));
       const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);

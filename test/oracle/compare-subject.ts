@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { type Difference, findDifferences } from './compare.ts';
 import { generateCases } from './generate-cases.ts';
 import { baseCases, readRecording } from './recording.ts';
@@ -16,9 +17,16 @@ export async function compareSubject(
   extraCases: readonly string[] = [],
 ): Promise<Difference[]> {
   const recorded = readRecording(subject);
-  const step = Math.max(1, Math.ceil(recorded.size / sample));
+  // A power of two, so that the sample stays the same as the subject grows a little.
+  const step = 2 ** Math.max(0, Math.round(Math.log2(recorded.size / sample)));
   const cases = [...generateCases(subject)].filter(
-    ([name], i) => i % step === 0 || baseCases.includes(name) || extraCases.includes(name),
+    ([name]) =>
+      hashName(name) % step === 0 || baseCases.includes(name) || extraCases.includes(name),
   );
   return findDifferences(subject.name, recorded, await runCases(server, subject, new Map(cases)));
+}
+
+/** Samples by name, so that a new case doesn't shift the others in or out of the sample. */
+function hashName(name: string): number {
+  return createHash('sha256').update(name).digest().readUInt32BE();
 }

@@ -9,7 +9,7 @@ import {
 } from '../../grader/boundary/realm/testing/built-ins.ts';
 import { createRealm } from '../../grader/boundary/realm/testing/create-realm.ts';
 import { courseRoot, findTypeErrors } from '../../grader/index.ts';
-import { splitCases } from '../../test/support/nightly.ts';
+import { defineSample } from '../../test/support/nightly.ts';
 import { readDeclarations } from './read-declarations.ts';
 import { TypeService } from './type-service.ts';
 
@@ -30,8 +30,14 @@ function check(text: string): string[] {
     .map(({ line, column, code, message }) => `${line}:${column} TS${code}: ${message}`);
 }
 
-for (const [{ id, dir }, options] of splitCases(readCatalog(courseRoot), 3))
-  it(`finds no type errors in the stub or reference solution of ${id}`, options, () => {
+const catalog = readCatalog(courseRoot);
+const tierOf = defineSample(
+  catalog.map(({ id }) => id),
+  ['start/warm-up', 'etcd/mvcc-store', 'controllers/replicaset'],
+);
+
+for (const { id, dir } of catalog)
+  it(`finds no type errors in the stub or reference solution of ${id}`, tierOf(id), () => {
     const reference = join(courseRoot, 'grader/answer-keys', id, 'reference.ts');
     for (const file of [join(dir, 'stub.ts'), reference])
       expect(check(readFileSync(file, 'utf8')), file).toEqual([]);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
-import { nightly, splitCases } from '../../../test/support/nightly.ts';
+import { defineSample, nightly } from '../../../test/support/nightly.ts';
 import { courseRoot } from '../../course-root.ts';
 import { SimulationHarness, steps } from '../../simulation/testing/simulation-harness.ts';
 import { Grader } from '../grader.ts';
@@ -16,6 +16,10 @@ const root = mkdtempSync(join(tmpdir(), 'course-styles-'));
 const grader = Grader.open();
 const exercises = readCatalog(courseRoot).filter(
   (exercise) => Object.keys(declaredTypes(exercise)).length > 0,
+);
+const tierOf = defineSample(
+  exercises.map(({ id }) => id),
+  ['etcd/mvcc-store', 'etcd/watch', 'etcd/txn-cas-cad'],
 );
 const txnExercise = exercises.find(({ id }) => id === 'etcd/txn-cas-cad')!;
 
@@ -31,8 +35,8 @@ function write(exercise: Exercise, text: string): void {
 }
 
 describe.each(styles)('a reference solution whose results have %s', (style) => {
-  for (const [exercise, tier] of splitCases(exercises, 3))
-    it(`passes ${exercise.id}`, tier, async () => {
+  for (const exercise of exercises)
+    it(`passes ${exercise.id}`, tierOf(exercise.id), async () => {
       write(exercise, restyle(exercise, style));
       const record = await grader.grade({
         exercise,

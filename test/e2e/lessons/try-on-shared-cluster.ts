@@ -1,18 +1,44 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { nightlyUnless } from '../../support/nightly.ts';
+import { defineSample } from '../../support/nightly.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { canTry, kubectl, lessonsToTry } from './lessons-to-try.ts';
 
 /** Each group of chapters has its own test file, so that the groups can run in parallel. */
 type ChapterGroup = 'control plane' | 'nodes' | 'add-ons';
 
-/** This lesson keeps the processor busy for a minute, so that the autoscaler reacts. */
-const busyLesson = 'addons/autoscaling';
+/** The lessons that every run tries. There are some from each chapter. */
+const tierOf = defineSample(
+  lessonsToTry.map(({ id }) => id),
+  [
+    'etcd/overview',
+    'etcd/transactions',
+    'apiserver/overview',
+    'apiserver/authentication',
+    'apiserver/authorization',
+    'apiserver/patches',
+    'apiserver/flow-control',
+    'apiserver/upgrades',
+    'scheduler/taints-and-tolerations',
+    'scheduler/pod-affinity-and-spread',
+    'scheduler/preemption',
+    'controllers/overview',
+    'controllers/replicasets',
+    'controllers/jobs',
+    'controllers/statefulsets',
+    'kubelet/overview',
+    'kubelet/pod-status',
+    'kubelet/containers',
+    'kubelet/mounts',
+    'proxy/endpointslices',
+    'addons/overview',
+    'addons/ingress',
+    'addons/packages',
+    'addons/several-clusters',
+    'addons/the-real-one',
+  ],
+);
 
-/**
- * Defines a test for each lesson in a group. The lessons share one cluster, as a reader's do. Every
- * other one runs nightly.
- */
+/** Defines a test for each lesson in a group. The lessons share one cluster, as a reader's do. */
 export function tryOnSharedCluster(group: ChapterGroup): void {
   describe('commands print what the lesson says', () => {
     let cluster: LessonCluster | undefined;
@@ -23,18 +49,14 @@ export function tryOnSharedCluster(group: ChapterGroup): void {
     afterAll(closeCluster);
 
     const lessons = lessonsToTry.filter(({ id }) => getGroup(id) === group);
-    for (const [index, lesson] of lessons.entries())
-      it.runIf(canTry(lesson))(
-        lesson.id,
-        nightlyUnless(index % 2 === 0 && lesson.id !== busyLesson),
-        async ({ onTestFailed }) => {
-          // A lesson that stops halfway may leave the cluster broken.
-          onTestFailed(closeCluster);
-          cluster ??= new LessonCluster(kubectl);
-          for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
-          expect(await cluster.reset()).toBeNull();
-        },
-      );
+    for (const lesson of lessons)
+      it.runIf(canTry(lesson))(lesson.id, tierOf(lesson.id), async ({ onTestFailed }) => {
+        // A lesson that stops halfway may leave the cluster broken.
+        onTestFailed(closeCluster);
+        cluster ??= new LessonCluster(kubectl);
+        for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
+        expect(await cluster.reset()).toBeNull();
+      });
   });
 }
 

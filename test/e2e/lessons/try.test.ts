@@ -2,7 +2,7 @@
 // each lesson. The try-*.test.ts files run them with bubblewrap.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
-import { splitCases } from '../../support/nightly.ts';
+import { defineSample } from '../../support/nightly.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { LessonCommand } from './lesson-command.ts';
 import { canTry, kubectl, lessonsToTry } from './lessons-to-try.ts';
@@ -20,8 +20,12 @@ it("detects expected output that a command doesn't print", async () => {
 
 describe('commands print what the lesson says as an unprivileged user without bubblewrap', () => {
   const lessons = lessonsToTry.filter(({ id }) => !lessonsNeedingBubblewrap.includes(id));
-  for (const [lesson, tier] of splitCases(lessons))
-    it.runIf(canTry(lesson))(lesson.id, tier, async () => {
+  const tierOf = defineSample(
+    lessons.map(({ id }) => id),
+    ['etcd/overview'],
+  );
+  for (const lesson of lessons)
+    it.runIf(canTry(lesson))(lesson.id, tierOf(lesson.id), async () => {
       const cluster = new LessonCluster(kubectl, false);
       onTestFinished(() => cluster.close());
       for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();

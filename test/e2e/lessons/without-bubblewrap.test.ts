@@ -15,7 +15,7 @@ import {
 import { courseRoot } from '../../../grader/index.ts';
 import { findOnPath } from '../../../grader/sandbox/host.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { nightly } from '../../support/nightly.ts';
+import { defineSample } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 
@@ -31,16 +31,10 @@ const goals = readGoals(courseRoot).filter(
  * These goals cover what depends on the host: images, logs, Services, DNS, volumes, probes, Ingress,
  * webhooks and network policies. The others run nightly, and always on a simulated cluster.
  */
-const sampleGoals = [
-  'bakery',
-  'pottery',
-  'courier',
-  'weavers',
-  'clinic',
-  'tram',
-  'warehouse',
-  'telegraph',
-];
+const tierOf = defineSample(
+  goals.map(({ name }) => name),
+  ['bakery', 'pottery', 'courier', 'weavers', 'clinic', 'tram', 'warehouse', 'telegraph'],
+);
 
 describe.skipIf(!hasTools)('without bubblewrap', () => {
   let lessonCluster: LessonCluster;
@@ -125,8 +119,9 @@ function needsBubblewrap({ needs = [] }: Goal): boolean {
 }
 
 function testSolution(goal: Goal, getCluster: () => LessonCluster): void {
-  const tier = sampleGoals.includes(goal.name) ? {} : nightly;
-  it(`the solution to ${goal.name} reaches the goal`, tier, () => runSolution(goal, getCluster()));
+  it(`the solution to ${goal.name} reaches the goal`, tierOf(goal.name), () =>
+    runSolution(goal, getCluster()),
+  );
 }
 
 async function runSolution(goal: Goal, lessonCluster: LessonCluster): Promise<void> {

@@ -2,13 +2,19 @@
 import { expect, it } from 'vitest';
 import { readLessons } from '../../../content/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { splitCases } from '../../support/nightly.ts';
+import { defineSample } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { pollOptions, type Visitor } from './visitor.ts';
 
 const addresses = readLessons(courseRoot)
   .filter(({ blocks }) => blocks.some((block) => block.type === 'simulation' && block.experiment))
   .flatMap(({ id }) => [`lessons/${id}/`, `zh-CN/lessons/${id}/`]);
+const tierOf = defineSample(addresses, [
+  'lessons/course/the-whole/',
+  'zh-CN/lessons/course/the-whole/',
+  'lessons/etcd/revisions/',
+  'zh-CN/lessons/etcd/revisions/',
+]);
 
 /** What a browser's own bars leave of a 1366x768 laptop, and of a phone. */
 const viewports = [
@@ -36,8 +42,8 @@ function waitUntilReady({ tab }: Visitor): Promise<void> {
 }
 
 describeInBrowsers((context) => {
-  for (const [address, options] of splitCases(addresses, 4))
-    it(`${address} fits on a laptop and on a phone at every stop`, options, async () => {
+  for (const address of addresses)
+    it(`${address} fits on a laptop and on a phone at every stop`, tierOf(address), async () => {
       const visitor = await context.visit('experiments', address);
       for (const [width, height] of viewports) {
         await visitor.tab.resize(width, height);

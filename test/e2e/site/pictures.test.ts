@@ -2,7 +2,7 @@
 import { build } from 'esbuild';
 import { beforeAll, expect, it } from 'vitest';
 import { browserShimsPlugin } from '../../../web/browser-shims.ts';
-import { nightly, splitCases } from '../../support/nightly.ts';
+import { nightly, nightlyUnless } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import type * as Inspector from './pictures/inspect-pictures.ts';
 import { recordPlayground, recordScene, recordSimulation } from './pictures/record-frames.ts';
@@ -72,14 +72,18 @@ async function expectNoProblems<Name extends keyof typeof Inspector>(
 }
 
 describeInBrowsers((context) => {
-  for (const [[id, length], options] of splitCases(simulations))
-    it(`draws the simulation of ${id} with nothing crossed or cut off`, options, async () => {
-      const frames = await recordSimulation(id, length);
-      expect(frames.filter(({ cluster, panels }) => !cluster && !panels)).toEqual([]);
-      const visitor = await context.visit('pictures', lesson);
-      await expectNoProblems(visitor, 'inspectFrames', '.simulation-picture', frames);
-      expect(await visitor.listA11yViolations()).toEqual([]);
-    });
+  for (const [id, length] of simulations)
+    it(
+      `draws the simulation of ${id} with nothing crossed or cut off`,
+      nightlyUnless(id === 'course/story'),
+      async () => {
+        const frames = await recordSimulation(id, length);
+        expect(frames.filter(({ cluster, panels }) => !cluster && !panels)).toEqual([]);
+        const visitor = await context.visit('pictures', lesson);
+        await expectNoProblems(visitor, 'inspectFrames', '.simulation-picture', frames);
+        expect(await visitor.listA11yViolations()).toEqual([]);
+      },
+    );
 
   it.each(['start/warm-up', 'etcd/watch', 'kubelet/compute-pod-actions'])(
     'draws the scene of %s with nothing crossed or cut off',

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { listSearchDocuments } from '../../../presenter/search/list-documents.ts';
 import { searchDocuments } from '../../../presenter/search/search-documents.ts';
-import { splitCases } from '../../../test/support/nightly.ts';
+import { nightlyUnless } from '../../../test/support/nightly.ts';
 import { readCourse } from '../course.ts';
 import { listPassages, type Passage } from './passages.ts';
 
@@ -90,11 +90,11 @@ describe.each([
     ['the terminal', listSearchDocuments(course.outline, course.glossary, course.words.language)],
   ])('%s', (frontEnd, documents) => {
     // Both rank with the same code. The site is the harder case, because it splits lessons up.
-    for (const [[query, ...lessons], tier] of splitCases(
-      cases,
-      frontEnd === 'the site' ? cases.length : 10,
-    ))
-      it(`finds the lesson for "${query}"`, tier, () => {
+    const isInSample = (lessons: string[]) =>
+      frontEnd === 'the site' ||
+      ['course/typescript', 'controllers/replicasets'].some((id) => lessons.includes(id));
+    for (const [query, ...lessons] of cases)
+      it(`finds the lesson for "${query}"`, nightlyUnless(isInSample(lessons)), () => {
         const { doc } = searchDocuments(documents, query).find(({ doc }) => doc.kind !== 'term')!;
         const lessonTitle = (doc as Passage).within ?? doc.title;
         expect(lessons).toContain(course.lessons.find(({ title }) => title === lessonTitle)?.id);

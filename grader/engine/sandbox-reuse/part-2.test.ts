@@ -1,0 +1,4 @@
+// @module-tag slow
+import { compareAllSolutions } from '../testing/sandbox-reuse.ts';
+
+compareAllSolutions(2);

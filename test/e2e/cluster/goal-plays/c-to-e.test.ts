@@ -1,0 +1,3 @@
+import { playGoals } from './play-goals.ts';
+
+await playGoals('cde');

@@ -1,0 +1,152 @@
+// Runs the scenarios in each goal's plays.sh with the real kubectl against a live cluster. Valid
+// solutions must reach the goal, and shortcuts must not.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { getClusterEnvironment } from '../../../../bin/commands/cluster/environment.ts';
+import { connectGoal } from '../../../../bin/commands/cluster/goal/connect-goal.ts';
+import { GoalJudge } from '../../../../bin/commands/cluster/goal/goal-judge.ts';
+import { findMissingPrerequisites } from '../../../../bin/commands/cluster/goal/prerequisites.ts';
+import { course } from '../../../../bin/testing/course-process.ts';
+import { loadRules } from '../../../../cluster/goals/engine/load-rules.ts';
+import { readGoals } from '../../../../cluster/goals/engine/read-goals.ts';
+import {
+  readShellAttempts,
+  type ShellAttempt,
+} from '../../../../cluster/goals/engine/testing/read-shell-attempts.ts';
+import {
+  findCluster,
+  type Goal,
+  getThrowawayCluster,
+  setUpGoal,
+} from '../../../../cluster/index.ts';
+import { builtFile } from '../../../../grader/bundle/built-file.ts';
+import { courseRoot } from '../../../../grader/index.ts';
+import { findClients, newest } from '../../../support/clients/find-clients.ts';
+import { defineSample, nightly, nightlyUnless } from '../../../support/nightly.ts';
+import { reportSkipped } from '../../../support/report-skipped.ts';
+
+let folder: string;
+let workspace: string;
+const clients = await findClients(newest);
+const goals = readGoals(courseRoot);
+/**
+ * Every run solves these repair and build goals, and tries one shortcut on each. An outage takes a
+ * minute here, so every run plays those on a simulated cluster instead.
+ */
+const tierOf = defineSample(
+  goals.map(({ name }) => name),
+  ['archive', 'clinic', 'aquarium', 'bank', 'pharmacy'],
+);
+/**
+ * The first letters of the goals in each nightly file, which has a cluster of its own. The groups
+ * take about equally long.
+ */
+const letterGroups = ['a', 'b', 'cde', 'fgh', 'ijklmnop', 'qr', 's', 'tuvwxyz'] as const;
+type Group = 'sample' | (typeof letterGroups)[number];
+/**
+ * After the check has rejected a shortcut, the goal must stay unreached for this many more polls.
+ */
+const extraPolls = 8;
+const pollOptions = { timeout: 90_000, interval: 500 };
+process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(delimiter);
+
+/**
+ * Runs a script in an empty directory, with kubectl defaulting to the goal's namespace and `course`
+ * available as a command.
+ */
+async function runScript(script: string, goal: string, isThrowaway = false): Promise<void> {
+  const root = isThrowaway ? (await getThrowawayCluster(workspace)).root : workspace;
+  const cwd = mkdtempSync(join(folder, 'play-'));
+  const cluster = getClusterEnvironment((await findCluster(root))!);
+  const functions = `kubectl() { command kubectl -n ${goal} "$@"; }
+course() { (cd '${workspace}' && '${process.execPath}' '${builtFile('course.js')}' "$@"); }`;
+  writeFileSync(join(cwd, 'play.sh'), `${functions}\n${script}`);
+  const env = {
+    ...cluster,
+    HOME: join(folder, 'home'),
+    HELM_NAMESPACE: goal,
+    WORKSPACE: workspace,
+    COURSE: courseRoot,
+  };
+  await execa('bash', ['-e', 'play.sh'], { cwd, env, stdin: 'ignore', timeout: 120_000 });
+}
+
+/** Defines the tests of one group. Each group has its own file, so that they can run in parallel. */
+export async function playGoals(group: Group): Promise<void> {
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'course-plays-'));
+    workspace = join(folder, 'my-cluster');
+    mkdirSync(join(folder, 'home'));
+    course(folder, ['init']);
+    expect(course(workspace, ['cluster', 'up'])).toMatchObject({ code: 0, err: '' });
+  });
+  afterAll(async () => {
+    await (await getThrowawayCluster(workspace)).remove();
+    course(workspace, ['cluster', 'down']);
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  for (const goal of goals) {
+    const scenarios = readShellAttempts(goal.name).filter(
+      (scenario, _, all) => getGroup(goal, scenario, all) === group,
+    );
+    if (scenarios.length === 0) continue;
+    const missing = await findMissingPrerequisites([goal]);
+    if (missing.length > 0) reportSkipped(`the goal ${goal.name}, which needs ${missing}`);
+
+    describe.runIf(clients && missing.length === 0)(`${goal.name}:`, () => {
+      for (const scenario of scenarios)
+        it(
+          `${scenario.reaches ? 'reaches' : 'misses'}: ${scenario.title}`,
+          nightlyUnless(group === 'sample'),
+          () => play(goal, scenario),
+        );
+    });
+  }
+}
+
+function getGroup({ name }: Goal, scenario: ShellAttempt, all: readonly ShellAttempt[]): Group {
+  const isFirst = all.find(({ reaches }) => reaches === scenario.reaches) === scenario;
+  if (isFirst && tierOf(name) !== nightly) return 'sample';
+  return letterGroups.find((letters) => letters.includes(name[0]!)) ?? 'a';
+}
+
+async function play(goal: Goal, scenario: ShellAttempt): Promise<unknown> {
+  const { reaches, expectedMessage = '', script } = scenario;
+  const rules = await loadRules(goal.name);
+  const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }));
+  const judge = new GoalJudge(cluster, rules);
+  const checkGoal = async () => (await judge.check()) ?? 'reached';
+  expect(await checkGoal()).not.toBe('reached');
+  await runScript(script, goal.name, goal.throwaway);
+  // An outage gets one trial, unless the first stage's check already rejects the shortcut.
+  if (rules.outage) {
+    const isDecided = (text: string) =>
+      text.includes('start the test') || (!reaches && text.includes(expectedMessage));
+    await expect.poll(checkGoal, pollOptions).toSatisfy(isDecided);
+    const interrupt = new AbortController().signal;
+    const verdict = await judge.checkOnRequest(() => ({ onProgress() {}, interrupt }));
+    if (!reaches) return expect(verdict ?? 'reached').toContain(expectedMessage);
+    return expect(verdict).toBeUndefined();
+  }
+  if (reaches) return expect.poll(checkGoal, pollOptions).toBe('reached');
+  let message = '';
+  const getUnexpectedMessage = async () => {
+    message = await checkGoal();
+    return message === 'reached' || message.includes(expectedMessage) ? '' : message;
+  };
+  await expect.poll(getUnexpectedMessage, pollOptions).toBe('');
+  const isReached = async () => {
+    if (message !== 'reached') message = await checkGoal();
+    return message === 'reached';
+  };
+  // A scenario with no expected message yet can't tell when the check has caught it, so it
+  // polls for longer.
+  expect(await cluster.waitFor(isReached, expectedMessage ? extraPolls : 5 * extraPolls)).toBe(
+    false,
+  );
+  if (!expectedMessage) console.info(`# says: ${message}`);
+}
