@@ -1,10 +1,11 @@
-// Runs a test tier for `npm test`, `npm run test:e2e` or `npm run test:all`. A failed build or
-// static check stops the run. Otherwise it continues after failures, and lists them at the end.
+// Runs the tests for `npm test`, `test:e2e`, `test:all` or `test:changed`. A failed build or static
+// check stops the run. Otherwise it continues after failures, and lists them at the end.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
+import { selectTests } from './select-tests.mjs';
 
 const { values, positionals: filters } = parseArgs({
   options: {
@@ -69,9 +70,9 @@ const tiers = {
   },
 };
 
-const chosen = Object.entries(chooseSteps(tiers[values.tier])).filter(
-  ([name]) => name !== values.except,
-);
+const steps =
+  values.tier === 'changed' ? await chooseChangedSteps(filters) : chooseSteps(tiers[values.tier]);
+const chosen = Object.entries(steps).filter(([name]) => name !== values.except);
 const results = [];
 const hasFailed = () => results.some(({ failures }) => failures.length > 0);
 const isTest = (name) => !(name in build || name in staticChecks);
@@ -104,6 +105,36 @@ function chooseSteps(steps) {
   return {
     ...Object.fromEntries(Object.entries(steps).filter(([name]) => filters.includes(name))),
     ...(files.length + pattern.length > 0 && { 'named tests': vitest(...files, ...pattern) }),
+  };
+}
+
+/** Selects the steps for everything that differs from the base commit, committed or not. */
+async function chooseChangedSteps([base = 'main']) {
+  const git = async (...args) => (await execa('git', args)).stdout.split('\0').filter(Boolean);
+  const tracked = await git(
+    'diff',
+    '-z',
+    '--name-only',
+    '--no-renames',
+    '--merge-base',
+    base,
+    '--',
+  ).catch(({ stderr, shortMessage }) => {
+    console.error(`Can't compare with "${base}": ${stderr || shortMessage}`);
+    console.error('Name the commit that your change starts from: npm run test:changed -- main');
+    process.exit(2);
+  });
+  const paths = [...tracked, ...(await git('ls-files', '-z', '--others', '--exclude-standard'))];
+  const { whole, partial, names, checked } = selectTests(paths, listExercisesOfShard());
+  console.log(`Changed since ${base}: ${paths.length} files`);
+  if (names.length > 0) console.log(`Running the cases of ${names.join(', ')}`);
+  const pattern = `\\b(${names.join('|')})(?![\\w-])`;
+  const options = [inShard, '--passWithNoTests'];
+  return {
+    ...build,
+    ...(partial.length > 0 && { 'named tests': vitest(...partial, '-t', pattern, ...options) }),
+    ...(whole.length > 0 && { 'related tests': vitest(...whole, ...options) }),
+    ...(checked.length > 0 && { 'author check': authorCheck(...checked) }),
   };
 }
 

@@ -26,6 +26,20 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" bash .ci/run ${{ matrix.shard }}/4
 
+  # The nightly cases of whatever a pull request touches. See scripts/select-tests.mjs.
+  changed:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: ./.github/actions/prepare-runner
+      - run: npm ci
+      # Git trusts the runner's checkout under sudo, which tells it who the original user is.
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF"
+
   # The learner and teacher journeys with the installed package, on stock systems.
   journey:
     strategy:

@@ -1,2 +1,0 @@
-/** Generates `cluster/kubernetes/found/` under `root`. */
-export function findClusterParts(root: string): void;
