@@ -85,7 +85,7 @@ const sharedOptions = {
   minifySyntax: true,
   minifyWhitespace: true,
   alias: {
-    'course/kit': './exercises/kit/index.ts',
+    'course/kit': './libraries/kit/index.ts',
     '@grpc/proto-loader': './cluster/servers/etcd/no-proto-loader.ts',
     '@vitest/utils/diff': './grader/engine/thread/expect/no-diff.ts',
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',

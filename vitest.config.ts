@@ -65,7 +65,7 @@ const courseConfig = defineConfig({
   oxc: { jsx: { development: false } },
   resolve: {
     alias: [
-      { find: 'course/kit', replacement: resolvePath('./exercises/kit/index.ts') },
+      { find: 'course/kit', replacement: resolvePath('./libraries/kit/index.ts') },
       { find: /^\..*\/built-file\.ts$/, replacement: resolvePath('./test/support/fresh-build.ts') },
     ],
   },

@@ -71,7 +71,7 @@ export default defineConfig({
   plugins: [gradedFilePlugin],
   resolve: {
     alias: {
-      'course/kit': join(root, 'exercises/kit/index.ts'),
+      'course/kit': join(root, 'libraries/kit/index.ts'),
       '#cases': join(root, 'grader/engine/random-cases.ts'),
       '#lifelike': join(root, 'grader/engine/lifelike.ts'),
       '#suite': join(root, 'grader/engine/tools/suite-tools.ts'),

@@ -6,7 +6,6 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it, onTestFailed, vi } from 'vitest';
 import { type Exercise, readCatalog } from '../exercises/index.ts';
-import { seededRandom } from '../exercises/kit/random.ts';
 import {
   listStubVersions,
   readStubHistory,
@@ -31,6 +30,7 @@ import {
 import { createTempDir } from '../learner/testing/temporary-course.ts';
 import { openJournal } from '../learner/versions/log.ts';
 import { findVersion, listVersions, readVersion } from '../learner/versions/versions.ts';
+import { seededRandom } from '../libraries/kit/random.ts';
 import { sum } from '../platform/index.ts';
 import { splitCases } from '../test/support/nightly.ts';
 import { listSeeds } from '../test/support/seeds.ts';

@@ -1,7 +1,7 @@
 /**
  * Returns the compiler options for learner code. The workspace's tsconfig.json, the editor and the
  * grader all use them, so they report the same errors. `kitIndex` is the path to the kit's
- * index.d.ts, which declares the newer built-ins (see exercises/kit/workspace-globals.ts).
+ * index.d.ts, which declares the newer built-ins (see scripts/workspace-globals.ts).
  */
 export function learnerCompilerOptions(kitIndex: string): object {
   return {

@@ -150,7 +150,7 @@ export function parseTypeErrors(text: string, file: string): TypeErrors {
 /** Creates a tsconfig.json for files that import the kit. */
 export function createTsconfig(files: readonly string[]): object {
   const built = join(kitTypes, 'index.d.ts');
-  const kit = existsSync(built) ? built : join(courseRoot, 'exercises', 'kit', 'index.ts');
+  const kit = existsSync(built) ? built : join(courseRoot, 'libraries', 'kit', 'index.ts');
   // Always include the kit, because it declares globals such as `console`.
   return { compilerOptions: learnerCompilerOptions(kit), files: [...files, kit] };
 }

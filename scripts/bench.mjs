@@ -23,7 +23,7 @@ await build({
   format: 'esm',
   target: 'node20',
   packages: 'external',
-  alias: { 'course/kit': './exercises/kit/index.ts' },
+  alias: { 'course/kit': './libraries/kit/index.ts' },
   logLevel: 'warning',
 });
 // Behind a proxy, npm needs the proxy's CA to install the package. Pass it to npm only, since

@@ -1,19 +1,18 @@
-import { join } from 'node:path';
 import { buildFingerprints } from '../classroom/similarity/fingerprint.ts';
 import { buildLessonIndex } from '../content/build-lesson-index.ts';
 import { readCatalog } from '../exercises/index.ts';
-import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
 import { buildClusterBundles } from './build-cluster-bundles.ts';
 import { buildKit } from './build-kit.ts';
+import { buildKitTypes } from './build-kit-types.ts';
 
 /**
  * Builds the content artifacts in dist/: the kit and its types for workspaces, the lesson index, the
  * fingerprints (hashes) of known solutions, and the compiled suites and simulations.
  */
 export async function buildContent(): Promise<void> {
-  buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
+  buildKitTypes(kitTypes);
   buildLessonIndex(courseRoot);
   buildFingerprints(readCatalog(courseRoot));
   await Promise.all([buildKit(), buildBundles(), buildClusterBundles()]);

@@ -2,7 +2,7 @@ import { build } from 'esbuild';
 import { courseRoot, courseVersion, kitModule } from '../grader/index.ts';
 
 /** With the sandbox's polyfills, what runs under the grader also runs under Node and vitest. */
-const entryPoint = `export * from './exercises/kit/index.ts';
+const entryPoint = `export * from './libraries/kit/index.ts';
 import { installPolyfills } from './grader/boundary/realm/polyfills/install.ts';
 installPolyfills();`;
 

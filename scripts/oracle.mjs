@@ -11,7 +11,7 @@ await build({
   platform: 'node',
   format: 'esm',
   target: 'node20',
-  alias: { 'course/kit': './exercises/kit/index.ts' },
+  alias: { 'course/kit': './libraries/kit/index.ts' },
   banner: {
     js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url);",
   },

@@ -47,7 +47,7 @@ describe('import rules', () => {
       'the product imports nothing from a testing directory',
     ],
     [
-      'exercises/kit/clock.ts',
+      'libraries/kit/clock.ts',
       "import { x } from '../../grader/index.ts';",
       'a layer imports only the layers below it',
     ],
@@ -74,7 +74,7 @@ describe('import rules', () => {
     [
       'libraries/small-cluster/x.ts',
       "import { x } from '../../exercises/index.ts';",
-      'a library imports only the kit, exercise types and what is listed for it',
+      'a library imports only what is listed for it',
     ],
     [
       'bin/commands/x.ts',
@@ -98,9 +98,29 @@ describe('import rules', () => {
       'state is data: no React, Ink or node in *-state.ts',
     ],
     [
-      'exercises/kit/x.ts',
+      'libraries/kit/x.ts',
       "import { readFileSync } from 'node:fs';",
-      'the kit imports no Node module except node:crypto',
+      'a library imports only what is listed for it',
+    ],
+    [
+      'libraries/kit/x.ts',
+      "import '#exercise/etcd/watch';",
+      'a library imports only what is listed for it',
+    ],
+    [
+      'libraries/kit/x.ts',
+      "import '#apimachinery';",
+      'a library imports only what is listed for it',
+    ],
+    [
+      'libraries/nftables/x.ts',
+      "import '../../exercises/simulation/index.ts';",
+      'a layer imports only the layers below it',
+    ],
+    [
+      'grader/x.ts',
+      "import '../libraries/kit/index.ts';",
+      'a library is imported only by its specifier',
     ],
     [
       'exercises/etcd/watch/simulation.ts',
@@ -140,12 +160,12 @@ describe('import rules', () => {
     [
       'cluster/daemon/x.ts',
       "import '../../libraries/small-cluster/fake-runtime.ts';",
-      'a library is imported only by its # specifier',
+      'a library is imported only by its specifier',
     ],
     [
       'libraries/small-cluster/x.ts',
       "import '../apimachinery/schema/schema.ts';",
-      'a library is imported only by its # specifier',
+      'a library is imported only by its specifier',
     ],
     [
       'cluster/runtime/x.ts',
@@ -155,17 +175,17 @@ describe('import rules', () => {
     [
       'cluster/daemon/x.ts',
       "import '../../libraries/small-cluster/index.ts';",
-      'a library is imported only by its # specifier',
+      'a library is imported only by its specifier',
     ],
     [
       'libraries/kubernetes-logic/x.ts',
       "import '#small-cluster';",
-      'a library imports only the kit, exercise types and what is listed for it',
+      'a library imports only what is listed for it',
     ],
     [
       'libraries/small-cluster/x.ts',
       "import '../kubernetes-logic/index.ts';",
-      'a library is imported only by its # specifier',
+      'a library is imported only by its specifier',
     ],
     [
       'cluster/servers/http/x.ts',

@@ -21,9 +21,9 @@ interface Rule {
 const layers: Readonly<Record<string, readonly string[]>> = {
   platform: [],
   text: ['platform'],
-  exercises: ['text', 'platform'],
   // The other layers import a library by its specifier, so none of them lists this one.
-  libraries: ['exercises', 'text'],
+  libraries: ['text'],
+  exercises: ['text', 'platform'],
   grader: ['exercises', 'text', 'platform'],
   classroom: ['grader', 'exercises', 'text', 'platform'],
   cluster: ['grader', 'exercises', 'text', 'platform'],
@@ -48,8 +48,6 @@ const layers: Readonly<Record<string, readonly string[]>> = {
 const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'cluster/browser.ts': ['web'],
   'cluster/daemon/main.ts': ['bin'],
-  // The nftables model parses addresses as the kit does, with functions that learners don't get.
-  'exercises/kit/iptables/network.ts': ['libraries'],
   'grader/browser.ts': ['web'],
   'grader/hosting.ts': ['classroom', 'cluster'],
   // These are imported by bundles that can't resolve Node's modules, which the layer's index
@@ -60,12 +58,24 @@ const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'text/words.ts': Object.keys(layers),
 };
 
-/** What each directory of libraries/ may import besides its own files, the kit and exercise types. */
+/**
+ * What each directory of libraries/ may import besides its own files. An entry that ends in a slash
+ * is a prefix. `#exercise/` and `#scene` are only for types.
+ */
 const libraries: Readonly<Record<string, readonly string[]>> = {
-  apimachinery: [],
-  'kubernetes-logic': ['#apimachinery', 'text/messages.ts'],
-  'small-cluster': ['#apimachinery', '#kubernetes-logic', '#scene', 'text/messages.ts'],
-  nftables: ['exercises/kit/iptables/network.ts'],
+  kit: ['kubernetes-types/', 'node:crypto'],
+  apimachinery: ['course/kit', '#exercise/'],
+  'kubernetes-logic': ['course/kit', '#apimachinery', '#exercise/', 'text/messages.ts'],
+  'small-cluster': [
+    'course/kit',
+    '#apimachinery',
+    '#kubernetes-logic',
+    '#exercise/',
+    '#scene',
+    'text/messages.ts',
+  ],
+  // The model parses addresses as the kit does, with functions that learners don't get.
+  nftables: ['course/kit', 'libraries/kit/iptables/network.ts'],
 };
 
 /**
@@ -80,6 +90,11 @@ function layerOf(path: string): string {
 
 function libraryOf(path: string): string | undefined {
   return /^libraries\/([^/]+)\//.exec(path)?.[1];
+}
+
+function isListedFor(library: string | undefined, to: string): boolean {
+  const entries = (library && libraries[library]) || [];
+  return entries.some((entry) => (entry.endsWith('/') ? to.startsWith(entry) : to === entry));
 }
 
 function crossesLayers(from: string, to: string): boolean {
@@ -112,19 +127,17 @@ const rules: readonly Rule[] = [
     isViolatedBy: (_, to) => to.includes('/testing/'),
   },
   {
-    description: 'a library is imported only by its # specifier',
-    isViolatedBy: (from, to) => libraryOf(to) !== undefined && libraryOf(to) !== libraryOf(from),
+    description: 'a library is imported only by its specifier',
+    isViolatedBy: (from, to) =>
+      libraryOf(to) !== undefined &&
+      libraryOf(to) !== libraryOf(from) &&
+      !isListedFor(libraryOf(from), to),
   },
   {
-    description: 'a library imports only the kit, exercise types and what is listed for it',
+    description: 'a library imports only what is listed for it',
     isViolatedBy: (from, to) => {
       const library = libraryOf(from);
-      return (
-        library !== undefined &&
-        libraryOf(to) !== library &&
-        !/^(course\/kit$|#exercise\/)/.test(to) &&
-        !libraries[library]?.includes(to)
-      );
+      return library !== undefined && libraryOf(to) !== library && !isListedFor(library, to);
     },
   },
   {
@@ -167,14 +180,6 @@ const rules: readonly Rule[] = [
   {
     description: 'state is data: no React, Ink or node in *-state.ts',
     isViolatedBy: (from, to) => /-state\.ts$/.test(from) && /^(react|ink)(\/|$)|^node:/.test(to),
-  },
-  {
-    description: 'the kit imports no Node module except node:crypto',
-    isViolatedBy: (from, to) =>
-      from.startsWith('exercises/kit/') &&
-      !from.endsWith('/declarations.ts') &&
-      to.startsWith('node:') &&
-      to !== 'node:crypto',
   },
   {
     description:

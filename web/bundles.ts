@@ -17,7 +17,7 @@ const shared = {
     global: 'globalThis',
   },
   alias: {
-    'course/kit': './exercises/kit/index.ts',
+    'course/kit': './libraries/kit/index.ts',
     '@vitest/utils/diff': './grader/engine/thread/expect/no-diff.ts',
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',
     chokidar: './web/node/chokidar.ts',

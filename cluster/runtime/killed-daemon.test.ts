@@ -23,7 +23,7 @@ beforeAll(() =>
     format: 'esm',
     outfile: daemon,
     logLevel: 'warning',
-    alias: { 'course/kit': join(courseRoot, 'exercises', 'kit', 'index.ts') },
+    alias: { 'course/kit': join(courseRoot, 'libraries', 'kit', 'index.ts') },
   }),
 );
 afterAll(() => rmSync(daemon));

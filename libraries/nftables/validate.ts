@@ -1,5 +1,5 @@
 import type { Destination, NftAction, NftOperation, NftRule } from 'course/kit';
-import { isAddress, isUint } from '../../exercises/kit/iptables/network.ts';
+import { isAddress, isUint } from '../kit/iptables/network.ts';
 import { NftError } from './nft-error.ts';
 
 /** Counts operations and DNAT targets. There's room for 10,000 Services with 20 endpoints each. */

@@ -78,7 +78,7 @@ it('runs, authorizes and narrates a new component after adding only its director
     tsconfigRaw: '{}',
     logLevel: 'silent',
     alias: {
-      'course/kit': join(copy, 'exercises/kit/index.ts'),
+      'course/kit': join(copy, 'libraries/kit/index.ts'),
       '#simulation': join(copy, 'exercises/simulation/index.ts'),
     },
   });

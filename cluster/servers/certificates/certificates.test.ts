@@ -4,8 +4,8 @@ import {
   clientAuth,
   isIssuedBy,
   parseCertificate,
-} from '../../../exercises/kit/crypto/certificate.ts';
-import { verifySignature } from '../../../exercises/kit/crypto/signature.ts';
+} from '../../../libraries/kit/crypto/certificate.ts';
+import { verifySignature } from '../../../libraries/kit/crypto/signature.ts';
 import { areCertificatesValid, createCertificates, renewCertificates } from './certificates.ts';
 
 const now = Date.parse('2026-12-01T12:00:00Z');

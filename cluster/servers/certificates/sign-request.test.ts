@@ -5,7 +5,7 @@ import {
   clientAuth,
   isIssuedBy,
   parseCertificate,
-} from '../../../exercises/kit/crypto/certificate.ts';
+} from '../../../libraries/kit/crypto/certificate.ts';
 import { createSigner } from './certificates.ts';
 import { signRequest } from './sign-request.ts';
 

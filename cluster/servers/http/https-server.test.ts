@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { parseCertificate } from '../../../exercises/kit/crypto/certificate.ts';
+import { parseCertificate } from '../../../libraries/kit/crypto/certificate.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { createCertificates } from '../certificates/certificates.ts';
 import { type HttpsServer, openHttpsServer } from './https-server.ts';

@@ -144,7 +144,7 @@ export class ShippedCourse {
       format: 'esm',
       target: 'node20',
       external: ['esbuild'],
-      alias: { 'course/kit': join(courseRoot, 'exercises/kit/index.ts') },
+      alias: { 'course/kit': join(courseRoot, 'libraries/kit/index.ts') },
       logLevel: 'silent',
     });
   }

@@ -10,10 +10,10 @@ import {
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
-import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { applyMutant, readKillableMutants } from '../../../grader/engine/testing/exercises.ts';
 import { getSandboxReport, openGrader, type ResultRecord } from '../../../grader/index.ts';
+import { seededRandom } from '../../../libraries/kit/random.ts';
 import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { killRandomProcess, startCourse, waitForExit } from './course-process.ts';

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { Random } from '../../../exercises/kit/random.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
+import type { Random } from '../../../libraries/kit/random.ts';
 
 /** A finished command's exit code and output. */
 export interface ExitResult {

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TestPostgres } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
+import { type Random, seededRandom } from '../../../libraries/kit/random.ts';
 import { type ExitResult, killRandomProcess, startCourse, waitForExit } from './course-process.ts';
 
 /** The faults to inject while a class is being graded. */

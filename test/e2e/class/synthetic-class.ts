@@ -11,7 +11,7 @@ import {
 } from '../../../classroom/testing/write-archives.ts';
 import type { Exercise } from '../../../exercises/catalog.ts';
 import { publicFiles, secretFiles } from '../../../exercises/catalog.ts';
-import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
+import { type Random, seededRandom } from '../../../libraries/kit/random.ts';
 
 /**
  * One generated learner. `entry` says whether their submission is intact (`whole`), unreadable or

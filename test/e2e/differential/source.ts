@@ -9,7 +9,7 @@ const options: ts.CompilerOptions = {
   lib: ['lib.es2023.d.ts'],
   module: ts.ModuleKind.Preserve,
   types: [],
-  paths: { 'course/kit': [join(courseRoot, 'exercises/kit/index.ts')] },
+  paths: { 'course/kit': [join(courseRoot, 'libraries/kit/index.ts')] },
 };
 const host = ts.createCompilerHost(options);
 const libraries = new Map<string, ts.SourceFile | undefined>();

@@ -1,10 +1,10 @@
 import type { Exercise } from '../../../exercises/catalog.ts';
-import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
 import {
   applyMutant,
   readKillableMutants,
   readReferenceSource,
 } from '../../../grader/engine/testing/exercises.ts';
+import { type Random, seededRandom } from '../../../libraries/kit/random.ts';
 import { type Files, layouts } from './layouts.ts';
 import { Source } from './source.ts';
 import { formats, type Limitation, limitations, mistakes, type Rewrite, styles } from './styles.ts';

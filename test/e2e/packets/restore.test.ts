@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { natCases } from '../../../exercises/kit/iptables/restore-cases.ts';
+import { natCases } from '../../../libraries/kit/iptables/restore-cases.ts';
 import { findMissingSupport } from './find-missing-support.ts';
 import { NetnsSandbox } from './netns-sandbox.ts';
 

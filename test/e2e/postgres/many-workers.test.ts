@@ -11,9 +11,9 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';
+import { seededRandom } from '../../../libraries/kit/random.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 
 const hasPostgres = findPostgres() !== undefined;

@@ -14,7 +14,7 @@ await build({
   platform: 'node',
   format: 'esm',
   jsx: 'automatic',
-  alias: { 'course/kit': join(root, 'exercises/kit/index.ts') },
+  alias: { 'course/kit': join(root, 'libraries/kit/index.ts') },
   define: {
     'process.env.NODE_ENV': '"production"',
     'import.meta.url': JSON.stringify(pathToFileURL(join(root, 'bin/tui/fixture/course.ts'))),

@@ -4,7 +4,7 @@ import {
   type LoadSources,
   type PodMeasurement,
   podLoads,
-} from '../../../../exercises/kit/autoscaling/pod-load.ts';
+} from '../../../../libraries/kit/autoscaling/pod-load.ts';
 import { AutoscalerHarness } from './harness.ts';
 import { minute } from './objects.ts';
 import {

@@ -3,8 +3,8 @@
 // with the true grades, and no command may change an unrelated grade on the way. TERM_SEEDS selects
 // other seeds, such as `7` or `1-100`.
 import { expect, it, onTestFailed } from 'vitest';
-import { seededRandom } from '../../../../exercises/kit/random.ts';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
+import { seededRandom } from '../../../../libraries/kit/random.ts';
 import { splitCases } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
 import { reuseGradings } from '../reuse-gradings.ts';

@@ -1,22 +1,21 @@
-// Runs only when the package is built. The kit's index doesn't export this file.
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { courseRoot } from '../grader/index.ts';
 import { workspaceGlobals } from './workspace-globals.ts';
 
-const kitDir = dirname(fileURLToPath(import.meta.url));
+const kitDir = join(courseRoot, 'libraries', 'kit');
 const { resolve: resolveModule } = createRequire(import.meta.url);
 const upstreamDir = dirname(resolveModule('kubernetes-types/package.json'));
 
 /**
- * Writes the kit's types to `outDir`: index.d.ts and its dependencies. All imports are relative, so a workspace can map
- * `course/kit` to them without installing anything. `kit` is the kit's source directory. Throws Error if the kit doesn't
- * type-check.
+ * Writes the kit's types to `outDir`: index.d.ts and its dependencies. All imports are relative, so
+ * a workspace can map `course/kit` to them without installing anything. Throws Error if the kit
+ * doesn't type-check.
  */
-export function buildKitTypes(outDir: string, kit = kitDir): void {
-  emitDeclarations(outDir, kit);
+export function buildKitTypes(outDir: string): void {
+  emitDeclarations(outDir);
   const modules = listDeclarationFiles(outDir).flatMap((file) => rewriteImports(file, outDir));
   for (const module of withImports(modules)) copyUpstream(module, outDir);
   copyFileSync(join(upstreamDir, 'package.json'), join(outDir, 'kubernetes-types', 'package.json'));
@@ -33,19 +32,19 @@ const compilerOptions = [
   ['--declaration', '--emitDeclarationOnly', '--noEmitOnError', '--ignoreConfig'],
 ].flat();
 
-function emitDeclarations(outDir: string, kit: string): void {
+function emitDeclarations(outDir: string): void {
   const compiler = join(dirname(resolveModule('typescript/package.json')), 'bin', 'tsc');
   const args = [
     compiler,
-    join(kit, 'index.ts'),
+    join(kitDir, 'index.ts'),
     ...compilerOptions,
     '--rootDir',
-    kit,
+    kitDir,
     '--outDir',
     outDir,
   ];
   try {
-    execFileSync(process.execPath, args, { encoding: 'utf8', cwd: kit });
+    execFileSync(process.execPath, args, { encoding: 'utf8', cwd: kitDir });
   } catch (error) {
     const { stdout = '', message } = error as Error & { stdout?: string };
     throw new Error(`The types of course/kit could not be built: ${stdout || message}`);

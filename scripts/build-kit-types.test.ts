@@ -13,10 +13,10 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { publicFiles, readCatalog } from '../catalog.ts';
-import { buildKitTypes } from './declarations.ts';
+import { publicFiles, readCatalog } from '../exercises/index.ts';
+import { buildKitTypes } from './build-kit-types.ts';
 
-const root = join(import.meta.dirname, '..', '..');
+const root = join(import.meta.dirname, '..');
 const compiler = join(
   dirname(createRequire(import.meta.url).resolve('typescript/package.json')),
   'bin/tsc',
