@@ -1,6 +1,5 @@
 import { msg, type Simulation } from '#simulation';
-import { GarbageWorld } from './simulation/garbage-world.ts';
-import type { GarbagePart } from './simulation/part.ts';
+import { type GarbagePart, GarbageWorld } from './simulation/garbage-world.ts';
 
 /**
  * Shows cascading deletion with two Deployments and their dependents. The kubelet and a colleague

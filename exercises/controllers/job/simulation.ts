@@ -1,6 +1,5 @@
 import { msg, type Simulation } from '#simulation';
-import type { JobPart } from './simulation/job-part.ts';
-import { JobWorld } from './simulation/job-world.ts';
+import { type JobPart, JobWorld } from './simulation/job-world.ts';
 
 /**
  * Shows a Job controller that makes one write per step, so that the user can interrupt it between

@@ -1,21 +1,12 @@
-import type { ElectionConfig, ElectionHalf, ReplicationHalf, SavedLog } from 'course/kit';
 import { msg, type Simulation } from '#simulation';
 import { RaftWorld } from './simulation/raft-world.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-interface LogPart {
-  readonly Replication: new (
-    id: number,
-    voters: readonly number[],
-    saved?: SavedLog,
-  ) => ReplicationHalf;
-}
+/** The exercise's module. */
+type LogPart = typeof import('#exercise/etcd/raft-log-replication');
 
 /** The exercise that provides the other half of a Raft node. */
 interface ElectionParts {
-  readonly 'etcd/raft-leader-election': {
-    readonly Election: new (config: ElectionConfig) => ElectionHalf;
-  };
+  readonly 'etcd/raft-leader-election': typeof import('#exercise/etcd/raft-leader-election');
 }
 
 /** Shows a Raft cluster and its messages in flight. */

@@ -1,4 +1,5 @@
 import type { Random } from 'course/kit';
+import type { ClusterDns } from '#exercise/addons/cluster-dns';
 import {
   banner,
   Canvas,
@@ -13,7 +14,6 @@ import {
   t,
 } from '#simulation';
 import { ClusterObjects, type DbPod } from './cluster-objects.ts';
-import type { DnsServer, DnsServerPart } from './dns-server-part.ts';
 
 /** The names that clients look up. The last one never exists. */
 const names = ['web', 'db', 'db-1.db', 'cafe'] as const;
@@ -26,7 +26,7 @@ interface Answer {
 /** Simulates two Services, three Pods and clients that look up their names. */
 export class DnsWorld implements SimulationRun {
   readonly #objects = new ClusterObjects();
-  readonly #server: DnsServer;
+  readonly #server: ClusterDns;
   readonly #random: Random;
   readonly #answers: Answer[] = [];
   #lastHostNumber = 6;
@@ -34,7 +34,7 @@ export class DnsWorld implements SimulationRun {
     t('The Service web has a cluster IP. The Service db is headless and has three Pods.'),
   ];
 
-  constructor(Server: DnsServerPart['ClusterDns'], random: Random) {
+  constructor(Server: typeof ClusterDns, random: Random) {
     this.#server = new Server(this.#objects.listers);
     this.#random = random;
   }

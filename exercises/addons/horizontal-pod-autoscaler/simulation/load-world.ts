@@ -8,18 +8,13 @@ import {
   type Stored,
   seededRandom,
 } from 'course/kit';
-import type { HorizontalPodAutoscalerParts } from '#exercise/addons/horizontal-pod-autoscaler';
 import { type Choice, createChoice, type Frame, type SimulationRun, t } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { describeSync } from './describe-sync.ts';
 import { drawLoad, formatLoad, maxPods, type Sample } from './load-picture.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface AutoscalerPart {
-  readonly HorizontalPodAutoscalerController: new (
-    parts: HorizontalPodAutoscalerParts,
-  ) => Controller;
-}
+/** The exercise's module. */
+export type AutoscalerPart = typeof import('#exercise/addons/horizontal-pod-autoscaler');
 
 const stepMs = 15_000;
 /** Each Pod's CPU request and target usage, in millicores. */

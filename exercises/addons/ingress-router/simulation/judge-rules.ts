@@ -2,10 +2,8 @@ import { byAge } from 'course/kit';
 import type { Rule, WebRequest } from '#exercise/addons/ingress-router';
 import { joinWithAnd, msg, t } from '#simulation';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface RouterPart {
-  findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined;
-}
+/** The exercise's module. */
+export type RouterPart = typeof import('#exercise/addons/ingress-router');
 
 /** What became of a rule, and why. `reason` is a message that may use its Ingress's `{day}`. */
 export interface Verdict {

@@ -1,5 +1,5 @@
 import type { Random } from 'course/kit';
-import type { CollectorParts, LogCollector } from '#exercise/addons/log-collector';
+import type { LogCollector } from '#exercise/addons/log-collector';
 import {
   banner,
   Canvas,
@@ -16,12 +16,8 @@ import {
 } from '#simulation';
 import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
 
-type Collector = Pick<LogCollector, 'collect'>;
-
-/** The exports of the exercise's module that this simulation uses. */
-export interface CollectorPart {
-  readonly LogCollector: new (parts: CollectorParts) => Collector;
-}
+/** The exercise's module. */
+export type CollectorPart = typeof import('#exercise/addons/log-collector');
 
 /** The number of files that fit in the picture. */
 const maxFiles = 4;
@@ -41,7 +37,7 @@ export class CollectorWorld implements SimulationRun {
   readonly #disk = new Disk();
   readonly #store = new Store();
   readonly #checkpoints = new Checkpoints();
-  #collector: Collector;
+  #collector: LogCollector;
   #printed = 0;
   #narration = [t("The container hasn't printed anything yet.")];
 
@@ -110,7 +106,7 @@ export class CollectorWorld implements SimulationRun {
     return { sentences: this.#narration, ...this.#draw() };
   }
 
-  #start(): Collector {
+  #start(): LogCollector {
     const [disk, store, checkpoints] = [this.#disk, this.#store, this.#checkpoints];
     return new this.#Collector({ disk, store, checkpoints });
   }

@@ -5,10 +5,8 @@ import { type Client, drawQueues } from './queue-picture.ts';
 
 type Control = Pick<FirstComeQueue, 'arrive' | 'finish'>;
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface FlowControlPart {
-  readonly FlowControl: new (limits: FlowLimits) => Control;
-}
+/** The exercise's module. */
+export type FlowControlPart = typeof import('#exercise/apiserver/flow-control');
 
 const limits: FlowLimits = {
   seats: 3,

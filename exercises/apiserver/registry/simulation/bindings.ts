@@ -1,5 +1,5 @@
 import type { KubernetesObject, Lister, Role, RoleBinding, Stored } from 'course/kit';
-import type { RbacListers } from './parts.ts';
+import type { RbacListers } from '#exercise/apiserver/rbac-authorizer';
 import { namespace } from './request.ts';
 
 /** The roles that a user can be bound to. */

@@ -1,10 +1,4 @@
-import {
-  type APIResource,
-  type APIResourceList,
-  type Random,
-  type RequestInfo,
-  seededRandom,
-} from 'course/kit';
+import { type APIResource, type Random, type RequestInfo, seededRandom } from 'course/kit';
 import {
   alignText,
   type Choice,
@@ -21,17 +15,8 @@ import {
 import { type Command, commands } from './commands.ts';
 import { resourceLists } from './resource-lists.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface RequestPart {
-  parseRequestInfo(method: string, url: string): RequestInfo;
-  findRow(lists: readonly APIResourceList[], info: RequestInfo): APIResource | undefined;
-  findPath(
-    lists: readonly APIResourceList[],
-    word: string,
-    namespace: string,
-    name: string,
-  ): string | undefined;
-}
+/** The exercise's module. */
+export type RequestPart = typeof import('#exercise/apiserver/request-info');
 
 const stageColumns = 13;
 

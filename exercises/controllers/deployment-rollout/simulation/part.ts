@@ -1,14 +1,7 @@
-import type { Controller, Deployment, ReplicaSet } from 'course/kit';
-import type {
-  DeploymentControllerOptions,
-  FencePosts,
-} from '#exercise/controllers/deployment-rollout';
+import type { Deployment, ReplicaSet } from 'course/kit';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface RolloutPart {
-  fencePosts(deployment: Deployment): FencePosts;
-  readonly DeploymentController: new (options: DeploymentControllerOptions) => Controller;
-}
+/** The exercise's module. */
+export type RolloutPart = typeof import('#exercise/controllers/deployment-rollout');
 
 /** Returns the image tag, such as `v2`. */
 export function versionOf({ spec }: Deployment | ReplicaSet): string {

@@ -18,7 +18,9 @@ import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
 import { drawOwnerGraph } from './garbage-picture.ts';
 import { createOwnerGraph, findStored, ownerGraph, resources } from './owner-graph.ts';
-import type { GarbagePart } from './part.ts';
+
+/** The exercise's module. */
+export type GarbagePart = typeof import('#exercise/controllers/garbage-collector');
 
 /** The ways to delete the Deployment shop, by choice id. */
 const deleteModes = {

@@ -1,35 +1,9 @@
-import {
-  type Clock,
-  type Controller,
-  type Informer,
-  type InformerOptions,
-  type ListWatcher,
-  manualClock,
-  type Pod,
-  type ResourceEventHandler,
-  splitKey,
-  type WorkQueue,
-} from 'course/kit';
-import type { WorkResult } from '#exercise/controllers/informer-workqueue';
+import { type ListWatcher, manualClock, type Pod, splitKey, type WorkQueue } from 'course/kit';
+import type { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { versionOf } from './fake-apiserver.ts';
 
-type PolledInformer = Informer<Pod> & { poll(): void };
-
-/** The exports of the exercise's module that this simulation uses. */
-export interface InformerPart {
-  readonly SharedInformer: new (
-    source: ListWatcher<Pod>,
-    options: InformerOptions,
-  ) => PolledInformer;
-  readonly RateLimitingQueue: new (clock: Clock) => WorkQueue;
-  enqueueKeys(queue: WorkQueue): ResourceEventHandler;
-  processNextWorkItem(
-    queue: WorkQueue,
-    controller: Controller,
-    informers: readonly Informer<Pod>[],
-  ): WorkResult | undefined;
-  backoffMs(requeues: number): number;
-}
+/** The exercise's module. */
+export type InformerPart = typeof import('#exercise/controllers/informer-workqueue');
 
 /** What the handlers and the queue got from one round of events, or from a list. */
 export interface Delivery {
@@ -59,7 +33,7 @@ export class Pipeline {
   isFailing = false;
   readonly #part: InformerPart;
   readonly #clock = manualClock();
-  readonly #informer: PolledInformer;
+  readonly #informer: SharedInformer<Pod>;
   readonly #queue: WorkQueue;
   readonly #calls: string[] = [];
 

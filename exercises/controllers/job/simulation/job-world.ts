@@ -18,9 +18,11 @@ import {
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
-import type { JobPart } from './job-part.ts';
 import { drawJob, jobCard } from './job-picture.ts';
 import { WriteLimiter } from './write-limiter.ts';
+
+/** The exercise's module. */
+export type JobPart = typeof import('#exercise/controllers/job');
 
 const stepMs = 2000;
 const key = 'default/sum';

@@ -1,18 +1,11 @@
 import { ApiError } from 'course/kit';
-import type { LeaderElectionConfig } from '#exercise/controllers/leader-election';
+import type { LeaderElectionConfig, LeaderElector } from '#exercise/controllers/leader-election';
 import { msg, t } from '#simulation';
 import { RelayClient } from '#small-cluster';
 import { type DiskCluster, secondsPerStep } from './disk-cluster.ts';
 
-/** The exports of this exercise's module that the simulation uses. */
-export interface ElectorPart {
-  readonly LeaderElector: new (config: LeaderElectionConfig) => Elector;
-}
-
-interface Elector {
-  tick(): void;
-  stop(): void;
-}
+/** The exercise's module. */
+export type ElectorPart = typeof import('#exercise/controllers/leader-election');
 
 export type ReplicaState = 'active' | 'standby' | 'paused' | 'down';
 
@@ -27,7 +20,7 @@ export class Replica {
   #planned: number[] = [];
   #token = 0;
   #starts = 0;
-  #elector: Elector | undefined;
+  #elector: LeaderElector | undefined;
 
   constructor(
     readonly name: string,

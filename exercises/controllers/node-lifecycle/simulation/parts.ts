@@ -1,25 +1,8 @@
-import type { Controller, Node, Pod, Stored, Taint, Toleration } from 'course/kit';
-import type {
-  NodeLifecycleParts,
-  TaintEvictionParts,
-  ZoneState,
-} from '#exercise/controllers/node-lifecycle';
+import type { Node, Pod, Stored, Taint } from 'course/kit';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface NodePart {
-  zoneState(statuses: readonly (string | undefined)[]): ZoneState;
-  evictionRates(nodes: readonly Node[]): Record<string, number>;
-  defaultTolerations(tolerations: readonly Toleration[] | undefined): Toleration[];
-  readonly NodeLifecycleController: new (
-    parts: NodeLifecycleParts,
-  ) => Controller & { monitor(): void };
-  readonly TaintEvictionController: new (parts: TaintEvictionParts) => Controller;
-}
-
-/** The exports of scheduler/taints-tolerations that this simulation uses. */
-export interface TaintsPart {
-  toleratesTaint(toleration: Toleration, taint: Taint): boolean;
-}
+/** The exercise's module. */
+export type NodePart = typeof import('#exercise/controllers/node-lifecycle');
+export type TaintsPart = typeof import('#exercise/scheduler/taints-tolerations');
 
 /** Returns the status of a node's or a Pod's Ready condition. */
 export function getReadyStatus({ status }: Node | Pod): string | undefined {

@@ -2,7 +2,6 @@ import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulat
 import {
   describeAttempt,
   formatObject,
-  type OperatorClass,
   OperatorProcess,
   WebsiteCluster,
   type WriteFault,
@@ -10,10 +9,8 @@ import {
 import { createBlog, userChoices } from './user-choices.ts';
 import { drawWebsite } from './website-picture.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface OperatorPart {
-  readonly WebsiteOperator: OperatorClass;
-}
+/** The exercise's module. */
+export type OperatorPart = typeof import('#exercise/controllers/operator');
 
 /** Limits the syncs per step when they don't write anything. */
 const maxSyncsPerStep = 10;

@@ -1,16 +1,7 @@
-import type {
-  Client,
-  Controller,
-  EventRecorder,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Stored,
-} from 'course/kit';
+import type { PersistentVolume, PersistentVolumeClaim, Stored } from 'course/kit';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface VolumePart {
-  readonly VolumeBinder: new (options: { client: Client; events: EventRecorder }) => Controller;
-}
+/** The exercise's module. */
+export type VolumePart = typeof import('#exercise/controllers/pv-binder');
 
 export type Volume = Stored<PersistentVolume>;
 export type Claim = Stored<PersistentVolumeClaim>;

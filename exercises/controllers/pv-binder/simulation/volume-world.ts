@@ -1,4 +1,4 @@
-import { type Random, seededRandom } from 'course/kit';
+import { type Controller, type Random, seededRandom } from 'course/kit';
 import {
   type Choice,
   createChoice,
@@ -145,7 +145,8 @@ export class VolumeWorld implements SimulationRun {
     });
     this.controllerCount += 1;
     try {
-      new this.part.VolumeBinder({ client, events: { event: () => {} } }).sync('all');
+      const binder: Controller = new this.part.VolumeBinder({ client, events: { event() {} } });
+      binder.sync('all');
     } catch (error) {
       if (!hasCrashed) throw error;
     }

@@ -1,5 +1,4 @@
 import { type Controller, type Pod, type Stored, seededRandom } from 'course/kit';
-import type { ReplicaSetDependencies } from '#exercise/controllers/replicaset';
 import {
   type Choice,
   createChoice,
@@ -17,10 +16,8 @@ import { drawReplicaSet, type Turn } from './replicaset-picture.ts';
 import { VisibleExpectations } from './visible-expectations.ts';
 import { appOf, WebCluster } from './web-cluster.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface ReplicaSetPart {
-  readonly ReplicaSetController: new (given: ReplicaSetDependencies) => Controller;
-}
+/** The exercise's module. */
+export type ReplicaSetPart = typeof import('#exercise/controllers/replicaset');
 
 const stepMs = 1000;
 const replicaCounts = [3, 6] as const;

@@ -1,8 +1,7 @@
 import type { Pod } from 'course/kit';
-import type * as Exercise from '#exercise/controllers/statefulset';
 
-/** The exports of the exercise's module that this simulation uses. */
-export type StatefulSetPart = Pick<typeof Exercise, 'planPods' | 'revisionFor'>;
+/** The exercise's module. */
+export type StatefulSetPart = typeof import('#exercise/controllers/statefulset');
 
 export function podName(ordinal: number): string {
   return `db-${ordinal}`;

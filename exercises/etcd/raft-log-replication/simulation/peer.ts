@@ -1,6 +1,5 @@
 import {
   type ClusterNode,
-  type ElectionConfig,
   type ElectionHalf,
   type Entry,
   type LogEnd,
@@ -10,15 +9,13 @@ import {
   type ReplicationHalf,
   type SavedLog,
 } from 'course/kit';
+import type { Election } from '#exercise/etcd/raft-leader-election';
+import type { Replication } from '#exercise/etcd/raft-log-replication';
 
 /** The two halves of a Raft node, from the leader election and log replication exercises. */
 export interface RaftClasses {
-  readonly Election: new (config: ElectionConfig) => ElectionHalf;
-  readonly Replication: new (
-    id: number,
-    voters: readonly number[],
-    saved?: SavedLog,
-  ) => ReplicationHalf;
+  readonly Election: typeof Election;
+  readonly Replication: typeof Replication;
 }
 
 /** A snapshot of a node's state. */

@@ -1,11 +1,4 @@
-import type {
-  EnsuredImage,
-  ImageDisk,
-  ImageFiles,
-  ImageRequest,
-  ResolveImage,
-  StoredImage,
-} from 'course/kit';
+import type { ImageDisk, ImageRequest, ResolveImage, StoredImage } from 'course/kit';
 import {
   banner,
   type Drawing,
@@ -18,22 +11,8 @@ import {
   t,
 } from '#simulation';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface ImagePart {
-  ensureImage(
-    images: readonly StoredImage[],
-    request: ImageRequest,
-    resolve: ResolveImage,
-    now: number,
-  ): EnsuredImage;
-  mergeLayers(layers: readonly ImageFiles[]): ImageFiles;
-  diskUsage(images: readonly StoredImage[]): number;
-  imagesToRemove(
-    images: readonly StoredImage[],
-    inUse: readonly string[],
-    disk: ImageDisk,
-  ): string[];
-}
+/** The exercise's module. */
+export type ImagePart = typeof import('#exercise/kubelet/image-store');
 
 const disk: ImageDisk = { capacity: 200, otherBytes: 10, highPercent: 85, lowPercent: 80 };
 

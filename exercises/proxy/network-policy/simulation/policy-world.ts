@@ -1,14 +1,12 @@
-import { type NetworkPolicy, seededRandom } from 'course/kit';
-import type { Connection, Verdict } from '#exercise/proxy/network-policy';
+import { seededRandom } from 'course/kit';
+import type { Verdict } from '#exercise/proxy/network-policy';
 import { type Choice, type Frame, joinWithAnd, msg, type SimulationRun, t } from '#simulation';
 import { drawTable } from './draw-table.ts';
 import { type HostPair, hosts, samplePairs, toConnection } from './hosts.ts';
 import { type SamplePolicy, samplePolicies } from './sample-policies.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface PolicyPart {
-  decide(policies: readonly NetworkPolicy[], connection: Connection): Verdict;
-}
+/** The exercise's module. */
+export type PolicyPart = typeof import('#exercise/proxy/network-policy');
 
 const allPairs = hosts.flatMap((from) =>
   hosts.filter((to) => to !== from).map((to): HostPair => [from, to]),

@@ -1,4 +1,4 @@
-import type { NftOperation, ProxyState } from 'course/kit';
+import type { NftOperation } from 'course/kit';
 import {
   applyTransaction,
   emptyTable,
@@ -9,11 +9,8 @@ import {
 import type { Path, ServiceProxy } from './proxy.ts';
 import { createWeb, type SampleService, servicePort, toProxyState } from './services.ts';
 
-/** The exports of this exercise's module that the simulation uses. */
-export interface NftablesPart {
-  fullSync(state: ProxyState): NftOperation[];
-  partialSync(before: ProxyState, after: ProxyState): NftOperation[];
-}
+/** The exercise's module. */
+export type NftablesPart = typeof import('#exercise/proxy/nftables');
 
 /**
  * 10,000 Services don't fit in one call to the sandbox, and a correct solution may take quadratic

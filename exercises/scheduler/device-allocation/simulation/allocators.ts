@@ -1,10 +1,9 @@
 import type { ResourceSlice } from 'course/kit';
-import type { allocate, Claim } from '#exercise/scheduler/device-allocation';
+import type { Claim } from '#exercise/scheduler/device-allocation';
 import { joinWithAnd, plural, t } from '#simulation';
 
-export interface AllocatorPart {
-  readonly allocate: typeof allocate;
-}
+/** The exercise's module. */
+export type AllocatorPart = typeof import('#exercise/scheduler/device-allocation');
 
 export interface Gpu {
   readonly name: string;

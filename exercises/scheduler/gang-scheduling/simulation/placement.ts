@@ -1,11 +1,9 @@
-import type { NodeInfo, Pod, Status } from 'course/kit';
+import type { NodeInfo, Pod } from 'course/kit';
 
 export const fitId = 'scheduler/node-resources-fit';
 
-/** The export of that exercise that decides whether a worker fits on a node. */
-export interface FitPart {
-  filterResources(pod: Pod, nodeInfo: NodeInfo): Status;
-}
+/** That exercise's module, which decides whether a worker fits on a node. */
+export type FitPart = typeof import('#exercise/scheduler/node-resources-fit');
 
 /** One Pod of a training job. */
 export interface Worker {

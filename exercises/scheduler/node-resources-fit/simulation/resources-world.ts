@@ -1,11 +1,4 @@
-import {
-  type Node,
-  type NodeInfo,
-  type Pod,
-  type Random,
-  type Status,
-  seededRandom,
-} from 'course/kit';
+import { type Node, type NodeInfo, type Pod, type Random, seededRandom } from 'course/kit';
 import {
   type CallPicture,
   type Choice,
@@ -20,11 +13,8 @@ import {
   t,
 } from '#simulation';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface ResourcesPart {
-  filterResources(pod: Pod, nodeInfo: NodeInfo): Status;
-  scoreLeastAllocated(pod: Pod, nodeInfos: readonly NodeInfo[]): number[];
-}
+/** The exercise's module. */
+export type ResourcesPart = typeof import('#exercise/scheduler/node-resources-fit');
 
 /**
  * A simulated Pod. Once it's unschedulable, it isn't retried until something changes that could

@@ -1,25 +1,10 @@
-import type { Node, NodeInfo, Pod, Status } from 'course/kit';
+import type { NodeInfo, Pod, Status } from 'course/kit';
 import { msg, t } from '#simulation';
 
-/** The exports of scheduler/node-resources-fit that the simulation uses. */
-export interface ResourcesPart {
-  podRequest(pod: Pod): Readonly<Record<string, number>>;
-  filterResources(pod: Pod, nodeInfo: NodeInfo): Status;
-  scoreLeastAllocated(pod: Pod, nodeInfos: readonly NodeInfo[]): number[];
-}
-
-/** The exports of scheduler/node-affinity that the simulation uses. */
-export interface AffinityPart {
-  filterNodeAffinity(pod: Pod, node: Node): Status;
-  scoreNodeAffinity(pod: Pod, nodes: readonly Node[]): number[];
-}
-
-/** The exports of this exercise's module that the simulation uses. */
-export interface TaintsPart {
-  filterTaints(pod: Pod, node: Node): Status;
-  filterUnschedulable(pod: Pod, node: Node): Status;
-  scoreTaints(pod: Pod, nodes: readonly Node[]): number[];
-}
+/** The exercise's module. */
+export type TaintsPart = typeof import('#exercise/scheduler/taints-tolerations');
+export type AffinityPart = typeof import('#exercise/scheduler/node-affinity');
+export type ResourcesPart = typeof import('#exercise/scheduler/node-resources-fit');
 
 /** The filter plugins, in the order that they run. */
 export const pluginNames = ['cordon', 'taints', 'affinity', 'room'] as const;
