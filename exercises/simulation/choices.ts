@@ -1,8 +1,13 @@
 import type { Choice } from './simulation.ts';
 
 /** Creates a choice. If `why` is set, the choice is disabled for that reason. */
-export function createChoice(id: string, label: string, why?: string | false): Choice {
-  return { id, label, ...(why && { why }) };
+export function createChoice(
+  id: string,
+  label: string,
+  why?: string | false,
+  target?: string,
+): Choice {
+  return { id, label, ...(why && { why }), ...(target && { target }) };
 }
 
 /** Returns the value after `current`, wrapping around at the end. Used for choices that cycle. */

@@ -56,10 +56,8 @@ class RouterWorld {
 
   choices(): Choice[] {
     const target = this.#winner?.service.name;
-    const offerOnWinner = (id: string, label: string, why?: string | false) => ({
-      ...createChoice(id, label, why || (!target && t('no rule has won'))),
-      ...(target && { target }),
-    });
+    const offerOnWinner = (id: string, label: string, why?: string | false) =>
+      createChoice(id, label, why || (!target && t('no rule has won')), target);
     const isFull = this.#rules.length + this.#deleted.length === maxRules;
     return [
       { id: 'mix', label: t('shuffle the rules') },

@@ -65,19 +65,10 @@ export class LoadWorld implements SimulationRun {
   choices(): Choice[] {
     const isScaledToZero = this.#replicas === 0;
     const target = formatLoad(this.#load);
+    const whyNotDouble = this.#load >= 4000 && t('The load is high enough.');
     return [
-      {
-        ...createChoice(
-          'more',
-          t('double the load'),
-          this.#load >= 4000 && t('The load is high enough.'),
-        ),
-        target,
-      },
-      {
-        ...createChoice('none', t('stop the load'), this.#load === 0 && t('There is no load.')),
-        target,
-      },
+      createChoice('more', t('double the load'), whyNotDouble, target),
+      createChoice('none', t('stop the load'), this.#load === 0 && t('There is no load.'), target),
       this.#hasMetrics
         ? createChoice('stop-metrics', t('stop the metrics server'))
         : createChoice('start-metrics', t('start the metrics server')),

@@ -68,22 +68,18 @@ export class CollectorWorld implements SimulationRun {
         label: isFull ? t('let the store accept lines again') : t('make the store reject lines'),
         target: t('logs::store'),
       },
-      {
-        ...createChoice(
-          'rename',
-          t('rotate the log file'),
-          files.length >= maxFiles && t('There is no room for more files. Delete one first.'),
-        ),
-        target: formatFileName(files.at(-1)!.id),
-      },
-      {
-        ...createChoice(
-          'delete',
-          t('delete the oldest file'),
-          files.length === 1 && t('The container is still writing to it.'),
-        ),
-        target: formatFileName(files[0]!.id),
-      },
+      createChoice(
+        'rename',
+        t('rotate the log file'),
+        files.length >= maxFiles && t('There is no room for more files. Delete one first.'),
+        formatFileName(files.at(-1)!.id),
+      ),
+      createChoice(
+        'delete',
+        t('delete the oldest file'),
+        files.length === 1 && t('The container is still writing to it.'),
+        formatFileName(files[0]!.id),
+      ),
     ];
   }
 

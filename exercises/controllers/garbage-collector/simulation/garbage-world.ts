@@ -99,14 +99,12 @@ export class GarbageWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const offerDelete = (id: string, label: string, name: string) => ({
-      ...createChoice(id, label, !this.#find(name) && t('garbage::{name} is gone.', { name })),
-      target: name,
-    });
+    const offerDelete = (id: string, label: string, name: string) =>
+      createChoice(id, label, !this.#find(name) && t('garbage::{name} is gone.', { name }), name);
     const exists = this.#find('shop') && t('garbage::shop still exists.');
     return [
       ...Object.entries(deleteModes).map(([id, { label }]) => offerDelete(id, t(label), 'shop')),
-      { ...createChoice('again', t('garbage::recreate shop'), exists), target: 'shop' },
+      createChoice('again', t('garbage::recreate shop'), exists, 'shop'),
       offerDelete('blog', t('garbage::delete blog'), 'blog'),
     ];
   }

@@ -59,7 +59,7 @@ export class JobWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const running = this.#pods.find(isRunning);
+    const running = this.#pods.find(isRunning)?.metadata.name;
     const hasFinishedPods = this.#pods.some(
       (pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp,
     );
@@ -77,10 +77,7 @@ export class JobWorld implements SimulationRun {
         !hasFinishedPods && t('job::There are none.'),
       ),
       createChoice('crash', t('crash the controller')),
-      {
-        ...createChoice('fail', t('make a Pod fail'), !running && t('No Pod is running.')),
-        target: running?.metadata.name,
-      },
+      createChoice('fail', t('make a Pod fail'), !running && t('No Pod is running.'), running),
       ...jobChoices.map((choice) => ({ ...choice, target: jobCard })),
     ];
   }

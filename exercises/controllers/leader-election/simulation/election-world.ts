@@ -66,12 +66,12 @@ export class ElectionWorld implements SimulationRun {
   #listFailures(index: number): Option[] {
     const replica = this.#elected.replicas[index]!;
     const { name, state } = replica;
+    const target = describeReplica(replica).text;
     return failures.map(({ cause, recover, affects, needsProcess }) => {
       const action = affects(replica) ? recover : cause;
       const why = needsProcess && state === 'down' && t('Replica {name} is down.', { name });
       return {
-        ...createChoice(`${action.verb}-${name}`, t(action.label, { name }), why),
-        target: describeReplica(replica).text,
+        ...createChoice(`${action.verb}-${name}`, t(action.label, { name }), why, target),
         run: () => this.#apply(action, index),
       };
     });

@@ -117,50 +117,31 @@ export class StoreWorld implements SimulationRun {
 
   private compactChoices(): Choice[] {
     const { revision, compactRevision } = this.store;
+    const halfway = t('compact at {revision}, halfway', { revision: this.midRevision });
     const why =
-      compactRevision >= revision
-        ? {
-            why: t(
-              'The latest revision, {revision}, is already compacted. Write something first.',
-              { revision },
-            ),
-          }
-        : {};
+      compactRevision >= revision &&
+      t('The latest revision, {revision}, is already compacted. Write something first.', {
+        revision,
+      });
     return [
-      {
-        id: 'compact-half',
-        label: t('compact at {revision}, halfway', { revision: this.midRevision }),
-        ...why,
-      },
-      { id: 'compact-newest', label: t('compact at {revision}, the latest', { revision }), ...why },
+      createChoice('compact-half', halfway, why),
+      createChoice('compact-newest', t('compact at {revision}, the latest', { revision }), why),
     ];
   }
 
   private watchChoices(): Choice[] {
     const { revision, compactRevision } = this.store;
+    const next = t('watch from {revision}, the next', { revision: revision + 1 });
+    const kept = t('watch from {revision}, the oldest kept', { revision: compactRevision + 1 });
     const why =
-      this.watchers.length >= maxWatchers
-        ? { why: t('The picture only has room for {maxWatchers} watchers.', { maxWatchers }) }
-        : {};
+      this.watchers.length >= maxWatchers &&
+      t('The picture only has room for {maxWatchers} watchers.', { maxWatchers });
+    const whyNotFirst =
+      compactRevision === 0 && t('Nothing has been compacted yet, so this is the oldest revision.');
     return [
-      {
-        id: 'watch-next',
-        label: t('watch from {revision}, the next', { revision: revision + 1 }),
-        ...why,
-      },
-      {
-        id: 'watch-kept',
-        label: t('watch from {revision}, the oldest kept', { revision: compactRevision + 1 }),
-        ...why,
-      },
-      {
-        id: 'watch-first',
-        label: t('watch from revision 1'),
-        ...(compactRevision === 0 && {
-          why: t('Nothing has been compacted yet, so this is the oldest revision.'),
-        }),
-        ...why,
-      },
+      createChoice('watch-next', next, why),
+      createChoice('watch-kept', kept, why),
+      createChoice('watch-first', t('watch from revision 1'), why || whyNotFirst),
     ];
   }
 

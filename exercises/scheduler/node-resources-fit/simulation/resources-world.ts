@@ -83,10 +83,7 @@ export class ResourcesWorld implements SimulationRun {
           ? t('delete Pod {name} on {node}', { name: last.name, node })
           : t('delete a Pod on {node}', { node });
         const why = !last && t('There are no Pods on {node}.', { node });
-        return {
-          ...createChoice(`delete-${node}`, label, why),
-          ...(last && { target: last.name }),
-        };
+        return createChoice(`delete-${node}`, label, why, last?.name);
       }),
       ...[
         createChoice('halve', t("halve Pod {name}'s request", { name }), cpus < 2 && requests),

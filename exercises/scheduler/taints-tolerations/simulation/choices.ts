@@ -85,5 +85,5 @@ function deleteChoice({ name: node, pods }: Machine): Choice {
     ? t('delete {pod} on {node}', { pod: last.name, node })
     : t('delete a Pod on {node}', { node });
   const why = !last && t('There are no Pods on {node}.', { node });
-  return { ...createChoice(`delete-${node}`, label, why), target: node };
+  return createChoice(`delete-${node}`, label, why, node);
 }
