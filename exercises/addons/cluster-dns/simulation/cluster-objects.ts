@@ -1,4 +1,5 @@
-import type { EndpointSlice, KubernetesObject, Lister, Service, Stored } from 'course/kit';
+import type { EndpointSlice, Service } from 'course/kit';
+import { LiveLister } from '#simulation';
 
 /** A Pod behind the Service `db`. */
 export interface DbPod {
@@ -48,20 +49,5 @@ export class ClusterObjects {
         conditions: { ready: isReady },
       })),
     };
-  }
-}
-
-/** A lister that fetches the current objects on every call. */
-class LiveLister<T extends KubernetesObject> implements Lister<T> {
-  constructor(private readonly getAll: () => readonly T[]) {}
-
-  get(inNamespace: string, name: string): Stored<T> | undefined {
-    return this.list(inNamespace).find(({ metadata }) => metadata.name === name);
-  }
-
-  list(inNamespace?: string): Stored<T>[] {
-    const matchesNamespace = ({ metadata }: T) =>
-      !inNamespace || metadata?.namespace === inNamespace;
-    return this.getAll().filter(matchesNamespace) as Stored<T>[];
   }
 }

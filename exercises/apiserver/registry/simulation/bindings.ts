@@ -1,5 +1,6 @@
-import type { KubernetesObject, Lister, Role, RoleBinding, Stored } from 'course/kit';
+import type { Role, RoleBinding } from 'course/kit';
 import type { RbacListers } from '#exercise/apiserver/rbac-authorizer';
+import { LiveLister } from '#simulation';
 import { namespace } from './request.ts';
 
 /** The roles that a user can be bound to. */
@@ -42,21 +43,6 @@ export class Bindings {
         subjects: [{ kind: 'User', name: user }],
         roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: role },
       }));
-  }
-}
-
-/** A lister that fetches the current objects on every call. */
-class LiveLister<T extends KubernetesObject> implements Lister<T> {
-  constructor(private readonly getAll: () => readonly T[]) {}
-
-  get(inNamespace: string, name: string): Stored<T> | undefined {
-    return this.list(inNamespace).find(({ metadata }) => metadata.name === name);
-  }
-
-  list(inNamespace?: string): Stored<T>[] {
-    const matchesNamespace = ({ metadata }: T) =>
-      !inNamespace || metadata?.namespace === inNamespace;
-    return this.getAll().filter(matchesNamespace) as Stored<T>[];
   }
 }
 

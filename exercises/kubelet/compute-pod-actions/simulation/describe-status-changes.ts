@@ -1,25 +1,20 @@
-import type { Pod } from 'course/kit';
+import { isPodReady, type Pod } from 'course/kit';
 import { t } from '#simulation';
 
 /**
  * Describes changes to a Pod's phase and readiness, the parts of its status that other components
  * act on.
  */
-export function describeStatusChanges(before: Pod | undefined, after: Pod | undefined): string[] {
+export function describeStatusChanges(before: Pod = {}, after: Pod = {}): string[] {
   const messages: string[] = [];
-  const phase = after?.status?.phase;
-  if (phase && phase !== (before?.status?.phase ?? 'Pending'))
+  const phase = after.status?.phase;
+  if (phase && phase !== (before.status?.phase ?? 'Pending'))
     messages.push(t("The Pod's phase is now {phase}.", { phase }));
-  if (isReady(before) !== isReady(after))
+  if (isPodReady(before) !== isPodReady(after))
     messages.push(
-      isReady(after)
+      isPodReady(after)
         ? t('The Pod is Ready, so its Services send it connections.')
         : t('The Pod is no longer Ready, so its Services stop sending it new connections.'),
     );
   return messages;
-}
-
-/** Reports whether the Pod's Ready condition is True. */
-export function isReady(pod: Pod | undefined): boolean {
-  return pod?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 }

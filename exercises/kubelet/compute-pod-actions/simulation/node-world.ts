@@ -1,4 +1,4 @@
-import { type Pod, type Random, type Stored, seededRandom } from 'course/kit';
+import { isPodReady, type Pod, type Random, type Stored, seededRandom } from 'course/kit';
 import { type Choice, type Frame, type SimulationRun, t } from '#simulation';
 import {
   FakeRuntime,
@@ -8,7 +8,7 @@ import {
   SmallCluster,
 } from '#small-cluster';
 import { ContainerTimelines } from './container-timelines.ts';
-import { describeStatusChanges, isReady } from './describe-status-changes.ts';
+import { describeStatusChanges } from './describe-status-changes.ts';
 import { drawPod } from './draw-pod.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { buildPodPanels } from './pod-panels.ts';
@@ -118,7 +118,7 @@ export class NodeWorld implements SimulationRun {
     if (phase === 'Failed')
       return t("The Pod has failed. It won't restart, so all you can do is delete it.");
     if (this.startsAt.size > 0) return t('Nothing happens, because app has to wait.');
-    return isReady(this.pod)
+    return this.pod && isPodReady(this.pod)
       ? t('Nothing happens, because the Pod is in its desired state.')
       : t("Nothing happens. The Pod won't be Ready until a readiness probe succeeds.");
   }

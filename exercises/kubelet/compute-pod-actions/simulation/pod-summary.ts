@@ -1,8 +1,7 @@
-import { type ContainerStatus, type Pod, parseTime, type Stored } from 'course/kit';
+import { type ContainerStatus, isPodReady, type Pod, parseTime, type Stored } from 'course/kit';
 import { msg, type Span, span, type Tone, t } from '#simulation';
 import { probeNames } from '#small-cluster';
 import type { ContainerTimelines } from './container-timelines.ts';
-import { isReady } from './describe-status-changes.ts';
 import { type FakeProcesses, probeTypes } from './web-pod.ts';
 
 /** The state that the picture shows. */
@@ -43,7 +42,7 @@ export function summarizePod(pod: Stored<Pod>, { now, boundAt }: PodView): PodSu
       'strong',
     ),
     phase: span(phase, phaseTones[phase]),
-    ready: isReady(pod) ? span('Ready True', 'good') : span('Ready False', 'warn'),
+    ready: isPodReady(pod) ? span('Ready True', 'good') : span('Ready False', 'warn'),
     policy: span(`restartPolicy ${spec?.restartPolicy}`),
     address: span(t('address {ip}', { ip: status?.podIP ?? t('address::none yet') })),
     age: span(formatElapsed(now - boundAt)),

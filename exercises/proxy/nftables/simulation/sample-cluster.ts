@@ -1,3 +1,4 @@
+import { pickOutcome } from '#simulation';
 import { IptablesProxy } from './iptables-proxy.ts';
 import { type NftablesPart, NftablesProxy } from './nftables-proxy.ts';
 import type { ByMode, Path, ServiceProxy } from './proxy.ts';
@@ -18,7 +19,7 @@ export class SampleCluster {
 
   /** Both modes get the same random number, from 0 to 1, to pick an endpoint with. */
   send(ip: string, random: number): ByMode<Path> {
-    this.paths = this.#measure((proxy) => pickPath(proxy.trace(ip), random));
+    this.paths = this.#measure((proxy) => pickOutcome(proxy.trace(ip), random));
     return this.paths;
   }
 
@@ -40,13 +41,4 @@ export class SampleCluster {
       nftables: new NftablesProxy(this.part, others, initialPods),
     };
   }
-}
-
-function pickPath(paths: readonly Path[], random: number): Path {
-  let remaining = random;
-  for (const path of paths) {
-    remaining -= path.probability;
-    if (remaining < 0) return path;
-  }
-  return paths.at(-1)!;
 }

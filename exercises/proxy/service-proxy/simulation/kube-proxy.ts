@@ -5,7 +5,7 @@ import {
   type Random,
   tracePacket,
 } from 'course/kit';
-import { t } from '#simulation';
+import { pickOutcome, t } from '#simulation';
 import { node } from './cluster/addresses.ts';
 import { type Cluster, initialCluster } from './cluster/cluster.ts';
 import { type Connection, firstPacket } from './cluster/connection.ts';
@@ -50,7 +50,7 @@ export class KubeProxy {
 
   /** Traces a connection's first packet, picking one of the possible outcomes at random. */
   traceFirstPacket(connection: Connection): PacketOutcome {
-    return this.sample(this.possibleOutcomes(connection));
+    return pickOutcome(this.possibleOutcomes(connection), this.random.next());
   }
 
   /**
@@ -64,7 +64,7 @@ export class KubeProxy {
     const outcomes = this.possibleOutcomes(connection);
     const numbers = Array.from({ length: count }, (_, index) => connection.number + index);
     return {
-      iptables: numbers.map(() => getEndpoint(this.sample(outcomes))),
+      iptables: numbers.map(() => getEndpoint(pickOutcome(outcomes, this.random.next()))),
       ipvs: numbers.map((number) => this.ipvs.connect({ ...connection, number })),
     };
   }
@@ -77,15 +77,6 @@ export class KubeProxy {
   /** Returns every possible outcome for a connection's first packet. */
   possibleOutcomes(connection: Connection): PacketOutcome[] {
     return tracePacket(this.rules, firstPacket(connection), { addresses: [node.address] });
-  }
-
-  private sample(outcomes: readonly PacketOutcome[]): PacketOutcome {
-    let remaining = this.random.next();
-    for (const outcome of outcomes) {
-      remaining -= outcome.probability;
-      if (remaining < 0) return outcome;
-    }
-    return outcomes.at(-1)!;
   }
 }
 
