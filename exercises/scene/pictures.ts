@@ -1,4 +1,10 @@
-import type { ClusterPicture, PodPicture } from '#simulation';
+import type { ClusterPicture, PartPicture, PodPicture } from '#simulation';
+import { t } from '../../text/messages.ts';
+
+/** Returns the row for the learner's code. `name` is a message such as `your store`. */
+export function learnerPart(name: string, contents?: Omit<PartPicture, 'name'>): PartPicture {
+  return { name: t(name), mine: true, nameSaysMine: true, ...contents };
+}
 
 /** Returns all the Pods in a picture, scheduled or not. */
 export function listPods({ nodes, waiting }: ClusterPicture): PodPicture[] {

@@ -4,6 +4,7 @@ import {
   type Call,
   formatEach,
   joinPhrases,
+  learnerPart,
   type Mismatch,
   msg,
   type RigResult,
@@ -54,7 +55,7 @@ export const scene: Scene = {
 function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const parts = [
     { name: t('scene::client 1') },
-    { name: t(learnerPartName), mine: true, nameSaysMine: true },
+    learnerPart(learnerPartName),
     { name: t(storedPartName), note: t('scene::nothing') },
   ];
   return new Board(stage, exercise, parts).play([create, update, race, updateStatus, watch]);
@@ -200,7 +201,7 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
     actual: [response],
     mine,
   });
-  board.set({ name: t(learnerPartName), mine: true, nameSaysMine: true });
+  board.set(learnerPart(learnerPartName));
   const actual = await readStored(board);
   const storeMismatch = board.compare(t(storedPartName), {
     rule,
@@ -229,10 +230,7 @@ async function readStored(board: Board): Promise<string[]> {
 }
 
 async function createInCluster(stage: Stage): Promise<string> {
-  const board = new Board(stage, exercise, [
-    { name: t(learnerPartName), mine: true, nameSaysMine: true },
-    { name: 'etcd' },
-  ]);
+  const board = new Board(stage, exercise, [learnerPart(learnerPartName), { name: 'etcd' }]);
   await stage.step(
     t('Now the scene creates a ConfigMap in your cluster.'),
     'kubectl create configmap settings',

@@ -4,6 +4,7 @@ import {
   type ClusterPicture,
   createWebCommand,
   joinItems,
+  learnerPart,
   listPods,
   type Mismatch,
   mapPods,
@@ -193,15 +194,7 @@ function drawCount(stage: Stage, desired: number): void {
     );
     return {
       ...mapPods(picture, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
-      parts: [
-        {
-          name: t(learnerPartName),
-          mine: true,
-          nameSaysMine: true,
-          note,
-          isWrong: count !== desired,
-        },
-      ],
+      parts: [learnerPart(learnerPartName, { note, isWrong: count !== desired })],
     };
   });
 }

@@ -10,6 +10,7 @@ import {
   type Call,
   formatEach,
   joinPhrases,
+  learnerPart,
   type Mismatch,
   msg,
   type Phrase,
@@ -44,7 +45,7 @@ export const scene: Scene = {
 
 function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [
-    { name: t(learnerPartName), mine: true, nameSaysMine: true, note: t('scene::empty') },
+    learnerPart(learnerPartName, { note: t('scene::empty') }),
   ]);
   return board.play([write, readHistory, remove, compact, readChanges]);
 }
@@ -79,12 +80,7 @@ async function write(board: Board): Promise<Mismatch | undefined> {
         mine: put.mine,
       });
     if (mismatch === undefined) board.remove(t('scene::answer'));
-    board.set({
-      name: t(learnerPartName),
-      mine: true,
-      nameSaysMine: true,
-      note: t('scene::at {revision}', { revision: answered }),
-    });
+    drawRevision(board, put);
     const arrow = { from: t(learnerPartName), to: key, label: `put ${value}` };
     if (key === 'size' && !mismatch)
       board.stage.narrate(t('A different key gets revision 3.'), { ...arrow, mine: put.mine });
@@ -128,12 +124,7 @@ async function readHistory(board: Board): Promise<Mismatch | undefined> {
 async function remove(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(t('Step 3: The scene deletes color.'), 'etcdctl del color');
   const response = await board.call<DeleteRangeResponse>('store.deleteRange', 'color');
-  board.set({
-    name: t(learnerPartName),
-    mine: true,
-    nameSaysMine: true,
-    note: t('scene::at {revision}', { revision: formatRevision(response) }),
-  });
+  drawRevision(board, response);
   const rule = { step: 3, text: t('color to be deleted at revision 5, with its history kept') };
   const mismatch = await compareHistory(board, rule, response, {
     color: ['blue', 'blue', 'green', noKey],
@@ -185,12 +176,7 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
     'etcdctl put size small; etcdctl watch "" --prefix --rev=5',
   );
   const put = await board.call<PutResponse>('store.put', 'size', 'small');
-  board.set({
-    name: t(learnerPartName),
-    mine: true,
-    nameSaysMine: true,
-    note: t('scene::at {revision}', { revision: formatRevision(put) }),
-  });
+  drawRevision(board, put);
   const changes = await board.call<KeyValueEvent[]>('store.changes', 5);
   const actual = formatEach(
     changes,
@@ -235,22 +221,14 @@ async function compareHistory(
 
 async function putInCluster(stage: Stage): Promise<string> {
   const key = `/${stage.namespace}/color`;
-  const board = new Board(stage, exercise, [
-    { name: 'etcd' },
-    { name: t(learnerPartName), mine: true, nameSaysMine: true },
-  ]);
+  const board = new Board(stage, exercise, [{ name: 'etcd' }, learnerPart(learnerPartName)]);
   await stage.step(t("Now the scene writes to your cluster's etcd."), `etcdctl put ${key} blue`);
   // The cluster spreads its keys over several stores, and translates their revisions into this one.
   const revision = await stage.etcd({ call: 'put', key, value: 'blue' });
   await stage.show(clusterPut, ({ args }: Call<string[]>) => {
     if (args[0] !== key) return undefined;
     const text = `${key}: ${t('{value} since {revision}', { value: 'blue', revision })}`;
-    board.set({
-      name: t(learnerPartName),
-      mine: true,
-      nameSaysMine: true,
-      items: [{ text, state: 'new', mine: true }],
-    });
+    board.set(learnerPart(learnerPartName, { items: [{ text, state: 'new', mine: true }] }));
     return {
       asked: `put("${key}", "blue")`,
       answered: `revision ${revision}`,
@@ -259,6 +237,11 @@ async function putInCluster(stage: Stage): Promise<string> {
     };
   });
   return t('Everything your cluster knows is now in your store.');
+}
+
+function drawRevision(board: Board, result: RigResult<{ revision: number }>): void {
+  const note = t('scene::at {revision}', { revision: formatRevision(result) });
+  board.set(learnerPart(learnerPartName, { note }));
 }
 
 function listDetails({

@@ -4,6 +4,7 @@ import {
   type Call,
   formatEach,
   joinPhrases,
+  learnerPart,
   type Mismatch,
   msg,
   type Phrase,
@@ -36,7 +37,7 @@ export const scene: Scene = {
 async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [
     { name: t('scene::store') },
-    { name: t(learnerPartName), mine: true, nameSaysMine: true },
+    learnerPart(learnerPartName),
   ]);
   const [first, second, third] = [1, 2, 3].map((n) => new Watcher(board, `watcher ${n}`)) as [
     Watcher,
@@ -183,7 +184,7 @@ class Watcher {
 
 async function watchInCluster(stage: Stage): Promise<string> {
   const key = `/${stage.namespace}/a`;
-  const parts = [{ name: t(learnerPartName), mine: true, nameSaysMine: true }, { name: 'etcdctl' }];
+  const parts = [learnerPart(learnerPartName), { name: 'etcdctl' }];
   const board = new Board(stage, exercise, parts);
   await stage.step(
     t("Now the scene watches a key in your cluster's etcd, then writes to it."),

@@ -13,6 +13,7 @@ import {
   createServiceCommand,
   createWebCommand,
   joinItems,
+  learnerPart,
   type Mismatch,
   mapPods,
   msg,
@@ -154,7 +155,7 @@ function drawCounts(stage: Stage, counts?: ReadonlyMap<string | undefined, numbe
         name: shortName(pod.name),
         ...(counts && { requests: counts.get(pod.name) ?? 0 }),
       })),
-      parts: [{ name: t(partLabel), mine: true, nameSaysMine: true, note, isWrong: Boolean(lost) }],
+      parts: [learnerPart(partLabel, { note, isWrong: Boolean(lost) })],
     };
   });
 }

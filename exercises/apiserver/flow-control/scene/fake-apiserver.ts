@@ -1,5 +1,14 @@
 import type { FlowDecision, FlowLimits } from 'course/kit';
-import { Board, type Mismatch, msg, plural, type RigResult, type StandaloneStage, t } from '#scene';
+import {
+  Board,
+  learnerPart,
+  type Mismatch,
+  msg,
+  plural,
+  type RigResult,
+  type StandaloneStage,
+  t,
+} from '#scene';
 
 export const exercise = 'apiserver/flow-control';
 const learnerPartName = msg('scene::your flow control');
@@ -41,9 +50,7 @@ export class FakeApiserver {
   #now = 0;
 
   constructor(stage: StandaloneStage, limits: FlowLimits, flows: readonly Flow[]) {
-    this.board = new Board(stage, exercise, [
-      { name: t(learnerPartName), mine: true, nameSaysMine: true },
-    ]);
+    this.board = new Board(stage, exercise, [learnerPart(learnerPartName)]);
     this.flows = flows;
     this.#limits = limits;
     this.#draw(false);

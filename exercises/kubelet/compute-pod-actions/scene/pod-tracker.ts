@@ -5,6 +5,7 @@ import {
   type ClusterPicture,
   inEnglish,
   joinItems,
+  learnerPart,
   type Mismatch,
   mapPods,
   msg,
@@ -73,15 +74,7 @@ export class PodTracker {
       );
     return {
       ...mapPods(picture, (pod) => ({ ...pod, mine: isMine(pod.name) })),
-      parts: [
-        {
-          name: t(partLabel),
-          mine: true,
-          nameSaysMine: true,
-          note: t('controls the runs of these Pods:'),
-        },
-        ...rows,
-      ],
+      parts: [learnerPart(partLabel, { note: t('controls the runs of these Pods:') }), ...rows],
     };
   }
 

@@ -3,6 +3,7 @@ import {
   type Call,
   type ClusterPicture,
   describeCluster,
+  learnerPart,
   listPods,
   type Mismatch,
   mapPods,
@@ -73,7 +74,7 @@ export class NodeTracker {
         note: formatCpus(this.cpuOf([pod.name])),
       }));
       this.#picture = {
-        parts: [{ name: t(partLabel), mine: true, nameSaysMine: true }],
+        parts: [learnerPart(partLabel)],
         nodes,
         waiting,
       };
