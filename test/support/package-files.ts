@@ -2,7 +2,7 @@
 // and stricter, so that a mistake there can neither drop a file nor publish a hidden test.
 const patterns: readonly RegExp[] = [
   /^(LICENSE|package\.json|README(\.[\w-]+)?\.md|bin\/start\.mjs)$/,
-  /^(lessons|locales|exercises(\/[^/]+)?)\/README\.md$/,
+  /^(lessons|locales|exercises)\/README\.md$/,
   /^docs\/[^/]+\.(md|svg)$/,
   /^lessons\/(plan\.json|(glossary|wording)\.[\w-]+\.yaml|[^/]+\/[^/]+\/[\w-]+\.md)$/,
   /^locales\/[^/]+\/[^/]+\.json$/,
