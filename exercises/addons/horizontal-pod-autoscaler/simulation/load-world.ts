@@ -8,18 +8,13 @@ import {
   type Stored,
   seededRandom,
 } from 'course/kit';
-import type { HorizontalPodAutoscalerParts } from '#exercise/addons/horizontal-pod-autoscaler';
 import { type Choice, createChoice, type Frame, type SimulationRun, t } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { describeSync } from './describe-sync.ts';
 import { drawLoad, formatLoad, maxPods, type Sample } from './load-picture.ts';
 
-/** The exports of the exercise's module that this simulation uses. */
-export interface AutoscalerPart {
-  readonly HorizontalPodAutoscalerController: new (
-    parts: HorizontalPodAutoscalerParts,
-  ) => Controller;
-}
+/** The exercise's module. */
+export type AutoscalerPart = typeof import('#exercise/addons/horizontal-pod-autoscaler');
 
 const stepMs = 15_000;
 /** Each Pod's CPU request and target usage, in millicores. */
@@ -70,19 +65,10 @@ export class LoadWorld implements SimulationRun {
   choices(): Choice[] {
     const isScaledToZero = this.#replicas === 0;
     const target = formatLoad(this.#load);
+    const whyNotDouble = this.#load >= 4000 && t('The load is high enough.');
     return [
-      {
-        ...createChoice(
-          'more',
-          t('double the load'),
-          this.#load >= 4000 && t('The load is high enough.'),
-        ),
-        target,
-      },
-      {
-        ...createChoice('none', t('stop the load'), this.#load === 0 && t('There is no load.')),
-        target,
-      },
+      createChoice('more', t('double the load'), whyNotDouble, target),
+      createChoice('none', t('stop the load'), this.#load === 0 && t('There is no load.'), target),
       this.#hasMetrics
         ? createChoice('stop-metrics', t('stop the metrics server'))
         : createChoice('start-metrics', t('start the metrics server')),

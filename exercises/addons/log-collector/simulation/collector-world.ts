@@ -1,5 +1,5 @@
 import type { Random } from 'course/kit';
-import type { CollectorParts, LogCollector } from '#exercise/addons/log-collector';
+import type { LogCollector } from '#exercise/addons/log-collector';
 import {
   banner,
   Canvas,
@@ -16,12 +16,8 @@ import {
 } from '#simulation';
 import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
 
-type Collector = Pick<LogCollector, 'collect'>;
-
-/** The exports of the exercise's module that this simulation uses. */
-export interface CollectorPart {
-  readonly LogCollector: new (parts: CollectorParts) => Collector;
-}
+/** The exercise's module. */
+export type CollectorPart = typeof import('#exercise/addons/log-collector');
 
 /** The number of files that fit in the picture. */
 const maxFiles = 4;
@@ -41,7 +37,7 @@ export class CollectorWorld implements SimulationRun {
   readonly #disk = new Disk();
   readonly #store = new Store();
   readonly #checkpoints = new Checkpoints();
-  #collector: Collector;
+  #collector: LogCollector;
   #printed = 0;
   #narration = [t("The container hasn't printed anything yet.")];
 
@@ -72,22 +68,18 @@ export class CollectorWorld implements SimulationRun {
         label: isFull ? t('let the store accept lines again') : t('make the store reject lines'),
         target: t('logs::store'),
       },
-      {
-        ...createChoice(
-          'rename',
-          t('rotate the log file'),
-          files.length >= maxFiles && t('There is no room for more files. Delete one first.'),
-        ),
-        target: formatFileName(files.at(-1)!.id),
-      },
-      {
-        ...createChoice(
-          'delete',
-          t('delete the oldest file'),
-          files.length === 1 && t('The container is still writing to it.'),
-        ),
-        target: formatFileName(files[0]!.id),
-      },
+      createChoice(
+        'rename',
+        t('rotate the log file'),
+        files.length >= maxFiles && t('There is no room for more files. Delete one first.'),
+        formatFileName(files.at(-1)!.id),
+      ),
+      createChoice(
+        'delete',
+        t('delete the oldest file'),
+        files.length === 1 && t('The container is still writing to it.'),
+        formatFileName(files[0]!.id),
+      ),
     ];
   }
 
@@ -110,7 +102,7 @@ export class CollectorWorld implements SimulationRun {
     return { sentences: this.#narration, ...this.#draw() };
   }
 
-  #start(): Collector {
+  #start(): LogCollector {
     const [disk, store, checkpoints] = [this.#disk, this.#store, this.#checkpoints];
     return new this.#Collector({ disk, store, checkpoints });
   }

@@ -18,7 +18,9 @@ import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
 import { drawOwnerGraph } from './garbage-picture.ts';
 import { createOwnerGraph, findStored, ownerGraph, resources } from './owner-graph.ts';
-import type { GarbagePart } from './part.ts';
+
+/** The exercise's module. */
+export type GarbagePart = typeof import('#exercise/controllers/garbage-collector');
 
 /** The ways to delete the Deployment shop, by choice id. */
 const deleteModes = {
@@ -97,14 +99,12 @@ export class GarbageWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const offerDelete = (id: string, label: string, name: string) => ({
-      ...createChoice(id, label, !this.#find(name) && t('garbage::{name} is gone.', { name })),
-      target: name,
-    });
+    const offerDelete = (id: string, label: string, name: string) =>
+      createChoice(id, label, !this.#find(name) && t('garbage::{name} is gone.', { name }), name);
     const exists = this.#find('shop') && t('garbage::shop still exists.');
     return [
       ...Object.entries(deleteModes).map(([id, { label }]) => offerDelete(id, t(label), 'shop')),
-      { ...createChoice('again', t('garbage::recreate shop'), exists), target: 'shop' },
+      createChoice('again', t('garbage::recreate shop'), exists, 'shop'),
       offerDelete('blog', t('garbage::delete blog'), 'blog'),
     ];
   }

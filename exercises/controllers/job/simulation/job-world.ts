@@ -18,9 +18,11 @@ import {
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
-import type { JobPart } from './job-part.ts';
 import { drawJob, jobCard } from './job-picture.ts';
 import { WriteLimiter } from './write-limiter.ts';
+
+/** The exercise's module. */
+export type JobPart = typeof import('#exercise/controllers/job');
 
 const stepMs = 2000;
 const key = 'default/sum';
@@ -57,7 +59,7 @@ export class JobWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const running = this.#pods.find(isRunning);
+    const running = this.#pods.find(isRunning)?.metadata.name;
     const hasFinishedPods = this.#pods.some(
       (pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp,
     );
@@ -75,10 +77,7 @@ export class JobWorld implements SimulationRun {
         !hasFinishedPods && t('job::There are none.'),
       ),
       createChoice('crash', t('crash the controller')),
-      {
-        ...createChoice('fail', t('make a Pod fail'), !running && t('No Pod is running.')),
-        target: running?.metadata.name,
-      },
+      createChoice('fail', t('make a Pod fail'), !running && t('No Pod is running.'), running),
       ...jobChoices.map((choice) => ({ ...choice, target: jobCard })),
     ];
   }
