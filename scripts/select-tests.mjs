@@ -15,7 +15,7 @@ import { basename, dirname, join } from 'node:path';
 /** @type {readonly Rule[]} */
 export const rules = [
   {
-    paths: /^(?:exercises|grader\/answer-keys)\/(?!kit\/)([^/]+\/[^/]+)\//,
+    paths: /^(?:exercises|grader\/answer-keys)\/([^/]+\/[^/]+)\//,
     check: 'exercises',
     tests: [
       'cluster/diagnosis/',
@@ -51,7 +51,7 @@ export const rules = [
   { paths: /^grader\/(?:boundary|engine|sandbox)\//, tests: ['grader/boundary/threats.test.ts'] },
   // Any exercise's points may depend on these.
   {
-    paths: /^(?:exercises\/kit|grader\/(?:boundary|engine|verdict)|libraries)\//,
+    paths: /^(?:grader\/(?:boundary|engine|verdict)|libraries)\//,
     check: 'exercises',
   },
 ];
