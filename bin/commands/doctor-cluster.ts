@@ -12,14 +12,15 @@ import { addWorkspaceFlag } from './workspace-flag.ts';
 export async function checkRunningCluster(workspace?: string): Promise<DoctorFinding[]> {
   try {
     const { dir } = findWorkspace({ from: process.cwd(), flag: workspace });
-    if (!(await findCluster(dir))?.isOutdated) return [];
+    const cluster = await findCluster(dir);
+    if (!cluster?.isOutdated) return [];
+    const { message, fix } = outdatedClusterError(cluster);
+    const advice = addWorkspaceFlag(fix, workspace === undefined ? {} : { workspace });
+    return [{ name: 'cluster', state: 'bad', found: message, advice }];
   } catch {
     // Without a workspace or a reachable cluster, there's nothing to compare.
     return [];
   }
-  const { message, fix } = outdatedClusterError();
-  const advice = addWorkspaceFlag(fix, workspace === undefined ? {} : { workspace });
-  return [{ name: 'cluster', state: 'bad', found: message, advice }];
 }
 
 /** Starts a Pod and sends it an HTTP request. */

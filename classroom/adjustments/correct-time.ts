@@ -4,6 +4,7 @@ import { parseDateTime } from '../assignment/parse-date-time.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts';
+import { toCourseVersion } from '../grading/grader-version.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { readCorrectedUploads } from '../times/corrections.ts';
@@ -70,7 +71,9 @@ export async function describeAttempts(
   return decideTimes(uploads, getDeadline(learner, rules)).map((time, index) => {
     const upload = uploads[index]!;
     const when = `${time.ms === null ? 'at' : 'on'} ${formatSubmissionTime(describeTime(time), rules)}`;
-    return `Attempt ${upload.number} is ${JSON.stringify(identifyUpload(upload).name)}, submitted ${when}.`;
+    const version = upload.recordedScores?.find(({ inputs }) => inputs)?.inputs?.version;
+    const packed = version ? ` It was packed with course version ${toCourseVersion(version)}.` : '';
+    return `Attempt ${upload.number} is ${JSON.stringify(identifyUpload(upload).name)}, submitted ${when}.${packed}`;
   });
 }
 

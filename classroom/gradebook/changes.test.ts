@@ -35,7 +35,7 @@ it('reports a changed grade with its reasons', () => {
     },
   ]);
   expect(diffGrades(createInput('c', 8))[0]!.reasons[0]).toMatch(
-    /because its tests changed, and the course version changed$/,
+    /because its tests changed, and the course version changed from 1 to 2$/,
   );
 });
 

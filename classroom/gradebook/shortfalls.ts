@@ -1,6 +1,7 @@
-import { graderRevision, scoreFraction } from '../../grader/index.ts';
+import { courseVersion, scoreFraction } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
 import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity } from '../people/identity.ts';
@@ -101,14 +102,17 @@ async function explainShortfall(
 
 function describeCause({ inputs }: RecordedScore, job: GradedJob): string {
   if (!inputs) return 'It was packed by an older version of the course, or edited afterwards.';
-  // A record doesn't have the grader's revision, so it's taken to be the current one.
-  const version = `${job.version}+${graderRevision}`;
+  const packedWith = toCourseVersion(inputs.version);
+  // A record doesn't have the grader's revision, so that's only known for this version's records.
+  const hasRevisions = packedWith === courseVersion && job.version === courseVersion;
   const changes = listInputChanges(
-    inputs,
-    { ...job, version },
+    hasRevisions ? inputs : { ...inputs, version: packedWith },
+    hasRevisions ? { ...job, version: graderVersion } : job,
     'its code changed or a file was lost',
   );
-  if (changes.length > 0) return `Since \`hand-in\` ran, ${changes.join(', and ')}.`;
+  const mayBeVersion = packedWith !== job.version && inputs.submission === job.submission;
+  const advice = mayBeVersion ? ' To avoid this, use the same version as your students.' : '';
+  if (changes.length > 0) return `Since \`hand-in\` ran, ${changes.join(', and ')}.${advice}`;
   return job.record?.status === 'timed-out'
     ? "The code and the tests are the same, so the student's computer may be faster."
     : 'The code and the tests are the same, so either the result varies between runs or computers, or the recorded score was edited.';

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import writeFileAtomic from 'write-file-atomic';
+import { courseVersion } from '../../grader/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
 import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
@@ -181,7 +182,7 @@ export function readLocation(out: string): ClassLocation | null {
   if (location.format === format) return location;
   throw new ClassInputError(
     `${path} was created by a newer version of the course.`,
-    'Use that version or a newer one.',
+    `You're running ${courseVersion}, so upgrade the course.`,
   );
 }
 

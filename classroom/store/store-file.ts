@@ -1,5 +1,6 @@
 import type Database from 'libsql';
 import { requirePackage } from '../../grader/hosting.ts';
+import { courseVersion } from '../../grader/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Row } from './database.ts';
 import { initialSchema, migrations } from './migration/sqlite-tables.ts';
@@ -76,7 +77,7 @@ export class StoreFile {
     if (version > migrations.length)
       throw new ClassInputError(
         `${this.name} was created by a newer version of the course.`,
-        'Use that version or a newer one.',
+        `You're running ${courseVersion}, so upgrade the course.`,
       );
     if (version === 0) this.exec(initialSchema);
     for (const migration of migrations.slice(version)) this.exec(migration);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { courseVersion } from '../../grader/course-version.ts';
 import { loadSuiteCode } from '../../grader/engine/suite/suite-code.ts';
 import { graderVersion } from '../grading/grader-version.ts';
 import { checkJobSuite, checkRequirements } from './compatibility.ts';
@@ -17,6 +18,16 @@ it('rejects a class that needs another version or a stronger sandbox, and says w
   );
   expect(() => checkRequirements(requirements, 'process')).toThrow('course doctor');
   expect(() => checkRequirements({ ...requirements, sandbox: 'auto' }, 'process')).not.toThrow();
+});
+
+it("names versions that can be installed, and the grader's revision only if nothing else differs", () => {
+  const check = (course: string) => () => checkRequirements({ course, sandbox: 'auto' }, 'process');
+  expect(check('0.1.0+2')).toThrow(
+    `it uses version 0.1.0 of the course, but this computer has ${courseVersion}. Install version 0.1.0 here, or run \`class grade\` with ${courseVersion}.`,
+  );
+  expect(check(`${courseVersion}+0`)).toThrow(
+    `version ${courseVersion}+0 of the course, but this computer has ${graderVersion}.`,
+  );
 });
 
 it('rejects a job whose tests differ from the local ones', async () => {

@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxStrength } from '../../grader/hosting.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
-import { graderVersion } from '../grading/grader-version.ts';
+import { courseVersion } from '../../grader/index.ts';
+import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
 import type { Job } from '../store/job-queue.ts';
 
 export const ClassRequirementsSchema = v.object({
@@ -27,10 +28,15 @@ export function checkRequirements(
   { course, sandbox }: ClassRequirements,
   strength: SandboxStrength,
 ): void {
-  if (course !== graderVersion)
+  if (course !== graderVersion) {
+    // Two builds of one version only differ in the grader's revision.
+    const versions = [course, graderVersion];
+    const [theirs, ours] =
+      toCourseVersion(course) === courseVersion ? versions : versions.map(toCourseVersion);
     throw new IncompatibleWorkerError(
-      `it uses version ${course} of the course, but this computer has ${graderVersion}. Install version ${course} here.`,
+      `it uses version ${theirs} of the course, but this computer has ${ours}. Install version ${theirs} here, or run \`class grade\` with ${ours}.`,
     );
+  }
   if (sandbox === 'required' && strength !== 'bubblewrap')
     throw new IncompatibleWorkerError(
       "it requires the bubblewrap sandbox, which doesn't work here. Run `npx course doctor` to see why.",

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { MachineFault } from '../../grader/index.ts';
+import { courseVersion, MachineFault } from '../../grader/index.ts';
 import { type Certificates, createCertificates } from '../servers/certificates/certificates.ts';
 import { createDeadEndKubeconfig, isDeadEnd } from '../servers/certificates/dead-end.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
@@ -154,7 +154,7 @@ export class ClusterFolder {
     if (/^course\/cluster\/v\d+$/.test(String(settings?.format)))
       throw new MachineFault(
         `${path} uses the format ${JSON.stringify(settings!.format)}, which this version of the course doesn't support.`,
-        'This cluster was created by a newer version of the course. Use that version instead.',
+        `This cluster was created by a newer version of the course than ${courseVersion}. Use that version instead.`,
       );
     renameSync(path, `${path}.damaged`);
     return undefined;

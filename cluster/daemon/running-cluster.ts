@@ -35,6 +35,8 @@ export interface RunningCluster {
    * dist/, and may not understand the programs that are there now.
    */
   readonly isOutdated: boolean;
+  /** The version of the course that started it. */
+  readonly courseVersion: string;
   view(): Promise<ClusterView>;
   /** Lists the addresses at which Services and Pods are reachable from this host. */
   listReachable(): Promise<readonly HostEndpoint[]>;
@@ -71,6 +73,7 @@ function createClusterClient(folder: ClusterFolder, record: RunningRecord): Runn
     etcdFiles: getEtcdCertificatePaths(folder.etcd),
     ...(remark && { remark }),
     isOutdated: record.build !== readBuildStamp(courseRoot)?.id,
+    courseVersion: record.course,
     view: () => sendControlRequest(socket, { ask: 'view' }),
     listReachable: () => sendControlRequest(socket, { ask: 'places' }),
     get: async <T>(url: string, accept: string) =>

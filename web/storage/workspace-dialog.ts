@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 
+import { version } from '../../package.json';
 import { markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { element } from '../frame/element.ts';
@@ -21,7 +22,7 @@ const loadErrors = {
     "There's more than one workspace in there ({detail}). Choose just one of those folders.",
   ),
   newerVersion: msg(
-    'That workspace comes from a newer version of the course ({detail}). Open it with that version.',
+    'That workspace comes from a newer version of the course ({detail}) than this site ({version}). Open it with that version.',
   ),
   tooLarge: msg(
     "That's too large to be a workspace. Choose just the my-cluster folder, and move any unrelated files out of it.",
@@ -134,7 +135,7 @@ function showView(view: 'overview' | 'confirmation'): void {
 function showError(error: Error): void {
   const { code, detail } =
     error instanceof LoadError ? error : { code: 'unreadable' as const, detail: error.message };
-  const reason = t(loadErrors[code], { detail });
+  const reason = t(loadErrors[code], { detail, version });
   element('load-error').textContent = t('{reason} Your work has not changed.', { reason });
   element('load-error').scrollIntoView({ block: 'nearest' });
 }

@@ -9,7 +9,8 @@ import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
 const course = vi.hoisted(() => ({ version: 'old' }));
-vi.mock('../../../classroom/grading/grader-version.ts', () => ({
+vi.mock('../../../classroom/grading/grader-version.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
   get graderVersion() {
     return course.version;
   },

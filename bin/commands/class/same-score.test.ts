@@ -13,7 +13,7 @@ import {
   writeFiles,
 } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot } from '../../../grader/index.ts';
+import { courseRoot, courseVersion } from '../../../grader/index.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'course-same-score-'));
@@ -106,6 +106,9 @@ beforeAll(async () => {
   const forged = miscased[note]!.replace(/^Scores: .*/m, /^Scores: .*/m.exec(packed[note]!)![0]);
   upload('forged', { ...miscased, [note]: forged });
   upload('reseeded', { ...miscased, [note]: forged.replace(/seed \d+/, 'seed 1') });
+  const packedWith = (version: string) => forged.replace(/grader \S+/, `grader ${version}`);
+  upload('behind', { ...miscased, [note]: packedWith('0.1.0+2') });
+  upload('ahead', { ...miscased, [note]: packedWith('99.0.0+7') });
   const { out, err } = await grade();
   output = out + err;
   exported = await runClass('export', '--format', 'json');
@@ -133,10 +136,18 @@ it.each([
   ['earlier', /recorded 100 of 100 .* older version.*line 2/],
   ['forged', /score was edited.*line 1.*named start\/Pick\.ts/],
   ['reseeded', /seed changed/],
+  ['behind', `version changed from 0.1.0 to ${courseVersion}. To avoid this, use the same version`],
+  ['ahead', `version changed from 99.0.0 to ${courseVersion}. To avoid this, use the same version`],
 ])('says why the %s archive earns less than it recorded', (name, reason) => {
   for (const text of [output, exported.err]) expect(findWarning(text, name)).toMatch(reason);
   expect(findStudent(name).total ?? 0).toBe(0);
   expect(readFileSync(join(root, 'out/index.html'), 'utf8')).toMatch(reason);
+});
+
+it('tells the teacher which version of the course packed an attempt, if its archive says so', async () => {
+  expect((await runClass('attempt', 'unchanged')).out).toContain(`version ${courseVersion}.`);
+  expect((await runClass('attempt', 'behind')).out).toContain('packed with course version 0.1.0.');
+  expect((await runClass('attempt', 'earlier')).out).not.toContain('version');
 });
 
 it("doesn't warn about a late penalty, or about work that failed at home too", () => {

@@ -82,7 +82,7 @@ export async function findClusterRoot(options: ClusterOptions): Promise<string> 
 /** Prints a warning if another build of the course started the cluster. */
 export function warnIfOutdated(cluster: RunningCluster | undefined, options: ClusterOptions): void {
   if (!cluster?.isOutdated) return;
-  const { message, fix } = outdatedClusterError();
+  const { message, fix } = outdatedClusterError(cluster);
   printText(`${message}\n${addWorkspaceFlag(fix, options)}\n\n`, process.stderr);
 }
 
@@ -106,7 +106,7 @@ export async function requireCluster(
 export async function requireUpToDateCluster(options: ClusterOptions): Promise<RunningCluster> {
   const cluster = await requireRunningCluster(options, findWorkspaceRoot(options));
   if (!cluster.isOutdated) return cluster;
-  const { message, fix } = outdatedClusterError();
+  const { message, fix } = outdatedClusterError(cluster);
   throw new UsageError(message, addWorkspaceFlag(fix, options));
 }
 

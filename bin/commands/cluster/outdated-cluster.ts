@@ -1,4 +1,5 @@
-import type { ClusterView, LiveCluster } from '../../../cluster/index.ts';
+import type { ClusterView, LiveCluster, RunningCluster } from '../../../cluster/index.ts';
+import { courseVersion } from '../../../grader/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 
@@ -6,9 +7,15 @@ import { t } from '../../../text/messages.ts';
  * Explains that another build of the course started the running cluster. We leave the restart to
  * the learner, because it interrupts their Pods and forgets flags such as `--with`.
  */
-export function outdatedClusterError(): UsageError {
+export function outdatedClusterError(cluster: Pick<RunningCluster, 'courseVersion'>): UsageError {
+  const versions = { started: cluster.courseVersion, running: courseVersion };
   return new UsageError(
-    t('Your cluster was started by another version of the course, so new Pods may not start.'),
+    versions.started === versions.running
+      ? t('Your cluster was started by another build of the course, so new Pods may not start.')
+      : t(
+          "Your cluster was started by course version {started}, but you're running {running}, so new Pods may not start.",
+          versions,
+        ),
     t('Restart it, which keeps its objects: npx course cluster down && npx course cluster up'),
   );
 }

@@ -71,6 +71,6 @@ async function play(
   }
   const cluster = await findCluster(root);
   if (!cluster) throw new Error(t('your cluster has stopped'));
-  if (cluster.isOutdated) return words.usageErrorEvent(outdatedClusterError());
+  if (cluster.isOutdated) return words.usageErrorEvent(outdatedClusterError(cluster));
   return playLive(scene, { root, cluster }, { emit, signal });
 }

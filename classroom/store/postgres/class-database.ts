@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ClientBase } from 'pg';
 import PgBoss from 'pg-boss';
+import { courseVersion } from '../../../grader/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { ClassData } from '../class-data.ts';
 import type { ClassStore } from '../class-store.ts';
@@ -274,7 +275,7 @@ export class ClassDatabase {
     if (tables <= schemaVersion) return { id, title: row.title as string, tables };
     throw new ClassInputError(
       `The class "${id}" was created by a newer version of the course.`,
-      'Use that version or a newer one.',
+      `You're running ${courseVersion}, so upgrade the course.`,
     );
   }
 
