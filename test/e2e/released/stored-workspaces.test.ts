@@ -1,0 +1,102 @@
+// With each release, a learner opened one hint, solved an exercise, ran `hand-in` if there was one,
+// and then reset the file. With ba41c135, they also finished one checkpoint and skipped another.
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { zipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
+import { courseVersion } from '../../../grader/index.ts';
+import { findWorkspace, openProgress } from '../../../learner/index.ts';
+import { getMirrorDir, readLabel, writeLabel } from '../../../learner/mirror/mirror-store.ts';
+import { loadWorkspace } from '../../../web/storage/load/load-workspace.ts';
+import { listZip } from '../../../web/storage/load/sources.ts';
+import { createTempDir } from '../../support/create-temp-dir.ts';
+import { nightly, nightlyUnless } from '../../support/nightly.ts';
+import { useStoredData } from './stored-data.ts';
+
+const stored = useStoredData();
+const id = 'scheduler/taints-tolerations';
+const history = { firstPassedAt: expect.any(Number), hints: { 'One toleration, one taint': 1 } };
+
+function restoreWorkspace(release: string) {
+  const dir = join(createTempDir('stored workspace '), 'my-cluster');
+  stored.copy(`workspaces/${release}/my-cluster`, dir);
+  const mirror = getMirrorDir(dir)!;
+  if (stored.has(`workspaces/${release}/mirror`))
+    stored.copy(`workspaces/${release}/mirror`, mirror);
+  // A label has the workspace's path, which is different now.
+  for (const folder of [mirror, join(dir, '.course')]) {
+    const label = readLabel(folder);
+    if (label) writeLabel(folder, { ...label, dir });
+  }
+  return {
+    mirror,
+    run: (...args: string[]) => runCourseInProcess(dir, args),
+    read: (path: string) => readFileSync(join(dir, path), 'utf8'),
+    remove: (path: string) => rmSync(join(dir, path), { recursive: true }),
+    open: () => findWorkspace({ from: dir }),
+    readExercises: () => openProgress(findWorkspace({ from: dir })).read().exercises,
+  };
+}
+
+describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135'])(
+  'from %s,',
+  (release) => {
+    const options = nightlyUnless(release === 'ba41c135');
+
+    it('a workspace keeps its progress and the code that was reset', options, async () => {
+      const workspace = restoreWorkspace(release);
+      const verdict = JSON.parse(workspace.read(`.course/verdicts/${id}.json`));
+      const { code, err } = await workspace.run('undo');
+      // The archive leaves out the other exercises, so the course adds them.
+      expect({ code, err: err.replace(/^New in this version.*\n/gm, '') }).toEqual({
+        code: 0,
+        err: '',
+      });
+      expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
+      expect(workspace.readExercises()[id]).toMatchObject(history);
+      expect(workspace.open().courseVersion).toBe(courseVersion);
+
+      const { format, results } = JSON.parse(
+        (await workspace.run('grade', id, '--reporter', 'json')).out,
+      );
+      expect(format).toBe('course/results/v1');
+      expect(results).toMatchObject([{ status: 'passed', course: { version: courseVersion } }]);
+      const { inputHash: _, ...record } = verdict;
+      expect(Object.keys(results[0])).toEqual(expect.arrayContaining(Object.keys(record)));
+    });
+  },
+);
+
+describe.each(['bee4f7cd', 'ba41c135'])('without the .course/ of %s,', (release) => {
+  it('the data directory has the progress and the code', nightly, async () => {
+    const workspace = restoreWorkspace(release);
+    workspace.remove('.course');
+    workspace.remove('.course-progress');
+    expect(await workspace.run('reset', id, '--to', 'passing', '--yes')).toMatchObject({ code: 0 });
+    expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
+    expect(workspace.readExercises()[id]).toMatchObject(history);
+  });
+
+  it('a clone has the progress', nightly, async () => {
+    const workspace = restoreWorkspace(release);
+    workspace.remove('.course');
+    rmSync(workspace.mirror, { recursive: true });
+    expect(await workspace.run('list')).toMatchObject({ code: 0 });
+    expect(workspace.readExercises()[id]).toMatchObject(history);
+  });
+});
+
+it('keeps the checkpoints of ba41c135', () => {
+  expect(restoreWorkspace('ba41c135').readExercises()).toMatchObject({
+    'scheduler/node-resources-fit': { checkpoint: 'finished' },
+    'controllers/replicaset': { checkpoint: 'skipped' },
+  });
+});
+
+it('loads the progress in the browser backup of 0d69a0a9', async () => {
+  const backup = readFileSync(stored.locate('browser-backup.json'));
+  const zip = zipSync({ 'browser-backup.json': backup, 'start/warm-up.ts': Buffer.from('') });
+  const { files } = await loadWorkspace(await listZip(new Blob([Buffer.from(zip)])));
+  expect(JSON.parse(files.get('.course/progress.json')!).exercises[id]).toMatchObject(history);
+});
