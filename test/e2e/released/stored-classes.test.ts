@@ -8,9 +8,9 @@ import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.t
 import { getWorkView } from '../../../classroom/marking/marking-view.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { nightly } from '../../support/nightly.ts';
-import { useStoredData } from './stored-data.ts';
+import { unpackStoredData } from './stored-data.ts';
 
-const stored = useStoredData();
+const stored = unpackStoredData();
 const grade = 'grade in --sandbox auto --jobs 1';
 
 function restore(path: string, to = '') {

@@ -8,9 +8,9 @@ import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { readSnapshotFile } from '../../../cluster/index.ts';
 import { LiveWorkspace } from '../../support/live-workspace.ts';
 import { nightlyUnless } from '../../support/nightly.ts';
-import { useStoredData } from './stored-data.ts';
+import { unpackStoredData } from './stored-data.ts';
 
-const stored = useStoredData();
+const stored = unpackStoredData();
 const namespace = '/api/v1/namespaces/default';
 
 /** Runs a script in the Pod whose name starts with `name`, and returns its output if it could. */

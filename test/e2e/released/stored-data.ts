@@ -8,7 +8,7 @@ import { afterAll, beforeAll } from 'vitest';
 import { unpack } from '../../../classroom/setup/unpack.ts';
 
 /** Unpacks the archive for the current test file. */
-export function useStoredData() {
+export function unpackStoredData() {
   const root = mkdtempSync(join(tmpdir(), 'stored data '));
   const locate = (path: string): string => join(root, 'data', path);
   beforeAll(async () => {

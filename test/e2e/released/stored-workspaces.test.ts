@@ -12,9 +12,9 @@ import { loadWorkspace } from '../../../web/storage/load/load-workspace.ts';
 import { listZip } from '../../../web/storage/load/sources.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { nightly, nightlyUnless } from '../../support/nightly.ts';
-import { useStoredData } from './stored-data.ts';
+import { unpackStoredData } from './stored-data.ts';
 
-const stored = useStoredData();
+const stored = unpackStoredData();
 const id = 'scheduler/taints-tolerations';
 const history = { firstPassedAt: expect.any(Number), hints: { 'One toleration, one taint': 1 } };
 
