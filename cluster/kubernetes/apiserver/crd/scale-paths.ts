@@ -1,5 +1,6 @@
 import { type FieldError, isObject, type Unstructured } from 'course/kit';
-import { invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue } from '#apimachinery';
+import { invalidIf, requiredIf } from '../defaults-and-validation/fields/validators.ts';
 import type { ScalePaths } from './crd.ts';
 
 const maxReplicas = 2 ** 31 - 1;
@@ -38,9 +39,12 @@ export function validateScale(
     const replicas = readPath(object, path) ?? 0;
     if (typeof replicas !== 'number') return [];
     if (replicas < 0) return [invalidValue(path, replicas, 'should be a non-negative integer')];
-    return replicas > maxReplicas
-      ? [invalidValue(path, replicas, `should be less than or equal to ${maxReplicas}`)]
-      : [];
+    return invalidIf(
+      replicas > maxReplicas,
+      path,
+      replicas,
+      `should be less than or equal to ${maxReplicas}`,
+    );
   });
 }
 
@@ -53,12 +57,10 @@ export function validateScalePaths(parentPath: string, paths: Partial<ScalePaths
   };
   return Object.entries(allowedRoots).flatMap(([name, roots]) => {
     const [fieldPath, path] = [`${parentPath}.${name}`, paths[name as keyof ScalePaths]];
-    if (!path) return name === 'labelSelectorPath' ? [] : [requiredValue(fieldPath)];
+    if (!path) return requiredIf(name !== 'labelSelectorPath', fieldPath);
     if (!path.startsWith('.'))
       return [invalidValue(fieldPath, path, 'must be a simple json path starting with .')];
     const message = `should be a json path under ${roots.length > 1 ? 'either ' : ''}${roots.join(' or ')}`;
-    return roots.some((root) => path.startsWith(`${root}.`))
-      ? []
-      : [invalidValue(fieldPath, path, message)];
+    return invalidIf(!roots.some((root) => path.startsWith(`${root}.`)), fieldPath, path, message);
   });
 }

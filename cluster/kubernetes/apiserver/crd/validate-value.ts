@@ -1,4 +1,5 @@
 import { type FieldError, isObject } from 'course/kit';
+import { invalidValue, requiredValue } from '#apimachinery';
 import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
 import { validateConstraints } from './validation/validate-constraints.ts';
 
@@ -25,11 +26,7 @@ function validateChildren(value: unknown, schema: Schema, path: string): FieldEr
   const childPath = (name: string) => (path ? `${path}.${name}` : name);
   const missing = (schema.required ?? []).filter((name) => value[name] === undefined);
   return [
-    ...missing.map((name) => ({
-      type: 'FieldValueRequired' as const,
-      field: childPath(name),
-      detail: '',
-    })),
+    ...missing.map((name) => requiredValue(childPath(name))),
     // Skip undefined fields: our storage layer sets `status` to undefined if an object has none.
     ...Object.entries(value).flatMap(([name, each]) =>
       each === undefined
@@ -74,12 +71,9 @@ function validateCombinators(value: unknown, schema: Schema, path: string): Fiel
       : [`must validate one and only one schema (oneOf). Found ${summary}`]),
     ...(not && matches(not) ? ['must not validate the schema (not)'] : []),
   ];
-  const errors = messages.map((message) => ({
-    type: 'FieldValueInvalid' as const,
-    field: '<nil>',
-    badValue: '',
-    detail: `${JSON.stringify(path)} ${message}`,
-  }));
+  const errors = messages.map((message) =>
+    invalidValue('<nil>', '', `${JSON.stringify(path)} ${message}`),
+  );
   // If no alternative matches, report the first one's errors.
   const unmet = [anyOf, oneOf].flatMap((alternatives) =>
     alternatives.some(matches) ? [] : alternatives.slice(0, 1),

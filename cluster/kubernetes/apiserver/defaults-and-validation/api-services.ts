@@ -1,8 +1,8 @@
 import { type APIService, type FieldError, fromBase64, type ResourceStrategy } from 'course/kit';
-import { invalidValue, requiredValue, validateString } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { validatePortNumber } from './fields/ports.ts';
 import { dns1035Label, dnsSubdomain } from './fields/text-formats.ts';
-import { errorIf, validateRequiredString } from './fields/validators.ts';
+import { errorIf, invalidIf, requiredIf, validateRequiredString } from './fields/validators.ts';
 
 type Spec = Partial<NonNullable<APIService['spec']>>;
 
@@ -34,8 +34,8 @@ export const apiServiceStrategy: Partial<ResourceStrategy> = {
     const detail = `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(expectedName)}`;
     const legacyMessage = 'only v1 may have an empty group and it better be legacy kube';
     return [
-      ...errorIf(name && name !== expectedName, invalidValue('metadata.name', name, detail)),
-      ...errorIf(group === '' && version !== 'v1', requiredValue('spec.group', legacyMessage)),
+      ...invalidIf(name && name !== expectedName, 'metadata.name', name, detail),
+      ...requiredIf(group === '' && version !== 'v1', 'spec.group', legacyMessage),
       ...(group ? validateString('spec.group', group, dnsSubdomain) : []),
       ...validateString('spec.version', version, dns1035Label),
       ...validatePriority('spec.groupPriorityMinimum', 20_000, groupPriorityMinimum),
@@ -47,7 +47,7 @@ export const apiServiceStrategy: Partial<ResourceStrategy> = {
 
 function validatePriority(path: string, max: number, priority = 0): FieldError[] {
   const message = `must be positive and less than ${max}`;
-  return errorIf(priority <= 0 || priority > max, invalidValue(path, priority, message));
+  return invalidIf(priority <= 0 || priority > max, path, priority, message);
 }
 
 function validateBackend({
@@ -59,13 +59,11 @@ function validateBackend({
     invalidValue('spec.insecureSkipTLSVerify', true, message);
   if (!service)
     return [
-      ...errorIf(
+      ...invalidIf(
         caBundle,
-        invalidValue(
-          'spec.caBundle',
-          `${fromBase64(caBundle ?? '').length} bytes`,
-          'local APIServices may not have a caBundle',
-        ),
+        'spec.caBundle',
+        `${fromBase64(caBundle ?? '').length} bytes`,
+        'local APIServices may not have a caBundle',
       ),
       ...errorIf(
         skipsVerify,

@@ -1,6 +1,6 @@
 import type { CertificateSigningRequestCondition, FieldError } from 'course/kit';
-import { duplicateValue, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
-import { validateRequiredEnum } from './fields/validators.ts';
+import { forbiddenValue } from '#apimachinery';
+import { duplicateIf, invalidIf, requiredIf, validateRequiredEnum } from './fields/validators.ts';
 
 /** Condition types that must be `True` and can never be removed. */
 const permanentTypes = ['Approved', 'Denied', 'Failed'];
@@ -22,17 +22,14 @@ export function validateCsrConditions(
   return [
     ...conditions.flatMap((each, i) => validateCondition(`${path}[${i}]`, each)),
     ...types!.flatMap((type, i) =>
-      types!.indexOf(type) < i ? [duplicateValue(`${path}[${i}].type`, type)] : [],
+      duplicateIf(types!.indexOf(type) < i, `${path}[${i}].type`, type),
     ),
-    ...(isApprovedAndDenied
-      ? [
-          invalidValue(
-            path,
-            types![lastDecisionIndex],
-            'Approved and Denied conditions are mutually exclusive',
-          ),
-        ]
-      : []),
+    ...invalidIf(
+      isApprovedAndDenied,
+      path,
+      types![lastDecisionIndex],
+      'Approved and Denied conditions are mutually exclusive',
+    ),
     ...removed.map((type) =>
       forbiddenValue(path, `updates may not remove a condition of type ${JSON.stringify(type)}`),
     ),
@@ -45,7 +42,7 @@ function validateCondition(
 ): FieldError[] {
   const choices = permanentTypes.includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
   return [
-    ...(type ? [] : [requiredValue(`${path}.type`)]),
+    ...requiredIf(!type, `${path}.type`),
     ...validateRequiredEnum(`${path}.status`, status, choices),
   ];
 }

@@ -6,18 +6,12 @@ import {
   type ResourceStrategy,
   utf8,
 } from 'course/kit';
-import {
-  duplicateValue,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { readSigningRequest } from '../../objects/certificates/signing-request.ts';
 import { enums } from '../../objects/openapi/enums.ts';
 import { validateCsrConditions } from './certificate-conditions.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from './fields/text-formats.ts';
+import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from './fields/validators.ts';
 
 /**
  * The strategy for CertificateSigningRequests. Updates can't change the spec.
@@ -33,14 +27,11 @@ export const certificateRequestStrategy: Partial<ResourceStrategy> = {
       ...(old ? [] : validateSpec(spec)),
       ...validateCsrConditions(status.conditions, oldStatus.conditions),
       ...validateCertificate(status.certificate),
-      ...(oldStatus.certificate && oldStatus.certificate !== status.certificate
-        ? [
-            forbiddenValue(
-              'status.certificate',
-              'updates may not modify existing certificate content',
-            ),
-          ]
-        : []),
+      ...forbiddenIf(
+        oldStatus.certificate && oldStatus.certificate !== status.certificate,
+        'status.certificate',
+        'updates may not modify existing certificate content',
+      ),
     ];
   },
 };
@@ -49,21 +40,18 @@ function validateSpec(spec: Partial<CertificateSigningRequest['spec']> = {}): Fi
   const { request, usages = [], signerName = '', expirationSeconds = 600 } = spec;
   return [
     ...validateRequest(request),
-    ...(usages.length > 0 ? [] : [requiredValue('spec.usages')]),
+    ...requiredIf(usages.length === 0, 'spec.usages'),
     ...usages.flatMap((usage, i) => [
       ...validateEnum(`spec.usages[${i}]`, usage, enums['v1.KeyUsage']),
-      ...(usages.indexOf(usage) < i ? [duplicateValue(`spec.usages[${i}]`, usage)] : []),
+      ...duplicateIf(usages.indexOf(usage) < i, `spec.usages[${i}]`, usage),
     ]),
     ...validateSignerName(signerName),
-    ...(expirationSeconds < 600
-      ? [
-          invalidValue(
-            'spec.expirationSeconds',
-            expirationSeconds,
-            'may not specify a duration less than 600 seconds (10 minutes)',
-          ),
-        ]
-      : []),
+    ...invalidIf(
+      expirationSeconds < 600,
+      'spec.expirationSeconds',
+      expirationSeconds,
+      'may not specify a duration less than 600 seconds (10 minutes)',
+    ),
   ];
 }
 
@@ -113,6 +101,6 @@ function validateSignerName(name: string): FieldError[] {
   return [
     ...validateString(path, domain, perLabel(dnsLabel)),
     ...validateString(path, signerPath, perLabel(dnsSubdomain)),
-    ...(domain.includes('.') ? [] : [invalidValue(path, domain, segmentsMessage)]),
+    ...invalidIf(!domain.includes('.'), path, domain, segmentsMessage),
   ];
 }

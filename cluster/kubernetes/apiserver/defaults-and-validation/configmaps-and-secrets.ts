@@ -17,7 +17,7 @@ import {
   validateString,
 } from '#apimachinery';
 import { dataKey } from './fields/text-formats.ts';
-import { errorIf, validateMaxLength } from './fields/validators.ts';
+import { forbiddenIf, invalidIf, requiredIf, validateMaxLength } from './fields/validators.ts';
 
 const maxDataBytes = 1024 * 1024;
 
@@ -48,10 +48,7 @@ const accountNameAnnotation = 'kubernetes.io/service-account.name';
 /** Validates the keys that each type of Secret requires. */
 const validatorsBySecretType = new Map<string, (data: Data, secret: Secret) => FieldError[]>([
   ['kubernetes.io/tls', (data) => requireKeys(data, 'tls.crt', 'tls.key')],
-  [
-    'kubernetes.io/ssh-auth',
-    (data) => errorIf(!data['ssh-privatekey'], requiredValue('data[ssh-privatekey]')),
-  ],
+  ['kubernetes.io/ssh-auth', (data) => requiredIf(!data['ssh-privatekey'], 'data[ssh-privatekey]')],
   ['kubernetes.io/dockercfg', (data) => requireJson(data, '.dockercfg')],
   ['kubernetes.io/dockerconfigjson', (data) => requireJson(data, '.dockerconfigjson')],
   [
@@ -62,9 +59,9 @@ const validatorsBySecretType = new Map<string, (data: Data, secret: Secret) => F
   [
     'kubernetes.io/service-account-token',
     (_, { metadata }) =>
-      errorIf(
+      requiredIf(
         !metadata?.annotations?.[accountNameAnnotation],
-        requiredValue(`metadata.annotations[${accountNameAnnotation}]`),
+        `metadata.annotations[${accountNameAnnotation}]`,
       ),
   ],
 ]);
@@ -117,9 +114,7 @@ export const secretStrategy: Partial<ResourceStrategy> = {
     const { data = {}, type = '', immutable } = object as Secret;
     const oldSecret = old as Secret | undefined;
     return [
-      ...(oldSecret && oldSecret.type !== type
-        ? [invalidValue('type', type, immutableFieldMessage)]
-        : []),
+      ...invalidIf(oldSecret && oldSecret.type !== type, 'type', type, immutableFieldMessage),
       ...validateImmutableData({ data }, immutable, oldSecret),
       ...validateKeys('data', data),
       ...validateSize('data', data),
@@ -153,7 +148,7 @@ function validateImmutableData(
   if (!old?.immutable) return [];
   const message = 'field is immutable when `immutable` is set';
   return [
-    ...(immutable ? [] : [forbiddenValue('immutable', message)]),
+    ...forbiddenIf(!immutable, 'immutable', message),
     ...(['data', 'binaryData'] as const)
       .filter((name) => name in updated && !deepEqual({ data: updated[name] }, { data: old[name] }))
       .map((name) => forbiddenValue(name, message)),

@@ -2,10 +2,10 @@
 // written through `events.k8s.io/v1` get stricter rules too. That API calls `reportingComponent`
 // `reportingController`, so errors use the client's name for it.
 import { deepEqual, type FieldError, type ResourceStrategy, type Unstructured } from 'course/kit';
-import { invalidValue, requiredValue, validateString } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { findNewErrors } from './fields/new-errors.ts';
 import { dnsSubdomain, qualifiedName } from './fields/text-formats.ts';
-import { errorIf, validateImmutableField } from './fields/validators.ts';
+import { invalidIf, requiredIf, validateImmutableField } from './fields/validators.ts';
 
 interface Event {
   readonly metadata?: { readonly namespace?: string };
@@ -53,11 +53,8 @@ function validateEventCreate(event: Unstructured): FieldError[] {
   return [
     ...(name ? validateString('metadata.name', name, dnsSubdomain) : []),
     ...validateSeries(series),
-    ...errorIf(!eventTime, requiredValue('eventTime')),
-    ...errorIf(
-      type !== 'Normal' && type !== 'Warning',
-      invalidValue('type', '', `has invalid value: ${type}`),
-    ),
+    ...requiredIf(!eventTime, 'eventTime'),
+    ...invalidIf(type !== 'Normal' && type !== 'Warning', 'type', '', `has invalid value: ${type}`),
     ...['firstTimestamp', 'lastTimestamp', 'count', 'source']
       .filter((field) => event[field] && !deepEqual(event[field], {}))
       .map((field) => invalidValue(field, '', 'needs to be unset')),
@@ -90,8 +87,8 @@ function validateEventUpdate(event: Unstructured, old: Unstructured): FieldError
 function validateSeries(series: Event['series']): FieldError[] {
   if (!series) return [];
   return [
-    ...errorIf((series.count ?? 0) < 2, invalidValue('series.count', '', 'should be at least 2')),
-    ...errorIf(!series.lastObservedTime, requiredValue('series.lastObservedTime')),
+    ...invalidIf((series.count ?? 0) < 2, 'series.count', '', 'should be at least 2'),
+    ...requiredIf(!series.lastObservedTime, 'series.lastObservedTime'),
   ];
 }
 
@@ -104,24 +101,23 @@ function validateNamespace({ metadata, involvedObject, eventTime }: Event): Fiel
   const isValid = namespace
     ? eventTime || namespace === metadata?.namespace
     : systemNamespaces.includes(metadata?.namespace ?? 'default');
-  return errorIf(
+  return invalidIf(
     !isValid,
-    invalidValue('involvedObject.namespace', namespace, 'does not match event.namespace'),
+    'involvedObject.namespace',
+    namespace,
+    'does not match event.namespace',
   );
 }
 
 function validateReportingFields(event: Event, reporterField: string): FieldError[] {
   const { reportingComponent = '' } = event;
   const tooLong = (name: keyof Event, text = '', maxLength = 128) =>
-    errorIf(
-      text.length > maxLength,
-      invalidValue(name, '', `can have at most ${maxLength} characters`),
-    );
+    invalidIf(text.length > maxLength, name, '', `can have at most ${maxLength} characters`);
   return [
-    ...errorIf(!reportingComponent, requiredValue(reporterField)),
+    ...requiredIf(!reportingComponent, reporterField),
     ...validateString(reporterField, reportingComponent, qualifiedName),
     ...(['reportingInstance', 'action', 'reason'] as const).flatMap((name) => [
-      ...errorIf(!event[name], requiredValue(name)),
+      ...requiredIf(!event[name], name),
       ...tooLong(name, event[name]),
     ]),
     ...tooLong('message', event.message, 1024),

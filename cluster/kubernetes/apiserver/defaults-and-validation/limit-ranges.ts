@@ -6,15 +6,9 @@ import {
   quantityMilliValue,
   type ResourceStrategy,
 } from 'course/kit';
-import {
-  duplicateValue,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { qualifiedName } from './fields/text-formats.ts';
-import { errorIf } from './fields/validators.ts';
+import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from './fields/validators.ts';
 import {
   isExtendedResource,
   validateContainerResourceName,
@@ -37,9 +31,10 @@ export const limitRangeStrategy: Partial<ResourceStrategy> = {
     const limits = (object as LimitRange).spec?.limits ?? [];
     return limits.flatMap((item, i) => [
       ...validateType(`spec.limits[${i}].type`, item.type),
-      ...errorIf(
+      ...duplicateIf(
         limits.findIndex(({ type }) => type === item.type) < i,
-        duplicateValue(`spec.limits[${i}].type`, item.type ?? ''),
+        `spec.limits[${i}].type`,
+        item.type ?? '',
       ),
       ...validateLimitRangeItem(`spec.limits[${i}]`, item),
     ]);
@@ -77,18 +72,17 @@ function validateLimitRangeItem(path: string, item: LimitRangeItem): FieldError[
   return [
     ...limitFields.flatMap((list) =>
       isForbidden(list)
-        ? errorIf(
+        ? forbiddenIf(
             namesIn(list).length,
-            forbiddenValue(`${path}.${list}`, "may not be specified when `type` is 'Pod'"),
+            `${path}.${list}`,
+            "may not be specified when `type` is 'Pod'",
           )
         : namesIn(list).flatMap((name) => validateName(`${path}.${list}[${name}]`, name)),
     ),
-    ...errorIf(
+    ...requiredIf(
       type === 'PersistentVolumeClaim' && !min?.storage && !max?.storage,
-      requiredValue(
-        `${path}.limits`,
-        'either minimum or maximum storage value is required, but neither was provided',
-      ),
+      `${path}.limits`,
+      'either minimum or maximum storage value is required, but neither was provided',
     ),
     ...[...names].flatMap((name) => [
       ...validateOrdering(path, effectiveItem, name),
@@ -131,10 +125,12 @@ function validateRatio(path: string, item: LimitRangeItem, name: string): FieldE
   const maxRatio = min && max ? quantityMilliValue(max) / quantityMilliValue(min) : Number.NaN;
   const value = quantityMilliValue(ratio) / 1000;
   return [
-    ...errorIf(value < 1, invalidValue(path, ratio, `ratio ${ratio} is less than 1`)),
-    ...errorIf(
+    ...invalidIf(value < 1, path, ratio, `ratio ${ratio} is less than 1`),
+    ...invalidIf(
       value > maxRatio,
-      invalidValue(path, ratio, `ratio ${ratio} is greater than max/min = ${maxRatio.toFixed(6)}`),
+      path,
+      ratio,
+      `ratio ${ratio} is greater than max/min = ${maxRatio.toFixed(6)}`,
     ),
   ];
 }
@@ -146,8 +142,10 @@ function validateOvercommit(path: string, item: LimitRangeItem, name: string): F
   const [limit, request] = [item.default?.[name], item.defaultRequest?.[name]];
   const mustEqualLimit = isExtendedResource(name) || name.startsWith('hugepages-');
   const message = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`;
-  return errorIf(
+  return invalidIf(
     mustEqualLimit && limit && request && compareQuantities(limit, request) !== 0,
-    invalidValue(path, request, message),
+    path,
+    request,
+    message,
   );
 }

@@ -5,10 +5,10 @@ import {
   type ResourceStrategy,
   type Taint,
 } from 'course/kit';
-import { duplicateValue, forbiddenValue, invalidValue, validateString } from '#apimachinery';
+import { duplicateValue, forbiddenValue, validateString } from '#apimachinery';
 import { asGoStruct } from './fields/go-struct.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
-import { errorIf, validateRequiredEnum } from './fields/validators.ts';
+import { duplicateIf, errorIf, invalidIf, validateRequiredEnum } from './fields/validators.ts';
 import { cidr } from './network/ip-addresses.ts';
 import { taintEffects } from './pods/validate-tolerations.ts';
 import { validateResourceQuantity } from './resource-names.ts';
@@ -88,9 +88,10 @@ function validateNodeStatus(status: Node['status'] = {}): FieldError[] {
       ),
     ),
     ...addresses.flatMap((address, i) =>
-      errorIf(
+      duplicateIf(
         addresses.slice(0, i).some((other) => deepEqual(other, address)),
-        duplicateValue(`status.addresses[${i}]`, asGoStruct(address, ['type', 'address'])),
+        `status.addresses[${i}]`,
+        asGoStruct(address, ['type', 'address']),
       ),
     ),
   ];
@@ -100,9 +101,11 @@ function validatePodCidrs(ranges: readonly string[]): FieldError[] {
   const families = new Set(ranges.map((range) => range.includes(':')));
   return [
     ...ranges.flatMap((range, i) => validateString(`spec.podCIDRs[${i}]`, range, cidr)),
-    ...errorIf(
+    ...invalidIf(
       families.size < ranges.length,
-      invalidValue('spec.podCIDRs', ranges, 'may specify no more than one CIDR for each IP family'),
+      'spec.podCIDRs',
+      ranges,
+      'may specify no more than one CIDR for each IP family',
     ),
   ];
 }

@@ -6,8 +6,8 @@ import {
   type PriorityClass,
   type ResourceStrategy,
 } from 'course/kit';
-import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
-import { validateRequiredEnum } from './fields/validators.ts';
+import { forbiddenValue, immutableFieldMessage } from '#apimachinery';
+import { forbiddenIf, invalidIf, validateRequiredEnum } from './fields/validators.ts';
 
 /** The PriorityClasses that every cluster has. */
 export const systemClasses: readonly PriorityClass[] = [
@@ -67,14 +67,11 @@ function requireNoDefault(name: string, client: Client): void {
 function validatePriorityValue({ metadata, value }: PriorityClass): FieldError[] {
   const { name = '' } = metadata ?? {};
   if (!name.startsWith('system-'))
-    return value > highestUserDefinablePriority
-      ? [
-          forbiddenValue(
-            'value',
-            `maximum allowed value of a user defined priority is ${highestUserDefinablePriority}`,
-          ),
-        ]
-      : [];
+    return forbiddenIf(
+      value > highestUserDefinablePriority,
+      'value',
+      `maximum allowed value of a user defined priority is ${highestUserDefinablePriority}`,
+    );
   const systemClass = systemClasses.find((each) => each.metadata?.name === name);
   if (systemClass?.value === value) return [];
   const message = systemClass
@@ -87,11 +84,12 @@ function validatePriorityValue({ metadata, value }: PriorityClass): FieldError[]
 function validatePriorityClassUpdate(updated: PriorityClass, old: PriorityClass): FieldError[] {
   const { preemptionPolicy = defaultPreemptionPolicy } = updated;
   return [
-    ...(updated.value === old.value
-      ? []
-      : [forbiddenValue('value', 'may not be changed in an update.')]),
-    ...(preemptionPolicy === (old.preemptionPolicy ?? defaultPreemptionPolicy)
-      ? []
-      : [invalidValue('preemptionPolicy', preemptionPolicy, immutableFieldMessage)]),
+    ...forbiddenIf(updated.value !== old.value, 'value', 'may not be changed in an update.'),
+    ...invalidIf(
+      preemptionPolicy !== (old.preemptionPolicy ?? defaultPreemptionPolicy),
+      'preemptionPolicy',
+      preemptionPolicy,
+      immutableFieldMessage,
+    ),
   ];
 }

@@ -12,6 +12,8 @@ import { validateLabelSelector } from './fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
 import {
   errorIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
@@ -37,7 +39,7 @@ export const roleStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
       ...validateEach('rules', rules, (itemPath, rule) =>
         validatePolicyRule(itemPath, rule, scope),
       ),
-      ...errorIf(aggregationRule && !selectors?.length, requiredValue(path, message)),
+      ...requiredIf(aggregationRule && !selectors?.length, path, message),
       ...validateEach(path, selectors, (itemPath, selector) =>
         validateAggregationSelector(itemPath, selector),
       ),
@@ -75,9 +77,11 @@ export const roleBindingStrategy = (scope: Scope): Partial<ResourceStrategy> => 
       ...validateEach('subjects', subjects, (path, subject) =>
         validateSubject(path, subject, scope),
       ),
-      ...errorIf(
+      ...invalidIf(
         oldRoleRef && !deepEqual(roleRef, oldRoleRef),
-        invalidValue('roleRef', goRoleRef, 'cannot change roleRef'),
+        'roleRef',
+        goRoleRef,
+        'cannot change roleRef',
       ),
     ];
   },
@@ -88,7 +92,7 @@ function validateAggregationSelector(
   selector: Parameters<typeof validateLabelSelector>[1],
 ) {
   const errors = validateLabelSelector(path, selector);
-  return [...errors, ...errorIf(errors[0], invalidValue(path, null, 'invalid label selector.'))];
+  return [...errors, ...invalidIf(errors[0], path, null, 'invalid label selector.')];
 }
 
 function validatePolicyRule(path: string, rule: PolicyRule, scope: Scope): FieldError[] {
@@ -137,9 +141,6 @@ function validateSubject(path: string, subject: Subject, scope: Scope): FieldErr
     ...validateEnum(`${path}.kind`, kind, [...subjectGroups.keys()]),
     ...(isServiceAccount ? validateOptionalString(`${path}.name`, name, dnsSubdomain) : []),
     ...validateEnum(`${path}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
-    ...errorIf(
-      isServiceAccount && scope === 'cluster' && !namespace,
-      requiredValue(`${path}.namespace`),
-    ),
+    ...requiredIf(isServiceAccount && scope === 'cluster' && !namespace, `${path}.namespace`),
   ];
 }

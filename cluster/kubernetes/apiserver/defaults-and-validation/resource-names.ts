@@ -1,7 +1,7 @@
 import { compareQuantities, type FieldError, type Quantity, quantityMilliValue } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
 import { qualifiedName } from './fields/text-formats.ts';
-import { errorIf } from './fields/validators.ts';
+import { invalidIf } from './fields/validators.ts';
 
 const containerResources = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/;
 const objectCountResources =
@@ -31,9 +31,11 @@ export function validateResourceName(path: string, name: string): FieldError[] {
 export function validateContainerResourceName(path: string, name: string): FieldError[] {
   return [
     ...validateResourceName(path, name),
-    ...errorIf(
+    ...invalidIf(
       !name.includes('/') && !containerResources.test(name),
-      invalidValue(path, name, 'must be a standard resource for containers'),
+      path,
+      name,
+      'must be a standard resource for containers',
     ),
   ];
 }
@@ -55,13 +57,17 @@ export function validateResourceQuantity(
 ): FieldError[] {
   const mustBeInteger = objectCountResources.test(name) || isExtendedResource(name);
   return [
-    ...errorIf(
+    ...invalidIf(
       compareQuantities(amount, '0') < 0,
-      invalidValue(path, amount, 'must be greater than or equal to 0'),
+      path,
+      amount,
+      'must be greater than or equal to 0',
     ),
-    ...errorIf(
+    ...invalidIf(
       mustBeInteger && quantityMilliValue(amount) % 1000 !== 0,
-      invalidValue(path, amount, 'must be an integer'),
+      path,
+      amount,
+      'must be an integer',
     ),
   ];
 }

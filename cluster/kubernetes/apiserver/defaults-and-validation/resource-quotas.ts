@@ -1,7 +1,7 @@
 import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy } from 'course/kit';
-import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue } from '#apimachinery';
 import type { ResourceList } from './fields/quantities.ts';
-import { errorIf } from './fields/validators.ts';
+import { errorIf, invalidIf, requiredIf } from './fields/validators.ts';
 import {
   isQuotaResource,
   validateResourceName,
@@ -37,9 +37,11 @@ export const quotaStrategy: Partial<ResourceStrategy> = {
       ...validateQuotaAmounts('spec.hard', spec.hard),
       ...validateScopes(spec),
       ...validateScopeSelector(spec),
-      ...errorIf(
+      ...invalidIf(
         old && !deepEqual(oldScopes?.toSorted(), spec.scopes?.toSorted()),
-        invalidValue('spec.scopes', spec.scopes ?? null, immutableFieldMessage),
+        'spec.scopes',
+        spec.scopes ?? null,
+        immutableFieldMessage,
       ),
     ];
   },
@@ -49,9 +51,11 @@ export const quotaStrategy: Partial<ResourceStrategy> = {
 export function validateQuotaAmounts(path: string, amounts: ResourceList = {}): FieldError[] {
   return Object.entries(amounts).flatMap(([name, amount]) => [
     ...validateResourceName(`${path}[${name}]`, name),
-    ...errorIf(
+    ...invalidIf(
       !name.includes('/') && !isQuotaResource(name),
-      invalidValue(`${path}[${name}]`, name, 'must be a standard resource for quota'),
+      `${path}[${name}]`,
+      name,
+      'must be a standard resource for quota',
     ),
     ...validateResourceQuantity(`${path}[${name}]`, name, amount),
   ]);
@@ -80,19 +84,25 @@ function validateScopeSelector({ scopeSelector, hard }: Spec): FieldError[] {
   };
   return [
     ...matchExpressions.flatMap(({ scopeName = '', ...rest }) => [
-      ...errorIf(
+      ...invalidIf(
         !resourcesByScope.has(scopeName),
-        invalidValue(`${path}.scopeName`, scopeName, 'unsupported scope'),
+        `${path}.scopeName`,
+        scopeName,
+        'unsupported scope',
       ),
-      ...errorIf(
+      ...invalidIf(
         !canLimit(scopeName, hard),
-        invalidValue(path, goSelector, 'unsupported scope applied to resource'),
+        path,
+        goSelector,
+        'unsupported scope applied to resource',
       ),
       ...validateOperator(path, { scopeName, ...rest } as Requirement),
     ]),
-    ...errorIf(
+    ...invalidIf(
       areConflicting(matchExpressions.map(({ scopeName }) => scopeName)),
-      invalidValue(path, goSelector, 'conflicting scopes'),
+      path,
+      goSelector,
+      'conflicting scopes',
     ),
   ];
 }
@@ -108,21 +118,19 @@ function validateOperator(path: string, requirement: Requirement): FieldError[] 
   const noValuesMessage =
     "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
   return [
-    ...errorIf(
+    ...invalidIf(
       resourcesByScope.has(scopeName) && !scopeName.endsWith('Class') && operator !== 'Exists',
-      invalidValue(`${path}.operator`, operator, mustBeExistsMessage),
+      `${path}.operator`,
+      operator,
+      mustBeExistsMessage,
     ),
-    ...errorIf(
-      takesValues && values.length === 0,
-      requiredValue(`${path}.values`, needsValuesMessage),
-    ),
-    ...errorIf(
-      takesNone && values.length > 0,
-      invalidValue(`${path}.values`, values, noValuesMessage),
-    ),
-    ...errorIf(
+    ...requiredIf(takesValues && values.length === 0, `${path}.values`, needsValuesMessage),
+    ...invalidIf(takesNone && values.length > 0, `${path}.values`, values, noValuesMessage),
+    ...invalidIf(
       !takesValues && !takesNone,
-      invalidValue(`${path}.operator`, operator, 'not a valid selector operator'),
+      `${path}.operator`,
+      operator,
+      'not a valid selector operator',
     ),
   ];
 }

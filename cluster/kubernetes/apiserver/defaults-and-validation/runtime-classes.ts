@@ -1,7 +1,8 @@
 import type { ResourceStrategy, RuntimeClass } from 'course/kit';
-import { immutableFieldMessage, invalidValue, validateString } from '#apimachinery';
+import { immutableFieldMessage, validateString } from '#apimachinery';
 import { validateLabels } from './fields/metadata.ts';
 import { dnsLabel } from './fields/text-formats.ts';
+import { invalidIf } from './fields/validators.ts';
 import { validateResourceRequirements } from './pods/validate-resources.ts';
 import { validateTolerations } from './pods/validate-tolerations.ts';
 
@@ -18,9 +19,7 @@ export const runtimeClassStrategy: Partial<ResourceStrategy> = {
       ...validateResourceRequirements('overhead', { limits: overhead?.podFixed ?? {} }),
       ...validateLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
       ...validateTolerations('scheduling.tolerations.tolerations', scheduling?.tolerations),
-      ...(old && oldHandler !== handler
-        ? [invalidValue('handler', handler, immutableFieldMessage)]
-        : []),
+      ...invalidIf(old && oldHandler !== handler, 'handler', handler, immutableFieldMessage),
     ];
   },
 };

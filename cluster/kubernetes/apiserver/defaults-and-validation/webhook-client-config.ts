@@ -1,6 +1,7 @@
 import type { FieldError, Webhook } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
 import { dnsSubdomain } from './fields/text-formats.ts';
+import { invalidIf, requiredIf } from './fields/validators.ts';
 
 type ClientConfig = Webhook['clientConfig'];
 
@@ -20,20 +21,18 @@ const urlPattern =
 function validateWebhookUrl(path: string, url: string): FieldError[] {
   const [, scheme = '', user, host = '', query, fragment] = urlPattern.exec(url) ?? [];
   const formatHint = '; desired format: https://host[/path]';
-  const rules = [
-    [
+  return [
+    ...invalidIf(
       scheme.toLowerCase() !== 'https',
+      path,
       scheme,
       `'https' is the only allowed URL scheme${formatHint}`,
-    ],
-    [!host, host, `host must be specified${formatHint}`],
-    [user !== undefined, user, 'user information is not permitted in the URL'],
-    [fragment, fragment, 'fragments are not permitted in the URL'],
-    [query, query, 'query parameters are not permitted in the URL'],
-  ] as const;
-  return rules.flatMap(([isViolated, value, message]) =>
-    isViolated ? invalidValue(path, value, message) : [],
-  );
+    ),
+    ...invalidIf(!host, path, host, `host must be specified${formatHint}`),
+    ...invalidIf(user !== undefined, path, user, 'user information is not permitted in the URL'),
+    ...invalidIf(fragment, path, fragment, 'fragments are not permitted in the URL'),
+    ...invalidIf(query, path, query, 'query parameters are not permitted in the URL'),
+  ];
 }
 
 function validateWebhookService(
@@ -42,9 +41,9 @@ function validateWebhookService(
 ): FieldError[] {
   const portMessage = 'port is not valid: must be between 1 and 65535, inclusive';
   return [
-    ...(name ? [] : [requiredValue(`${path}.name`)]),
-    ...(namespace ? [] : [requiredValue(`${path}.namespace`)]),
-    ...(port < 1 || port > 65535 ? [invalidValue(`${path}.port`, port, portMessage)] : []),
+    ...requiredIf(!name, `${path}.name`),
+    ...requiredIf(!namespace, `${path}.namespace`),
+    ...invalidIf(port < 1 || port > 65535, `${path}.port`, port, portMessage),
     ...findPathProblems(urlPath).map((message) => invalidValue(`${path}.path`, urlPath, message)),
   ];
 }

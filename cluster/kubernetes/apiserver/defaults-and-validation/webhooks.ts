@@ -4,18 +4,13 @@ import type {
   ResourceStrategy,
   Webhook,
 } from 'course/kit';
-import {
-  duplicateValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
 import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
 import { validateLabelSelector } from './fields/selectors.ts';
 import { dns1035Label, dnsSubdomain } from './fields/text-formats.ts';
+import { duplicateIf, invalidIf } from './fields/validators.ts';
 import { validateRuleWithOperations } from './policies/match-resources.ts';
 import { validateMatchConditions } from './policies/validate-expression.ts';
 import { validateClientConfig } from './webhook-client-config.ts';
@@ -46,7 +41,7 @@ export const webhookStrategy = (compiler: ExpressionCompiler): Partial<ResourceS
           requestVariables,
         ),
         ...validateReviewVersions(`${path}.admissionReviewVersions`, admissionReviewVersions),
-        ...(isDuplicate ? [duplicateValue(`${path}.name`, name)] : []),
+        ...duplicateIf(isDuplicate, `${path}.name`, name),
       ];
     });
   },
@@ -79,9 +74,12 @@ function validateWebhook(path: string, webhook: Webhook): FieldError[] {
     ...(sideEffects === undefined
       ? [requiredValue(`${path}.sideEffects`, 'must specify one of None, NoneOnDryRun')]
       : validateEnum(`${path}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
-    ...(timeoutSeconds < 1 || timeoutSeconds > 30
-      ? [invalidValue(`${path}.timeoutSeconds`, timeoutSeconds, timeoutMessage)]
-      : []),
+    ...invalidIf(
+      timeoutSeconds < 1 || timeoutSeconds > 30,
+      `${path}.timeoutSeconds`,
+      timeoutSeconds,
+      timeoutMessage,
+    ),
     ...validateLabelSelector(`${path}.namespaceSelector`, webhook.namespaceSelector),
     ...validateLabelSelector(`${path}.objectSelector`, webhook.objectSelector),
     ...validateEnum(`${path}.reinvocationPolicy`, webhook.reinvocationPolicy, [
@@ -99,7 +97,7 @@ function validateWebhookName(path: string, name = ''): FieldError[] {
       ? 'should be a domain with at least three segments separated by dots'
       : '';
   const problem = dnsSubdomain(name).join(',') || tooShort;
-  return problem ? [invalidValue(path, name, problem)] : [];
+  return invalidIf(problem, path, name, problem);
 }
 
 function validateReviewVersions(path: string, versions: readonly string[] = []): FieldError[] {

@@ -1,5 +1,5 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
-import { patchTypedObject } from '#apimachinery';
+import { invalidValue, patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -49,8 +49,6 @@ function patchView(call: ApiCall, before: Stored<Unstructured>, patch: Patch) {
     if (error instanceof ApiError) throw error;
     const badValue = JSON.stringify(patch.patch);
     const detail = (error as Error).message;
-    throw invalid({ group: '', kind: '' }, '', [
-      { type: 'FieldValueInvalid', field: 'patch', badValue, detail },
-    ]);
+    throw invalid({ group: '', kind: '' }, '', [invalidValue('patch', badValue, detail)]);
   }
 }

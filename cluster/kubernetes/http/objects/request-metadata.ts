@@ -6,9 +6,13 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue } from '#apimachinery';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { findUnqualifiedFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
+import {
+  forbiddenIf,
+  invalidIf,
+} from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import type { ApiCall } from '../api-call.ts';
 
 /**
@@ -92,10 +96,8 @@ export function validateMetadataUpdate(call: ApiCall, sent: Unstructured, before
   const finalizerMessage = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${added.map((name) => JSON.stringify(name)).join(', ')}}`;
   const isNewUid = call.info.verb === 'patch' && next.uid && next.uid !== old.uid;
   const errors = [
-    ...(old.deletionTimestamp && added[0]
-      ? [forbiddenValue('metadata.finalizers', finalizerMessage)]
-      : []),
-    ...(isNewUid ? [invalidValue('metadata.uid', next.uid, immutableFieldMessage)] : []),
+    ...forbiddenIf(old.deletionTimestamp && added[0], 'metadata.finalizers', finalizerMessage),
+    ...invalidIf(isNewUid, 'metadata.uid', next.uid, immutableFieldMessage),
     ...(['deletionTimestamp', 'deletionGracePeriodSeconds'] as const)
       .filter((name) => !old.deletionTimestamp && next[name] !== undefined)
       .map((name) => invalidValue(`metadata.${name}`, next[name], immutableFieldMessage)),

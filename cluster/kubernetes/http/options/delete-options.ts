@@ -1,5 +1,6 @@
 import { type DeleteOptions, type FieldError, invalid, type ResourceRegistry } from 'course/kit';
-import { findKindType, invalidValue, validateEnum } from '#apimachinery';
+import { findKindType, validateEnum } from '#apimachinery';
+import { invalidIf } from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import { decodeObject } from '../../objects/decoding/decode-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import { parseQueryFlag } from '../query-flag.ts';
@@ -80,9 +81,12 @@ function validateDeleteOptions(options: DeleteOptions): FieldError[] {
   const { propagationPolicy: policy, orphanDependents, dryRun = [] } = options;
   const bothSetMessage = 'orphanDependents and deletionPropagation cannot be both set';
   return [
-    ...(policy && orphanDependents !== undefined
-      ? [invalidValue('propagationPolicy', policy, bothSetMessage)]
-      : []),
+    ...invalidIf(
+      policy && orphanDependents !== undefined,
+      'propagationPolicy',
+      policy,
+      bothSetMessage,
+    ),
     ...validateEnum('propagationPolicy', policy, ['Foreground', 'Background', 'Orphan']).map(
       (error) => ({ ...error, detail: `${error.detail}, "nil"` }),
     ),

@@ -1,5 +1,6 @@
 import { type FieldError, invalid, type ListOptions } from 'course/kit';
-import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
+import { invalidValue, validateEnum } from '#apimachinery';
+import { forbiddenIf } from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import { readNumber } from './read-number.ts';
 import { readSelectors } from './read-selectors.ts';
 
@@ -44,27 +45,29 @@ function validateResourceVersion(query: URLSearchParams): FieldError[] {
 /** Upstream: apimachinery pkg/apis/meta/internalversion/validation/validation.go, ValidateListOptions. */
 function validateListOptions(query: URLSearchParams): FieldError[] {
   const [versionMatch, version] = [query.get(matchParam), query.get('resourceVersion')];
-  const forbidIf = (condition: unknown, detail: string) =>
-    condition ? [forbiddenValue(matchParam, detail)] : [];
-  const initialEventsError = forbiddenValue(
-    'sendInitialEvents',
-    'sendInitialEvents is forbidden for list',
-  );
+
   return [
-    ...forbidIf(
+    ...forbiddenIf(
       versionMatch && !version,
+      matchParam,
       `${matchParam} is forbidden unless resourceVersion is provided`,
     ),
-    ...forbidIf(
+    ...forbiddenIf(
       versionMatch && query.get('continue'),
+      matchParam,
       `${matchParam} is forbidden when continue is provided`,
     ),
     ...validateEnum(matchParam, versionMatch || undefined, ['Exact', 'NotOlderThan', '']),
-    ...forbidIf(
+    ...forbiddenIf(
       versionMatch === 'Exact' && version === '0',
+      matchParam,
       `${matchParam} "exact" is forbidden for resourceVersion "0"`,
     ),
-    ...(query.has('sendInitialEvents') ? [initialEventsError] : []),
+    ...forbiddenIf(
+      query.has('sendInitialEvents'),
+      'sendInitialEvents',
+      'sendInitialEvents is forbidden for list',
+    ),
   ];
 }
 
@@ -74,20 +77,22 @@ function validateWatchOptions(query: URLSearchParams): FieldError[] {
     query.get(matchParam),
     query.has('sendInitialEvents'),
   ];
-  const forbidIf = (condition: unknown, detail: string) =>
-    condition ? [forbiddenValue(matchParam, detail)] : [];
+
   return [
-    ...forbidIf(
+    ...forbiddenIf(
       hasSendInitialEvents && versionMatch !== 'NotOlderThan',
+      matchParam,
       `sendInitialEvents requires setting ${matchParam} to NotOlderThan`,
     ),
-    ...forbidIf(
+    ...forbiddenIf(
       versionMatch && !hasSendInitialEvents,
+      matchParam,
       `${matchParam} is forbidden for watch unless sendInitialEvents is provided`,
     ),
     ...validateEnum(matchParam, versionMatch || undefined, ['NotOlderThan']),
-    ...forbidIf(
+    ...forbiddenIf(
       versionMatch && query.get('continue'),
+      matchParam,
       `${matchParam} is forbidden when continue is provided`,
     ),
   ];

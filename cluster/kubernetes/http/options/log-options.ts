@@ -1,5 +1,6 @@
 import { invalid } from 'course/kit';
-import { forbiddenValue, invalidValue } from '#apimachinery';
+import { forbiddenValue } from '#apimachinery';
+import { invalidIf } from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import { readNumber } from './read-number.ts';
 
 const minimums = [
@@ -15,7 +16,7 @@ const minimums = [
 export function validateLogOptions(query: URLSearchParams, pod: string): void {
   const errors = minimums.flatMap(([name, min, detail]) => {
     const value = readNumber(query, name) ?? min;
-    return value < min ? [invalidValue(name, value, detail)] : [];
+    return invalidIf(value < min, name, value, detail);
   });
   if (query.get('sinceSeconds') && query.get('sinceTime'))
     errors.push(

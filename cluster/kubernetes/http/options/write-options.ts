@@ -1,5 +1,10 @@
 import { type FieldError, invalid } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { invalidValue, validateEnum } from '#apimachinery';
+import {
+  forbiddenIf,
+  requiredIf,
+  validateMaxLength,
+} from '../../apiserver/defaults-and-validation/fields/validators.ts';
 
 /** Upstream's name for the options type of each write verb. */
 const optionKinds: Readonly<Record<string, string>> = {
@@ -21,12 +26,12 @@ export function validateWriteOptions(verb: string, query: URLSearchParams): void
   const manager = query.get('fieldManager') ?? '';
   const validation = query.get('fieldValidation') ?? '';
   const errors = [
-    ...(verb === 'apply' && !manager
-      ? [requiredValue('fieldManager', 'is required for apply patch')]
-      : []),
-    ...(verb === 'patch' && query.has('force')
-      ? [forbiddenValue('force', 'may not be specified for non-apply patch')]
-      : []),
+    ...requiredIf(verb === 'apply' && !manager, 'fieldManager', 'is required for apply patch'),
+    ...forbiddenIf(
+      verb === 'patch' && query.has('force'),
+      'force',
+      'may not be specified for non-apply patch',
+    ),
     ...validateFieldManager(manager),
     ...validateDryRun(readDryRun(query)),
     ...validateEnum('fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn']),
@@ -50,8 +55,8 @@ export function validateDryRun(stages: readonly string[]): FieldError[] {
 
 function validateFieldManager(manager: string): FieldError[] {
   const field = 'fieldManager';
-  const detail = `may not be more than ${maxFieldManagerLength} bytes`;
-  if (manager.length > maxFieldManagerLength) return [{ type: 'FieldValueTooLong', field, detail }];
+  const tooLong = validateMaxLength(field, manager.length, maxFieldManagerLength);
+  if (tooLong.length > 0) return tooLong;
   return [...manager.matchAll(/\p{Cc}/gu)].map(({ 0: character, index }) => {
     const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
     return invalidValue(field, manager, `invalid character U+${code} (at position ${index})`);

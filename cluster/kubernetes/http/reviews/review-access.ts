@@ -10,6 +10,7 @@ import {
   type User,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
+import { invalidIf } from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { decodeBody } from '../decode-body.ts';
@@ -85,9 +86,7 @@ function validateAttributes({ spec }: Review): FieldError[] {
 function validateScope({ metadata = {}, spec }: Review, namespace: string): FieldError[] {
   const { namespace: _, managedFields: __, ...others } = metadata;
   const detail = namespace ? 'must be empty except for namespace' : 'must be empty';
-  const errors = Object.values(others).some(Boolean)
-    ? [invalidValue('metadata', metadata, detail)]
-    : [];
+  const errors = invalidIf(Object.values(others).some(Boolean), 'metadata', metadata, detail);
   if (!namespace) return errors;
   const { resourceAttributes, nonResourceAttributes } = spec ?? {};
   const requestedNamespace = resourceAttributes ? (resourceAttributes.namespace ?? '') : namespace;

@@ -1,6 +1,7 @@
 import type { FieldError } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
+import { requiredIf } from '../../defaults-and-validation/fields/validators.ts';
 import type { Rule, Schema } from '../schema.ts';
 import {
   compileRule,
@@ -76,14 +77,11 @@ function validateRuleStrings(
   ].find(Boolean);
   return [
     ...(firstError ? [firstError] : []),
-    ...(messageExpression && !messageExpression.trim()
-      ? [
-          requiredValue(
-            `${rulePath}.messageExpression`,
-            'messageExpression must be non-empty if specified',
-          ),
-        ]
-      : []),
+    ...requiredIf(
+      messageExpression && !messageExpression.trim(),
+      `${rulePath}.messageExpression`,
+      'messageExpression must be non-empty if specified',
+    ),
     ...validateEnum(`${rulePath}.reason`, reason, enums['v1.FieldValueErrorReason']),
   ];
 }

@@ -1,5 +1,6 @@
 import { type FieldError, isObject } from 'course/kit';
-import { duplicateValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { duplicateIf } from '../../defaults-and-validation/fields/validators.ts';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
 /**
@@ -32,7 +33,7 @@ export function findDuplicateEntries(value: unknown, schema: Schema, path = ''):
     const identity = getEntryKey(each, schema);
     const key = JSON.stringify(identity);
     counts.set(key, (counts.get(key) ?? 0) + 1);
-    return counts.get(key) === 2 ? [duplicateValue(`${path}[${i}]`, identity)] : [];
+    return duplicateIf(counts.get(key) === 2, `${path}[${i}]`, identity);
   });
   return [
     ...duplicates,

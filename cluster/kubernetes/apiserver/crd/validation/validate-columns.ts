@@ -1,5 +1,11 @@
 import type { FieldError } from 'course/kit';
-import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue } from '#apimachinery';
+import {
+  duplicateIf,
+  invalidIf,
+  requiredIf,
+  validateEach,
+} from '../../defaults-and-validation/fields/validators.ts';
 import type { CrdVersion } from '../crd.ts';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
@@ -15,27 +21,21 @@ export function validateColumns(
   path: string,
   columns: CrdVersion['additionalPrinterColumns'] = [],
 ): FieldError[] {
-  return columns.flatMap(({ name, type, format, jsonPath }, i) => {
-    const itemPath = `${path}[${i}]`;
-    const [typeMessage, formatMessage] = [`must be one of ${types}`, `must be one of ${formats}`];
-    return [
-      !name && requiredValue(`${itemPath}.name`),
-      type
-        ? !types.includes(type) && invalidValue(`${itemPath}.type`, type, typeMessage)
-        : requiredValue(`${itemPath}.type`, typeMessage),
-      format &&
-        !formats.includes(format) &&
-        invalidValue(`${itemPath}.format`, format, formatMessage),
-      jsonPath
-        ? !jsonPath.startsWith('.') &&
-          invalidValue(
-            `${itemPath}.JSONPath`,
-            jsonPath,
-            'must be a simple json path starting with .',
-          )
-        : requiredValue(`${itemPath}.JSONPath`),
-    ].filter((each) => typeof each === 'object');
-  });
+  const [typeMessage, formatMessage] = [`must be one of ${types}`, `must be one of ${formats}`];
+  const pathMessage = 'must be a simple json path starting with .';
+  return validateEach(path, columns, (itemPath, { name, type, format, jsonPath }) => [
+    ...requiredIf(!name, `${itemPath}.name`),
+    ...requiredIf(!type, `${itemPath}.type`, typeMessage),
+    ...invalidIf(type && !types.includes(type), `${itemPath}.type`, type, typeMessage),
+    ...invalidIf(format && !formats.includes(format), `${itemPath}.format`, format, formatMessage),
+    ...requiredIf(!jsonPath, `${itemPath}.JSONPath`),
+    ...invalidIf(
+      jsonPath && !jsonPath.startsWith('.'),
+      `${itemPath}.JSONPath`,
+      jsonPath,
+      pathMessage,
+    ),
+  ]);
 }
 
 /**
@@ -66,7 +66,7 @@ export function validateSelectableFields(
           'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.',
         ),
       ];
-    return jsonPaths.indexOf(jsonPath) < i ? [duplicateValue(itemPath, jsonPath)] : [];
+    return duplicateIf(jsonPaths.indexOf(jsonPath) < i, itemPath, jsonPath);
   });
 }
 

@@ -1,4 +1,5 @@
 import { type FieldError, isObject } from 'course/kit';
+import { invalidValue } from '#apimachinery';
 import type { Schema } from '../schema.ts';
 import { matchesFormat } from './formats.ts';
 import { matchesPattern } from './pattern.ts';
@@ -15,15 +16,10 @@ export function validateConstraints(value: unknown, schema: Schema, path: string
   }
   const sizeError = findSizeError(value, schema, path);
   if (sizeError) return [sizeError];
-  const errors = listViolations(value, schema).map((violation): FieldError => {
-    const detail = `${path} in body should ${violation}`;
-    return {
-      type: 'FieldValueInvalid',
-      field: path,
-      badValue: isObject(value) || Array.isArray(value) ? Object.keys(value).length : value,
-      detail,
-    };
-  });
+  const badValue = isObject(value) || Array.isArray(value) ? Object.keys(value).length : value;
+  const errors = listViolations(value, schema).map((violation) =>
+    invalidValue(path, badValue, `${path} in body should ${violation}`),
+  );
   if (typeof value !== 'string' || matchesFormat(value, schema.format)) return errors;
   const detail = `${path} in body must be of type ${schema.format}: ${JSON.stringify(value)}`;
   return [...errors, { type: 'FieldValueTypeInvalid', field: path, badValue: value, detail }];

@@ -1,5 +1,6 @@
 import type { FieldError } from 'course/kit';
-import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { validateEnum } from '#apimachinery';
+import { invalidIf, requiredIf } from '../../defaults-and-validation/fields/validators.ts';
 import type { Crd } from '../crd.ts';
 
 const supportedReviewVersions = ['v1', 'v1beta1'];
@@ -21,21 +22,18 @@ export function validateConversion(conversion: Crd['spec']['conversion']): Field
   ];
   const hasSupportedVersion = versions.some((version) => supportedReviewVersions.includes(version));
   return [
-    ...(clientConfig
-      ? []
-      : [requiredValue(configPath, 'required when strategy is set to Webhook')]),
-    ...(clientConfig && Boolean(clientConfig.url) === Boolean(clientConfig.service)
-      ? [requiredValue(configPath, 'exactly one of url or service is required')]
-      : []),
-    ...(versions.length === 0 ? [requiredValue(versionsPath)] : []),
-    ...(versions.length > 0 && !hasSupportedVersion
-      ? [
-          invalidValue(
-            versionsPath,
-            versions,
-            `must include at least one of ${supportedReviewVersions.join(', ')}`,
-          ),
-        ]
-      : []),
+    ...requiredIf(!clientConfig, configPath, 'required when strategy is set to Webhook'),
+    ...requiredIf(
+      clientConfig && Boolean(clientConfig.url) === Boolean(clientConfig.service),
+      configPath,
+      'exactly one of url or service is required',
+    ),
+    ...requiredIf(versions.length === 0, versionsPath),
+    ...invalidIf(
+      versions.length > 0 && !hasSupportedVersion,
+      versionsPath,
+      versions,
+      `must include at least one of ${supportedReviewVersions.join(', ')}`,
+    ),
   ];
 }

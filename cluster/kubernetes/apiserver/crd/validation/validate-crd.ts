@@ -6,6 +6,8 @@ import { validateObjectMeta } from '../../defaults-and-validation/fields/metadat
 import { findNewErrors } from '../../defaults-and-validation/fields/new-errors.ts';
 import { dns1035Label, dnsSubdomain } from '../../defaults-and-validation/fields/text-formats.ts';
 import {
+  invalidIf,
+  requiredIf,
   validateRequiredEnum,
   validateRequiredString,
 } from '../../defaults-and-validation/fields/validators.ts';
@@ -81,19 +83,25 @@ function validateVersions(versions: readonly CrdVersion[], context: RuleContext)
       validateColumns(fieldPath, each.additionalPrinterColumns),
     ),
     ...validatePerVersionField(versions, 'selectableFields', validateSelectableFields),
-    ...(names.size === versions.length
-      ? []
-      : [invalidValue(path, undefined, 'must contain unique version names')]),
-    ...(storageVersions.length === 1
-      ? []
-      : [invalidValue(path, undefined, 'must have exactly one version marked as storage version')]),
+    ...invalidIf(
+      names.size !== versions.length,
+      path,
+      undefined,
+      'must contain unique version names',
+    ),
+    ...invalidIf(
+      storageVersions.length !== 1,
+      path,
+      undefined,
+      'must have exactly one version marked as storage version',
+    ),
   ];
 }
 
 function validateVersion({ name = '', schema }: Partial<CrdVersion>, index: number): FieldError[] {
   const path = `spec.versions[${index}]`;
   return [
-    ...(schema?.openAPIV3Schema ? [] : [requiredValue(`${path}.schema.openAPIV3Schema`)]),
+    ...requiredIf(!schema?.openAPIV3Schema, `${path}.schema.openAPIV3Schema`),
     ...validateString(`${path}.name`, name, dns1035Label),
   ];
 }
@@ -138,9 +146,12 @@ function validateNames(names: Partial<CrdNames>): FieldError[] {
     }),
     ...validateList('shortNames', shortNames),
     ...validateList('categories', categories),
-    ...(kind && kind === listKind
-      ? [invalidValue('spec.names.listKind', listKind, 'kind and listKind may not be the same')]
-      : []),
+    ...invalidIf(
+      kind && kind === listKind,
+      'spec.names.listKind',
+      listKind,
+      'kind and listKind may not be the same',
+    ),
   ];
 }
 
@@ -157,7 +168,7 @@ function validateStoredVersions(
     `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`;
   const isInSpec = (name: string) => versions.some((each) => each.name === name);
   return storedVersions.flatMap((name, i) =>
-    isInSpec(name) ? [] : [invalidValue(`status.storedVersions[${i}]`, name, missingMessage(name))],
+    invalidIf(!isInSpec(name), `status.storedVersions[${i}]`, name, missingMessage(name)),
   );
 }
 

@@ -1,5 +1,10 @@
 import type { FieldError } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
+import {
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
+} from '../../defaults-and-validation/fields/validators.ts';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
 import { validateListType } from './list-types.ts';
@@ -64,14 +69,16 @@ function validateType(path: string, schema: Schema, level: Level): FieldError[] 
   const { type, items } = schema;
   const isTypeOptional =
     schema['x-kubernetes-int-or-string'] || schema['x-kubernetes-preserve-unknown-fields'];
-  if (!type)
-    return isTypeOptional ? [] : [requiredValue(`${path}.type`, missingTypeMessages[level])];
+  if (!type) return requiredIf(!isTypeOptional, `${path}.type`, missingTypeMessages[level]);
   return [
     ...validateEnum(`${path}.type`, type, types),
-    ...(level === 'root' && type !== 'object'
-      ? [invalidValue(`${path}.type`, type, 'must be object at the root')]
-      : []),
-    ...(type === 'array' && !items ? [requiredValue(`${path}.items`, 'must be specified')] : []),
+    ...invalidIf(
+      level === 'root' && type !== 'object',
+      `${path}.type`,
+      type,
+      'must be object at the root',
+    ),
+    ...requiredIf(type === 'array' && !items, `${path}.items`, 'must be specified'),
   ];
 }
 
@@ -83,34 +90,27 @@ function validateKeywords(path: string, schema: Schema, level: Level): FieldErro
     ...unsupportedKeywords
       .filter((name) => fields[name] !== undefined)
       .map((name) => forbiddenValue(`${path}.${name}`, `${name} is not supported`)),
-    ...(uniqueItems
-      ? [
-          forbiddenValue(
-            `${path}.uniqueItems`,
-            'uniqueItems cannot be set to true since the runtime complexity becomes quadratic',
-          ),
-        ]
-      : []),
-    ...(additional && level === 'root'
-      ? [forbiddenValue(`${path}.additionalProperties`, 'must not be used at the root')]
-      : []),
-    ...(typeof additional === 'object' && Object.keys(properties ?? {}).length > 0
-      ? [
-          forbiddenValue(
-            `${path}.additionalProperties`,
-            'additionalProperties and properties are mutual exclusive',
-          ),
-        ]
-      : []),
-    ...(preserves === false
-      ? [
-          invalidValue(
-            `${path}.x-kubernetes-preserve-unknown-fields`,
-            false,
-            'must be true or undefined',
-          ),
-        ]
-      : []),
+    ...forbiddenIf(
+      uniqueItems,
+      `${path}.uniqueItems`,
+      'uniqueItems cannot be set to true since the runtime complexity becomes quadratic',
+    ),
+    ...forbiddenIf(
+      additional && level === 'root',
+      `${path}.additionalProperties`,
+      'must not be used at the root',
+    ),
+    ...forbiddenIf(
+      typeof additional === 'object' && Object.keys(properties ?? {}).length > 0,
+      `${path}.additionalProperties`,
+      'additionalProperties and properties are mutual exclusive',
+    ),
+    ...invalidIf(
+      preserves === false,
+      `${path}.x-kubernetes-preserve-unknown-fields`,
+      false,
+      'must be true or undefined',
+    ),
   ];
 }
 

@@ -3,8 +3,14 @@
 import { type DeviceConfiguration, type FieldError, isObject } from 'course/kit';
 import { requiredValue, validateString } from '#apimachinery';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { validateEach, validateMaxItems, validateMaxLength } from '../fields/validators.ts';
-import { duplicateIf, fields, invalidIf, type Rule, required } from '../pods/rules.ts';
+import {
+  duplicateIf,
+  invalidIf,
+  validateEach,
+  validateMaxItems,
+  validateMaxLength,
+} from '../fields/validators.ts';
+import { fields, type Rule, required } from '../pods/rules.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
 
 /** The limit for most lists, such as requests, selectors and results. */

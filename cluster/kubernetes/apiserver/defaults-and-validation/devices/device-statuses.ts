@@ -3,9 +3,9 @@
 import type { Condition, DeviceId, FieldError, ResourceClaimObject } from 'course/kit';
 import { validateEnum } from '#apimachinery';
 import { dnsLabel, qualifiedName } from '../fields/text-formats.ts';
-import { validateEach } from '../fields/validators.ts';
+import { invalidIf, validateEach } from '../fields/validators.ts';
 import { interfaceAddress } from '../network/canonical-addresses.ts';
-import { fields, invalidIf, required, validString } from '../pods/rules.ts';
+import { fields, required, validString } from '../pods/rules.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
 import {
   embeddedJson,

@@ -1,4 +1,5 @@
 // Upstream: strategy.go in kubernetes pkg/registry/resource/resourceclaim and resourceclaimtemplate.
+
 import type {
   DeviceClaim,
   FieldError,
@@ -12,8 +13,8 @@ import { findResourceType, forbiddenValue } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { validateImmutableStruct } from '../fields/internal-struct.ts';
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import { forbiddenIf } from '../fields/validators.ts';
 import type { FindNamespace } from '../namespaces.ts';
-import { forbiddenIf } from '../pods/rules.ts';
 import { defaultClaimSpec } from './default-claim.ts';
 import { dropReleasedDevices } from './device-statuses.ts';
 import { validateDeviceClaim } from './validate-claim-spec.ts';

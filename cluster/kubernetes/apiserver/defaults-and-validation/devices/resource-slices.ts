@@ -12,8 +12,8 @@ import { findResourceType, validateString } from '#apimachinery';
 import { semverPattern } from '../../cel/semver-pattern.ts';
 import { asInternalStruct } from '../fields/internal-struct.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { validateImmutableField } from '../fields/validators.ts';
-import { fields, invalidIf, optionalString, type Rule, requiredIf } from '../pods/rules.ts';
+import { invalidIf, requiredIf, validateImmutableField } from '../fields/validators.ts';
+import { fields, optionalString, type Rule } from '../pods/rules.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
 import {

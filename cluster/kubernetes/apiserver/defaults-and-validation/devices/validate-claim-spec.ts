@@ -1,4 +1,5 @@
 // Upstream: kubernetes pkg/apis/resource/validation/validation.go, validateDeviceClaim.
+
 import type {
   DeviceClaim,
   DeviceConstraint,
@@ -9,15 +10,14 @@ import type {
 import { requiredValue, validateString } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
+import { invalidIf, requiredIf } from '../fields/validators.ts';
 import {
   enumOf,
   fields,
-  invalidIf,
   optionalString,
   type Rule,
   type Rules,
   required,
-  requiredIf,
   validString,
 } from '../pods/rules.ts';
 import type { RequestWithAlphaFields } from './default-claim.ts';

@@ -7,7 +7,8 @@ import type {
 } from 'course/kit';
 import { findResourceType } from '#apimachinery';
 import { validateImmutableStruct } from '../fields/internal-struct.ts';
-import { enumOf, fields, forbiddenIf, type Rule, required } from '../pods/rules.ts';
+import { forbiddenIf } from '../fields/validators.ts';
+import { enumOf, fields, type Rule, required } from '../pods/rules.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import { listOf, maxEntries, opaque, setOf } from './device-fields.ts';
 import { type ClaimStatus, deviceIdRules, validateDeviceStatuses } from './device-statuses.ts';

@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
-import { invalidValue, validateNonNegative } from '#apimachinery';
-import { errorIf } from './validators.ts';
+import { validateNonNegative } from '#apimachinery';
+import { invalidIf } from './validators.ts';
 
 /** Validates that none of the named fields is negative. */
 export function validateNonNegativeFields<Name extends string>(
@@ -13,7 +13,7 @@ export function validateNonNegativeFields<Name extends string>(
 
 /** Validates that a number is positive, if it's set. */
 export function validatePositive(path: string, count: number | undefined): FieldError[] {
-  return errorIf((count ?? 1) < 1, invalidValue(path, count, 'must be greater than 0'));
+  return invalidIf((count ?? 1) < 1, path, count, 'must be greater than 0');
 }
 
 /** Validates a non-negative integer or a percentage, such as `1` or `25%`. */
@@ -21,13 +21,13 @@ export function validateIntOrPercent(path: string, count: number | string = 0): 
   if (typeof count === 'number') return validateNonNegative(path, count);
   const message =
     "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')";
-  return errorIf(!/^\d+%$/.test(count), invalidValue(path, count, message));
+  return invalidIf(!/^\d+%$/.test(count), path, count, message);
 }
 
 /** Rejects a percentage above 100%. */
 export function validateAtMost100Percent(path: string, count: number | string = 0): FieldError[] {
   const isOver100Percent = String(count).endsWith('%') && parseIntOrPercent(count) > 100;
-  return errorIf(isOver100Percent, invalidValue(path, count, 'must not be greater than 100%'));
+  return invalidIf(isOver100Percent, path, count, 'must not be greater than 100%');
 }
 
 /** Returns the number in `3` or `25%`, or 0 if the value is neither. */

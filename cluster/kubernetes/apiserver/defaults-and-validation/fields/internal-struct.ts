@@ -5,10 +5,9 @@ import {
   findField,
   findFieldType,
   immutableFieldMessage,
-  invalidValue,
   listFields,
 } from '#apimachinery';
-import { errorIf } from './validators.ts';
+import { invalidIf } from './validators.ts';
 
 /** The Go field names that aren't just the capitalized JSON name. */
 const goNames: Readonly<Record<string, string>> = {
@@ -39,7 +38,7 @@ export function validateImmutableStruct(
   oldValue: unknown,
 ): FieldError[] {
   const [struct, oldStruct] = [value, oldValue].map((each) => asInternalStruct(kind, path, each));
-  return errorIf(!deepEqual(struct, oldStruct), invalidValue(path, struct, immutableFieldMessage));
+  return invalidIf(!deepEqual(struct, oldStruct), path, struct, immutableFieldMessage);
 }
 
 function convert(value: unknown, type: ApiType | undefined): unknown {

@@ -1,7 +1,7 @@
 import type { FieldError, ObjectMeta, OwnerReference, StringMap, Unstructured } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
 import { labelValue, qualifiedName, type TextFormat } from './text-formats.ts';
-import { validateMaxLength } from './validators.ts';
+import { invalidIf, validateMaxLength } from './validators.ts';
 
 const maxAnnotationBytes = 256 * 1024;
 
@@ -78,15 +78,21 @@ function validateOwnerReferences({ ownerReferences: owners = [] }: ObjectMeta): 
 function validateOwnerReference(path: string, owner: OwnerReference): FieldError[] {
   const { apiVersion = '', kind } = owner;
   return [
-    ...(/^([^/]*\/)?[^/]+$/.test(apiVersion)
-      ? []
-      : [invalidValue(`${path}.apiVersion`, apiVersion, 'version must not be empty')]),
+    ...invalidIf(
+      !/^([^/]*\/)?[^/]+$/.test(apiVersion),
+      `${path}.apiVersion`,
+      apiVersion,
+      'version must not be empty',
+    ),
     ...(['kind', 'name', 'uid'] as const)
       .filter((name) => !owner[name])
       .map((name) => invalidValue(`${path}.${name}`, '', 'must not be empty')),
-    ...(apiVersion === 'v1' && kind === 'Event'
-      ? [invalidValue(path, owner, '/v1, Kind=Event is disallowed from being an owner')]
-      : []),
+    ...invalidIf(
+      apiVersion === 'v1' && kind === 'Event',
+      path,
+      owner,
+      '/v1, Kind=Event is disallowed from being an owner',
+    ),
   ];
 }
 
@@ -96,7 +102,7 @@ function validateFinalizers({ finalizers = [] }: ObjectMeta): FieldError[] {
   const hasBoth = finalizers.includes('orphan') && finalizers.includes('foregroundDeletion');
   return [
     ...finalizers.flatMap((finalizer) => validateString(path, finalizer, qualifiedName)),
-    ...(hasBoth ? [invalidValue(path, finalizers, conflictMessage)] : []),
+    ...invalidIf(hasBoth, path, finalizers, conflictMessage),
   ];
 }
 

@@ -1,7 +1,8 @@
 import type { FieldError, LabelSelector, LabelSelectorRequirement } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateString } from '#apimachinery';
+import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { validateLabels } from './metadata.ts';
 import { labelValue, qualifiedName } from './text-formats.ts';
+import { forbiddenIf } from './validators.ts';
 
 /**
  * Validates a label selector.
@@ -41,7 +42,7 @@ function validateOperator(path: string, operator: string, valueCount: number): F
       : [requiredValue(`${path}.values`, `must be specified ${when("'In' or 'NotIn'")}`)];
   if (operator === 'Exists' || operator === 'DoesNotExist') {
     const detail = `may not be specified ${when("'Exists' or 'DoesNotExist'")}`;
-    return valueCount === 0 ? [] : [forbiddenValue(`${path}.values`, detail)];
+    return forbiddenIf(valueCount !== 0, `${path}.values`, detail);
   }
   return [invalidValue(`${path}.operator`, operator ?? '', 'not a valid selector operator')];
 }

@@ -1,5 +1,7 @@
 import { deepEqual, type FieldError } from 'course/kit';
 import {
+  duplicateValue,
+  forbiddenValue,
   immutableFieldMessage,
   invalidValue,
   requiredValue,
@@ -14,6 +16,31 @@ import type { TextFormat } from './text-formats.ts';
  */
 export function errorIf(condition: unknown, error: FieldError): FieldError[] {
   return condition ? [error] : [];
+}
+
+/** Reports `Invalid value` if the condition is truthy. */
+export function invalidIf(
+  condition: unknown,
+  path: string,
+  value: unknown,
+  detail: string,
+): FieldError[] {
+  return condition ? [invalidValue(path, value, detail)] : [];
+}
+
+/** Reports `Forbidden` if the condition is truthy. */
+export function forbiddenIf(condition: unknown, path: string, detail: string): FieldError[] {
+  return condition ? [forbiddenValue(path, detail)] : [];
+}
+
+/** Reports `Required value` if the value is missing. */
+export function requiredIf(isMissing: unknown, path: string, detail = ''): FieldError[] {
+  return isMissing ? [requiredValue(path, detail)] : [];
+}
+
+/** Reports `Duplicate value` if the value is a duplicate. */
+export function duplicateIf(isDuplicate: unknown, path: string, value: unknown): FieldError[] {
+  return isDuplicate ? [duplicateValue(path, value)] : [];
 }
 
 /** Validates that a string is non-empty and has the format. */

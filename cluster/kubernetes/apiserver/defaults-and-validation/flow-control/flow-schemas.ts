@@ -1,14 +1,15 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
-import {
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
-import { errorIf, validateEach, validateRequiredString } from '../fields/validators.ts';
+import {
+  errorIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
+  validateEach,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { validateMandatorySpec } from './mandatory.ts';
 
 type NameRef = { readonly name?: string; readonly namespace?: string };
@@ -89,14 +90,16 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
 function validateRule(path: string, rule: Rule): FieldError[] {
   const { subjects = [], resourceRules = [], nonResourceRules = [] } = rule;
   return [
-    ...errorIf(
+    ...requiredIf(
       subjects.length === 0,
-      requiredValue(`${path}.subjects`, 'subjects must contain at least one value'),
+      `${path}.subjects`,
+      'subjects must contain at least one value',
     ),
     ...validateEach(`${path}.subjects`, subjects, validateSubject),
-    ...errorIf(
+    ...requiredIf(
       resourceRules.length + nonResourceRules.length === 0,
-      requiredValue(path, 'at least one of resourceRules and nonResourceRules has to be non-empty'),
+      path,
+      'at least one of resourceRules and nonResourceRules has to be non-empty',
     ),
     ...validateEach(`${path}.resourceRules`, resourceRules, validateResourceRule),
     ...validateEach(`${path}.nonResourceRules`, nonResourceRules, (itemPath, requestRule) => [
@@ -118,7 +121,7 @@ function validateSubject(path: string, subject: Subject): FieldError[] {
     const describe = (condition: string) => `${name} is ${condition} '${fieldKind}'`;
     const ref = subject[name];
     if (fieldKind !== kind)
-      return errorIf(ref, forbiddenValue(itemPath, describe('forbidden when subject kind is not')));
+      return forbiddenIf(ref, itemPath, describe('forbidden when subject kind is not'));
     if (!ref) return [requiredValue(itemPath, describe('required when subject kind is'))];
     if (name !== 'serviceAccount') return validateRequiredString(`${itemPath}.name`, ref.name);
     const message = 'must specify namespace for service account';
@@ -176,8 +179,8 @@ function validateWildcardList(
 ) {
   const wildcardMessage = `if '*' is present, must not specify other ${noun}`;
   return [
-    ...errorIf(list.length === 0, requiredValue(path, emptyMessage)),
-    ...errorIf(list.includes('*') && list.length > 1, invalidValue(path, list, wildcardMessage)),
+    ...requiredIf(list.length === 0, path, emptyMessage),
+    ...invalidIf(list.includes('*') && list.length > 1, path, list, wildcardMessage),
   ];
 }
 

@@ -1,7 +1,6 @@
 import { deepEqual, type FieldError } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
-import { invalidValue } from '#apimachinery';
-import { errorIf } from '../fields/validators.ts';
+import { invalidIf } from '../fields/validators.ts';
 
 /**
  * Validates that a mandatory object's spec equals its bootstrap value. Only `spec.exempt` of the
@@ -16,8 +15,5 @@ export function validateMandatorySpec(
   if (!requiredSpec) return [];
   const mutableFields = 'exempt' in requiredSpec && { exempt: requiredSpec.exempt };
   const message = `spec of '${name}' ${mutableFields ? "except the 'spec.exempt' field " : ''}must equal the fixed value`;
-  return errorIf(
-    !deepEqual({ ...spec, ...mutableFields }, requiredSpec),
-    invalidValue('spec', spec, message),
-  );
+  return invalidIf(!deepEqual({ ...spec, ...mutableFields }, requiredSpec), 'spec', spec, message);
 }

@@ -1,7 +1,7 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { invalidValue, validateEnum } from '#apimachinery';
 import { mandatoryLevels } from '../../flow-control/bootstrap.ts';
-import { errorIf } from '../fields/validators.ts';
+import { errorIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateMandatorySpec } from './mandatory.ts';
 
 interface Shares {
@@ -46,29 +46,28 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
     const exemptMessage = "must be 'Exempt' if and only if `name` is 'exempt'";
     const isLimited = type === 'Limited';
     return [
-      ...errorIf(
+      ...forbiddenIf(
         metadata?.annotations?.[preserveZeroAnnotation] !== undefined,
-        forbiddenValue(
-          'metadata.annotations',
-          `annotation '${preserveZeroAnnotation}' is forbidden`,
-        ),
+        'metadata.annotations',
+        `annotation '${preserveZeroAnnotation}' is forbidden`,
       ),
-      ...errorIf(
+      ...invalidIf(
         (metadata?.name === 'exempt') !== (type === 'Exempt'),
-        invalidValue('spec.type', type, exemptMessage),
+        'spec.type',
+        type,
+        exemptMessage,
       ),
       ...validateEnum('spec.type', type, ['Exempt', 'Limited']),
-      ...errorIf(
+      ...forbiddenIf(
         type === 'Exempt' && limited,
-        forbiddenValue('spec.limited', 'must be nil if the type is not Limited'),
+        'spec.limited',
+        'must be nil if the type is not Limited',
       ),
-      ...errorIf(
-        isLimited && exempt,
-        forbiddenValue('spec.exempt', 'must be nil if the type is Limited'),
-      ),
-      ...errorIf(
+      ...forbiddenIf(isLimited && exempt, 'spec.exempt', 'must be nil if the type is Limited'),
+      ...requiredIf(
         isLimited && !limited,
-        requiredValue('spec.limited', 'must not be empty when type is Limited'),
+        'spec.limited',
+        'must not be empty when type is Limited',
       ),
       ...(isLimited && limited ? validateLimited('spec.limited', limited) : []),
       ...(type === 'Exempt' && exempt ? validateShares('spec.exempt', exempt) : []),
@@ -124,13 +123,15 @@ function validateLimited(path: string, limited: Limited): FieldError[] {
   const queuingPath = `${path}.limitResponse.queuing`;
   return validateShares(path, limited, [
     ...validateEnum(`${path}.limitResponse.type`, type, ['Queue', 'Reject']),
-    ...errorIf(
+    ...forbiddenIf(
       type === 'Reject' && queuing,
-      forbiddenValue(queuingPath, 'must be nil if limited.limitResponse.type is not Limited'),
+      queuingPath,
+      'must be nil if limited.limitResponse.type is not Limited',
     ),
-    ...errorIf(
+    ...requiredIf(
       type === 'Queue' && !queuing,
-      requiredValue(queuingPath, 'must not be empty if limited.limitResponse.type is Limited'),
+      queuingPath,
+      'must not be empty if limited.limitResponse.type is Limited',
     ),
     ...(type === 'Queue' && queuing ? validateQueuing(queuingPath, queuing as Queuing) : []),
   ]);

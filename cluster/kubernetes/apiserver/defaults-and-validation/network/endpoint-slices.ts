@@ -1,11 +1,5 @@
 import type { EndpointSlice, FieldError, ResourceStrategy } from 'course/kit';
-import {
-  duplicateValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { protocols } from '../fields/ports.ts';
 import {
   dnsLabel,
@@ -15,7 +9,8 @@ import {
   type TextFormat,
 } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  duplicateIf,
+  requiredIf,
   validateEach,
   validateImmutableField,
   validateMaxItems,
@@ -48,9 +43,10 @@ export const endpointSliceStrategy: Partial<ResourceStrategy> = {
       ),
       ...validateEach('ports', ports, (path, { name = '', protocol, appProtocol }, i) => [
         ...validateOptionalString(`${path}.name`, name || undefined, dnsLabel),
-        ...errorIf(
+        ...duplicateIf(
           ports.findIndex((each) => (each.name ?? '') === name) < i,
-          duplicateValue(`${path}.name`, name),
+          `${path}.name`,
+          name,
         ),
         ...validateEnum(`${path}.protocol`, protocol, protocols),
         ...validateOptionalString(`${path}.appProtocol`, appProtocol, qualifiedName),
@@ -81,10 +77,7 @@ function validateEndpoint(path: string, endpoint: Endpoint, type: string): Field
   const { forZones = [], forNodes = [] }: { forZones?: Hint[]; forNodes?: Hint[] } = hints ?? {};
   const addressesPath = `${path}.addresses`;
   return [
-    ...errorIf(
-      addresses.length === 0,
-      requiredValue(addressesPath, 'must contain at least 1 address'),
-    ),
+    ...requiredIf(addresses.length === 0, addressesPath, 'must contain at least 1 address'),
     ...validateMaxItems(addressesPath, addresses.length, 100),
     ...validateEach(addressesPath, addresses, (itemPath, address) =>
       format === endpointAddress && (familyOf(address) ?? type) !== type
@@ -103,7 +96,7 @@ function validateHints(path: string, hints: readonly Hint[], format: TextFormat)
   return [
     ...validateMaxItems(path, names.length, 8),
     ...validateEach(path, names, (itemPath, name, i) => [
-      ...errorIf(names.indexOf(name) < i, duplicateValue(`${itemPath}.name`, name)),
+      ...duplicateIf(names.indexOf(name) < i, `${itemPath}.name`, name),
       ...validateString(`${itemPath}.name`, name, format),
     ]),
   ];

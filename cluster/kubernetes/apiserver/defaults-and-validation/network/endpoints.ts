@@ -5,11 +5,12 @@ import type {
   FieldError,
   ResourceStrategy,
 } from 'course/kit';
-import { invalidValue, requiredValue, validateString } from '#apimachinery';
+import { validateString } from '#apimachinery';
 import { protocols, validatePortNumber } from '../fields/ports.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateOptionalString,
   validateRequiredEnum,
@@ -37,14 +38,15 @@ function defaultSubset(subset: EndpointSubset): EndpointSubset {
 function validateSubset(path: string, subset: EndpointSubset): FieldError[] {
   const { addresses = [], notReadyAddresses = [], ports = [] } = subset;
   return [
-    ...errorIf(
+    ...requiredIf(
       addresses.length + notReadyAddresses.length === 0,
-      requiredValue(path, 'must specify `addresses` or `notReadyAddresses`'),
+      path,
+      'must specify `addresses` or `notReadyAddresses`',
     ),
     ...validateEach(`${path}.addresses`, addresses, validateEndpointAddress),
     ...validateEach(`${path}.notReadyAddresses`, notReadyAddresses, validateEndpointAddress),
     ...validateEach(`${path}.ports`, ports, (portPath, { name, port, protocol, appProtocol }) => [
-      ...errorIf(!name && ports.length > 1, requiredValue(`${portPath}.name`)),
+      ...requiredIf(!name && ports.length > 1, `${portPath}.name`),
       ...validateOptionalString(`${portPath}.name`, name, dnsLabel),
       ...validatePortNumber(`${portPath}.port`, port),
       ...validateRequiredEnum(`${portPath}.protocol`, protocol, protocols),
@@ -58,6 +60,6 @@ function validateEndpointAddress(path: string, { ip = '', hostname, nodeName }: 
     ...validateString(`${path}.ip`, ip, endpointAddress),
     ...validateOptionalString(`${path}.hostname`, hostname, dnsLabel),
     ...validateOptionalString(`${path}.nodeName`, nodeName, dnsSubdomain),
-    ...errorIf(!parseIpAddress(ip), invalidValue(`${path}.ip`, ip, 'must be a valid IP address')),
+    ...invalidIf(!parseIpAddress(ip), `${path}.ip`, ip, 'must be a valid IP address'),
   ];
 }

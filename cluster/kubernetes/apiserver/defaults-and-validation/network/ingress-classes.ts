@@ -5,16 +5,12 @@ import type {
   ResourceStrategy,
   TypedLocalObjectReference,
 } from 'course/kit';
-import {
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { dnsLabel, dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
   validateImmutableField,
   validateMaxLength,
   validateOptionalString,
@@ -67,9 +63,11 @@ function validateController(path: string, name: string): FieldError[] {
   const message = `Invalid path (regex used for validation is '${httpPathPattern}')`;
   return [
     ...validateString(path, domain, dnsSubdomain),
-    ...errorIf(
+    ...invalidIf(
       !new RegExp(`^${httpPathPattern}$`).test(controllerPath),
-      invalidValue(path, controllerPath, message),
+      path,
+      controllerPath,
+      message,
     ),
   ];
 }
@@ -84,14 +82,8 @@ function validateParameters(
   return [
     ...validateTypedReference(path, parameters),
     ...validateEnum(`${path}.scope`, scope, ['Cluster', 'Namespace']),
-    ...errorIf(
-      scope === 'Namespace' && namespace === undefined,
-      requiredValue(namespacePath, message),
-    ),
+    ...requiredIf(scope === 'Namespace' && namespace === undefined, namespacePath, message),
     ...(scope === 'Namespace' ? validateOptionalString(namespacePath, namespace, dnsLabel) : []),
-    ...errorIf(
-      scope === 'Cluster' && namespace !== undefined,
-      forbiddenValue(namespacePath, message),
-    ),
+    ...forbiddenIf(scope === 'Cluster' && namespace !== undefined, namespacePath, message),
   ];
 }

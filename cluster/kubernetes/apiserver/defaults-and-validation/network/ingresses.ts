@@ -11,7 +11,8 @@ import { invalidValue, requiredValue, validateEnum, validateString } from '#apim
 import { validatePortNumberOrName } from '../fields/ports.ts';
 import { dns1035Label, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
@@ -41,10 +42,7 @@ export const ingressStrategy = (registries: () => Client): Partial<ResourceStrat
     const { rules = [], defaultBackend, tls, ingressClassName } = spec;
     const noBackendMessage = 'either `defaultBackend` or `rules` must be specified';
     return [
-      ...errorIf(
-        rules.length === 0 && !defaultBackend,
-        invalidValue('spec', null, noBackendMessage),
-      ),
+      ...invalidIf(rules.length === 0 && !defaultBackend, 'spec', null, noBackendMessage),
       ...(defaultBackend ? validateIngressBackend('spec.defaultBackend', defaultBackend) : []),
       ...validateEach('spec.rules', rules, validateIngressRule),
       ...validateEach('spec.tls', tls, (path, { hosts, secretName }) => [
@@ -95,9 +93,11 @@ function applyDefaultClass(ingress: Ingress, registries: Client): Ingress {
 function validateClassAnnotation({ metadata, spec }: Ingress): FieldError[] {
   const annotatedClass = metadata?.annotations?.[classAnnotation];
   const message = 'must match `ingressClassName` when both are specified';
-  return errorIf(
+  return invalidIf(
     annotatedClass !== undefined && annotatedClass !== (spec?.ingressClassName ?? annotatedClass),
-    invalidValue(`annotations.${classAnnotation}`, annotatedClass, message),
+    `annotations.${classAnnotation}`,
+    annotatedClass,
+    message,
   );
 }
 
@@ -132,7 +132,7 @@ function validateIngressRule(path: string, { host, http }: IngressRule): FieldEr
   return [
     ...validateOptionalString(`${path}.host`, host, notIpAddress),
     ...validateOptionalString(`${path}.host`, host, hostName),
-    ...errorIf(http && !http.paths?.length, requiredValue(`${path}.http.paths`)),
+    ...requiredIf(http && !http.paths?.length, `${path}.http.paths`),
     ...validateEach(`${path}.http.paths`, http?.paths, validateIngressPath),
   ];
 }

@@ -7,16 +7,16 @@ import type {
   NetworkPolicySpec,
   ResourceStrategy,
 } from 'course/kit';
-import {
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { validatePortNumber, validatePortNumberOrName } from '../fields/ports.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
-import { errorIf, validateEach, validateRequiredString } from '../fields/validators.ts';
+import {
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
+  validateEach,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { cidr, contains, parseNetwork } from './ip-addresses.ts';
 
 /**
@@ -87,7 +87,7 @@ function validateEndPort(path: string, endPort: number, port?: number | string):
     return [invalidValue(path, endPort, `may not be specified when \`port\` is ${reason}`)];
   }
   return [
-    ...errorIf(endPort < port, invalidValue(path, port, 'must be greater than or equal to `port`')),
+    ...invalidIf(endPort < port, path, port, 'must be greater than or equal to `port`'),
     ...validatePortNumber(path, endPort),
   ];
 }
@@ -99,11 +99,8 @@ function validatePeer(path: string, peer: NetworkPolicyPeer): FieldError[] {
     ...validateLabelSelector(`${path}.podSelector`, podSelector),
     ...validateLabelSelector(`${path}.namespaceSelector`, namespaceSelector),
     ...(ipBlock ? validateIpBlock(`${path}.ipBlock`, ipBlock) : []),
-    ...errorIf(!hasSelector && !ipBlock, requiredValue(path, 'must specify a peer')),
-    ...errorIf(
-      hasSelector && ipBlock,
-      forbiddenValue(path, 'may not specify both ipBlock and another peer'),
-    ),
+    ...requiredIf(!hasSelector && !ipBlock, path, 'must specify a peer'),
+    ...forbiddenIf(hasSelector && ipBlock, path, 'may not specify both ipBlock and another peer'),
   ];
 }
 
@@ -114,6 +111,6 @@ function validateIpBlock(path: string, block: IPBlock): FieldError[] {
     const inner = parseNetwork(text);
     if (!inner) return validateString(itemPath, text, cidr);
     const isInside = contains(outer, inner) && inner.prefix > outer.prefix;
-    return errorIf(!isInside, invalidValue(itemPath, text, 'must be a strict subset of `cidr`'));
+    return invalidIf(!isInside, itemPath, text, 'must be a strict subset of `cidr`');
   });
 }

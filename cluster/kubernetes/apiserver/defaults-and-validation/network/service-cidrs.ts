@@ -4,8 +4,8 @@ import type { FieldError, IPAddress, ResourceStrategy, ServiceCIDR } from 'cours
 import { findResourceType, invalidValue, requiredValue } from '#apimachinery';
 import { validateImmutableStruct } from '../fields/internal-struct.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
-import { validateEach, validateImmutableField } from '../fields/validators.ts';
-import { fields, invalidIf, optionalString, required, validString } from '../pods/rules.ts';
+import { invalidIf, validateEach, validateImmutableField } from '../fields/validators.ts';
+import { fields, optionalString, required, validString } from '../pods/rules.ts';
 import { canonicalCidr } from './canonical-addresses.ts';
 import { parseNetwork } from './ip-addresses.ts';
 

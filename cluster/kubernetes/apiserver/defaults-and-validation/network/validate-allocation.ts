@@ -1,7 +1,7 @@
 import type { FieldError, Service, ServiceSpec } from 'course/kit';
-import { duplicateValue, invalidValue, validateEnum, validateString } from '#apimachinery';
+import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { errorIf, validateEach } from '../fields/validators.ts';
+import { duplicateIf, errorIf, invalidIf, validateEach } from '../fields/validators.ts';
 import type { AddressRange } from './address-range.ts';
 import { isHeadlessWithoutSelector, listNodePorts, nodePortRange } from './allocate.ts';
 import { needsHealthCheck, needsNodePorts } from './default-service.ts';
@@ -34,7 +34,7 @@ function validateIpFamilies({ ipFamilies = [], ipFamilyPolicy }: ServiceSpec): F
   return [
     ...validateEach('spec.ipFamilies', ipFamilies, (path, family, i) => [
       ...validateEnum(path, family, ['IPv4', 'IPv6']),
-      ...errorIf(ipFamilies.indexOf(family) < i, duplicateValue(path, family)),
+      ...duplicateIf(ipFamilies.indexOf(family) < i, path, family),
     ]),
     ...validateEnum('spec.ipFamilyPolicy', ipFamilyPolicy, policies),
   ];
@@ -84,17 +84,16 @@ function validateIpv4Only({ ipFamilyPolicy, clusterIPs, ipFamilies }: ServiceSpe
   const noDualStack = 'this cluster is not configured for dual-stack services';
   return [
     ...validateEach('spec.clusterIPs', clusterIPs, (path, address) =>
-      errorIf(
-        familyOf(address) === 'IPv6',
-        invalidValue(path, clusterIPs, `IPv6 is ${notConfigured}`),
-      ),
+      invalidIf(familyOf(address) === 'IPv6', path, clusterIPs, `IPv6 is ${notConfigured}`),
     ),
-    ...errorIf(
+    ...invalidIf(
       ipFamilyPolicy === 'RequireDualStack',
-      invalidValue('spec.ipFamilyPolicy', ipFamilyPolicy, noDualStack),
+      'spec.ipFamilyPolicy',
+      ipFamilyPolicy,
+      noDualStack,
     ),
     ...validateEach('spec.ipFamilies', ipFamilies, (path, family) =>
-      errorIf(family === 'IPv6', invalidValue(path, family, notConfigured)),
+      invalidIf(family === 'IPv6', path, family, notConfigured),
     ),
   ];
 }
@@ -130,7 +129,7 @@ function validateNodePortsAvailable(spec: ServiceSpec, others: readonly Service[
       return [invalidValue(path, number, message)];
     }
     const isTaken = listNodePorts([...others, { spec: { ports: ownPorts } }]).has(number);
-    return errorIf(isTaken, invalidValue(path, number, 'provided port is already allocated'));
+    return invalidIf(isTaken, path, number, 'provided port is already allocated');
   };
   return [
     ...validateEach('spec.ports', ports, (path, { port, nodePort, protocol }, i) => {

@@ -6,20 +6,16 @@ import type {
   ServiceSpec,
   StringMap,
 } from 'course/kit';
-import {
-  duplicateValue,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { forbiddenValue, invalidValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { validateLabels } from '../fields/metadata.ts';
 import { protocols, validatePortNumber, validatePortNumberOrName } from '../fields/ports.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  duplicateIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
@@ -49,11 +45,8 @@ export function validateService({ metadata, spec = {}, status }: Service): Field
   const headlessMessage = `may not be set to 'None' for ${type} services`;
   return [
     ...validateTopologyMode(metadata?.annotations),
-    ...errorIf(ports.length === 0 && !isHeadless && !isExternalName, requiredValue('spec.ports')),
-    ...errorIf(
-      isHeadless && needsNodePorts(spec),
-      invalidValue('spec.clusterIPs[0]', 'None', headlessMessage),
-    ),
+    ...requiredIf(ports.length === 0 && !isHeadless && !isExternalName, 'spec.ports'),
+    ...invalidIf(isHeadless && needsNodePorts(spec), 'spec.clusterIPs[0]', 'None', headlessMessage),
     ...(isExternalName ? validateExternalName(spec) : []),
     ...validateEach('spec.ports', ports, (path, port, i) =>
       validateServicePort(path, port, ports.slice(0, i), ports.length > 1),
@@ -81,19 +74,24 @@ export function validateServiceUpdate(
   const { clusterIP, clusterIPs, healthCheckNodePort, loadBalancerClass } = spec;
   const immutableMessage = 'may not change once set';
   return [
-    ...errorIf(
+    ...invalidIf(
       spec.type !== 'ExternalName' && old.clusterIP && old.clusterIP !== clusterIP,
-      invalidValue('spec.clusterIPs[0]', clusterIPs, immutableMessage),
+      'spec.clusterIPs[0]',
+      clusterIPs,
+      immutableMessage,
     ),
-    ...errorIf(
+    ...invalidIf(
       [spec, old].every(({ type }) => type === 'LoadBalancer') &&
         loadBalancerClass !== old.loadBalancerClass,
-      invalidValue('spec.loadBalancerClass', loadBalancerClass ?? null, immutableMessage),
+      'spec.loadBalancerClass',
+      loadBalancerClass ?? null,
+      immutableMessage,
     ),
-    ...errorIf(
+    ...forbiddenIf(
       needsHealthCheck(spec) &&
         healthCheckNodePort !== (old.healthCheckNodePort ?? healthCheckNodePort),
-      forbiddenValue('spec.healthCheckNodePort', 'field is immutable'),
+      'spec.healthCheckNodePort',
+      'field is immutable',
     ),
   ];
 }
@@ -104,9 +102,11 @@ function validateTopologyMode({
   [topologyModeAnnotation]: mode,
 }: StringMap = {}) {
   const message = `must match annotations[${topologyHintsAnnotation}] when both are specified`;
-  return errorIf(
+  return invalidIf(
     (hints ?? mode) !== (mode ?? hints),
-    invalidValue(`metadata.annotations[${topologyModeAnnotation}]`, mode, message),
+    `metadata.annotations[${topologyModeAnnotation}]`,
+    mode,
+    message,
   );
 }
 
@@ -132,10 +132,8 @@ function validateServicePort(
   const { name, protocol } = port;
   return [
     ...(name ? validateString(`${path}.name`, name, dnsLabel) : []),
-    ...(!name && requiresName ? [requiredValue(`${path}.name`)] : []),
-    ...(name && earlierPorts.some((each) => each.name === name)
-      ? [duplicateValue(`${path}.name`, name)]
-      : []),
+    ...requiredIf(!name && requiresName, `${path}.name`),
+    ...duplicateIf(name && earlierPorts.some((each) => each.name === name), `${path}.name`, name),
     ...validatePortNumber(`${path}.port`, port.port),
     ...validateEnum(`${path}.protocol`, protocol, protocols),
     ...validatePortNumberOrName(`${path}.targetPort`, port.targetPort),
@@ -159,7 +157,7 @@ function validateNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
     const isDuplicate = ports
       .slice(0, i)
       .some((each) => each.nodePort === nodePort && each.protocol === protocol);
-    return isDuplicate ? [duplicateValue(path, nodePort)] : [];
+    return duplicateIf(isDuplicate, path, nodePort);
   });
 }
 
@@ -169,16 +167,17 @@ function validateNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
  */
 function validateUniquePorts(ports: readonly ServicePort[]): FieldError[] {
   return validateEach('spec.ports', ports, (path, { port = 0, protocol }, i) =>
-    errorIf(
+    duplicateIf(
       ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
-      duplicateValue(path, {
+      path,
+      {
         Name: '',
         Protocol: protocol,
         AppProtocol: null,
         Port: port,
         TargetPort: 0,
         NodePort: 0,
-      }),
+      },
     ),
   );
 }
@@ -191,9 +190,10 @@ function validateLoadBalancerFields(
   const rangesPath = 'spec.LoadBalancerSourceRanges';
   const annotationPath = `metadata.annotations[${sourceRangesAnnotation}]`;
   const requireLoadBalancer = (isSet: boolean, path: string) =>
-    errorIf(
+    forbiddenIf(
       isSet && spec.type !== 'LoadBalancer',
-      forbiddenValue(path, "may only be used when `type` is 'LoadBalancer'"),
+      path,
+      "may only be used when `type` is 'LoadBalancer'",
     );
   const annotatedRanges = ranges.length === 0 && annotation?.trim() ? annotation.split(',') : [];
   return [
@@ -221,9 +221,11 @@ function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
     ...(external && !isExternallyAccessible(spec)
       ? [invalidValue('spec.externalTrafficPolicy', external, notExternalMessage)]
       : validateEnum('spec.externalTrafficPolicy', external, policies)),
-    ...errorIf(
+    ...invalidIf(
       port && !needsHealthCheck(spec),
-      invalidValue('spec.healthCheckNodePort', port, noHealthCheckMessage),
+      'spec.healthCheckNodePort',
+      port,
+      noHealthCheckMessage,
     ),
     ...validateEnum('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
     ...validateEnum('spec.trafficDistribution', trafficDistribution, [
@@ -243,9 +245,10 @@ function validateLoadBalancerStatus(
     return [forbiddenValue(path, "may only be used when `spec.type` is 'LoadBalancer'")];
   return validateEach(path, ingresses, (itemPath, ingress) => [
     ...validateLoadBalancerIngress(itemPath, ingress),
-    ...errorIf(
+    ...forbiddenIf(
       ingress.ipMode && !ingress.ip,
-      forbiddenValue(`${itemPath}.ipMode`, 'may not be specified when `ip` is not set'),
+      `${itemPath}.ipMode`,
+      'may not be specified when `ip` is not set',
     ),
     ...validateEnum(`${itemPath}.ipMode`, ingress.ip && ingress.ipMode, ['Proxy', 'VIP']),
   ]);

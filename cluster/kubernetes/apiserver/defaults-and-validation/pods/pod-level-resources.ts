@@ -1,6 +1,7 @@
 // Defaults and validation for `spec.resources`, which all of a Pod's containers share.
 // Upstream: kubernetes pkg/apis/core/v1/defaults.go, defaultPodRequests, and
 // pkg/apis/core/validation/validation.go, validatePodResources.
+
 import {
   compareQuantities,
   type FieldError,
@@ -10,8 +11,8 @@ import {
 } from 'course/kit';
 import { forbiddenValue, validateEnum } from '#apimachinery';
 import { getPodResources } from '../../admission/quotas/quota-usage.ts';
+import { forbiddenIf, invalidIf } from '../fields/validators.ts';
 import { validateResourceName } from '../resource-names.ts';
-import { forbiddenIf, invalidIf } from './rules.ts';
 import { isHugePages, validateResourceRequirements } from './validate-resources.ts';
 
 type Field = 'requests' | 'limits';

@@ -1,7 +1,7 @@
 import type { FieldError, PodTemplate, PodTemplateSpec, ResourceStrategy } from 'course/kit';
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import { forbiddenIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from './default-pod-spec.ts';
-import { forbiddenIf } from './rules.ts';
 import { validateAppArmorMatch, validatePodSpecificAnnotations } from './validate-annotations.ts';
 import { validatePodSpec } from './validate-pod-spec.ts';
 

@@ -1,15 +1,10 @@
 // Combinators for writing Pod validation as tables of rules. Errors are reported in table order,
 // which matches upstream's.
+
 import type { FieldError } from 'course/kit';
-import {
-  duplicateValue,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { requiredValue, validateEnum, validateString } from '#apimachinery';
 import type { TextFormat } from '../fields/text-formats.ts';
+import { forbiddenIf, invalidIf } from '../fields/validators.ts';
 
 /** Validates the value at a field path. */
 export type Rule<Value> = (path: string, value: Value) => FieldError[];
@@ -85,31 +80,6 @@ export function forbiddenFields<T extends object>(
 ): Rule<T | undefined> {
   return (path, parent) =>
     names.flatMap((name) => forbiddenIf(parent && name in parent, `${path}.${name}`, detail));
-}
-
-/** Reports `Invalid value` if the condition is truthy. */
-export function invalidIf(
-  condition: unknown,
-  path: string,
-  value: unknown,
-  detail: string,
-): FieldError[] {
-  return condition ? [invalidValue(path, value, detail)] : [];
-}
-
-/** Reports `Forbidden` if the condition is truthy. */
-export function forbiddenIf(condition: unknown, path: string, detail: string): FieldError[] {
-  return condition ? [forbiddenValue(path, detail)] : [];
-}
-
-/** Reports `Required value` if the value is missing. */
-export function requiredIf(isMissing: unknown, path: string, detail = ''): FieldError[] {
-  return isMissing ? [requiredValue(path, detail)] : [];
-}
-
-/** Reports `Duplicate value` if the value is a duplicate. */
-export function duplicateIf(isDuplicate: unknown, path: string, value: unknown): FieldError[] {
-  return isDuplicate ? [duplicateValue(path, value)] : [];
 }
 
 /**

@@ -2,6 +2,7 @@
 // and a value to errors. `fields` builds one for an object, and `each` for a list.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateAffinity and
 // validateTopologySpreadConstraints.
+
 import type {
   Affinity,
   FieldError,
@@ -20,18 +21,13 @@ import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
 import {
-  between,
   duplicateIf,
-  each,
-  enumOf,
-  fields,
   forbiddenIf,
   invalidIf,
-  optionalString,
-  type Rule,
-  required,
   requiredIf,
-} from './rules.ts';
+  validateEach,
+} from '../fields/validators.ts';
+import { between, each, enumOf, fields, optionalString, type Rule, required } from './rules.ts';
 
 const duplicateKeyMessage = 'exists in both matchLabelKeys and labelSelector';
 const whenOperator = 'when `operator` is';
@@ -77,9 +73,8 @@ const nodeTerm = fields<NodeSelectorTerm>({
   matchFields: each((path, requirement) => [
     ...validateOperator(path, requirement, fieldOperators),
     ...(requirement.key === 'metadata.name'
-      ? each<string>((itemPath, name) => validateString(itemPath, name, dnsSubdomain))(
-          `${path}.values`,
-          requirement.values,
+      ? validateEach(`${path}.values`, requirement.values, (itemPath, name) =>
+          validateString(itemPath, name, dnsSubdomain),
         )
       : [invalidValue(`${path}.key`, requirement.key ?? '', 'not a valid field selector key')]),
   ]),
@@ -124,14 +119,14 @@ function validatePodAffinityTerm(path: string, term: Partial<PodAffinityTerm> = 
     ...validateLabelKeys(`${path}.matchLabelKeys`, matchLabelKeys, labelSelector),
     ...validateLabelKeys(`${path}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
     ...validateKeysNotInSelector(path, matchLabelKeys, labelSelector),
-    ...each<string>((itemPath, key) =>
+    ...validateEach(`${path}.matchLabelKeys`, matchLabelKeys, (itemPath, key) =>
       invalidIf(
         mismatchLabelKeys.includes(key),
         itemPath,
         key,
         'exists in both matchLabelKeys and mismatchLabelKeys',
       ),
-    )(`${path}.matchLabelKeys`, matchLabelKeys),
+    ),
     ...requiredIf(!topologyKey, `${path}.topologyKey`, 'can not be empty'),
     ...validateString(`${path}.topologyKey`, topologyKey, qualifiedName),
   ];
@@ -148,7 +143,7 @@ function validateLabelKeys(
       path,
       'must not be specified when labelSelector is not set',
     );
-  return each<string>((itemPath, key) => validateString(itemPath, key, qualifiedName))(path, keys);
+  return validateEach(path, keys, (itemPath, key) => validateString(itemPath, key, qualifiedName));
 }
 
 /**
@@ -160,14 +155,14 @@ function validateKeysNotInSelector(
   keys: readonly string[],
   selector?: LabelSelector,
 ): FieldError[] {
-  return each<string>((itemPath, key) =>
+  return validateEach(path, keys, (itemPath, key) =>
     invalidIf(
       listKeys(selector).filter((other) => other === key).length > 1,
       itemPath,
       key,
       duplicateKeyMessage,
     ),
-  )(path, keys);
+  );
 }
 
 function listKeys({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string[] {

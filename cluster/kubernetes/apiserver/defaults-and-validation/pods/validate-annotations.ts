@@ -1,6 +1,7 @@
 // Validation of the annotations that have a special meaning on Pods.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpecificAnnotations and
 // ValidatePodSpecificAnnotationUpdates.
+
 import type {
   AppArmorProfile,
   Container,
@@ -9,8 +10,10 @@ import type {
   PodTemplateSpec,
   StringMap,
 } from 'course/kit';
+import { forbiddenValue } from '#apimachinery';
 import { validateLocalDescendingPath } from '#kubernetes-logic';
-import { forbiddenIf, invalidIf, maxInt32 } from './rules.ts';
+import { forbiddenIf, invalidIf } from '../fields/validators.ts';
+import { maxInt32 } from './rules.ts';
 
 /**
  * The prefix of the legacy annotation that sets a container's AppArmor profile. The container name
@@ -124,7 +127,7 @@ export function validateAppArmorMatch(
     const profilePath = `${itemPath}.securityContext.appArmorProfile`;
     const mustMatch = 'in annotation and field must match';
     if (type !== profile.type)
-      return forbiddenIf(true, `${profilePath}.type`, `apparmor type ${mustMatch}`);
+      return [forbiddenValue(`${profilePath}.type`, `apparmor type ${mustMatch}`)];
     return forbiddenIf(
       localhostProfile !== profile.localhostProfile,
       `${profilePath}.localhostProfile`,

@@ -3,26 +3,18 @@
 // `earlier` ones.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateContainers and its
 // counterparts for init and ephemeral containers.
-import type {
-  Container,
-  ContainerPort,
-  EphemeralContainer,
-  FieldError,
-  PodSpec,
-  VolumeMount,
-} from 'course/kit';
+
+import type { Container, ContainerPort, EphemeralContainer, FieldError, PodSpec } from 'course/kit';
 import { missingReference } from '#apimachinery';
 import { protocols, validatePortNumber } from '../fields/ports.ts';
 import { dnsLabel, portName } from '../fields/text-formats.ts';
+import { duplicateIf, forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
 import {
   between,
-  duplicateIf,
   each,
   enumOf,
   fields,
   forbiddenFields,
-  forbiddenIf,
-  invalidIf,
   optionalString,
   required,
 } from './rules.ts';
@@ -146,9 +138,10 @@ function validateEphemeralContainer(
       path,
       container,
     ),
-    ...each<VolumeMount>(forbiddenFields(['subPath', 'subPathExpr'], message))(
+    ...validateEach(
       `${path}.volumeMounts`,
       volumeMounts,
+      forbiddenFields(['subPath', 'subPathExpr'], message),
     ),
   ];
 }
@@ -181,5 +174,5 @@ function validateHostPortConflicts(path: string, containers: readonly Container[
       key,
     );
   });
-  return each(fields<Container>({ ports }))(path, containers);
+  return validateEach(path, containers, fields<Container>({ ports }));
 }

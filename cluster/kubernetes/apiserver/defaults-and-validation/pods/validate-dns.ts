@@ -1,16 +1,18 @@
 // Validation of a Pod's name resolution settings.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and
 // ValidateHostAliases.
+
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { dnsSubdomain, searchDomain } from '../fields/text-formats.ts';
+import { invalidIf, requiredIf, validateEach } from '../fields/validators.ts';
 import { ipAddress } from '../network/ip-addresses.ts';
-import { each, fields, invalidIf, requiredIf, validString } from './rules.ts';
+import { each, fields, validString } from './rules.ts';
 
 const dnsConfigRules = fields<PodDNSConfig>({
   nameservers: (path, servers = []) => [
     ...invalidIf(servers.length > 3, path, servers, 'must not have more than 3 nameservers'),
-    ...each(validString(ipAddress))(path, servers),
+    ...validateEach(path, servers, validString(ipAddress)),
   ],
   searches: (path, domains = []) => [
     ...invalidIf(domains.length > 32, path, domains, 'must not have more than 32 search paths'),
@@ -20,9 +22,9 @@ const dnsConfigRules = fields<PodDNSConfig>({
       domains,
       'must not have more than 2048 characters (including spaces) in the search list',
     ),
-    ...each<string>((itemPath, domain) =>
+    ...validateEach(path, domains, (itemPath, domain) =>
       domain === '.' ? [] : validString(searchDomain)(itemPath, domain.replace(/\.$/, '')),
-    )(path, domains),
+    ),
   ],
   options: each((path, { name }) => requiredIf(!name, path, 'must not be empty')),
 });

@@ -1,6 +1,7 @@
 // Validation of the downward API, which exposes a Pod's own fields to its containers.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateObjectFieldSelector and
 // validateContainerResourceFieldSelector, and pkg/apis/core/pods/helpers.go.
+
 import {
   compareQuantities,
   type FieldError,
@@ -11,7 +12,7 @@ import {
 } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
-import { invalidIf, requiredIf } from './rules.ts';
+import { invalidIf, requiredIf } from '../fields/validators.ts';
 
 /** How a value is exposed: as an environment variable or as a file in a volume. */
 export type Exposure = 'variable' | 'file';

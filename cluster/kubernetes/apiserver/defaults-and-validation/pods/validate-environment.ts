@@ -1,5 +1,6 @@
 // Validation of a container's environment variables.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateEnv and ValidateEnvFrom.
+
 import type {
   ConfigMapKeySelector,
   EnvFromSource,
@@ -9,7 +10,8 @@ import type {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { dataKey, dnsSubdomain, type TextFormat, variableName } from '../fields/text-formats.ts';
-import { each, fields, invalidIf, optionalString, required, validString } from './rules.ts';
+import { invalidIf, validateEach } from '../fields/validators.ts';
+import { each, fields, optionalString, required, validString } from './rules.ts';
 import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
 const multipleSourcesMessage = 'may not have more than one field specified at a time';
@@ -55,7 +57,7 @@ const envFromSource = fields<EnvFromSource>({
 
 /** Validates a container's `envFrom`. */
 export function validateEnvFrom(path: string, sources?: readonly EnvFromSource[]): FieldError[] {
-  return each<EnvFromSource>((itemPath, from) => [
+  return validateEach(path, sources, (itemPath, from) => [
     ...envFromSource(itemPath, from),
     ...invalidIf(
       !from.configMapRef && !from.secretRef,
@@ -64,5 +66,5 @@ export function validateEnvFrom(path: string, sources?: readonly EnvFromSource[]
       'must specify one of: `configMapRef` or `secretRef`',
     ),
     ...invalidIf(from.configMapRef && from.secretRef, path, '', multipleSourcesMessage),
-  ])(path, sources);
+  ]);
 }

@@ -1,10 +1,12 @@
 // Validation of a container's volume mounts and block devices.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and
 // ValidateVolumeDevices.
+
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
 import { missingReference, validateEnum } from '#apimachinery';
 import { validateLocalDescendingPath } from '#kubernetes-logic';
-import { each, forbiddenIf, invalidIf, requiredIf } from './rules.ts';
+import { forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
+import { each } from './rules.ts';
 
 /**
  * The volumes that can be mounted, by name. Undefined if more will be added later, so names can't

@@ -1,11 +1,12 @@
 // The rules of the `resize` subresource.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodResize, and
 // pkg/registry/core/pod/strategy.go, dropNonResizeUpdates.
+
 import { type Container, deepEqual, type FieldError, type Pod, qosClass } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
 import { hasPodLevelResources } from '../../../objects/pod-resources.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
-import { forbiddenIf, invalidIf } from './rules.ts';
+import { forbiddenIf, invalidIf } from '../fields/validators.ts';
 import { validatePodSpec } from './validate-pod-spec.ts';
 
 const lists = ['containers', 'initContainers'] as const;

@@ -8,14 +8,13 @@ import type {
 } from 'course/kit';
 import { validateLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { duplicateIf, invalidIf } from '../fields/validators.ts';
 import { validatePodLevelResources } from './pod-level-resources.ts';
 import {
   between,
-  duplicateIf,
   each,
   enumOf,
   fields,
-  invalidIf,
   maxInt32,
   optionalString,
   required,

@@ -1,17 +1,11 @@
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
+
 import type { ContainerStatus, FieldError, Pod, PodCondition, PodStatus } from 'course/kit';
 import { immutableFieldMessage } from '#apimachinery';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
 import { familyOf, ipAddress } from '../network/ip-addresses.ts';
-import {
-  between,
-  each,
-  fields,
-  forbiddenIf,
-  invalidIf,
-  optionalString,
-  validString,
-} from './rules.ts';
+import { between, each, fields, optionalString, validString } from './rules.ts';
 import { validateClaimStatuses } from './validate-resource-claims.ts';
 import { userOrGroupId } from './validate-security.ts';
 
@@ -105,7 +99,7 @@ function validateIps(path: string, list: readonly { ip?: string }[] = []): Field
   const families = new Set(addresses.map((ip = '') => familyOf(ip)));
   const goIps = addresses.map((IP) => ({ IP }));
   return [
-    ...each(validString(ipAddress))(path, addresses),
+    ...validateEach(path, addresses, validString(ipAddress)),
     ...invalidIf(
       families.size < list.length,
       path,

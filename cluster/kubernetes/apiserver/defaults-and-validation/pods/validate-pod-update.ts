@@ -1,6 +1,7 @@
 // Validation of updates to a Pod's spec.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodUpdate and
 // ValidatePodEphemeralContainersUpdate.
+
 import {
   deepEqual,
   type EphemeralContainer,
@@ -12,7 +13,8 @@ import {
   type Toleration,
 } from 'course/kit';
 import { forbiddenValue, invalidValue } from '#apimachinery';
-import { between, each, forbiddenIf, invalidIf, maxInt32, required } from './rules.ts';
+import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
+import { between, each, maxInt32, required } from './rules.ts';
 import { validateTolerations } from './validate-tolerations.ts';
 
 const mutableFields = [
@@ -144,13 +146,13 @@ function validateOnlyDeletedGates(
   updated: readonly PodSchedulingGate[] = [],
   old: typeof updated = [],
 ): FieldError[] {
-  return each<PodSchedulingGate>((path, { name = '' }) =>
+  return validateEach('spec.schedulingGates', updated, (path, { name = '' }) =>
     forbiddenIf(
       !old.some((gate) => gate.name === name),
       `${path}.name`,
       `only deletion is allowed, but found new scheduling gate '${name}'`,
     ),
-  )('spec.schedulingGates', updated);
+  );
 }
 
 /** While a Pod is gated, its node constraints may be narrowed but never widened. */

@@ -1,5 +1,6 @@
 // Validation of a container's probes and lifecycle hooks.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateProbe and validateLifecycle.
+
 import type {
   Container,
   ExecAction,
@@ -12,7 +13,8 @@ import type {
 import { validateNonNegative, validateString } from '#apimachinery';
 import { validatePortNumberOrName } from '../fields/ports.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
-import { between, enumOf, fields, invalidIf, oneOf, type Rule, required } from './rules.ts';
+import { invalidIf } from '../fields/validators.ts';
+import { between, enumOf, fields, oneOf, type Rule, required } from './rules.ts';
 
 const headerName: TextFormat = (name) =>
   /^[-A-Za-z0-9]+$/.test(name)

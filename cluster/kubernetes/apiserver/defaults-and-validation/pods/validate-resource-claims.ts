@@ -11,8 +11,8 @@ import type {
 import { duplicateValue, missingReference, requiredValue } from '#apimachinery';
 import { asGoValue } from '../fields/go-struct.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { errorIf } from '../fields/validators.ts';
-import { duplicateIf, each, invalidIf, optionalString, required } from './rules.ts';
+import { duplicateIf, errorIf, invalidIf } from '../fields/validators.ts';
+import { each, optionalString, required } from './rules.ts';
 
 const sourceFields = ['resourceClaimName', 'resourceClaimTemplateName'] as const;
 

@@ -1,5 +1,6 @@
 // Validation of resource requests and limits.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateResourceRequirements.
+
 import {
   type ContainerResizePolicy,
   compareQuantities,
@@ -10,16 +11,8 @@ import {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
-import {
-  duplicateIf,
-  enumOf,
-  forbiddenIf,
-  invalidIf,
-  type Rule,
-  required,
-  requiredIf,
-  validString,
-} from './rules.ts';
+import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
+import { enumOf, type Rule, required, validString } from './rules.ts';
 
 const containerResources = /^(cpu$|memory$|ephemeral-storage$|hugepages-)/;
 const otherStandardResources =

@@ -2,6 +2,7 @@
 // value to errors. `fields` builds one for an object, and `each` for a list.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and
 // validatePodSpecSecurityContext.
+
 import type {
   AppArmorProfile,
   FieldError,
@@ -15,19 +16,8 @@ import { invalidValue, requiredValue } from '#apimachinery';
 import { validateLocalDescendingPath } from '#kubernetes-logic';
 import { asGoStruct } from '../fields/go-struct.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
-import {
-  between,
-  duplicateIf,
-  each,
-  enumOf,
-  fields,
-  forbiddenIf,
-  invalidIf,
-  maxInt32,
-  optionalString,
-  required,
-  requiredIf,
-} from './rules.ts';
+import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
+import { between, each, enumOf, fields, maxInt32, optionalString, required } from './rules.ts';
 import { listContainersWithPaths } from './validate-annotations.ts';
 
 export const userOrGroupId = between(0, maxInt32);

@@ -1,6 +1,7 @@
 import type { FieldError, Toleration } from 'course/kit';
 import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { labelValue, qualifiedName } from '../fields/text-formats.ts';
+import { invalidIf } from '../fields/validators.ts';
 
 /** The effects that a taint can have on Pods that don't tolerate it. */
 export const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const;
@@ -20,12 +21,18 @@ function validateToleration(path: string, toleration: Toleration): FieldError[] 
   const noExecuteMessage = "effect must be 'NoExecute' when `tolerationSeconds` is set";
   return [
     ...(key === '' ? [] : validateString(`${path}.key`, key, qualifiedName)),
-    ...(key === '' && operator !== 'Exists'
-      ? [invalidValue(`${path}.operator`, operator, emptyKeyMessage)]
-      : []),
-    ...(tolerationSeconds !== undefined && effect !== 'NoExecute'
-      ? [invalidValue(`${path}.effect`, effect, noExecuteMessage)]
-      : []),
+    ...invalidIf(
+      key === '' && operator !== 'Exists',
+      `${path}.operator`,
+      operator,
+      emptyKeyMessage,
+    ),
+    ...invalidIf(
+      tolerationSeconds !== undefined && effect !== 'NoExecute',
+      `${path}.effect`,
+      effect,
+      noExecuteMessage,
+    ),
     ...validateOperatorAndValue(`${path}.operator`, operator, value),
     ...validateEnum(`${path}.effect`, effect || undefined, taintEffects),
   ];

@@ -1,6 +1,7 @@
 // Validation of the volumes whose files the kubelet writes. Error paths omit the list index
 // wherever upstream's do.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateVolumeSource.
+
 import type {
   ConfigMapProjection,
   ConfigMapVolumeSource,
@@ -15,7 +16,8 @@ import type {
 } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { validateLocalNonReservedPath } from '#kubernetes-logic';
-import { between, each, fields, forbiddenIf, invalidIf, required } from './rules.ts';
+import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
+import { between, each, fields, required } from './rules.ts';
 import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
 const mode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive');
@@ -100,14 +102,14 @@ export function validateProjectedVolume(
   });
   return [
     ...mode(`${path}.defaultMode`, source.defaultMode),
-    ...each<VolumeProjection>((itemPath, from) => [
+    ...validateEach(`${path}.sources`, source.sources, (itemPath, from) => [
       ...projection(itemPath, from),
       ...forbiddenIf(
         Object.keys(from).length > 1,
         itemPath,
         'may not specify more than 1 volume type per source',
       ),
-    ])(`${path}.sources`, source.sources),
+    ]),
   ];
 }
 

@@ -8,16 +8,13 @@ import { validateLocalDescendingPath, validatePathNoBacksteps } from '#kubernete
 import { enums } from '../../../objects/openapi/enums.ts';
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { validateMaxLength } from '../fields/validators.ts';
+import { duplicateIf, forbiddenIf, invalidIf, validateMaxLength } from '../fields/validators.ts';
 import { validateClaimSpec } from '../storage/claims.ts';
 import {
   between,
-  duplicateIf,
   enumOf,
   fields,
   forbiddenFields,
-  forbiddenIf,
-  invalidIf,
   oneOf,
   optionalString,
   type Rule,

@@ -1,15 +1,14 @@
 import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicyBinding } from 'course/kit';
-import {
-  duplicateValue,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { forbiddenValue, validateEnum, validateString } from '#apimachinery';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
-import { validateRequiredEnum, validateRequiredString } from '../fields/validators.ts';
+import {
+  duplicateIf,
+  invalidIf,
+  requiredIf,
+  validateRequiredEnum,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicyBinding['spec']>;
@@ -50,9 +49,7 @@ function validateParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
         ]
       : []),
     ...validateLabelSelector(`${field}.selector`, selector),
-    ...(name || selector
-      ? []
-      : [requiredValue(field, 'one of name or selector must be specified')]),
+    ...requiredIf(!name && !selector, field, 'one of name or selector must be specified'),
     ...validateRequiredEnum(`${field}.parameterNotFoundAction`, action, ['Deny', 'Allow']),
   ];
 }
@@ -63,13 +60,14 @@ function validateValidationActions(field: string, actions: readonly string[]): F
   return [
     ...actions.flatMap((action, i) => [
       ...validateEnum(`${field}[${i}]`, action, ['Audit', 'Deny', 'Warn']),
-      ...(actions.indexOf(action) < i ? [duplicateValue(`${field}[${i}]`, action)] : []),
+      ...duplicateIf(actions.indexOf(action) < i, `${field}[${i}]`, action),
     ]),
-    ...(actions.includes('Deny') && actions.includes('Warn')
-      ? [invalidValue(field, actions, denyAndWarnDetail)]
-      : []),
-    ...(actions.length > 0
-      ? []
-      : [requiredValue(field, 'at least one validation action is required')]),
+    ...invalidIf(
+      actions.includes('Deny') && actions.includes('Warn'),
+      field,
+      actions,
+      denyAndWarnDetail,
+    ),
+    ...requiredIf(actions.length === 0, field, 'at least one validation action is required'),
   ];
 }

@@ -1,14 +1,9 @@
 import type { FieldError, MatchResources, RuleWithOperations } from 'course/kit';
-import {
-  duplicateValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { pathSegment } from '../fields/text-formats.ts';
+import { duplicateIf, invalidIf } from '../fields/validators.ts';
 
 /**
  * Applies defaults to the criteria that select requests for a policy or binding.
@@ -53,7 +48,7 @@ export function validateMatchResources(
 function validateResourceNames(field: string, names: readonly string[] = []): FieldError[] {
   return names.flatMap((name, i) => [
     ...validateString(`${field}[${i}]`, name, pathSegment),
-    ...(names.indexOf(name) < i ? [duplicateValue(`${field}[${i}]`, name)] : []),
+    ...duplicateIf(names.indexOf(name) < i, `${field}[${i}]`, name),
   ]);
 }
 
@@ -108,20 +103,19 @@ function validateRuleResources(field: string, resources: readonly string[]): Fie
   });
   // Upstream only considers the last resource without a subresource, so it accepts `[pods, '*']`.
   const last = resources.findLast((resource) => resource && !resource.includes('/'));
-  const rules = [
-    [
-      resources.includes('*/*') && resources.length > 1,
-      "if '*/*' is present, must not specify other resources",
-    ],
-    [
-      resources.includes('*') && last !== '*',
-      "if '*' is present, must not specify other resources without subresources",
-    ],
-  ] as const;
   return [
     ...entryErrors,
-    ...rules.flatMap(([isViolated, detail]) =>
-      isViolated ? invalidValue(field, resources, detail) : [],
+    ...invalidIf(
+      resources.includes('*/*') && resources.length > 1,
+      field,
+      resources,
+      "if '*/*' is present, must not specify other resources",
+    ),
+    ...invalidIf(
+      resources.includes('*') && last !== '*',
+      field,
+      resources,
+      "if '*' is present, must not specify other resources without subresources",
     ),
   ];
 }

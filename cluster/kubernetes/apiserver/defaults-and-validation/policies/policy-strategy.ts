@@ -1,16 +1,15 @@
 import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicy } from 'course/kit';
-import {
-  duplicateValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { getPolicyVariableTypes } from '../../admission/policies/evaluate-policy.ts';
 import { kindName } from '../fields/kind-name.ts';
 import { dns1035Label, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
-import { validateRequiredString } from '../fields/validators.ts';
+import {
+  duplicateIf,
+  invalidIf,
+  requiredIf,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
 import { typeCheckPolicy } from './type-checking.ts';
 import { validateExpression, validateMatchConditions } from './validate-expression.ts';
@@ -106,7 +105,7 @@ function validatePolicy(
           valueExpression,
           compileOptions,
         ),
-        ...(isDuplicate ? [duplicateValue(`${field}.key`, key)] : []),
+        ...duplicateIf(isDuplicate, `${field}.key`, key),
       ];
     }),
   ];
@@ -133,15 +132,13 @@ function validateMatchConstraints(constraints: Spec['matchConstraints']): FieldE
   const isEmpty = !constraints.resourceRules?.length;
   return [
     ...validateMatchResources(field, constraints),
-    ...(isEmpty ? [requiredValue(`${field}.resourceRules`)] : []),
+    ...requiredIf(isEmpty, `${field}.resourceRules`),
   ];
 }
 
 function validateVariableName(field: string, name: string | undefined): FieldError[] {
   if (!name) return [requiredValue(field, 'name is not specified')];
-  return /^[A-Za-z_]\w*$/.test(name)
-    ? []
-    : [invalidValue(field, name, 'must be a valid CEL identifier')];
+  return invalidIf(!/^[A-Za-z_]\w*$/.test(name), field, name, 'must be a valid CEL identifier');
 }
 
 function validateValidation(
@@ -155,12 +152,18 @@ function validateValidation(
     ...(messageExpression
       ? validateCel(`${field}.messageExpression`, messageExpression, 'string')
       : []),
-    ...(message && !message.trim()
-      ? [invalidValue(`${field}.message`, message, 'must be non-empty if specified')]
-      : []),
-    ...(/[\r\n]/.test(message.trim())
-      ? [invalidValue(`${field}.message`, message, 'must not contain line breaks')]
-      : []),
+    ...invalidIf(
+      message && !message.trim(),
+      `${field}.message`,
+      message,
+      'must be non-empty if specified',
+    ),
+    ...invalidIf(
+      /[\r\n]/.test(message.trim()),
+      `${field}.message`,
+      message,
+      'must not contain line breaks',
+    ),
     ...validateEnum(`${field}.reason`, reason, reasons),
   ];
 }

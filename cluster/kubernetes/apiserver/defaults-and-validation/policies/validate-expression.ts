@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue } from '#apimachinery';
 import type {
   ExpressionCompiler,
   ExpressionSignature,
@@ -7,7 +7,7 @@ import type {
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
-import { validateRequiredString } from '../fields/validators.ts';
+import { duplicateIf, invalidIf, validateRequiredString } from '../fields/validators.ts';
 
 /**
  * Validates that a CEL expression is present, compiles, and has one of the allowed result types.
@@ -24,9 +24,12 @@ export function validateExpression(
     return [invalidValue(field, text, `compilation failed: ${errors.join('\n')}`)];
   const { results } = options;
   const expected = results.length > 1 ? `one of [${results.join(' ')}]` : results[0];
-  return results.some(canReturn)
-    ? []
-    : [invalidValue(field, text, `must evaluate to ${expected} but got ${type}`)];
+  return invalidIf(
+    !results.some(canReturn),
+    field,
+    text,
+    `must evaluate to ${expected} but got ${type}`,
+  );
 }
 
 /** Validates the names and expressions of a policy's or webhook's match conditions. */
@@ -47,7 +50,7 @@ export function validateMatchConditions(
           })
         : [requiredValue(`${conditionField}.expression`)]),
       ...validateRequiredString(`${conditionField}.name`, name, qualifiedName),
-      ...(name && names.indexOf(name) < i ? [duplicateValue(`${conditionField}.name`, name)] : []),
+      ...duplicateIf(name && names.indexOf(name) < i, `${conditionField}.name`, name),
     ];
   });
 }

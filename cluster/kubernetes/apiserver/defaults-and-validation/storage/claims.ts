@@ -10,12 +10,14 @@ import {
   type ResourceStrategy,
   type TypedLocalObjectReference,
 } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { requiredValue, validateEnum } from '#apimachinery';
 import { findObject } from '#kubernetes-logic';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
   validateImmutableField,
   validateOptionalString,
   validateRequiredString,
@@ -74,9 +76,10 @@ export function validateClaimSpec(
   const size = spec.resources?.requests?.storage;
   const sizeField = `${field}.resources[storage]`;
   return [
-    ...errorIf(
+    ...requiredIf(
       !accessModes?.length,
-      requiredValue(`${field}.accessModes`, 'at least 1 access mode is required'),
+      `${field}.accessModes`,
+      'at least 1 access mode is required',
     ),
     ...validateLabelSelector(`${field}.selector`, spec.selector),
     ...validateAccessModes(`${field}.accessModes`, accessModes),
@@ -91,9 +94,11 @@ export function validateClaimSpec(
     ...validateEnum(`${field}.volumeMode`, spec.volumeMode, volumeModes),
     ...(dataSource ? validateDataSource(`${field}.dataSource`, dataSource) : []),
     ...(dataSourceRef ? validateDataSource(`${field}.dataSourceRef`, dataSourceRef) : []),
-    ...errorIf(
+    ...invalidIf(
       dataSource && dataSourceRef && !deepEqual(dataSource, dataSourceRef),
-      invalidValue(field, {}, 'must match dataSourceRef'),
+      field,
+      {},
+      'must match dataSourceRef',
     ),
     ...validateOptionalString(
       `${field}.volumeAttributesClassName`,
@@ -126,7 +131,7 @@ function validateDataSource(field: string, source: TypedLocalObjectReference): F
   return [
     ...validateRequiredString(`${field}.name`, name),
     ...validateRequiredString(`${field}.kind`, kind),
-    ...errorIf(!apiGroup && kind !== 'PersistentVolumeClaim', invalidValue(field, kind, detail)),
+    ...invalidIf(!apiGroup && kind !== 'PersistentVolumeClaim', field, kind, detail),
     ...validateOptionalString(`${field}.apiGroup`, apiGroup, dnsSubdomain),
   ];
 }
@@ -185,22 +190,18 @@ function validateClaimUpdate(
   const detail =
     'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
   return [
-    ...errorIf(!deepEqual(spec, allowed), forbiddenValue('spec', detail)),
-    ...errorIf(
+    ...forbiddenIf(!deepEqual(spec, allowed), 'spec', detail),
+    ...forbiddenIf(
       sizeChange < 0 &&
         compareQuantities(getRequestedSize(claim), status?.capacity?.storage ?? '0') <= 0,
-      forbiddenValue(
-        'spec.resources.requests.storage',
-        'field can not be less than status.capacity',
-      ),
+      'spec.resources.requests.storage',
+      'field can not be less than status.capacity',
     ),
     ...validateImmutableField('volumeMode', spec.volumeMode, oldSpec.volumeMode),
-    ...errorIf(
+    ...forbiddenIf(
       old.status?.currentVolumeAttributesClassName && !volumeAttributesClassName,
-      forbiddenValue(
-        'spec.volumeAttributesClassName',
-        `update to ${volumeAttributesClassName === '' ? 'empty string' : 'nil'} is forbidden when status.currentVolumeAttributesClassName is not nil`,
-      ),
+      'spec.volumeAttributesClassName',
+      `update to ${volumeAttributesClassName === '' ? 'empty string' : 'nil'} is forbidden when status.currentVolumeAttributesClassName is not nil`,
     ),
   ];
 }

@@ -10,10 +10,8 @@ import {
 } from 'course/kit';
 import {
   duplicateValue,
-  forbiddenValue,
   immutableFieldMessage,
   invalidValue,
-  requiredValue,
   validateEnum,
   validateNonNegative,
   validateString,
@@ -22,7 +20,11 @@ import { asGoValue } from '../fields/go-struct.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
+  duplicateIf,
   errorIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateImmutableField,
   validateOptionalString,
@@ -90,9 +92,10 @@ export const csiNodeStrategy: Partial<ResourceStrategy> = {
     return [
       ...validateEach('spec.drivers', drivers, (field, driver, i) => [
         ...validateNodeDriver(field, driver),
-        ...errorIf(
+        ...duplicateIf(
           drivers.findIndex(({ name }) => name === driver.name) < i,
-          duplicateValue(`${field}.name`, driver.name),
+          `${field}.name`,
+          driver.name,
         ),
       ]),
       ...drivers
@@ -119,8 +122,8 @@ function validateNodeDriver(field: string, driver: NodeDriver): FieldError[] {
     ...validateRequiredString(`${field}.nodeID`, nodeID),
     ...validateNonNegative(`${field}.allocatable.count`, allocatable?.count),
     ...topologyKeys.flatMap((key, i) => [
-      ...errorIf(key === '', requiredValue(field)),
-      ...errorIf(topologyKeys.indexOf(key) < i, duplicateValue(field, key)),
+      ...requiredIf(key === '', field),
+      ...duplicateIf(topologyKeys.indexOf(key) < i, field, key),
       ...validateString(field, key, qualifiedName),
     ]),
   ];
@@ -135,9 +138,11 @@ export const storageCapacityStrategy: Partial<ResourceStrategy> = {
     return [
       ...validateLabelSelector('nodeTopology', nodeTopology),
       ...validateString('storageClassName', storageClassName, dnsSubdomain),
-      ...errorIf(
+      ...invalidIf(
         compareQuantities(capacity ?? '0', '0') < 0,
-        invalidValue('capacity', capacity, 'must be greater than or equal to 0'),
+        'capacity',
+        capacity,
+        'must be greater than or equal to 0',
       ),
       ...(old ? validateImmutableField('nodeTopology', nodeTopology, old.nodeTopology) : []),
       ...(old
@@ -169,17 +174,16 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
       'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
       ...validateRequiredString('spec.attacher', attacher),
-      ...errorIf(volume === undefined && !inline, requiredValue('spec.source', exactlyOneDetail)),
-      ...errorIf(
-        volume === '',
-        requiredValue(volumeField, 'must specify non empty persistentVolumeName'),
-      ),
-      ...errorIf(volume && inline, forbiddenValue('spec.source', exactlyOneDetail)),
+      ...requiredIf(volume === undefined && !inline, 'spec.source', exactlyOneDetail),
+      ...requiredIf(volume === '', volumeField, 'must specify non empty persistentVolumeName'),
+      ...forbiddenIf(volume && inline, 'spec.source', exactlyOneDetail),
       ...validateString('spec.nodeName', nodeName, dnsSubdomain),
       ...(old
-        ? errorIf(
+        ? invalidIf(
             !deepEqual(object.spec ?? {}, old.spec ?? {}),
-            invalidValue('spec', goSpec, immutableFieldMessage),
+            'spec',
+            goSpec,
+            immutableFieldMessage,
           )
         : validateDriverName('spec.attacher', attacher)),
       ...validateOptionalString(volumeField, volume, dnsSubdomain),

@@ -5,17 +5,12 @@ import {
   type StorageClass,
   type TopologySelectorTerm,
 } from 'course/kit';
-import {
-  duplicateValue,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { forbiddenValue, validateEnum, validateString } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  duplicateIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateImmutableField,
   validateRequiredString,
@@ -34,9 +29,11 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
         storageClass.provisioner?.toLowerCase(),
         qualifiedName,
       ),
-      ...errorIf(
+      ...invalidIf(
         storageClass.parameters?.[''] !== undefined,
-        invalidValue('parameters', '', 'field can not be empty.'),
+        'parameters',
+        '',
+        'field can not be empty.',
       ),
       ...validateEnum('reclaimPolicy', storageClass.reclaimPolicy || undefined, [
         'Delete',
@@ -47,9 +44,10 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
         ...validateTopologyTerm(field, term),
         // Upstream also compares a term with the later ones while those are still empty, so an
         // empty term counts as a duplicate.
-        ...errorIf(
+        ...duplicateIf(
           deepEqual(term, {}) || topologies.slice(0, i).some((each) => deepEqual(each, term)),
-          duplicateValue(`${field}.matchLabelExpressions`, ''),
+          `${field}.matchLabelExpressions`,
+          '',
         ),
       ]),
       ...(old ? validateStorageClassUpdate(storageClass, old as unknown as StorageClass) : []),
@@ -64,12 +62,12 @@ function validateTopologyTerm(field: string, { matchLabelExpressions = [] }: Top
     expressionsField,
     matchLabelExpressions,
     (expressionField, { key = '', values = [] }, i) => [
-      ...errorIf(values.length === 0, requiredValue(`${expressionField}.values`)),
+      ...requiredIf(values.length === 0, `${expressionField}.values`),
       ...validateEach(`${expressionField}.values`, values, (valueField, value, j) =>
-        errorIf(values.indexOf(value) < j, duplicateValue(valueField, value)),
+        duplicateIf(values.indexOf(value) < j, valueField, value),
       ),
       ...validateString(`${expressionField}.key`, key, qualifiedName),
-      ...errorIf(keys.slice(0, i).includes(key), duplicateValue(`${expressionField}.key`, key)),
+      ...duplicateIf(keys.slice(0, i).includes(key), `${expressionField}.key`, key),
     ],
   );
 }

@@ -1,8 +1,7 @@
 import { deepEqual, type ResourceStrategy, type VolumeAttributesClass } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
-import { validateRequiredString } from '../fields/validators.ts';
-import { invalidIf, requiredIf } from '../pods/rules.ts';
+import { invalidIf, requiredIf, validateRequiredString } from '../fields/validators.ts';
 
 /** Upstream: kubernetes pkg/apis/storage/validation/validation.go, ValidateVolumeAttributesClass. */
 export const volumeAttributesClassStrategy: Partial<ResourceStrategy> = {

@@ -5,17 +5,11 @@ import {
   quantityValue,
   type Unstructured,
 } from 'course/kit';
-import {
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { errorIf, validateMaxLength } from '../fields/validators.ts';
+import { forbiddenIf, invalidIf, requiredIf, validateMaxLength } from '../fields/validators.ts';
 
 /** A Pod sees a volume either as a block device or as a directory. */
 export const volumeModes = ['Block', 'Filesystem'] as const;
@@ -27,9 +21,10 @@ export function validateAccessModes(field: string, modes: readonly string[] = []
   const supportedModes = new Set(modes.filter((mode) => accessModes.includes(mode)));
   return [
     ...modes.flatMap((mode) => validateEnum(field, mode, accessModes)),
-    ...errorIf(
+    ...forbiddenIf(
       supportedModes.has('ReadWriteOncePod') && supportedModes.size > 1,
-      forbiddenValue(field, 'may not use ReadWriteOncePod with other access modes'),
+      field,
+      'may not use ReadWriteOncePod with other access modes',
     ),
   ];
 }
@@ -37,7 +32,7 @@ export function validateAccessModes(field: string, modes: readonly string[] = []
 /** Validates that a size is greater than 0. */
 export function validatePositiveQuantity(field: string, size: Quantity): FieldError[] {
   const detail = 'must be greater than zero';
-  return errorIf(compareQuantities(size, '0') <= 0, invalidValue(field, size, detail));
+  return invalidIf(compareQuantities(size, '0') <= 0, field, size, detail);
 }
 
 /** Validates that a size, if set, isn't negative. */
@@ -54,7 +49,7 @@ export function validateSizes(field: string, sizes: ResourceList = {}): FieldErr
 /** Validates a CSI driver name, which may contain uppercase letters. */
 export function validateDriverName(field: string, name = ''): FieldError[] {
   return [
-    ...errorIf(name === '', requiredValue(field)),
+    ...requiredIf(name === '', field),
     ...validateMaxLength(field, name.length, 63),
     ...validateString(field, name, (text) => dnsSubdomain(text.toLowerCase())),
   ];

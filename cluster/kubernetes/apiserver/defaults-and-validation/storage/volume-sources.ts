@@ -1,9 +1,9 @@
 import type { FieldError, PersistentVolumeSpec } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { forbiddenValue, requiredValue, validateEnum } from '#apimachinery';
 import { validatePathNoBacksteps } from '#kubernetes-logic';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { errorIf, validateRequiredString } from '../fields/validators.ts';
+import { invalidIf, requiredIf, validateRequiredString } from '../fields/validators.ts';
 import { validateDriverName } from './volume-fields.ts';
 
 type Spec = PersistentVolumeSpec;
@@ -39,7 +39,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   nfs: {
     required: ['server', 'path'],
     validate: (field, { path = '' }) =>
-      errorIf(path[0] !== '/', invalidValue(`${field}.path`, path, 'must be an absolute path')),
+      invalidIf(path[0] !== '/', `${field}.path`, path, 'must be an absolute path'),
   },
   rbd: {
     required: ['monitors', 'image'],
@@ -51,25 +51,22 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
     required: ['targetPortal', 'iqn'],
     defaults: { iscsiInterface: 'default' },
     validate: (field, { iqn, lun = 0 }) => [
-      ...errorIf(
-        iqn && !/^(iqn|eui|naa)/.test(iqn),
-        invalidValue(`${field}.iqn`, iqn, 'must be valid format'),
-      ),
-      ...errorIf(
+      ...invalidIf(iqn && !/^(iqn|eui|naa)/.test(iqn), `${field}.iqn`, iqn, 'must be valid format'),
+      ...invalidIf(
         lun < 0 || lun > 255,
-        invalidValue(`${field}.lun`, lun, 'must be between 0 and 255, inclusive'),
+        `${field}.lun`,
+        lun,
+        'must be between 0 and 255, inclusive',
       ),
     ],
   },
   cinder: { required: ['volumeID'] },
   fc: {
     validate: (field, { targetWWNs, wwids }) =>
-      errorIf(
+      requiredIf(
         !targetWWNs?.length && !wwids?.length,
-        requiredValue(
-          `${field}.targetWWNs`,
-          'must specify either targetWWNs or wwids, but not both',
-        ),
+        `${field}.targetWWNs`,
+        'must specify either targetWWNs or wwids, but not both',
       ),
   },
   flexVolume: { required: ['driver'] },

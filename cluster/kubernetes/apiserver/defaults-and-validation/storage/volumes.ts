@@ -8,12 +8,15 @@ import {
   type ResourceStrategy,
   type VolumeNodeAffinity,
 } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { requiredValue, validateEnum } from '#apimachinery';
 import { asGoValue } from '../fields/go-struct.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
   errorIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
   validateImmutableField,
   validateOptionalString,
   validateRequiredString,
@@ -90,19 +93,21 @@ function validateVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
   const { accessModes, nodeAffinity, persistentVolumeReclaimPolicy: policy } = spec;
   const policyField = 'spec.persistentVolumeReclaimPolicy';
   return [
-    ...errorIf(!accessModes?.length, requiredValue('spec.accessModes')),
+    ...requiredIf(!accessModes?.length, 'spec.accessModes'),
     ...validateAccessModes('spec.accessModes', accessModes),
     ...validateCapacity('spec.capacity', spec.capacity),
     ...validateEnum(policyField, policy, ['Delete', 'Recycle', 'Retain']),
     ...(nodeAffinity ? validateVolumeNodeAffinity('spec.nodeAffinity.required', nodeAffinity) : []),
     ...validateVolumeSources(spec),
-    ...errorIf(
+    ...requiredIf(
       spec.local && !nodeAffinity,
-      requiredValue('spec.nodeAffinity', 'Local volume requires node affinity'),
+      'spec.nodeAffinity',
+      'Local volume requires node affinity',
     ),
-    ...errorIf(
+    ...forbiddenIf(
       policy === 'Recycle' && /^\/[/.]*$/.test(spec.hostPath?.path ?? ''),
-      forbiddenValue(policyField, "may not be 'recycle' for a hostPath mount of '/'"),
+      policyField,
+      "may not be 'recycle' for a hostPath mount of '/'",
     ),
     ...validateOptionalString(
       'spec.storageClassName',
@@ -126,10 +131,7 @@ function validateAttributesClass({
       dnsSubdomain,
       'an empty string is disallowed',
     ),
-    ...errorIf(
-      !csi,
-      requiredValue('spec.csi', 'has to be specified when using volumeAttributesClassName'),
-    ),
+    ...requiredIf(!csi, 'spec.csi', 'has to be specified when using volumeAttributesClassName'),
   ];
 }
 
@@ -138,7 +140,7 @@ function validateCapacity(field: string, capacity?: ResourceList): FieldError[] 
   const badValue = capacity ? Object.fromEntries(sizes) : null;
   const detail = 'supported values: "storage"';
   return [
-    ...errorIf(sizes.length === 0, requiredValue(field)),
+    ...requiredIf(sizes.length === 0, field),
     ...errorIf(capacity?.storage === undefined || sizes.length > 1, {
       type: 'FieldValueNotSupported',
       field,
@@ -163,25 +165,22 @@ function validateVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeS
   const field = 'spec.persistentvolumesource';
   const oldSources = getVolumeSources(old);
   return [
-    ...errorIf(
+    ...forbiddenIf(
       oldSources.length > 0 && !deepEqual(getVolumeSources(spec), oldSources),
-      forbiddenValue(field, `${field} is immutable after creation`),
+      field,
+      `${field} is immutable after creation`,
     ),
     ...validateImmutableField('volumeMode', spec.volumeMode, old.volumeMode),
-    ...errorIf(
+    ...invalidIf(
       old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
-      invalidValue(
-        'nodeAffinity',
-        asGoValue(spec.nodeAffinity ?? null, 'v1.VolumeNodeAffinity'),
-        'field is immutable, except for updating from beta label to GA',
-      ),
+      'nodeAffinity',
+      asGoValue(spec.nodeAffinity ?? null, 'v1.VolumeNodeAffinity'),
+      'field is immutable, except for updating from beta label to GA',
     ),
-    ...errorIf(
+    ...forbiddenIf(
       old.volumeAttributesClassName && spec.volumeAttributesClassName === undefined,
-      forbiddenValue(
-        'spec.volumeAttributesClassName',
-        'update from non-nil value to nil is forbidden',
-      ),
+      'spec.volumeAttributesClassName',
+      'update from non-nil value to nil is forbidden',
     ),
   ];
 }

@@ -1,8 +1,13 @@
 import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
 import { validatePositive } from '../fields/counts.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
-import { errorIf, validateRequiredString } from '../fields/validators.ts';
+import {
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { validateContainerResourceName } from '../resource-names.ts';
 
 interface ObjectReference {
@@ -37,46 +42,41 @@ const sourceValidators: Readonly<
     ...validateCrossVersionObjectReference(`${field}.describedObject`, describedObject),
     ...validateRequiredName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
     ...validateMetricTarget(`${field}.target`, target),
-    ...errorIf(
+    ...requiredIf(
       target.value === undefined && target.averageValue === undefined,
-      requiredValue(
-        `${field}.target.averageValue`,
-        'must set either a target value or averageValue',
-      ),
+      `${field}.target.averageValue`,
+      'must set either a target value or averageValue',
     ),
   ],
   external: (field, { metric, target = {} }) => [
     ...validateRequiredName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
     ...validateMetricTarget(`${field}.target`, target),
-    ...errorIf(
+    ...requiredIf(
       target.value === undefined && target.averageValue === undefined,
-      requiredValue(
-        `${field}.target.averageValue`,
-        'must set either a target value for metric or a per-pod target',
-      ),
+      `${field}.target.averageValue`,
+      'must set either a target value for metric or a per-pod target',
     ),
-    ...errorIf(
+    ...forbiddenIf(
       target.value !== undefined && target.averageValue !== undefined,
-      forbiddenValue(
-        `${field}.target.value`,
-        'may not set both a target value for metric and a per-pod target',
-      ),
+      `${field}.target.value`,
+      'may not set both a target value for metric and a per-pod target',
     ),
   ],
   pods: (field, { metric, target = {} }) => [
     ...validateRequiredName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
     ...validateMetricTarget(`${field}.target`, target),
-    ...errorIf(
+    ...requiredIf(
       target.averageValue === undefined,
-      requiredValue(`${field}.target.averageValue`, 'must specify a positive target averageValue'),
+      `${field}.target.averageValue`,
+      'must specify a positive target averageValue',
     ),
   ],
   resource: (field, { name, target }) => [
-    ...errorIf(!name, requiredValue(`${field}.name`, 'must specify a resource name')),
+    ...requiredIf(!name, `${field}.name`, 'must specify a resource name'),
     ...validateUsageTarget(`${field}.target`, target),
   ],
   containerResource: (field, { name, container, target }) => [
-    ...errorIf(!name, requiredValue(`${field}.name`, 'must specify a resource name')),
+    ...requiredIf(!name, `${field}.name`, 'must specify a resource name'),
     ...(name ? validateContainerResourceName(`${field}.name`, name) : []),
     ...validateRequiredString(
       `${field}.container`,
@@ -102,17 +102,15 @@ export function validateMetricSpec(
     ? type.replace(/^./, (first) => first.toLowerCase())
     : '';
   return [
-    ...errorIf(!type, requiredValue(`${field}.type`, 'must specify a metric source type')),
+    ...requiredIf(!type, `${field}.type`, 'must specify a metric source type'),
     ...validateEnum(`${field}.type`, type, metricTypes),
     ...present
       .slice(0, 1)
       .flatMap((name) => sourceValidators[name]!(`${field}.${name}`, sourcesByName[name]!)),
-    ...errorIf(
+    ...requiredIf(
       expected && !sourcesByName[expected],
-      requiredValue(
-        `${field}.${expected}`,
-        'must populate information for the given metric source',
-      ),
+      `${field}.${expected}`,
+      'must populate information for the given metric source',
     ),
     ...(present.length > 1 ? present : [])
       .filter((name) => name !== expected)
@@ -147,19 +145,15 @@ function validateUsageTarget(field: string, target: MetricTarget = {}): FieldErr
   );
   return [
     ...validateMetricTarget(field, target),
-    ...errorIf(
+    ...requiredIf(
       setTargets.length === 0,
-      requiredValue(
-        `${field}.averageUtilization`,
-        'must set either a target raw value or a target utilization',
-      ),
+      `${field}.averageUtilization`,
+      'must set either a target raw value or a target utilization',
     ),
-    ...errorIf(
+    ...forbiddenIf(
       setTargets.length === 2,
-      forbiddenValue(
-        `${field}.averageValue`,
-        'may not set both a target raw value and a target utilization',
-      ),
+      `${field}.averageValue`,
+      'may not set both a target raw value and a target utilization',
     ),
   ];
 }
@@ -167,10 +161,12 @@ function validateUsageTarget(field: string, target: MetricTarget = {}): FieldErr
 function validateMetricTarget(field: string, target: MetricTarget): FieldError[] {
   const { type = '' } = target;
   return [
-    ...errorIf(!type, requiredValue(`${field}.type`, 'must specify a metric target type')),
-    ...errorIf(
+    ...requiredIf(!type, `${field}.type`, 'must specify a metric target type'),
+    ...invalidIf(
       !['Utilization', 'Value', 'AverageValue'].includes(type),
-      invalidValue(`${field}.type`, type, 'must be either Utilization, Value, or AverageValue'),
+      `${field}.type`,
+      type,
+      'must be either Utilization, Value, or AverageValue',
     ),
     ...(['value', 'averageValue'] as const)
       .filter((name) => compareQuantities(target[name] ?? '1', '0') <= 0)

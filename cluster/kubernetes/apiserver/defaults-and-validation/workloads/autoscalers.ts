@@ -1,7 +1,7 @@
 import type { FieldError, HorizontalPodAutoscaler, ResourceStrategy } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { validateEnum } from '#apimachinery';
 import { validatePositive } from '../fields/counts.ts';
-import { errorIf } from '../fields/validators.ts';
+import { forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateCrossVersionObjectReference, validateMetricSpec } from './autoscaler-metrics.ts';
 
 /** Limits how fast an autoscaler scales in one direction. */
@@ -47,19 +47,18 @@ export const autoscalerStrategy: Partial<ResourceStrategy> = {
     const scaleToZeroDetail =
       'must specify at least one Object or External metric to support scaling to zero replicas';
     return [
-      ...errorIf(minReplicas < 1, invalidValue('spec.minReplicas', minReplicas, `${atLeast} 1`)),
+      ...invalidIf(minReplicas < 1, 'spec.minReplicas', minReplicas, `${atLeast} 1`),
       ...validatePositive('spec.maxReplicas', maxReplicas),
-      ...errorIf(
+      ...invalidIf(
         maxReplicas < minReplicas,
-        invalidValue('spec.maxReplicas', maxReplicas, `${atLeast} \`minReplicas\``),
+        'spec.maxReplicas',
+        maxReplicas,
+        `${atLeast} \`minReplicas\``,
       ),
       ...validateCrossVersionObjectReference('spec.scaleTargetRef', spec.scaleTargetRef),
       ...validateTargetGroup(spec.scaleTargetRef),
       ...metrics.flatMap((metric, i) => validateMetricSpec(`spec.metrics[${i}]`, metric)),
-      ...errorIf(
-        minReplicas === 0 && !scalesToZero,
-        forbiddenValue('spec.metrics', scaleToZeroDetail),
-      ),
+      ...forbiddenIf(minReplicas === 0 && !scalesToZero, 'spec.metrics', scaleToZeroDetail),
       ...(['scaleUp', 'scaleDown'] as const).flatMap((direction) => {
         const rules = (spec.behavior as Behavior | undefined)?.[direction];
         return rules ? validateScalingRules(`spec.behavior.${direction}`, rules) : [];
@@ -80,9 +79,11 @@ function defaultBehavior({ scaleUp, scaleDown }: Behavior): Behavior {
  * without one.
  */
 function validateTargetGroup({ kind = '', apiVersion = '' } = {}): FieldError[] {
-  return errorIf(
+  return invalidIf(
     kind !== 'ReplicationController' && !/^[^/]+\//.test(apiVersion),
-    invalidValue('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'),
+    'spec.scaleTargetRef.apiVersion',
+    apiVersion,
+    'apiVersion must specify API group',
   );
 }
 
@@ -91,10 +92,7 @@ function validateScalingRules(field: string, rules: ScalingRules): FieldError[] 
   return [
     ...validateRange(`${field}.stabilizationWindowSeconds`, window, 0, 3600),
     ...validateEnum(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
-    ...errorIf(
-      policies.length === 0,
-      requiredValue(`${field}.policies`, 'must specify at least one Policy'),
-    ),
+    ...requiredIf(policies.length === 0, `${field}.policies`, 'must specify at least one Policy'),
     ...policies.flatMap(({ type = '', value = 0, periodSeconds = 0 }, i) => [
       ...validateEnum(`${field}.policies[${i}].type`, type, ['Percent', 'Pods']),
       ...validateRange(`${field}.policies[${i}].value`, value, 1),
@@ -106,7 +104,7 @@ function validateScalingRules(field: string, rules: ScalingRules): FieldError[] 
 function validateRange(field: string, value: number, min: 0 | 1, max = value): FieldError[] {
   const lowerBound = min === 0 ? 'greater than or equal to zero' : 'greater than zero';
   return [
-    ...errorIf(value < min, invalidValue(field, value, `must be ${lowerBound}`)),
-    ...errorIf(value > max, invalidValue(field, value, `must be less than or equal to ${max}`)),
+    ...invalidIf(value < min, field, value, `must be ${lowerBound}`),
+    ...invalidIf(value > max, field, value, `must be less than or equal to ${max}`),
   ];
 }

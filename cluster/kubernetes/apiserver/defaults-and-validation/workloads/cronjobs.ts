@@ -1,7 +1,7 @@
 import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit';
-import { invalidValue, validateEnum } from '#apimachinery';
+import { validateEnum } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/validators.ts';
+import { errorIf, invalidIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
@@ -37,10 +37,7 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
         'successfulJobsHistoryLimit',
         'failedJobsHistoryLimit',
       ]),
-      ...errorIf(
-        name.length > 52,
-        invalidValue('metadata.name', name, 'must be no more than 52 characters'),
-      ),
+      ...invalidIf(name.length > 52, 'metadata.name', name, 'must be no more than 52 characters'),
     ];
   },
 };
@@ -50,10 +47,7 @@ function validateJobTemplateSpec(field: string, spec: JobSpec): FieldError[] {
   const { selector, manualSelector } = spec;
   return [
     ...validateJobSpec(field, spec),
-    ...errorIf(
-      selector,
-      invalidValue(`${field}.selector`, selector, '`selector` will be auto-generated'),
-    ),
+    ...invalidIf(selector, `${field}.selector`, selector, '`selector` will be auto-generated'),
     ...errorIf(manualSelector, {
       type: 'FieldValueNotSupported',
       field: `${field}.manualSelector`,

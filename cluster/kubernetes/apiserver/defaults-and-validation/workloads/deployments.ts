@@ -1,7 +1,6 @@
 import type { Deployment, ResourceStrategy } from 'course/kit';
-import { invalidValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/validators.ts';
+import { invalidIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { defaultUpdateStrategy, validateDeploymentStrategy } from './update-strategies.ts';
 import { validateReplicatedSpec, validateSelectorUnchanged } from './validate-template.ts';
@@ -30,13 +29,11 @@ export const deploymentStrategy: Partial<ResourceStrategy> = {
         'revisionHistoryLimit',
         'progressDeadlineSeconds',
       ]),
-      ...errorIf(
+      ...invalidIf(
         deadline <= minReadySeconds,
-        invalidValue(
-          'spec.progressDeadlineSeconds',
-          deadline,
-          'must be greater than minReadySeconds',
-        ),
+        'spec.progressDeadlineSeconds',
+        deadline,
+        'must be greater than minReadySeconds',
       ),
       ...validateSelectorUnchanged(spec, old as Deployment | undefined),
     ];

@@ -1,9 +1,9 @@
 import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
-import { invalidValue, validateEnum } from '#apimachinery';
+import { validateEnum } from '#apimachinery';
 import { validateAtMost100Percent, validateIntOrPercent } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
-import { errorIf } from '../fields/validators.ts';
+import { invalidIf } from '../fields/validators.ts';
 
 const specFields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
 
@@ -13,9 +13,11 @@ export const disruptionBudgetStrategy: Partial<ResourceStrategy> = {
     const { spec = {} } = object as PodDisruptionBudget;
     const bothSetDetail = 'minAvailable and maxUnavailable cannot be both set';
     return [
-      ...errorIf(
+      ...invalidIf(
         spec.minAvailable !== undefined && spec.maxUnavailable !== undefined,
-        invalidValue('spec', asGoStruct(spec, specFields), bothSetDetail),
+        'spec',
+        asGoStruct(spec, specFields),
+        bothSetDetail,
       ),
       ...(['minAvailable', 'maxUnavailable'] as const).flatMap((name) => [
         ...validateIntOrPercent(`spec.${name}`, spec[name]),

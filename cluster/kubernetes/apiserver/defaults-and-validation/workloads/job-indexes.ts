@@ -6,6 +6,8 @@ import { invalidValue, requiredValue, validateNonNegative } from '#apimachinery'
 import { asGoValue } from '../fields/go-struct.ts';
 import {
   errorIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateMaxItems,
   validateMaxLength,
@@ -35,7 +37,7 @@ export function validateSuccessPolicy(field: string, spec: JobSpec): FieldError[
   const { rules = [] } = successPolicy;
   const detail = 'at least one rules must be specified when the successPolicy is specified';
   return [
-    ...errorIf(rules.length === 0, requiredValue(`${field}.rules`, detail)),
+    ...requiredIf(rules.length === 0, `${field}.rules`, detail),
     ...validateMaxItems(`${field}.rules`, rules.length, maxRules),
     ...validateEach(`${field}.rules`, rules, (path, rule) => validateRule(path, rule, completions)),
   ];
@@ -50,13 +52,11 @@ function validateRule(path: string, rule: SuccessPolicyRule, completions: number
   const { intervals, errors } = parseIndexes(`${path}.succeededIndexes`, indexes, completions);
   const total = intervals.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const atMost = (max: number, noun: string) =>
-    errorIf(
+    invalidIf(
       count !== undefined && count > max,
-      invalidValue(
-        `${path}.succeededCount`,
-        count,
-        `must be less than or equal to ${max} (the number of ${noun})`,
-      ),
+      `${path}.succeededCount`,
+      count,
+      `must be less than or equal to ${max} (the number of ${noun})`,
     );
   return [
     ...validateMaxLength(`${path}.succeededIndexes`, indexes?.length ?? 0, maxIndexesLength),

@@ -1,6 +1,6 @@
 import type { FieldError, Job } from 'course/kit';
-import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/validators.ts';
+import { immutableFieldMessage, invalidValue } from '#apimachinery';
+import { errorIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateStatusIndexes } from './job-indexes.ts';
 
 type Status = NonNullable<Job['status']>;
@@ -65,19 +65,21 @@ function validateTimes({ spec, status = {} }: Job): FieldError[] {
       completionTime && !isComplete,
       completionTimeError('cannot set completionTime when there is no Complete=True condition'),
     ),
-    ...errorIf(
+    ...requiredIf(
       !completionTime && isComplete,
-      requiredValue('status.completionTime', 'completionTime is required for Complete jobs'),
+      'status.completionTime',
+      'completionTime is required for Complete jobs',
     ),
     ...errorIf(
       startTime && completionTime && completionTime < startTime,
       completionTimeError('must be equal to or after `startTime`'),
     ),
-    ...errorIf(
+    ...requiredIf(
       !startTime &&
         hasTrueCondition(status, 'Complete', 'Failed') &&
         !(spec?.suspend && spec.completions === 0),
-      requiredValue('status.startTime', 'startTime is required for finished job'),
+      'status.startTime',
+      'startTime is required for finished job',
     ),
   ];
 }
@@ -86,25 +88,29 @@ function validatePodCounts({ spec, status = {} }: Job): FieldError[] {
   const { active = 0, ready = 0, terminating = 0, completedIndexes } = status;
   const isFinished = hasTrueCondition(status, 'Complete', 'Failed');
   return [
-    ...errorIf(
+    ...invalidIf(
       isFinished && active > 0,
-      invalidValue('status.active', active, 'active>0 is invalid for finished job'),
+      'status.active',
+      active,
+      'active>0 is invalid for finished job',
     ),
-    ...errorIf(
+    ...invalidIf(
       completedIndexes && spec?.completionMode !== 'Indexed',
-      invalidValue(
-        'status.completedIndexes',
-        completedIndexes,
-        'cannot set non-empty completedIndexes when non-indexed completion mode',
-      ),
+      'status.completedIndexes',
+      completedIndexes,
+      'cannot set non-empty completedIndexes when non-indexed completion mode',
     ),
-    ...errorIf(
+    ...invalidIf(
       isFinished && terminating > 0,
-      invalidValue('status.terminating', terminating, 'terminating>0 is invalid for finished job'),
+      'status.terminating',
+      terminating,
+      'terminating>0 is invalid for finished job',
     ),
-    ...errorIf(
+    ...invalidIf(
       status.ready !== undefined && ready > active,
-      invalidValue('status.ready', ready, 'cannot set more ready pods than active'),
+      'status.ready',
+      ready,
+      'cannot set more ready pods than active',
     ),
   ];
 }
@@ -121,13 +127,16 @@ function validateTransition({ spec, status = {} }: Job, oldStatus: Status): Fiel
       .map((name) =>
         invalidValue(`status.${name}`, status[name] ?? 0, `cannot decrease the ${name} counter`),
       ),
-    ...errorIf(
+    ...invalidIf(
       oldStatus.completionTime && completionTime && oldStatus.completionTime !== completionTime,
-      invalidValue('status.completionTime', completionTime, immutableFieldMessage),
+      'status.completionTime',
+      completionTime,
+      immutableFieldMessage,
     ),
-    ...errorIf(
+    ...requiredIf(
       oldStatus.startTime && oldStatus.startTime !== startTime && !spec?.suspend,
-      requiredValue('status.startTime', 'startTime cannot be removed for unsuspended job'),
+      'status.startTime',
+      'startTime cannot be removed for unsuspended job',
     ),
     ...errorIf(
       hasTrueCondition(oldStatus, 'SuccessCriteriaMet') &&

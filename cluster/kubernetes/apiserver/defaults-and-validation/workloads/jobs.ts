@@ -13,7 +13,7 @@ import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachiner
 import { asGoValue } from '../fields/go-struct.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
-import { errorIf } from '../fields/validators.ts';
+import { errorIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
@@ -50,7 +50,7 @@ export const jobStrategy: Partial<ResourceStrategy> = {
         ? []
         : validateGeneratedSelector(spec, generateLabels(object as Job))),
       ...validateJobSpec('spec', spec),
-      ...errorIf(!spec.selector, requiredValue('spec.selector')),
+      ...requiredIf(!spec.selector, 'spec.selector'),
       ...validateLabelSelector('spec.selector', spec.selector),
       ...validateSelectorMatchesTemplate(spec),
       ...(old ? validateJobSpecUpdate(spec, old as Job) : validateHostnames(object as Job)),
@@ -106,9 +106,11 @@ function validateGeneratedSelector(
           ? invalidValue(field, quoteLabels(labels), detail)
           : requiredValue(field, detail);
       }),
-    ...errorIf(
+    ...invalidIf(
       selector && isValidSelector(selector) && !matchesLabelSelector(selector, generatedLabels),
-      invalidValue('spec.selector', quoteSelector(selector), '`selector` not auto-generated'),
+      'spec.selector',
+      quoteSelector(selector),
+      '`selector` not auto-generated',
     ),
   ];
 }
@@ -118,9 +120,11 @@ function validateHostnames({ metadata, spec }: Job): FieldError[] {
   const { completionMode, completions = 0 } = spec!;
   const lastHostname = `${metadata?.name}-${completions - 1}`;
   const detail = `will not able to create pod with invalid DNS label: ${lastHostname}`;
-  return errorIf(
+  return invalidIf(
     completionMode === 'Indexed' && completions > 0 && dnsLabel(lastHostname).length > 0,
-    invalidValue('metadata.name', metadata?.name, detail),
+    'metadata.name',
+    metadata?.name,
+    detail,
   );
 }
 

@@ -1,13 +1,7 @@
 import type { FieldError, JobSpec } from 'course/kit';
-import {
-  duplicateValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
-import { errorIf } from '../fields/validators.ts';
+import { duplicateIf, errorIf, invalidIf } from '../fields/validators.ts';
 
 type Rule = NonNullable<JobSpec['podFailurePolicy']>['rules'][number];
 
@@ -43,9 +37,11 @@ function validateRule(field: string, rule: Rule, spec: JobSpec): FieldError[] {
   const ruleError = (detail: string) => invalidValue(field, undefined, `specifying ${detail}`);
   const hasConditions = onPodConditions.length > 0;
   return [
-    ...errorIf(
+    ...invalidIf(
       action === 'FailIndex' && spec.backoffLimitPerIndex === undefined,
-      invalidValue(`${field}.action`, action, 'requires the backoffLimitPerIndex to be set'),
+      `${field}.action`,
+      action,
+      'requires the backoffLimitPerIndex to be set',
     ),
     ...validateRequiredEnum(`${field}.action`, action, actions),
     ...(onExitCodes ? validateExitCodes(`${field}.onExitCodes`, onExitCodes, spec) : []),
@@ -82,24 +78,32 @@ function validateExitCodes(
   const [valuesField, values] = [`${field}.values`, rawValues ?? []];
   return [
     ...validateRequiredEnum(`${field}.operator`, operator, ['In', 'NotIn']),
-    ...errorIf(
+    ...invalidIf(
       containerName !== undefined && !containerExists,
-      invalidValue(`${field}.containerName`, containerName, unknownContainerDetail),
+      `${field}.containerName`,
+      containerName,
+      unknownContainerDetail,
     ),
-    ...errorIf(
+    ...invalidIf(
       values.length === 0,
-      invalidValue(valuesField, rawValues ?? null, 'at least one value is required'),
+      valuesField,
+      rawValues ?? null,
+      'at least one value is required',
     ),
     ...values.flatMap((code, i) => [
-      ...errorIf(
+      ...invalidIf(
         operator === 'In' && code === 0,
-        invalidValue(`${valuesField}[${i}]`, code, 'must not be 0 for the In operator'),
+        `${valuesField}[${i}]`,
+        code,
+        'must not be 0 for the In operator',
       ),
-      ...errorIf(values.indexOf(code) < i, duplicateValue(`${valuesField}[${i}]`, code)),
+      ...duplicateIf(values.indexOf(code) < i, `${valuesField}[${i}]`, code),
     ]),
-    ...errorIf(
+    ...invalidIf(
       values.some((code, i) => code < (values[i - 1] ?? code)),
-      invalidValue(valuesField, values, 'must be ordered'),
+      valuesField,
+      values,
+      'must be ordered',
     ),
   ];
 }

@@ -1,7 +1,7 @@
 import type { FieldError, ReplicationController, ResourceStrategy, StringMap } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/validators.ts';
+import { requiredIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import {
@@ -31,7 +31,7 @@ export const replicationControllerStrategy: Partial<ResourceStrategy> = {
     const spec = (object as ReplicationController).spec!;
     return [
       ...validateNonNegativeFields('spec', spec, ['minReadySeconds']),
-      ...errorIf(isEmpty(spec.selector), requiredValue('spec.selector')),
+      ...requiredIf(isEmpty(spec.selector), 'spec.selector'),
       ...validateNonNegativeFields('spec', spec, ['replicas']),
       ...validateSelectedTemplate(spec),
     ];

@@ -17,7 +17,7 @@ import { validateNonNegativeFields } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
-import { errorIf } from '../fields/validators.ts';
+import { invalidIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { defaultClaim, validateClaimSpec } from '../storage/claims.ts';
@@ -90,13 +90,11 @@ function validatePolicies(spec: Spec): FieldError[] {
     spec;
   const field = 'spec.persistentVolumeClaimRetentionPolicy';
   return [
-    ...errorIf(
+    ...invalidIf(
       managementPolicy !== 'OrderedReady' && managementPolicy !== 'Parallel',
-      invalidValue(
-        'spec.podManagementPolicy',
-        managementPolicy,
-        "must be 'OrderedReady' or 'Parallel'",
-      ),
+      'spec.podManagementPolicy',
+      managementPolicy,
+      "must be 'OrderedReady' or 'Parallel'",
     ),
     ...validateUpdateStrategy(spec.updateStrategy),
     ...(['whenDeleted', 'whenScaled'] as const).flatMap((name) =>
@@ -114,7 +112,7 @@ function validateUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): F
     asGoStruct({ partition: 0, ...rollingUpdate }, ['partition', 'maxUnavailable']);
   const onlyRollingDetail = "only allowed for updateStrategy 'RollingUpdate'";
   if (type === 'OnDelete')
-    return errorIf(quoted, invalidValue(`${field}.rollingUpdate`, quoted, onlyRollingDetail));
+    return invalidIf(quoted, `${field}.rollingUpdate`, quoted, onlyRollingDetail);
   const quotedStrategy = asGoStruct({ type, rollingUpdate: quoted }, ['type', 'rollingUpdate']);
   return [invalidValue(field, quotedStrategy, "must be 'RollingUpdate' or 'OnDelete'")];
 }

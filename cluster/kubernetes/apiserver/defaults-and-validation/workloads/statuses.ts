@@ -1,8 +1,8 @@
 import type { FieldError, Job, Namespace, ResourceQuota, Unstructured } from 'course/kit';
-import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
-import { errorIf } from '../fields/validators.ts';
+import { duplicateIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateQuotaAmounts } from '../resource-quotas.ts';
 import { validateJobStatusUpdate } from './job-status.ts';
 
@@ -115,9 +115,11 @@ function atMost(total: string, ...names: string[]): StatusRule {
 
 function validateCollisionCount(object: Unstructured, old: Unstructured): FieldError[] {
   const [count, oldCount] = [object, old].map((each) => getCounts(each).collisionCount);
-  return errorIf(
+  return invalidIf(
     oldCount !== undefined && (count ?? -Infinity) < oldCount,
-    invalidValue('status.collisionCount', count ?? 0, 'cannot be decremented'),
+    'status.collisionCount',
+    count ?? 0,
+    'cannot be decremented',
   );
 }
 
@@ -125,8 +127,8 @@ function validateConditionTypes({ status }: Unstructured): FieldError[] {
   const { conditions = [] } = (status ?? {}) as { conditions?: { type?: string }[] };
   const types = conditions.map(({ type = '' }) => type);
   return types.flatMap((type, i) => [
-    ...errorIf(types.indexOf(type) < i, duplicateValue(`status.conditions[${i}].type`, type)),
-    ...errorIf(type === '', requiredValue(`status.conditions[${i}].type`)),
+    ...duplicateIf(types.indexOf(type) < i, `status.conditions[${i}].type`, type),
+    ...requiredIf(type === '', `status.conditions[${i}].type`),
   ]);
 }
 
@@ -145,5 +147,5 @@ function validateNamespacePhase(object: Unstructured): FieldError[] {
     ? ['Terminating', 'not empty']
     : ['Active', 'empty'];
   const detail = `may only be '${expected}' if \`deletionTimestamp\` is ${timestampState}`;
-  return errorIf(phase !== expected, invalidValue('status.Phase', phase, detail));
+  return invalidIf(phase !== expected, 'status.Phase', phase, detail);
 }

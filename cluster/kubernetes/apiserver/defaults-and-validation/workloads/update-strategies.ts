@@ -1,12 +1,12 @@
 import type { FieldError } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { validateEnum } from '#apimachinery';
 import {
   parseIntOrPercent,
   validateAtMost100Percent,
   validateIntOrPercent,
 } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
-import { errorIf } from '../fields/validators.ts';
+import { forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 
 /** How many extra or unavailable Pods a rollout allows, as counts or percentages. */
 interface RollingUpdateLimits {
@@ -37,16 +37,18 @@ export function validateDeploymentStrategy(strategy: UpdateStrategy = {}): Field
   const field = 'spec.strategy.rollingUpdate';
   const { type, rollingUpdate } = strategy;
   const onlyRollingDetail = "may not be specified when strategy `type` is 'Recreate'";
-  if (type === 'Recreate') return errorIf(rollingUpdate, forbiddenValue(field, onlyRollingDetail));
+  if (type === 'Recreate') return forbiddenIf(rollingUpdate, field, onlyRollingDetail);
   if (type !== 'RollingUpdate')
     return unsupportedTypeErrors('spec.strategy', strategy, ['Recreate', 'RollingUpdate']);
   const { maxSurge, maxUnavailable } = rollingUpdate ?? {};
   return [
     ...validateIntOrPercent(`${field}.maxUnavailable`, maxUnavailable),
     ...validateIntOrPercent(`${field}.maxSurge`, maxSurge),
-    ...errorIf(
+    ...invalidIf(
       !parseIntOrPercent(maxSurge) && !parseIntOrPercent(maxUnavailable),
-      invalidValue(`${field}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0'),
+      `${field}.maxUnavailable`,
+      maxUnavailable,
+      'may not be 0 when `maxSurge` is 0',
     ),
     ...validateAtMost100Percent(`${field}.maxUnavailable`, maxUnavailable),
   ];
@@ -69,13 +71,16 @@ export function validateDaemonSetUpdateStrategy(strategy: UpdateStrategy = {}): 
     ...validateIntOrPercent(surgeField, maxSurge),
     ...validateAtMost100Percent(unavailableField, maxUnavailable),
     ...validateAtMost100Percent(surgeField, maxSurge),
-    ...errorIf(
+    ...invalidIf(
       parseIntOrPercent(maxSurge) && parseIntOrPercent(maxUnavailable),
-      invalidValue(surgeField, maxSurge, 'may not be set when maxUnavailable is non-zero'),
+      surgeField,
+      maxSurge,
+      'may not be set when maxUnavailable is non-zero',
     ),
-    ...errorIf(
+    ...requiredIf(
       !parseIntOrPercent(maxSurge) && !parseIntOrPercent(maxUnavailable),
-      requiredValue(unavailableField, 'cannot be 0 when maxSurge is 0'),
+      unavailableField,
+      'cannot be 0 when maxSurge is 0',
     ),
   ];
 }

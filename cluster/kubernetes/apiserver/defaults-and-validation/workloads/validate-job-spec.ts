@@ -2,7 +2,7 @@ import type { FieldError, JobSpec } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { errorIf } from '../fields/validators.ts';
+import { invalidIf, requiredIf } from '../fields/validators.ts';
 import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { validateSuccessPolicy } from './job-indexes.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
@@ -27,9 +27,10 @@ export function validateJobSpec(field: string, spec: JobSpec): FieldError[] {
   const replacementPolicies = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];
   return [
     ...validateNonNegativeFields(field, spec, countFields),
-    ...errorIf(
+    ...requiredIf(
       spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined,
-      requiredValue(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'),
+      `${field}.backoffLimitPerIndex`,
+      'when maxFailedIndexes is specified',
     ),
     ...validateManagedBy(`${field}.managedBy`, spec.managedBy),
     ...validateEnum(`${field}.completionMode`, completionMode, ['NonIndexed', 'Indexed']),
@@ -58,22 +59,24 @@ function validateIndexedJob(field: string, spec: JobSpec): FieldError[] {
   const when = 'when completion mode is Indexed';
   const atMost = 'must be less than or equal to';
   return [
-    ...errorIf(completions === undefined, requiredValue(`${field}.completions`, when)),
-    ...errorIf(
+    ...requiredIf(completions === undefined, `${field}.completions`, when),
+    ...invalidIf(
       parallelism > maxIndexedParallelism,
-      invalidValue(
-        `${field}.parallelism`,
-        parallelism,
-        `${atMost} ${maxIndexedParallelism} ${when}`,
-      ),
+      `${field}.parallelism`,
+      parallelism,
+      `${atMost} ${maxIndexedParallelism} ${when}`,
     ),
-    ...errorIf(
+    ...invalidIf(
       maxFailed !== undefined && maxFailed > (completions ?? maxFailed),
-      invalidValue(`${field}.maxFailedIndexes`, maxFailed, `${atMost} completions`),
+      `${field}.maxFailedIndexes`,
+      maxFailed,
+      `${atMost} completions`,
     ),
-    ...errorIf(
+    ...invalidIf(
       (maxFailed ?? 0) > maxTrackedIndexes,
-      invalidValue(`${field}.maxFailedIndexes`, maxFailed, `${atMost} ${maxTrackedIndexes}`),
+      `${field}.maxFailedIndexes`,
+      maxFailed,
+      `${atMost} ${maxTrackedIndexes}`,
     ),
     ...validateLargeJob(field, spec),
   ];
@@ -84,12 +87,10 @@ function validateLargeJob(field: string, spec: JobSpec): FieldError[] {
   if (backoffLimitPerIndex === undefined || completions <= maxTrackedIndexes) return [];
   const detail = `must be less than or equal to ${maxTrackedIndexesOfLargeJob} when completions are above ${maxTrackedIndexes} and used with backoff limit per index`;
   return [
-    ...errorIf(
+    ...requiredIf(
       maxFailedIndexes === undefined,
-      requiredValue(
-        `${field}.maxFailedIndexes`,
-        `must be specified when completions is above ${maxTrackedIndexes}`,
-      ),
+      `${field}.maxFailedIndexes`,
+      `must be specified when completions is above ${maxTrackedIndexes}`,
     ),
     ...(['parallelism', 'maxFailedIndexes'] as const)
       .filter((name) => (spec[name] ?? 0) > maxTrackedIndexesOfLargeJob)

@@ -5,15 +5,9 @@ import {
   matchesLabelSelector,
   type PodTemplateSpec,
 } from 'course/kit';
-import {
-  forbiddenValue,
-  immutableFieldMessage,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-} from '#apimachinery';
+import { immutableFieldMessage, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { isEmptySelector, validateLabelSelector } from '../fields/selectors.ts';
-import { errorIf } from '../fields/validators.ts';
+import { forbiddenIf } from '../fields/validators.ts';
 import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 
@@ -87,12 +81,10 @@ export function validateSelectorMatchesTemplate({
 export function validateLongRunningTemplate({ spec }: PodTemplateSpec, kind: string): FieldError[] {
   return [
     ...validateEnum('spec.template.spec.restartPolicy', spec?.restartPolicy, ['Always']),
-    ...errorIf(
+    ...forbiddenIf(
       spec?.activeDeadlineSeconds !== undefined,
-      forbiddenValue(
-        'spec.template.spec.activeDeadlineSeconds',
-        `activeDeadlineSeconds in ${kind} is not Supported`,
-      ),
+      'spec.template.spec.activeDeadlineSeconds',
+      `activeDeadlineSeconds in ${kind} is not Supported`,
     ),
   ];
 }
