@@ -1,5 +1,6 @@
 import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy } from 'course/kit';
 import { immutableFieldMessage, invalidValue } from '#apimachinery';
+import { asGoValue } from './fields/go-struct.ts';
 import type { ResourceList } from './fields/quantities.ts';
 import { errorIf, invalidIf, requiredIf } from './fields/validators.ts';
 import {
@@ -75,13 +76,7 @@ function validateScopes({ scopes: names = [], hard }: Spec): FieldError[] {
 function validateScopeSelector({ scopeSelector, hard }: Spec): FieldError[] {
   const path = 'spec.scopeSelector.matchExpressions';
   const { matchExpressions = [] } = scopeSelector ?? {};
-  const goSelector = {
-    MatchExpressions: matchExpressions.map(({ scopeName = '', operator = '', values = null }) => ({
-      ScopeName: scopeName,
-      Operator: operator,
-      Values: values,
-    })),
-  };
+  const goSelector = asGoValue({ matchExpressions }, 'v1.ScopeSelector');
   return [
     ...matchExpressions.flatMap(({ scopeName = '', ...rest }) => [
       ...invalidIf(

@@ -1,6 +1,7 @@
 import type { FieldError } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
+import { asGoValue } from '../../defaults-and-validation/fields/go-struct.ts';
 import { requiredIf } from '../../defaults-and-validation/fields/validators.ts';
 import type { Rule, Schema } from '../schema.ts';
 import {
@@ -102,8 +103,9 @@ function validateRuleExpressions(
   { compiler, warn }: RuleContext,
 ): FieldError[] {
   const { rule: condition, messageExpression: message } = compileRule(rule, node.schema, compiler);
+  const goRule = asGoValue(rule, 'apiextensions.k8s.io/v1.ValidationRule');
   const invalidRule = (name: string, detail: string) => [
-    invalidValue(`${rulePath}.${name}`, toGoRule(rule), detail),
+    invalidValue(`${rulePath}.${name}`, goRule, detail),
   ];
   if (condition.unsupported) {
     warn(formatUnenforcedWarning(rule, condition));
@@ -125,25 +127,6 @@ function validateRuleExpressions(
       return invalidRule('messageExpression', 'messageExpression must evaluate to a string');
   }
   return validateOldSelf(rulePath, rule, condition.uses('oldSelf'), node);
-}
-
-/** Converts a rule to the Go struct that the real apiserver prints in errors. */
-function toGoRule({
-  rule,
-  message = '',
-  messageExpression = '',
-  reason,
-  fieldPath = '',
-  optionalOldSelf,
-}: Rule): object {
-  return {
-    Rule: rule,
-    Message: message,
-    MessageExpression: messageExpression,
-    Reason: reason ?? null,
-    FieldPath: fieldPath,
-    OptionalOldSelf: optionalOldSelf ?? null,
-  };
 }
 
 function validateOldSelf(

@@ -9,9 +9,9 @@ import type {
   ResourceClaimTemplate,
   ResourceStrategy,
 } from 'course/kit';
-import { findResourceType, forbiddenValue } from '#apimachinery';
+import { forbiddenValue } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
-import { validateImmutableStruct } from '../fields/internal-struct.ts';
+import { validateImmutableStruct } from '../fields/go-struct.ts';
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
 import { forbiddenIf } from '../fields/validators.ts';
 import type { FindNamespace } from '../namespaces.ts';
@@ -42,7 +42,7 @@ export function resourceClaimStrategy(
         ...validateAdminAccess(adminPath, object, findNamespace),
         ...validateDeviceClaim('spec.devices', spec.devices, compiler),
         ...(old
-          ? validateImmutableStruct(findResourceType('resourceclaims'), 'spec', spec, old.spec)
+          ? validateImmutableStruct('spec', 'resource.k8s.io/v1.ResourceClaimSpec', spec, old.spec)
           : []),
         ...(old ? validateClaimStatus(status, old as unknown as ResourceClaimObject) : []),
       ];
@@ -68,8 +68,8 @@ export function claimTemplateStrategy(
         ...validateDeviceClaim('spec.spec.devices', devices, compiler),
         ...(old
           ? validateImmutableStruct(
-              findResourceType('resourceclaimtemplates'),
               'spec',
+              'resource.k8s.io/v1.ResourceClaimTemplateSpec',
               spec,
               old.spec,
             )

@@ -8,9 +8,9 @@ import {
   type ResourceSlice,
   type ResourceStrategy,
 } from 'course/kit';
-import { findResourceType, validateString } from '#apimachinery';
+import { validateString } from '#apimachinery';
 import { semverPattern } from '../../cel/semver-pattern.ts';
-import { asInternalStruct } from '../fields/internal-struct.ts';
+import { asGoValue } from '../fields/go-struct.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { invalidIf, requiredIf, validateImmutableField } from '../fields/validators.ts';
 import { fields, optionalString, type Rule } from '../pods/rules.ts';
@@ -96,7 +96,7 @@ function validateSingleTerm(path: string, selector: NodeSelector): FieldError[] 
   const detail = 'must have exactly one node selector term';
   return [
     ...validateNodeSelector(path, selector),
-    ...invalidIf(terms?.length !== 1, termsPath, quote(termsPath, terms), detail),
+    ...invalidIf(terms?.length !== 1, termsPath, asGoValue(terms, 'v1.NodeSelectorTerm'), detail),
   ];
 }
 
@@ -133,15 +133,12 @@ const semver = optionalString((text) =>
 function validateAttribute(path: string, attribute: DeviceAttribute): FieldError[] {
   const count = Object.keys(attribute).length;
   const detail = 'exactly one value must be specified';
+  const goAttribute = asGoValue(attribute, 'resource.k8s.io/v1.DeviceAttribute');
   return [
     ...maxBytes(maxValueBytes)(`${path}.string`, attribute.string),
     ...semver(`${path}.version`, attribute.version),
     ...maxBytes(maxValueBytes)(`${path}.version`, attribute.version),
     ...requiredIf(count === 0, path, detail),
-    ...invalidIf(count > 1, path, quote('spec.devices.attributes', attribute), detail),
+    ...invalidIf(count > 1, path, goAttribute, detail),
   ];
-}
-
-function quote(path: string, value: unknown): unknown {
-  return asInternalStruct(findResourceType('resourceslices'), path, value);
 }

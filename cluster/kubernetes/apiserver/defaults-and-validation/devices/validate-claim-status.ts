@@ -5,8 +5,7 @@ import type {
   FieldError,
   ResourceClaimObject,
 } from 'course/kit';
-import { findResourceType } from '#apimachinery';
-import { validateImmutableStruct } from '../fields/internal-struct.ts';
+import { validateImmutableStruct } from '../fields/go-struct.ts';
 import { forbiddenIf } from '../fields/validators.ts';
 import { enumOf, fields, type Rule, required } from '../pods/rules.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
@@ -32,7 +31,12 @@ export function validateClaimStatus(status: ClaimStatus, old: ResourceClaimObjec
     ...validateDeviceStatuses(status),
     ...validateReservable('status.reservedFor', status, old),
     ...(allocation && oldAllocation
-      ? validateImmutableStruct(findResourceType('resourceclaims'), path, allocation, oldAllocation)
+      ? validateImmutableStruct(
+          path,
+          'resource.k8s.io/v1.AllocationResult',
+          allocation,
+          oldAllocation,
+        )
       : allocationResult(old.spec.devices)(path, allocation)),
   ];
 }

@@ -1,8 +1,8 @@
 // ServiceCIDRs and IPAddresses are only stored here. ClusterIPs are allocated without them.
 // Upstream: kubernetes pkg/apis/networking/validation/validation.go.
 import type { FieldError, IPAddress, ResourceStrategy, ServiceCIDR } from 'course/kit';
-import { findResourceType, invalidValue, requiredValue } from '#apimachinery';
-import { validateImmutableStruct } from '../fields/internal-struct.ts';
+import { invalidValue, requiredValue } from '#apimachinery';
+import { validateImmutableStruct } from '../fields/go-struct.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 import { invalidIf, validateEach, validateImmutableField } from '../fields/validators.ts';
 import { fields, optionalString, required, validString } from '../pods/rules.ts';
@@ -61,7 +61,7 @@ export const ipAddressStrategy: Partial<ResourceStrategy> = {
     return [
       ...required(parentReference)(path, parent),
       ...(old
-        ? validateImmutableStruct(findResourceType('ipaddresses'), path, parent, oldParent)
+        ? validateImmutableStruct(path, 'networking.k8s.io/v1.ParentReference', parent, oldParent)
         : []),
     ];
   },

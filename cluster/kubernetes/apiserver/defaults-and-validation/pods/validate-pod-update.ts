@@ -13,6 +13,7 @@ import {
   type Toleration,
 } from 'course/kit';
 import { forbiddenValue, invalidValue } from '#apimachinery';
+import { asGoValue } from '../fields/go-struct.ts';
 import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
 import { between, each, maxInt32, required } from './rules.ts';
 import { validateTolerations } from './validate-tolerations.ts';
@@ -171,20 +172,6 @@ function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] | undefined
   return affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 }
 
-/** Converts a term to the Go struct that the real apiserver prints in errors. */
-function toGoTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
-  const toGoRequirements = (list?: readonly NodeSelectorRequirement[]) =>
-    list?.map(({ key = '', operator = '', values = null }) => ({
-      Key: key,
-      Operator: operator,
-      Values: values,
-    })) ?? null;
-  return {
-    MatchExpressions: toGoRequirements(matchExpressions),
-    MatchFields: toGoRequirements(matchFields),
-  };
-}
-
 function validateNodeSelectorTermsUpdate(
   updated: readonly NodeSelectorTerm[] | undefined,
   old: readonly NodeSelectorTerm[] = [],
@@ -195,7 +182,7 @@ function validateNodeSelectorTermsUpdate(
     return [
       invalidValue(
         path,
-        updated?.map(toGoTerm) ?? null,
+        asGoValue(updated, 'v1.NodeSelectorTerm'),
         'no additions/deletions to non-empty NodeSelectorTerms list are allowed',
       ),
     ];
@@ -208,7 +195,7 @@ function validateNodeSelectorTermsUpdate(
     return invalidIf(
       !isPreserved,
       `${path}[${i}]`,
-      toGoTerm(updated![i]!),
+      asGoValue(updated![i], 'v1.NodeSelectorTerm'),
       'only additions are allowed (no mutations or deletions)',
     );
   });

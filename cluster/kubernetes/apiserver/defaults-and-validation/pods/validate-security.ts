@@ -57,14 +57,11 @@ const appArmorProfile = fields<AppArmorProfile>({
   },
 });
 
-/**
- * The fields of the Go struct that the real apiserver prints in errors, in order. Capitalizing
- * `sELinuxOptions` produces its Go name.
- */
+/** The fields of the Go struct that the real apiserver prints in errors, in order. */
 const contextFields = [
   'capabilities',
   'privileged',
-  'sELinuxOptions',
+  'seLinuxOptions',
   'windowsOptions',
   'runAsUser',
   'runAsGroup',
@@ -84,10 +81,7 @@ function toGoSecurityContext(context: SecurityContext): object {
     seccompProfile: seccompProfile && asGoStruct(seccompProfile, profile),
     appArmorProfile: appArmorProfile && asGoStruct(appArmorProfile, profile),
   };
-  return asGoStruct(
-    { ...context, ...nested, sELinuxOptions: context.seLinuxOptions },
-    contextFields,
-  );
+  return asGoStruct({ ...context, ...nested }, contextFields);
 }
 
 /** Validates a container's `securityContext`. */

@@ -174,7 +174,7 @@ function validateVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeS
     ...invalidIf(
       old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
       'nodeAffinity',
-      asGoValue(spec.nodeAffinity ?? null, 'v1.VolumeNodeAffinity'),
+      asGoValue(spec.nodeAffinity, 'v1.VolumeNodeAffinity'),
       'field is immutable, except for updating from beta label to GA',
     ),
     ...forbiddenIf(
