@@ -1,5 +1,6 @@
 import type { ValidatingAdmissionPolicy } from 'course/kit';
 import type { EvaluationInput, VariableTypes } from '../../cel/cel.ts';
+import { toMessage } from '../../crd/rules/evaluate-rules.ts';
 import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { evaluateExpression, meetsConditions } from '../cel/match-conditions.ts';
 import { requestVariables } from '../cel/request-values.ts';
@@ -12,9 +13,6 @@ export interface PolicyViolation {
 
 type PolicySpec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 type Validation = NonNullable<PolicySpec['validations']>[number];
-
-/** A longer result of a `messageExpression` is ignored. */
-const maxMessageLength = 5 * 1024;
 
 /**
  * Returns the CEL variables available to a policy. `names` are its `spec.variables` in scope: each
@@ -125,9 +123,7 @@ function getViolationMessage(
  */
 function evaluateMessage(evaluate: () => unknown): string {
   try {
-    const text = evaluate();
-    const trimmed = typeof text === 'string' ? text.trim() : '';
-    return trimmed.length > maxMessageLength || trimmed.includes('\n') ? '' : trimmed;
+    return toMessage(evaluate());
   } catch {
     return '';
   }

@@ -176,7 +176,7 @@ function describeEvaluationError({ message }: Error, name: string): string {
  * Returns '' if a `messageExpression` failed or its result isn't a usable message, so that the
  * caller falls back to `message`.
  */
-function toMessage(result: unknown): string {
+export function toMessage(result: unknown): string {
   const text = typeof result === 'string' ? result.trim() : '';
   return text.length > maxMessageLength || text.includes('\n') ? '' : text;
 }

@@ -4,15 +4,13 @@ import type {
   DeviceClaim,
   FieldError,
   KubernetesObject,
-  ObjectMeta,
   ResourceClaimObject,
   ResourceClaimTemplate,
   ResourceStrategy,
 } from 'course/kit';
-import { forbiddenValue } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { validateImmutableStruct } from '../fields/go-struct.ts';
-import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import { validateClaimTemplateMetadata } from '../fields/metadata.ts';
 import { forbiddenIf } from '../fields/validators.ts';
 import type { FindNamespace } from '../namespaces.ts';
 import { defaultClaimSpec } from './default-claim.ts';
@@ -64,7 +62,7 @@ export function claimTemplateStrategy(
       const { devices } = spec.spec;
       return [
         ...(old ? [] : validateAdminAccess(findAdminRequest(devices), object, findNamespace)),
-        ...validateTemplateMetadata(spec.metadata),
+        ...validateClaimTemplateMetadata('spec.metadata', spec.metadata),
         ...validateDeviceClaim('spec.spec.devices', devices, compiler),
         ...(old
           ? validateImmutableStruct(
@@ -77,18 +75,6 @@ export function claimTemplateStrategy(
       ];
     },
   };
-}
-
-function validateTemplateMetadata({
-  annotations,
-  labels,
-  ...others
-}: ObjectMeta = {}): FieldError[] {
-  return [
-    ...validateAnnotations('spec.metadata.annotations', annotations),
-    ...validateLabels('spec.metadata.labels', labels),
-    ...Object.keys(others).map((name) => forbiddenValue(`spec.metadata.${name}`, 'cannot be set')),
-  ];
 }
 
 function findAdminRequest({ requests = [] }: DeviceClaim): string | undefined {

@@ -1,5 +1,5 @@
 import type { FieldError, ObjectMeta, OwnerReference, StringMap, Unstructured } from 'course/kit';
-import { invalidValue, validateString } from '#apimachinery';
+import { forbiddenValue, invalidValue, validateString } from '#apimachinery';
 import { labelValue, qualifiedName, type TextFormat } from './text-formats.ts';
 import { invalidIf, validateMaxLength } from './validators.ts';
 
@@ -52,6 +52,18 @@ export function validateAnnotations(path: string, annotations: StringMap = {}): 
       qualifiedName(key.toLowerCase()).map((message) => invalidValue(path, key, message)),
     ),
     ...validateMaxLength(path, size, maxAnnotationBytes),
+  ];
+}
+
+/** Validates the metadata of a claim's template, which may only have labels and annotations. */
+export function validateClaimTemplateMetadata(
+  path: string,
+  { annotations, labels, ...others }: ObjectMeta = {},
+): FieldError[] {
+  return [
+    ...validateAnnotations(`${path}.annotations`, annotations),
+    ...validateLabels(`${path}.labels`, labels),
+    ...Object.keys(others).map((name) => forbiddenValue(`${path}.${name}`, 'cannot be set')),
   ];
 }
 

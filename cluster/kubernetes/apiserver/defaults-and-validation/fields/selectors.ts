@@ -1,8 +1,23 @@
 import type { FieldError, LabelSelector, LabelSelectorRequirement } from 'course/kit';
-import { invalidValue, requiredValue, validateString } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
+import { type Rule } from '../pods/rules.ts';
 import { validateLabels } from './metadata.ts';
 import { labelValue, qualifiedName } from './text-formats.ts';
-import { forbiddenIf } from './validators.ts';
+import { forbiddenIf, requiredIf } from './validators.ts';
+
+export const whenOperator = 'when `operator` is';
+const atLeastOneValue: Rule<number> = (path, count) =>
+  requiredIf(count === 0, path, `must be specified ${whenOperator} 'In' or 'NotIn'`);
+const noValues: Rule<number> = (path, count) =>
+  forbiddenIf(count > 0, path, `may not be specified ${whenOperator} 'Exists' or 'DoesNotExist'`);
+
+/** The operators that label and node selectors share, with the rule for how many values each takes. */
+export const setOperators = {
+  In: atLeastOneValue,
+  NotIn: atLeastOneValue,
+  Exists: noValues,
+  DoesNotExist: noValues,
+};
 
 /**
  * Validates a label selector.
@@ -23,26 +38,22 @@ export function isEmptySelector({ matchLabels = {}, matchExpressions = [] }: Lab
   return Object.keys(matchLabels).length + matchExpressions.length === 0;
 }
 
-function validateRequirement(
-  path: string,
-  { key, operator, values = [] }: LabelSelectorRequirement,
-): FieldError[] {
+function validateRequirement(path: string, requirement: LabelSelectorRequirement): FieldError[] {
+  const { key = '', values = [] } = requirement;
   return [
-    ...validateOperator(path, operator, values.length),
-    ...validateString(`${path}.key`, key ?? '', qualifiedName),
+    ...validateOperator(path, requirement, setOperators),
+    ...validateString(`${path}.key`, key, qualifiedName),
     ...values.flatMap((value, i) => validateString(`${path}.values[${i}]`, value, labelValue)),
   ];
 }
 
-function validateOperator(path: string, operator: string, valueCount: number): FieldError[] {
-  const when = (names: string) => `when \`operator\` is ${names}`;
-  if (operator === 'In' || operator === 'NotIn')
-    return valueCount > 0
-      ? []
-      : [requiredValue(`${path}.values`, `must be specified ${when("'In' or 'NotIn'")}`)];
-  if (operator === 'Exists' || operator === 'DoesNotExist') {
-    const detail = `may not be specified ${when("'Exists' or 'DoesNotExist'")}`;
-    return forbiddenIf(valueCount !== 0, `${path}.values`, detail);
-  }
-  return [invalidValue(`${path}.operator`, operator ?? '', 'not a valid selector operator')];
+/** Validates a requirement's operator, and its number of values with that operator's rule. */
+export function validateOperator(
+  path: string,
+  { operator = '', values = [] }: LabelSelectorRequirement,
+  operators: Readonly<Record<string, Rule<number>>>,
+): FieldError[] {
+  if (Object.hasOwn(operators, operator))
+    return operators[operator]!(`${path}.values`, values.length);
+  return [invalidValue(`${path}.operator`, operator, 'not a valid selector operator')];
 }

@@ -18,7 +18,12 @@ import type {
   WeightedPodAffinityTerm,
 } from 'course/kit';
 import { invalidValue, validateEnum, validateString } from '#apimachinery';
-import { validateLabelSelector } from '../fields/selectors.ts';
+import {
+  setOperators,
+  validateLabelSelector,
+  validateOperator,
+  whenOperator,
+} from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
 import {
   duplicateIf,
@@ -30,11 +35,6 @@ import {
 import { between, each, enumOf, fields, optionalString, type Rule, required } from './rules.ts';
 
 const duplicateKeyMessage = 'exists in both matchLabelKeys and labelSelector';
-const whenOperator = 'when `operator` is';
-const atLeastOneValue: Rule<number> = (path, count) =>
-  requiredIf(count === 0, path, `must be specified ${whenOperator} 'In' or 'NotIn'`);
-const noValues: Rule<number> = (path, count) =>
-  forbiddenIf(count > 0, path, `may not be specified ${whenOperator} 'Exists' or 'DoesNotExist'`);
 const oneValue: Rule<number> = (path, count) =>
   requiredIf(count !== 1, path, `must be specified single value ${whenOperator} 'Lt' or 'Gt'`);
 const oneNodeName: Rule<number> = (path, count) =>
@@ -45,25 +45,8 @@ const oneNodeName: Rule<number> = (path, count) =>
   );
 
 /** The rule for how many values each operator takes. */
-const labelOperators = {
-  In: atLeastOneValue,
-  NotIn: atLeastOneValue,
-  Exists: noValues,
-  DoesNotExist: noValues,
-  Gt: oneValue,
-  Lt: oneValue,
-};
+const labelOperators = { ...setOperators, Gt: oneValue, Lt: oneValue };
 const fieldOperators = { In: oneNodeName, NotIn: oneNodeName };
-
-function validateOperator(
-  path: string,
-  { operator = '', values = [] }: NodeSelectorRequirement,
-  operators: Readonly<Record<string, Rule<number>>>,
-): FieldError[] {
-  if (Object.hasOwn(operators, operator))
-    return operators[operator]!(`${path}.values`, values.length);
-  return [invalidValue(`${path}.operator`, operator, 'not a valid selector operator')];
-}
 
 const nodeTerm = fields<NodeSelectorTerm>({
   matchExpressions: each((path, requirement) => [

@@ -3,6 +3,7 @@
 // ValidatePodEphemeralContainersUpdate.
 
 import {
+  type Container,
   deepEqual,
   type EphemeralContainer,
   type FieldError,
@@ -14,8 +15,9 @@ import {
 } from 'course/kit';
 import { forbiddenValue, invalidValue } from '#apimachinery';
 import { asGoValue } from '../fields/go-struct.ts';
-import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
-import { between, each, maxInt32, required } from './rules.ts';
+import { forbiddenIf, invalidIf, requiredIf, validateEach } from '../fields/validators.ts';
+import { between, each, maxInt32 } from './rules.ts';
+import { validateImageWhitespace } from './validate-container.ts';
 import { validateTolerations } from './validate-tolerations.ts';
 
 const mutableFields = [
@@ -91,14 +93,9 @@ function resetMutableFields(spec: PodSpec, old: PodSpec): PodSpec {
   };
 }
 
-const validateImages = each<{ image?: string }>((path, { image = '' }) => [
-  ...required()(`${path}.image`, image),
-  ...invalidIf(
-    image !== image.trim(),
-    `${path}.image`,
-    image,
-    'must not have leading or trailing whitespace',
-  ),
+const validateImages = each<Container>((path, container) => [
+  ...requiredIf(!container.image, `${path}.image`),
+  ...validateImageWhitespace(path, container),
 ]);
 
 function validateEphemeralContainersUpdate(

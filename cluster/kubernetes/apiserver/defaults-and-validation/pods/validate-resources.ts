@@ -12,11 +12,8 @@ import {
 import { invalidValue } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
 import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
-import { enumOf, type Rule, required, validString } from './rules.ts';
-
-const containerResources = /^(cpu$|memory$|ephemeral-storage$|hugepages-)/;
-const otherStandardResources =
-  /^((limits|requests)\.(cpu|memory|ephemeral-storage)|requests\.(storage|hugepages-.*)|storage|pods|resourcequotas|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|secrets|configmaps|persistentvolumeclaims)$/;
+import { validateContainerResourceName } from '../resource-names.ts';
+import { enumOf, type Rule, required } from './rules.ts';
 
 export const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');
@@ -25,7 +22,7 @@ const isNative = (name: string): boolean => !name.includes('/') || name.includes
 export function validateResourceRequirements(
   path: string,
   { limits = {}, requests = {} }: ResourceRequirements = {},
-  validateName: Rule<string> = validString(findNameProblems),
+  validateName: Rule<string> = validateContainerResource,
 ): FieldError[] {
   const names = Object.keys({ ...limits, ...requests });
   const hasOnlyHugePages =
@@ -64,18 +61,13 @@ function validateAmount(path: string, name: string, amount: Quantity): FieldErro
   ];
 }
 
-function findNameProblems(name: string): string[] {
-  const problems = qualifiedName(name);
-  if (!isNative(name)) {
-    const isExtended =
-      !name.startsWith('requests.') && qualifiedName(`requests.${name}`).length === 0;
-    return [...problems, ...(isExtended ? [] : ["doesn't follow extended resource name standard"])];
-  }
-  if (name.includes('/') || containerResources.test(name)) return [...problems];
-  const isUnknown = problems.length === 0 && !otherStandardResources.test(name);
+function validateContainerResource(path: string, name: string): FieldError[] {
+  const isExtended = () =>
+    !name.startsWith('requests.') && qualifiedName(`requests.${name}`).length === 0;
+  const detail = "doesn't follow extended resource name standard";
   return [
-    ...(isUnknown ? ['must be a standard resource type or fully qualified'] : problems),
-    'must be a standard resource for containers',
+    ...validateContainerResourceName(path, name),
+    ...invalidIf(!isNative(name) && !isExtended(), path, name, detail),
   ];
 }
 

@@ -6,20 +6,12 @@
 import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { validateLocalDescendingPath, validatePathNoBacksteps } from '#kubernetes-logic';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import { validateClaimTemplateMetadata } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { duplicateIf, forbiddenIf, invalidIf, validateMaxLength } from '../fields/validators.ts';
+import { duplicateIf, forbiddenIf, invalidIf } from '../fields/validators.ts';
 import { validateClaimSpec } from '../storage/claims.ts';
-import {
-  between,
-  enumOf,
-  fields,
-  forbiddenFields,
-  oneOf,
-  optionalString,
-  type Rule,
-  required,
-} from './rules.ts';
+import { validateDriverName } from '../storage/volume-fields.ts';
+import { between, enumOf, fields, oneOf, optionalString, type Rule, required } from './rules.ts';
 import {
   validateConfigMapVolume,
   validateDownwardApiVolume,
@@ -39,11 +31,7 @@ function requireFields(...names: readonly string[]): Rule<object | undefined> {
 }
 
 const validateClaimTemplate = fields<ClaimTemplate>({
-  metadata: (field, { labels, annotations, ...others } = {}) => [
-    ...validateAnnotations(`${field}.annotations`, annotations),
-    ...validateLabels(`${field}.labels`, labels),
-    ...forbiddenFields(Object.keys(others), 'cannot be set')(field, others),
-  ],
+  metadata: validateClaimTemplateMetadata,
   spec: validateClaimSpec,
 });
 
@@ -104,11 +92,7 @@ const validateVolumeSource = oneOf<Volume & { image?: object }>(
     projected: validateProjectedVolume,
     scaleIO: requireFields('gateway', 'system', 'volumeName'),
     csi: fields<Source<'csi'>>({
-      driver: (field, name = '') => [
-        ...required()(field, name),
-        ...validateMaxLength(field, name.length, 63),
-        ...optionalString((driver) => dnsSubdomain(driver.toLowerCase()))(field, name),
-      ],
+      driver: validateDriverName,
       nodePublishSecretRef: (field, secret) => [
         ...requireFields('name')(field, secret),
         ...optionalString(dnsSubdomain)(field.replace(/\w+$/, 'name'), secret?.name),
