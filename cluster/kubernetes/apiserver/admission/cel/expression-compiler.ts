@@ -22,7 +22,7 @@ export class ExpressionCompiler {
     this.#load = load;
   }
 
-  compile(source: string, { variables }: Pick<ExpressionSignature, 'variables'>): Expression {
+  compile(source: string, variables: VariableTypes): Expression {
     return this.#cached([source, variables], (cel) => cel.compile(source, variables));
   }
 

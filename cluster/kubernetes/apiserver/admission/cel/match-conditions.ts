@@ -1,5 +1,5 @@
 import type { EvaluationInput, VariableTypes } from '../../cel/cel.ts';
-import type { ExpressionCompiler, ExpressionSignature } from './expression-compiler.ts';
+import type { ExpressionCompiler } from './expression-compiler.ts';
 
 /** A CEL condition that a request must meet for a webhook or policy to apply. */
 export interface MatchCondition {
@@ -14,21 +14,14 @@ export interface MatchCondition {
  */
 export function meetsConditions(
   conditions: readonly MatchCondition[],
-  {
-    compiler,
-    variables,
-    values,
-  }: {
-    readonly compiler: ExpressionCompiler;
-    readonly variables: VariableTypes;
-    readonly values: EvaluationInput;
-  },
+  compiler: ExpressionCompiler,
+  variables: VariableTypes,
+  values: EvaluationInput,
 ): boolean {
   const errors: string[] = [];
   for (const { expression } of conditions)
     try {
-      if (!evaluateExpression(compiler, expression, { variables, results: ['bool'] }, values))
-        return false;
+      if (!evaluateExpression(compiler, expression, variables, values)) return false;
     } catch (error) {
       errors.push((error as Error).message);
     }
@@ -40,10 +33,10 @@ export function meetsConditions(
 export function evaluateExpression(
   compiler: ExpressionCompiler,
   source: string,
-  signature: ExpressionSignature,
+  variables: VariableTypes,
   values: EvaluationInput,
 ): unknown {
-  const expression = compiler.compile(source, signature);
+  const expression = compiler.compile(source, variables);
   try {
     return expression.evaluate(values);
   } catch (error) {

@@ -41,8 +41,7 @@ export function evaluatePolicy(
     failurePolicy === 'Ignore' ? [] : [{ message: (error as Error).message }];
   try {
     const variableTypes = getPolicyVariableTypes(spec, []);
-    if (!meetsConditions(matchConditions, { compiler, variables: variableTypes, values }))
-      return [];
+    if (!meetsConditions(matchConditions, compiler, variableTypes, values)) return [];
   } catch (error) {
     return fail(error);
   }
@@ -52,23 +51,15 @@ export function evaluatePolicy(
     ...values,
     variables: { ...values.variables, variables: createLazyVariables(compiler, spec, values) },
   };
+  const evaluate = (text: string) => evaluateExpression(compiler, text, variableTypes, allValues);
   return validations.flatMap((validation) => {
     try {
-      const signature = { variables: variableTypes, results: ['bool'] };
-      if (evaluateExpression(compiler, validation.expression, signature, allValues) === true)
-        return [];
+      if (evaluate(validation.expression) === true) return [];
     } catch (error) {
       return fail(error);
     }
     const { reason } = validation;
-    const message = getViolationMessage(validation, (text) =>
-      evaluateExpression(
-        compiler,
-        text,
-        { variables: variableTypes, results: ['string'] },
-        allValues,
-      ),
-    );
+    const message = getViolationMessage(validation, evaluate);
     return [{ message, ...(reason && { reason }) }];
   });
 }
@@ -85,12 +76,7 @@ function createLazyVariables(
     const variables = getPolicyVariableTypes(spec, Object.keys(earlier));
     getters[name] = once(() => {
       const scopedValues = { ...values, variables: { ...values.variables, variables: earlier } };
-      return evaluateExpression(
-        compiler,
-        expression,
-        { variables, results: ['dyn'] },
-        scopedValues,
-      );
+      return evaluateExpression(compiler, expression, variables, scopedValues);
     });
   }
   return getters;

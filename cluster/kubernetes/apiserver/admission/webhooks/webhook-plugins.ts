@@ -153,8 +153,7 @@ function meetsMatchConditions(
   if (matchConditions.length === 0) return true;
   const values = buildRequestValues(request, context, { left: matchConditionsCostBudget });
   try {
-    const { compiler } = context;
-    return meetsConditions(matchConditions, { compiler, variables: requestVariables, values });
+    return meetsConditions(matchConditions, context.compiler, requestVariables, values);
   } catch (error) {
     if (failurePolicy === 'Ignore') return false;
     throw forbidden(request.resource, request.name, (error as Error).message);

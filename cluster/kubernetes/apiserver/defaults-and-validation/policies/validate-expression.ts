@@ -16,13 +16,12 @@ export function validateExpression(
   compiler: ExpressionCompiler,
   field: string,
   text: string | undefined,
-  options: ExpressionSignature,
+  { variables, results }: ExpressionSignature,
 ): FieldError[] {
   if (!text?.trim()) return [requiredValue(field, `${field.split('.').at(-1)} is not specified`)];
-  const { errors, canReturn, type } = compiler.compile(text, options);
+  const { errors, canReturn, type } = compiler.compile(text, variables);
   if (errors.length > 0)
     return [invalidValue(field, text, `compilation failed: ${errors.join('\n')}`)];
-  const { results } = options;
   const expected = results.length > 1 ? `one of [${results.join(' ')}]` : results[0];
   return invalidIf(
     !results.some(canReturn),
