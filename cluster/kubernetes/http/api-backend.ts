@@ -38,7 +38,7 @@ export interface ApiBackend {
   readonly requests: RequestInfoParser;
   /** The resources that are served. */
   readonly catalog: Catalog;
-  readonly auth: Pick<Auth, 'authenticate' | 'authorize' | 'rulesFor' | 'authenticateToken'>;
+  readonly auth: Omit<Auth, 'checkComponentRequest' | 'missingRules'>;
   /** Applies merge patches to objects. */
   readonly merges: MergePatches;
   /** Returns a uid that has never been used. */

@@ -1,5 +1,4 @@
 import { ApiError, type RequestAttributes, type RequestInfo, type User } from 'course/kit';
-import { accessDeniedError } from '../apiserver/auth/access-denied-error.ts';
 import { dumpRequestsPath } from '../apiserver/flow-control/dump-requests.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
 import type { ApiBackend } from './api-backend.ts';
@@ -102,7 +101,7 @@ export class ApiFrontend {
     try {
       info = caller ?? resolveRequestInfo(this.#apiserver.requests, request);
       user = caller?.user ?? this.#apiserver.auth.authenticate(request);
-      this.#authorize({ ...info, user });
+      this.#apiserver.auth.requireAccess({ ...info, user });
       const response = this.#dispatch(info, request, user);
       onRequest({ info, user, status: response.status });
       const execWarnings =
@@ -120,11 +119,6 @@ export class ApiFrontend {
 
   #takeWarnings(): string[] {
     return [...this.#warnings.splice(0), ...this.#apiserver.takeWarnings()];
-  }
-
-  #authorize(attributes: RequestAttributes): void {
-    const { allowed, reason } = this.#apiserver.auth.authorize(attributes);
-    if (!allowed) throw accessDeniedError(attributes, reason);
   }
 
   #dispatch(info: RequestInfo, request: WebRequest, user: User): WebResponse {

@@ -54,10 +54,8 @@ export class Auth {
    * for an unknown token, or 403 if the request is denied.
    */
   checkComponentRequest(token: string, request: ClientRequest): User {
-    const user = this.#authenticateInternal(token);
-    const attributes = getRequestAttributes(user, request);
-    const { allowed, reason } = this.authorize(attributes);
-    if (!allowed) throw accessDeniedError(attributes, reason);
+    const user = this.#authenticateBearer(token, [this.#options.findUser]);
+    this.requireAccess(getRequestAttributes(user, request));
     return user;
   }
 
@@ -81,18 +79,23 @@ export class Auth {
    * otherwise.
    */
   authenticateToken(token: string, audiences: readonly string[]): User {
-    const { authentication, access, client, clock } = this.#options;
-    const tokenAuthenticators = listTokenAuthenticators(authentication, access, client, audiences);
-    const headers = { authorization: [`Bearer ${token}`] };
-    const bearerAuthenticator: Authenticator = (presented, now) =>
-      authentication.authenticateBearer(tokenAuthenticators, presented, now);
-    return authentication.authenticate([bearerAuthenticator], { headers }, false, clock.now());
+    const { authentication, access, client } = this.#options;
+    return this.#authenticateBearer(
+      token,
+      listTokenAuthenticators(authentication, access, client, audiences),
+    );
   }
 
   authorize(attributes: RequestAttributes): Decision {
     // This group bypasses RBAC, as upstream. Otherwise, no one could grant the first role.
     if (attributes.user.groups.includes('system:masters')) return { allowed: true, reason: '' };
     return this.#options.authorizer.authorize(attributes);
+  }
+
+  /** Throws ApiError 403 if the request is denied. */
+  requireAccess(attributes: RequestAttributes): void {
+    const { allowed, reason } = this.authorize(attributes);
+    if (!allowed) throw accessDeniedError(attributes, reason);
   }
 
   /** Lists everything that a user may do in a namespace. */
@@ -105,14 +108,11 @@ export class Auth {
     return this.#options.authorizer.missingRules(user, namespace, rules);
   }
 
-  #authenticateInternal(token: string): User {
-    const { authentication, findUser, clock } = this.#options;
+  #authenticateBearer(token: string, authenticators: readonly Authenticator<string>[]): User {
+    const { authentication, clock } = this.#options;
     const headers = { authorization: [`Bearer ${token}`] };
-    return authentication.authenticate(
-      [(presented, now) => authentication.authenticateBearer([findUser], presented, now)],
-      { headers },
-      false,
-      clock.now(),
-    );
+    const bearer: Authenticator = (presented, now) =>
+      authentication.authenticateBearer(authenticators, presented, now);
+    return authentication.authenticate([bearer], { headers }, false, clock.now());
   }
 }

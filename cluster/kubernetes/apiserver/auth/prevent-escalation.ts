@@ -13,6 +13,7 @@ import {
 } from 'course/kit';
 import type { Auth } from './auth.ts';
 import { formatGoSlice, formatRules } from './format-rules.ts';
+import { toRequestAttributes } from './request-attributes.ts';
 
 /** The user who writes a role or binding, and the means to check their permissions. */
 export interface Grantor {
@@ -109,15 +110,8 @@ function isAllowed(
   namespace: string,
   name: string,
 ): boolean {
-  const apiAttributes = {
-    apiPrefix: 'apis',
-    apiGroup: group,
-    apiVersion: '*',
-    path: '',
-    subresource: '',
-  };
-  const requestAttributes = { user, verb, resource, namespace, name, isResourceRequest: true };
-  return auth.authorize({ ...apiAttributes, ...requestAttributes }).allowed;
+  const access = { verb, group, resource, namespace, name };
+  return auth.authorize(toRequestAttributes(user, access)).allowed;
 }
 
 /**

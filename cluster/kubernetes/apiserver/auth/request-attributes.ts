@@ -1,4 +1,9 @@
-import type { RequestAttributes, User } from 'course/kit';
+import {
+  type NonResourceAttributes,
+  type RequestAttributes,
+  type ResourceAttributes,
+  type User,
+} from 'course/kit';
 import type { ClientRequest, WriteVerb } from '#kubernetes-logic';
 import { parseResourceName } from '../catalog/resource-names.ts';
 
@@ -37,5 +42,27 @@ export function getRequestAttributes(user: User, request: ClientRequest): Reques
     apiGroup: group,
     apiVersion: version,
     path: `/${path.join('/')}`,
+  };
+}
+
+/** Returns the attributes for checking access without a request, as in a SubjectAccessReview. */
+export function toRequestAttributes(
+  user: User,
+  access: ResourceAttributes & NonResourceAttributes,
+): RequestAttributes {
+  const { verb = '', path = '', group = '', version = '*' } = access;
+  const { namespace = '', resource = '', subresource = '', name = '' } = access;
+  return {
+    user,
+    isResourceRequest: resource !== '',
+    path,
+    verb,
+    apiPrefix: group ? 'apis' : 'api',
+    apiGroup: group,
+    apiVersion: version,
+    namespace,
+    resource,
+    subresource,
+    name,
   };
 }

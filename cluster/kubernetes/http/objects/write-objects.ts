@@ -1,5 +1,4 @@
-import { ApiError, type Stored, type Unstructured } from 'course/kit';
-import { accessDeniedError } from '../../apiserver/auth/access-denied-error.ts';
+import { type Stored, type Unstructured, unlessGone } from 'course/kit';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { restoreEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -25,23 +24,16 @@ export function createObject(call: ApiCall): WebResponse {
 
 /** Stores a new object and responds with it. */
 export function storeNew(call: ApiCall, object: Unstructured): WebResponse {
-  if (call.info.verb !== 'create') authorizeCreation(call);
+  const { info, user, apiserver } = call;
+  // An update or a patch that creates the object needs the `create` permission too.
+  // Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization.
+  if (info.verb !== 'create') apiserver.auth.requireAccess({ ...info, verb: 'create', user });
   validateNewMetadata(call, object);
   const created = call.registry.create(object);
   return respondWithObject(call, created, {
     status: 201,
     warnings: getUnsupportedWarnings(call, object),
   });
-}
-
-/**
- * Checks the `create` permission, because the request was only authorized as an update or a patch.
- * Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization.
- */
-function authorizeCreation({ info, user, apiserver }: ApiCall): void {
-  const attributes = { ...info, verb: 'create', user };
-  const { allowed, reason } = apiserver.auth.authorize(attributes);
-  if (!allowed) throw accessDeniedError(attributes, reason);
 }
 
 /** Handles `PUT` for an object or one of its subresources. */
@@ -82,10 +74,6 @@ export function storeChanged(
  * ApiError 404 instead.
  */
 export function findStored({ registry, info }: ApiCall): Stored<Unstructured> | undefined {
-  try {
-    return registry.get(info.namespace, info.name);
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 404 && !info.subresource) return undefined;
-    throw error;
-  }
+  const get = () => registry.get(info.namespace, info.name);
+  return info.subresource ? get() : unlessGone(get);
 }

@@ -2,7 +2,6 @@ import {
   badRequest,
   type FieldError,
   invalid,
-  type RequestAttributes,
   type SubjectAccessReview,
   type SubjectAccessReviewSpec,
   type SubjectRulesReviewStatus,
@@ -10,6 +9,7 @@ import {
   type User,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
+import { toRequestAttributes } from '../../apiserver/auth/request-attributes.ts';
 import { invalidIf } from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -60,7 +60,11 @@ function respondToReview(
     ...validateScope(review, call.info.namespace),
   ];
   if (errors.length > 0) throw invalid({ group, kind: '' }, '', errors);
-  const { allowed, reason } = call.apiserver.auth.authorize(toRequestAttributes(review.spec, user));
+  const { resourceAttributes, nonResourceAttributes } = review.spec;
+  const { allowed, reason } = call.apiserver.auth.authorize({
+    ...toRequestAttributes(user, { version: '', ...resourceAttributes, ...nonResourceAttributes }),
+    isResourceRequest: resourceAttributes !== undefined,
+  });
   const status = { allowed, ...(reason && { reason }) };
   return jsonResponse(normalizeEmptyFields({ ...review, kind, apiVersion, status }), 201);
 }
@@ -112,23 +116,6 @@ function nonResourceAttributesError(
     { Path: attributes?.path ?? '', Verb: attributes?.verb ?? '' },
     detail,
   );
-}
-
-function toRequestAttributes(spec: SubjectAccessReviewSpec, user: User): RequestAttributes {
-  const { resourceAttributes: target, nonResourceAttributes: nonResource } = spec;
-  return {
-    user,
-    isResourceRequest: target !== undefined,
-    path: nonResource?.path ?? '',
-    verb: target?.verb ?? nonResource?.verb ?? '',
-    apiPrefix: target?.group ? 'apis' : 'api',
-    apiGroup: target?.group ?? '',
-    apiVersion: target?.version ?? '',
-    namespace: target?.namespace ?? '',
-    resource: target?.resource ?? '',
-    subresource: target?.subresource ?? '',
-    name: target?.name ?? '',
-  };
 }
 
 /** Handles a SelfSubjectRulesReview, which backs `kubectl auth can-i --list`. */

@@ -1,6 +1,7 @@
-import type { AdmissionRequest, Lister, Namespace, RequestAttributes, User } from 'course/kit';
+import type { AdmissionRequest, Lister, Namespace, User } from 'course/kit';
 import type { Auth } from '../../auth/auth.ts';
-import type { AccessCheck, Budget, EvaluationInput, VariableTypes } from '../../cel/cel.ts';
+import { toRequestAttributes } from '../../auth/request-attributes.ts';
+import type { Budget, EvaluationInput, VariableTypes } from '../../cel/cel.ts';
 import { isNamespace } from '../request.ts';
 import { buildReviewRequest } from '../webhooks/admission-review.ts';
 
@@ -61,26 +62,11 @@ export function buildRequestValues(
       namespaceObject: namespaceObject ?? null,
       authorizer: { group, resource: resource.resource, subresource, namespace, name },
     },
-    authorize: (access) => auth().authorize(toRequestAttributes(access, user)),
+    authorize({ serviceAccount, ...access }) {
+      const subject = serviceAccount === undefined ? user : serviceAccountUser(serviceAccount);
+      return auth().authorize(toRequestAttributes(subject, access));
+    },
     budget,
-  };
-}
-
-function toRequestAttributes(check: AccessCheck, requester: User): RequestAttributes {
-  const { verb, path = '', group = '', resource = '', subresource = '' } = check;
-  const { namespace = '', name = '', serviceAccount } = check;
-  return {
-    user: serviceAccount === undefined ? requester : serviceAccountUser(serviceAccount),
-    isResourceRequest: resource !== '',
-    path,
-    verb,
-    apiPrefix: group ? 'apis' : 'api',
-    apiGroup: group,
-    apiVersion: '*',
-    namespace,
-    resource,
-    subresource,
-    name,
   };
 }
 
