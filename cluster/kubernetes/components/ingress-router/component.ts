@@ -1,14 +1,15 @@
-import { type Ingress, keyOf } from 'course/kit';
+import { type Client, deepEqual, type Ingress, keyOf, splitKey } from 'course/kit';
 import type { Write, WriteSummary } from '#kubernetes-logic';
 import { onAnyChange } from '#kubernetes-logic';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { findCertificate } from './find-certificate.ts';
 import { type GatewayObject, translateRoutes } from './http-routes.ts';
-import { IngressStatusController } from './ingress-status-controller.ts';
 import type { CertificateQuery, RouteQuery } from './queries.ts';
 import { routeRequest } from './route-request.ts';
 
+/** The router's address. Browsers and curl resolve every `.localhost` name to it. */
+const routerAddress = '127.0.0.1';
 const gatewayGroup = 'gateway.networking.k8s.io';
 /**
  * Each route lookup advances `fraction` by this step, and `translateRoutes` uses it to pick among
@@ -43,6 +44,11 @@ export const component = defineController({
     onAnyChange(classes, () => {
       for (const ingress of ingresses.list()) queue.add(keyOf(ingress));
     });
+    const sync = (key: string): undefined => {
+      const { namespace, name } = splitKey(key);
+      const ingress = ingresses.get(namespace, name);
+      if (ingress) updateAddress(client, ingress, router.isOwn(ingress, classes.list()));
+    };
     const list = (plural: string): GatewayObject[] =>
       discovery
         .list()
@@ -54,7 +60,7 @@ export const component = defineController({
       return translateRoutes(list('gateways'), list('httproutes'), fraction);
     };
     return {
-      controller: new IngressStatusController({ client, ingresses, classes, router }),
+      controller: { sync },
       handleQuery(input) {
         const query = input as RouteQuery | CertificateQuery;
         return 'serverName' in query
@@ -64,6 +70,15 @@ export const component = defineController({
     };
   },
 });
+
+/** Adds the router's address to the status of an Ingress that it serves, and removes it otherwise. */
+function updateAddress(client: Client, ingress: Ingress, isServed: boolean): void {
+  const before = ingress.status?.loadBalancer?.ingress ?? [];
+  const others = before.filter(({ ip }) => ip !== routerAddress);
+  const after = isServed ? [...others, { ip: routerAddress }] : others;
+  if (!deepEqual(before, after))
+    client.updateStatus('ingresses', { ...ingress, status: { loadBalancer: { ingress: after } } });
+}
 
 /** Describes a status write for the learner. */
 function summarizeIngressWrite({ key: subject, after }: Write): WriteSummary | undefined {

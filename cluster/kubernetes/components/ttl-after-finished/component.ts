@@ -1,9 +1,13 @@
-import { keyOf } from 'course/kit';
-import { onAnyChange } from '#kubernetes-logic';
+import { keyOf, parseTime, type SyncResult, splitKey } from 'course/kit';
+import { findObject, onAnyChange } from '#kubernetes-logic';
 import { defineController } from '../../component.ts';
+import { findFinishedCondition } from '../../objects/conditions.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { TtlController } from './ttl-controller.ts';
 
+/**
+ * Deletes finished Jobs once their `ttlSecondsAfterFinished` has passed.
+ * Upstream: kubernetes pkg/controller/ttlafterfinished.
+ */
 export const component = defineController({
   name: 'ttl-after-finished controller',
   parts: [],
@@ -18,6 +22,19 @@ export const component = defineController({
     onAnyChange(informer('jobs'), (job) => {
       if (job.spec?.ttlSecondsAfterFinished !== undefined) queue.add(keyOf(job));
     });
-    return { controller: new TtlController(client, clock) };
+    const sync = (key: string): SyncResult => {
+      const { namespace, name } = splitKey(key);
+      const job = findObject(client, 'jobs', namespace, name);
+      const finishTime = job && findFinishedCondition(job)?.lastTransitionTime;
+      const ttlSeconds = job?.spec?.ttlSecondsAfterFinished;
+      if (!finishTime || ttlSeconds === undefined || job.metadata.deletionTimestamp)
+        return undefined;
+      const remainingMs = parseTime(finishTime) + ttlSeconds * 1000 - clock.now();
+      if (remainingMs > 0) return { requeueAfterMs: remainingMs };
+      const preconditions = { uid: job.metadata.uid };
+      client.delete('jobs', namespace, name, { preconditions, propagationPolicy: 'Background' });
+      return undefined;
+    };
+    return { controller: { sync } };
   },
 });
