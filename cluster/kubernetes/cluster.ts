@@ -268,12 +268,7 @@ export class Cluster {
     return this.apiserver.takeWrites();
   }
 
-  /**
-   * A control plane built from exercise modules (parts): etcd, the apiserver, the controllers and
-   * the scheduler. Nodes join it separately. Nothing runs until the caller invokes `round`, which
-   * gives each component one turn to do its pending work. Components are grouped into simulated
-   * processes, which share informer caches and restart together.
-   */
+  /** Describes writes in sentences, for the learner. */
   narrate(writes: readonly Write[]): WriteNarration[] {
     return narrateWrites(writes, (by) => findComponent(components, by));
   }

@@ -121,15 +121,8 @@ export class ApiServer implements Component, ApiBackend {
   readonly #caches: Caches;
   readonly #compactor: Compactor;
   readonly #crdController: CrdController;
-  /**
-   * This and the following controllers only run with external access, because only external clients
-   * use their objects.
-   */
-  readonly #namespaceInitializer: NamespaceInitializer | undefined;
-  readonly #apiServiceRegistrar: ApiServiceRegistrar | undefined;
-  readonly #tokensController: TokensController | undefined;
-  readonly #systemServices: SystemServices | undefined;
-  readonly #flowConfigEnsurer: FlowConfigEnsurer | undefined;
+  /** These only run with external access, because only external clients use their objects. */
+  readonly #controllers: Pick<Component, 'turn'>[] = [];
 
   constructor(options: ApiServerOptions) {
     const { etcd, parts, clock } = options;
@@ -203,15 +196,13 @@ export class ApiServer implements Component, ApiBackend {
       createIfMissing(client, 'storageclasses', defaultStorageClass);
       for (const each of systemClasses) createIfMissing(client, 'priorityclasses', each);
       const network = options.serviceNetwork ?? defaultServiceNetwork;
-      this.#systemServices = new SystemServices(client, clock, network);
-      this.#namespaceInitializer = new NamespaceInitializer(
-        this.#caches,
-        client,
-        options.access.serverAuthority,
+      this.#controllers.push(
+        new NamespaceInitializer(this.#caches, client, options.access.serverAuthority),
+        new SystemServices(client, clock, network),
+        new ApiServiceRegistrar(catalog, client),
+        new TokensController(this.#caches, client, clock, options.access),
+        new FlowConfigEnsurer(this.#caches, client, clock),
       );
-      this.#apiServiceRegistrar = new ApiServiceRegistrar(catalog, client);
-      this.#tokensController = new TokensController(this.#caches, client, clock, options.access);
-      this.#flowConfigEnsurer = new FlowConfigEnsurer(this.#caches, client, clock);
     }
     this.turn();
   }
@@ -228,11 +219,7 @@ export class ApiServer implements Component, ApiBackend {
   turn(): void {
     this.#caches.poll();
     this.#crdController.turn();
-    this.#namespaceInitializer?.turn();
-    this.#systemServices?.turn();
-    this.#apiServiceRegistrar?.turn();
-    this.#tokensController?.turn();
-    this.#flowConfigEnsurer?.turn();
+    for (const controller of this.#controllers) controller.turn();
     this.#compactor.turn();
   }
 

@@ -1,5 +1,6 @@
 import { type Clock, deepEqual, type RequestAttributes } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
+import { onAnyChange } from '#kubernetes-logic';
 import type { Caches } from '../../manager/caches.ts';
 import type { Registry } from '../../prometheus/registry.ts';
 import {
@@ -55,9 +56,7 @@ export class Dispatcher {
       this.#isStale = true;
     };
     for (const resource of ['flowschemas', 'prioritylevelconfigurations'] as const)
-      options.caches
-        .of(resource)
-        .addEventHandler({ onAdd: markStale, onUpdate: markStale, onDelete: markStale });
+      onAnyChange(options.caches.of(resource), markStale);
   }
 
   /** The requests that are waiting for a seat, in arrival order. */

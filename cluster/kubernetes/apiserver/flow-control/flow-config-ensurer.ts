@@ -7,6 +7,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
+import { onAnyChange } from '#kubernetes-logic';
 import { ignoreApiError } from '../../ignore-api-error.ts';
 import type { Caches } from '../../manager/caches.ts';
 import {
@@ -51,10 +52,7 @@ export class FlowConfigEnsurer {
     const markDirty = () => {
       this.#isDirty = true;
     };
-    for (const [resource] of kinds)
-      caches
-        .of(resource)
-        .addEventHandler({ onAdd: markDirty, onUpdate: markDirty, onDelete: markDirty });
+    for (const [resource] of kinds) onAnyChange(caches.of(resource), markDirty);
   }
 
   turn(): void {

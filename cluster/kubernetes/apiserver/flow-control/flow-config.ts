@@ -2,7 +2,7 @@ import type { FlowLimits, PriorityLevel, RequestAttributes } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { defaultLimited } from '../defaults-and-validation/flow-control/priority-levels.ts';
 import { mandatoryLevels } from './bootstrap.ts';
-import { type Classification, classify, orderSchemas } from './classify.ts';
+import { type Classification, classify, getName, orderSchemas } from './classify.ts';
 
 /**
  * The concurrency limit. The real apiserver has 600 seats, but here seated requests run one after
@@ -89,8 +89,4 @@ function readLevelLimits({
     maxWaiting: capacityOf(queues),
     maxWaitingPerFlow: capacityOf(Math.min(handSize, queues)),
   };
-}
-
-function getName({ metadata }: FlowSchema | PriorityLevelConfiguration): string {
-  return metadata?.name ?? '';
 }

@@ -1,12 +1,9 @@
 import {
-  type Client,
-  type Clock,
   type Controller,
   type CronJob,
   type CronJobStatus,
   controllerOf,
   deepEqual,
-  type EventRecorder,
   formatTime,
   type Job,
   parseTime,
@@ -16,14 +13,11 @@ import {
 } from 'course/kit';
 import { captureError, findObject, newControllerRef } from '#kubernetes-logic';
 import { validateTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
+import { type ControllerContext } from '../../component.ts';
 import { findNextTime } from './find-next-time.ts';
 import { formatTimeInZone } from './time-zone.ts';
 
-export interface CronJobControllerOptions {
-  readonly client: Client;
-  readonly clock: Clock;
-  readonly events: EventRecorder;
-}
+type CronJobControllerOptions = Pick<ControllerContext, 'client' | 'clock' | 'events'>;
 
 /**
  * After a long pause, only the latest missed time starts a Job. Missing more than this many

@@ -1,4 +1,5 @@
 import { type Packet, type PacketOutcome, parseIptables, tracePacket } from 'course/kit';
+import { onAnyChange } from '#kubernetes-logic';
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
@@ -40,9 +41,8 @@ export class KubeProxy implements Component {
     const markStale = () => {
       this.#isStale = true;
     };
-    const handler = { onAdd: markStale, onUpdate: markStale, onDelete: markStale };
-    caches.of('services').addEventHandler(handler);
-    caches.of('endpointslices').addEventHandler(handler);
+    onAnyChange(caches.of('services'), markStale);
+    onAnyChange(caches.of('endpointslices'), markStale);
   }
 
   /**

@@ -10,6 +10,7 @@ import {
   type SyncResult,
   type WorkQueue,
 } from 'course/kit';
+import { onAnyChange } from '#kubernetes-logic';
 import { namespaceFinalizer } from '../../apiserver/defaults-and-validation/namespaces.ts';
 import type { Discovery } from '../../manager/discovery.ts';
 import { getDeletionConditions, type RemainingObjects } from './deletion-conditions.ts';
@@ -49,12 +50,7 @@ export class NamespaceController implements Controller {
     this.#clock = clock;
     this.#discovery = discovery;
     this.#namespaces = namespaces;
-    const enqueue = ({ metadata }: Stored) => queue.add(metadata.name);
-    namespaces.addEventHandler({
-      onAdd: enqueue,
-      onUpdate: (_, after) => enqueue(after),
-      onDelete: (removed) => enqueue('lastKnown' in removed ? removed.lastKnown : removed),
-    });
+    onAnyChange(namespaces, ({ metadata }) => queue.add(metadata.name));
   }
 
   sync(name: string): SyncResult {

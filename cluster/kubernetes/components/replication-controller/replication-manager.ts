@@ -1,10 +1,7 @@
 import {
   ApiError,
-  type Client,
-  type Clock,
   comparePodWorth,
   deepEqual,
-  type EventRecorder,
   isPodReady,
   type Pod,
   type ReplicaSet,
@@ -15,12 +12,9 @@ import {
   splitKey,
 } from 'course/kit';
 import { buildPod, claimObjects, findObject, isActive, listOwnedPods } from '#kubernetes-logic';
+import { type ControllerContext } from '../../component.ts';
 
-export interface ReplicationManagerOptions {
-  readonly client: Client;
-  readonly clock: Clock;
-  readonly events: EventRecorder;
-}
+type ReplicationManagerOptions = Pick<ControllerContext, 'client' | 'clock' | 'events'>;
 
 /**
  * Keeps the desired number of Pods running for each ReplicationController. These predate

@@ -1,8 +1,7 @@
 import {
   controllerOf,
   type Deployment,
-  deepEqual,
-  type PodTemplateSpec,
+  findNewReplicaSet,
   type ReplicaSet,
   type Stored,
   splitKey,
@@ -45,8 +44,10 @@ export const component = defineController({
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const deployment = deployments.get(namespace, name);
-      const newest = deployment && findNewReplicaSet(deployment, replicaSets.list(namespace));
-      if (!newest || deployment.metadata.deletionTimestamp) return undefined;
+      if (!deployment || deployment.metadata.deletionTimestamp) return undefined;
+      const revisions = listRevisions(deployment, replicaSets.list(namespace));
+      const newest = findNewReplicaSet(deployment, revisions);
+      if (!newest) return undefined;
       const annotate = (
         resource: 'deployments' | 'replicasets',
         target: Stored,
@@ -58,7 +59,7 @@ export const component = defineController({
         const patch = { metadata: { annotations } };
         client.patch(resource, namespace, target.metadata.name, { type: 'merge', patch });
       };
-      const currentRevision = getExactRevision(newest, replicaSets.list(namespace));
+      const currentRevision = getExactRevision(newest, revisions);
       annotate('deployments', deployment, { [revisionAnnotation]: currentRevision });
       const deploymentAnnotations = Object.entries(deployment.metadata.annotations ?? {});
       const copied = deploymentAnnotations.filter(
@@ -74,20 +75,15 @@ export const component = defineController({
   },
 });
 
-/**
- * Returns the ReplicaSet with the Deployment's current template, or undefined if there isn't one
- * yet.
- */
-function findNewReplicaSet(
-  deployment: Stored<Deployment>,
+/** Returns the Deployment's ReplicaSets that have been given a revision. */
+function listRevisions(
+  { metadata }: Stored<Deployment>,
   replicaSets: readonly Stored<ReplicaSet>[],
-) {
-  const template = omitHashLabel(deployment.spec?.template);
-  return replicaSets.find(
+): Stored<ReplicaSet>[] {
+  return replicaSets.filter(
     (set) =>
-      controllerOf(set)?.uid === deployment.metadata.uid &&
-      set.metadata.annotations?.[revisionAnnotation] !== undefined &&
-      deepEqual(omitHashLabel(set.spec?.template), template),
+      controllerOf(set)?.uid === metadata.uid &&
+      set.metadata.annotations?.[revisionAnnotation] !== undefined,
   );
 }
 
@@ -103,16 +99,10 @@ function getExactRevision(
     metadata.annotations?.[revisionAnnotation] ?? '';
   const storedRevision = readRevision(newest);
   if (Number.isSafeInteger(Number(storedRevision))) return storedRevision;
-  const owner = controllerOf(newest)?.uid;
   const others = replicaSets
-    .filter((set) => set !== newest && controllerOf(set)?.uid === owner)
+    .filter((set) => set !== newest)
     .map(readRevision)
     .filter((value) => /^\d+$/.test(value))
     .map(BigInt);
   return String(others.reduce((highest, each) => (each > highest ? each : highest), 0n) + 1n);
-}
-
-function omitHashLabel({ metadata, spec }: PodTemplateSpec = {}): PodTemplateSpec {
-  const { 'pod-template-hash': _, ...labels } = metadata?.labels ?? {};
-  return { metadata: { ...metadata, labels }, spec };
 }

@@ -1,4 +1,4 @@
-import { apiResources, notFound, type Stored } from 'course/kit';
+import { apiResources, keyOf, notFound, type Stored } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
 import { jsonResponse } from '../responses.ts';
@@ -11,8 +11,8 @@ import type { WebResponse } from '../web-request.ts';
 export function readMetrics(call: ApiCall): WebResponse {
   const { info, resource, metrics } = call;
   const allMetrics = resource.resource === 'nodes' ? metrics.nodes() : metrics.pods(info.namespace);
-  const selectedKeys = new Set(listSelectedObjects(call).map(({ metadata }) => keyOf(metadata)));
-  const items = allMetrics.items.filter(({ metadata }) => selectedKeys.has(keyOf(metadata)));
+  const selectedKeys = new Set(listSelectedObjects(call).map((each) => keyOf(each)));
+  const items = allMetrics.items.filter((each) => selectedKeys.has(keyOf(each)));
   if (info.verb === 'list') return jsonResponse({ ...allMetrics, items });
   if (items[0]) return jsonResponse(items[0]);
   throw notFound(resource, info.name);
@@ -23,8 +23,4 @@ function listSelectedObjects({ info, resource, query, registryOf }: ApiCall): St
   const registry = registryOf(apiResources[resource.resource as 'nodes' | 'pods']);
   if (info.verb === 'get') return [registry.get(info.namespace, info.name)];
   return registry.list(info.namespace, readListOptions(query)).items;
-}
-
-function keyOf({ namespace = '', name }: { namespace?: string; name?: string }): string {
-  return `${namespace}/${name}`;
 }
