@@ -1,8 +1,8 @@
-import {
-  type NonResourceAttributes,
-  type RequestAttributes,
-  type ResourceAttributes,
-  type User,
+import type {
+  NonResourceAttributes,
+  RequestAttributes,
+  ResourceAttributes,
+  User,
 } from 'course/kit';
 import type { ClientRequest, WriteVerb } from '#kubernetes-logic';
 import { parseResourceName } from '../catalog/resource-names.ts';

@@ -1,19 +1,11 @@
-import { apiResources, type Unstructured } from 'course/kit';
+import { apiResources, type MetricSpec, type Unstructured } from 'course/kit';
 import type { VersionConverter } from './served-resource.ts';
 
 interface Autoscaler extends Unstructured {
   spec?: {
     targetCPUUtilizationPercentage?: number;
-    metrics?: readonly Metric[];
+    metrics?: readonly MetricSpec[];
     [field: string]: unknown;
-  };
-}
-
-interface Metric {
-  readonly type: string;
-  readonly resource?: {
-    readonly name: string;
-    readonly target: { readonly type: string; readonly averageUtilization?: number };
   };
 }
 

@@ -1,24 +1,19 @@
 // Events are served by two APIs. Every Event gets the lenient validation of core `v1`, and those
 // written through `events.k8s.io/v1` get stricter rules too. That API calls `reportingComponent`
 // `reportingController`, so errors use the client's name for it.
-import { deepEqual, type FieldError, type ResourceStrategy, type Unstructured } from 'course/kit';
+import {
+  deepEqual,
+  type FieldError,
+  type ResourceStrategy,
+  type Event as StoredEvent,
+  type Unstructured,
+} from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
 import { findNewErrors } from './fields/new-errors.ts';
 import { dnsSubdomain, qualifiedName } from './fields/text-formats.ts';
 import { invalidIf, requiredIf, validateImmutableField } from './fields/validators.ts';
 
-interface Event {
-  readonly metadata?: { readonly namespace?: string };
-  readonly involvedObject?: { readonly namespace?: string };
-  readonly eventTime?: string;
-  readonly reportingComponent?: string;
-  readonly reportingInstance?: string;
-  readonly action?: string;
-  readonly reason?: string;
-  readonly message?: string;
-  readonly type?: string;
-  readonly series?: { readonly count?: number; readonly lastObservedTime?: string };
-}
+type Event = Partial<Omit<StoredEvent, 'apiVersion' | 'kind'>>;
 
 /**
  * The strategy for Events.

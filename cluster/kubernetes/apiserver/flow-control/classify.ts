@@ -1,7 +1,7 @@
 // Assigns each request to a FlowSchema and priority level, for API Priority and Fairness. Earlier
 // releases stored schemas without defaulting or validation, so any field may be missing. A missing
 // list matches nothing.
-import { type KubernetesObject, type RequestAttributes, type User } from 'course/kit';
+import type { KubernetesObject, RequestAttributes, User } from 'course/kit';
 import type {
   FlowSchema,
   PolicyRulesWithSubjects,

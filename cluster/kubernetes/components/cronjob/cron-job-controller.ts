@@ -13,7 +13,7 @@ import {
 } from 'course/kit';
 import { captureError, findObject, newControllerRef } from '#kubernetes-logic';
 import { validateTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
-import { type ControllerContext } from '../../component.ts';
+import type { ControllerContext } from '../../component.ts';
 import { findNextTime } from './find-next-time.ts';
 import { formatTimeInZone } from './time-zone.ts';
 

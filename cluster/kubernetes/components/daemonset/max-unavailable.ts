@@ -1,7 +1,5 @@
-import type { DaemonSet } from 'course/kit';
+import type { RollingUpdateDaemonSet } from 'course/kit';
 import { resolveIntOrPercent } from '#kubernetes-logic';
-
-type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy']>['rollingUpdate'];
 
 /**
  * Returns how many of the nodes that should run a Pod may be without one during an update. With
@@ -9,6 +7,9 @@ type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy'
  * Pod on a node.
  * Upstream: kubernetes pkg/controller/daemon/update.go, updatedDesiredNodeCounts.
  */
-export function resolveMaxUnavailable(update: RollingUpdate, desired: number): number {
+export function resolveMaxUnavailable(
+  update: RollingUpdateDaemonSet | undefined,
+  desired: number,
+): number {
   return Math.max(1, resolveIntOrPercent(update?.maxUnavailable ?? 1, desired));
 }

@@ -1,8 +1,4 @@
-import { formatTime, type Pod } from 'course/kit';
-
-type PodStatus = NonNullable<Pod['status']>;
-/** One entry of a Pod's `status.conditions`. */
-export type PodCondition = NonNullable<PodStatus['conditions']>[number];
+import { formatTime, type PodCondition, type PodStatus } from 'course/kit';
 
 /**
  * Creates the DisruptionTarget condition, which tells a Pod's controller that the Pod didn't fail

@@ -1,9 +1,15 @@
-import type { Client, Clock, Controller, Lister, Node, Pod, Stored, SyncResult } from 'course/kit';
-import {
-  createDisruptionTarget,
-  type PodCondition,
-  replaceCondition,
-} from '../disruption/disruption-target.ts';
+import type {
+  Client,
+  Clock,
+  Controller,
+  Lister,
+  Node,
+  Pod,
+  PodCondition,
+  Stored,
+  SyncResult,
+} from 'course/kit';
+import { createDisruptionTarget, replaceCondition } from '../disruption/disruption-target.ts';
 
 /** A node that is recreated within this time keeps its Pods. */
 const quarantineMs = 40_000;

@@ -12,7 +12,7 @@ import {
   splitKey,
 } from 'course/kit';
 import { buildPod, claimObjects, findObject, isActive, listOwnedPods } from '#kubernetes-logic';
-import { type ControllerContext } from '../../component.ts';
+import type { ControllerContext } from '../../component.ts';
 
 type ReplicationManagerOptions = Pick<ControllerContext, 'client' | 'clock' | 'events'>;
 

@@ -1,5 +1,6 @@
 import {
   apiResources,
+  type BoundObjectReference,
   badRequest,
   conflict,
   type ObjectClaim,
@@ -9,14 +10,6 @@ import {
 } from 'course/kit';
 import type { TokenOptions } from '../../apiserver/auth/service-account-tokens.ts';
 import type { ApiCall } from '../api-call.ts';
-
-/** The object whose deletion should invalidate a token. */
-interface BoundObjectReference {
-  readonly apiVersion?: string;
-  readonly kind?: string;
-  readonly name?: string;
-  readonly uid?: string;
-}
 
 const bindableResources = [apiResources.pods, apiResources.secrets, apiResources.nodes];
 

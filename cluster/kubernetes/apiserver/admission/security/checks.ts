@@ -1,9 +1,8 @@
-import type { Container, PodSpec, Volume } from 'course/kit';
+import type { Container, PodSpec, SecurityContext, Volume } from 'course/kit';
 import {
   describeContainerViolations,
   describeMissingField,
   describePodViolations,
-  type FullSecurityContext,
   listContainers,
   pluralize,
   quoteAll,
@@ -213,7 +212,7 @@ function findUnconfinedSeccomp(spec: PodSpec): string {
 }
 
 function findAddedCapabilities(spec: PodSpec, allowed: readonly string[]): string {
-  const addedBy = ({ capabilities }: FullSecurityContext) =>
+  const addedBy = ({ capabilities }: SecurityContext) =>
     (capabilities?.add ?? []).filter((each) => !allowed.includes(each));
   const added = sortedUnique(
     listContainers(spec).flatMap(({ securityContext = {} }) => addedBy(securityContext)),
@@ -249,7 +248,7 @@ function listProbeHosts(container: Container): string[] {
 function findSeLinuxOptions(spec: PodSpec): string {
   const isForbidden = (type = '') => !/^(container_(init_|kvm_|engine_)?t)?$/.test(type);
   const allOptions = [spec, ...listContainers(spec)].map(
-    (each) => (each.securityContext as FullSecurityContext)?.seLinuxOptions ?? {},
+    (each) => each.securityContext?.seLinuxOptions ?? {},
   );
   const types = sortedUnique(
     allOptions.flatMap(({ type = '' }) => (isForbidden(type) ? type : [])),
@@ -260,7 +259,7 @@ function findSeLinuxOptions(spec: PodSpec): string {
       .filter((name) => allOptions.some((each) => each[name]))
       .map((name) => `${name} may not be set`),
   ];
-  const violates = ({ seLinuxOptions: { type, user, role } = {} }: FullSecurityContext) =>
+  const violates = ({ seLinuxOptions: { type, user, role } = {} }: SecurityContext) =>
     isForbidden(type) || user || role;
   return describePodViolations(
     spec,

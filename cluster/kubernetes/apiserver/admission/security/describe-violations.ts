@@ -1,20 +1,6 @@
 import type { Container, PodSpec, SecurityContext } from 'course/kit';
 
-/**
- * The security context of a Pod or container, plus the fields that only the Pod Security checks
- * read.
- */
-export type FullSecurityContext = SecurityContext & {
-  readonly appArmorProfile?: { readonly type: string };
-  readonly seLinuxOptions?: {
-    readonly type?: string;
-    readonly user?: string;
-    readonly role?: string;
-  };
-  readonly procMount?: string;
-};
-
-type ViolationTest = (context: FullSecurityContext) => unknown;
+type ViolationTest = (context: SecurityContext) => unknown;
 
 /** Returns all of a Pod's containers, in startup order. */
 export function listContainers(spec: PodSpec): Container[] {
@@ -46,7 +32,7 @@ export function describePodViolations(
   message: string,
 ): string {
   const containerMessage = describeContainerViolations(spec, violates, message);
-  if (!violates((spec.securityContext ?? {}) as FullSecurityContext)) return containerMessage;
+  if (!violates(spec.securityContext ?? {})) return containerMessage;
   return containerMessage ? `pod and ${containerMessage}` : `pod ${message}`;
 }
 

@@ -1,6 +1,6 @@
 import type { FieldError, LabelSelector, LabelSelectorRequirement } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
-import { type Rule } from '../pods/rules.ts';
+import type { Rule } from '../pods/rules.ts';
 import { validateLabels } from './metadata.ts';
 import { labelValue, qualifiedName } from './text-formats.ts';
 import { forbiddenIf, requiredIf } from './validators.ts';

@@ -1,4 +1,11 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
+import type {
+  FlowSchemaSpec,
+  PolicyRulesWithSubjects,
+  ResourcePolicyRule,
+  ServiceAccountSubject,
+  Subject,
+} from 'kubernetes-types/flowcontrol/v1';
 import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
@@ -11,27 +18,6 @@ import {
   validateRequiredString,
 } from '../fields/validators.ts';
 import { validateMandatorySpec } from './mandatory.ts';
-
-type NameRef = { readonly name?: string; readonly namespace?: string };
-type Subject = { readonly kind?: string } & Partial<Record<SubjectField, NameRef>>;
-type SubjectField = (typeof subjectFields)[keyof typeof subjectFields];
-type ListField = 'verbs' | 'apiGroups' | 'resources' | 'namespaces' | 'nonResourceURLs';
-type RequestRule = { readonly clusterScope?: boolean } & Partial<
-  Record<ListField, readonly string[]>
->;
-
-interface Rule {
-  readonly subjects?: readonly Subject[];
-  readonly resourceRules?: readonly RequestRule[];
-  readonly nonResourceRules?: readonly RequestRule[];
-}
-
-interface FlowSchemaSpec {
-  readonly matchingPrecedence?: number;
-  readonly distinguisherMethod?: { readonly type?: string };
-  readonly priorityLevelConfiguration?: NameRef;
-  readonly rules?: readonly Rule[];
-}
 
 const subjectFields = { ServiceAccount: 'serviceAccount', User: 'user', Group: 'group' } as const;
 
@@ -87,7 +73,7 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
   },
 };
 
-function validateRule(path: string, rule: Rule): FieldError[] {
+function validateRule(path: string, rule: PolicyRulesWithSubjects): FieldError[] {
   const { subjects = [], resourceRules = [], nonResourceRules = [] } = rule;
   return [
     ...requiredIf(
@@ -119,7 +105,7 @@ function validateSubject(path: string, subject: Subject): FieldError[] {
   return matchingKindFirst.flatMap(([fieldKind, name]) => {
     const itemPath = `${path}.${name}`;
     const describe = (condition: string) => `${name} is ${condition} '${fieldKind}'`;
-    const ref = subject[name];
+    const ref: Partial<ServiceAccountSubject> | undefined = subject[name];
     if (fieldKind !== kind)
       return forbiddenIf(ref, itemPath, describe('forbidden when subject kind is not'));
     if (!ref) return [requiredValue(itemPath, describe('required when subject kind is'))];
@@ -136,7 +122,7 @@ function allowWildcard(format: TextFormat): TextFormat {
   return (text) => (text === '*' ? [] : format(text));
 }
 
-function validateResourceRule(path: string, requestRule: RequestRule): FieldError[] {
+function validateResourceRule(path: string, requestRule: ResourcePolicyRule): FieldError[] {
   const { apiGroups, resources, namespaces = [], clusterScope } = requestRule;
   const requiredMessage = (noun: string) => `resource rules must supply at least one ${noun}`;
   const noNamespaceMessage =

@@ -1,26 +1,17 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
+import type {
+  PriorityLevelConfigurationSpec as LevelSpec,
+  LimitedPriorityLevelConfiguration as Limited,
+  LimitResponse,
+} from 'kubernetes-types/flowcontrol/v1';
 import { invalidValue, validateEnum } from '#apimachinery';
 import { mandatoryLevels } from '../../flow-control/bootstrap.ts';
 import { errorIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateMandatorySpec } from './mandatory.ts';
 
-interface Shares {
-  readonly nominalConcurrencyShares?: number;
-  readonly lendablePercent?: number;
-  readonly borrowingLimitPercent?: number;
-}
+type Shares = Omit<Limited, 'limitResponse'>;
 
 type Queuing = Readonly<Record<keyof typeof defaultQueuing, number>>;
-
-interface Limited extends Shares {
-  readonly limitResponse?: { readonly type?: string; readonly queuing?: Partial<Queuing> };
-}
-
-interface LevelSpec {
-  readonly type?: string;
-  readonly limited?: Limited;
-  readonly exempt?: Shares;
-}
 
 const preserveZeroAnnotation = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares';
 const defaultQueuing = { queueLengthLimit: 50, queues: 64, handSize: 8 };
@@ -77,7 +68,10 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
 };
 
 /** Applies the defaults for `spec.limited`. */
-export function defaultLimited({ limitResponse = {}, ...shares }: Limited): Limited {
+export function defaultLimited({
+  limitResponse = {} as LimitResponse,
+  ...shares
+}: Limited): Limited {
   const nonZero = Object.entries(limitResponse.queuing ?? {}).filter(([, number]) => number !== 0);
   const queuing = limitResponse.queuing && { ...defaultQueuing, ...Object.fromEntries(nonZero) };
   return {

@@ -2,8 +2,10 @@ import {
   byAge,
   type Client,
   type FieldError,
+  type HTTPIngressPath,
   type Ingress,
   type IngressBackend,
+  type IngressRule,
   type IngressServiceBackend,
   type ResourceStrategy,
 } from 'course/kit';
@@ -25,9 +27,6 @@ export const defaultClassAnnotation = 'ingressclass.kubernetes.io/is-default-cla
 
 /** The legacy annotation that set an Ingress's class before `spec.ingressClassName` existed. */
 export const classAnnotation = 'kubernetes.io/ingress.class';
-
-type IngressRule = NonNullable<NonNullable<Ingress['spec']>['rules']>[number];
-type IngressPath = NonNullable<IngressRule['http']>['paths'][number];
 
 /**
  * Creates the strategy for Ingresses.
@@ -139,7 +138,7 @@ function validateIngressRule(path: string, { host, http }: IngressRule): FieldEr
 
 function validateIngressPath(
   path: string,
-  { path: urlPath = '', pathType, backend }: IngressPath,
+  { path: urlPath = '', pathType, backend }: HTTPIngressPath,
 ): FieldError[] {
   if (pathType === undefined)
     return [requiredValue(`${path}.pathType`, 'pathType must be specified')];

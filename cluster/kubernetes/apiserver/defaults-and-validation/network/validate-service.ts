@@ -212,7 +212,6 @@ function validateLoadBalancerFields(
 
 function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
   const { externalTrafficPolicy: external, healthCheckNodePort: port } = spec;
-  const { trafficDistribution } = spec as { trafficDistribution?: string };
   const policies = ['Cluster', 'Local'];
   const notExternalMessage = 'may only be set for externally-accessible services';
   const noHealthCheckMessage =
@@ -228,7 +227,7 @@ function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
       noHealthCheckMessage,
     ),
     ...validateEnum('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
-    ...validateEnum('spec.trafficDistribution', trafficDistribution, [
+    ...validateEnum('spec.trafficDistribution', spec.trafficDistribution, [
       'PreferClose',
       'PreferSameZone',
       'PreferSameNode',
@@ -238,7 +237,7 @@ function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
 
 function validateLoadBalancerStatus(
   type: string | undefined,
-  ingresses: readonly (LoadBalancerIngress & { ipMode?: string })[] = [],
+  ingresses: readonly LoadBalancerIngress[] = [],
 ): FieldError[] {
   const path = 'status.loadBalancer.ingress';
   if (ingresses.length > 0 && type !== 'LoadBalancer')

@@ -5,6 +5,7 @@ import {
   formatTime,
   type PersistentVolume,
   type PersistentVolumeSpec,
+  type PersistentVolumeStatus,
   type ResourceStrategy,
   type VolumeNodeAffinity,
 } from 'course/kit';
@@ -42,8 +43,8 @@ export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrat
   },
   admit(object, old) {
     const status = setPhaseTransitionTime(
-      object.status as PhaseStatus,
-      old?.status as PhaseStatus | undefined,
+      object.status as PersistentVolumeStatus,
+      old?.status as PersistentVolumeStatus | undefined,
       clock,
     );
     return {
@@ -60,20 +61,15 @@ export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrat
   },
 });
 
-interface PhaseStatus {
-  readonly phase?: string;
-  readonly lastPhaseTransitionTime?: string;
-}
-
 /**
  * Sets `lastPhaseTransitionTime` when the phase changes, unless the client set a new time itself.
  * Upstream: kubernetes pkg/registry/core/persistentvolume/strategy.go.
  */
 function setPhaseTransitionTime(
-  status: PhaseStatus,
-  old: PhaseStatus | undefined,
+  status: PersistentVolumeStatus,
+  old: PersistentVolumeStatus | undefined,
   clock: Pick<Clock, 'now'>,
-): PhaseStatus {
+): PersistentVolumeStatus {
   const { lastPhaseTransitionTime: oldTime } = old ?? {};
   const { lastPhaseTransitionTime: time = oldTime } = status;
   const needsTimestamp = status.phase !== old?.phase && time === oldTime;

@@ -1,4 +1,9 @@
-import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
+import {
+  type CrossVersionObjectReference,
+  compareQuantities,
+  type FieldError,
+  type MetricTarget,
+} from 'course/kit';
 import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
 import { validatePositive } from '../fields/counts.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
@@ -10,25 +15,13 @@ import {
 } from '../fields/validators.ts';
 import { validateContainerResourceName } from '../resource-names.ts';
 
-interface ObjectReference {
-  readonly kind?: string;
-  readonly name?: string;
-}
-
-interface MetricTarget {
-  readonly type?: string;
-  readonly value?: Quantity;
-  readonly averageValue?: Quantity;
-  readonly averageUtilization?: number;
-}
-
 /** The fields of all metric sources. Each metric type uses a subset of them. */
 interface MetricSource {
   readonly name?: string;
   readonly container?: string;
-  readonly describedObject?: ObjectReference;
+  readonly describedObject?: Partial<CrossVersionObjectReference>;
   readonly metric?: { readonly name?: string };
-  readonly target?: MetricTarget;
+  readonly target?: Partial<MetricTarget>;
 }
 
 /**
@@ -123,7 +116,7 @@ export function validateMetricSpec(
 /** Validates the kind and name of the object that is scaled or measured. */
 export function validateCrossVersionObjectReference(
   field: string,
-  { kind, name }: ObjectReference = {},
+  { kind, name }: Partial<CrossVersionObjectReference> = {},
 ): FieldError[] {
   return [
     ...validateRequiredName(`${field}.kind`, kind),
@@ -139,7 +132,7 @@ function validateRequiredName(
   return validateRequiredString(field, name, pathSegment, requiredDetail);
 }
 
-function validateUsageTarget(field: string, target: MetricTarget = {}): FieldError[] {
+function validateUsageTarget(field: string, target: Partial<MetricTarget> = {}): FieldError[] {
   const setTargets = [target.averageUtilization, target.averageValue].filter(
     (each) => each !== undefined,
   );
@@ -158,7 +151,7 @@ function validateUsageTarget(field: string, target: MetricTarget = {}): FieldErr
   ];
 }
 
-function validateMetricTarget(field: string, target: MetricTarget): FieldError[] {
+function validateMetricTarget(field: string, target: Partial<MetricTarget>): FieldError[] {
   const { type = '' } = target;
   return [
     ...requiredIf(!type, `${field}.type`, 'must specify a metric target type'),

@@ -1,17 +1,14 @@
-import type { FieldError, HorizontalPodAutoscaler, ResourceStrategy } from 'course/kit';
+import type {
+  FieldError,
+  HorizontalPodAutoscaler,
+  HorizontalPodAutoscalerBehavior,
+  HPAScalingRules,
+  ResourceStrategy,
+} from 'course/kit';
 import { validateEnum } from '#apimachinery';
 import { validatePositive } from '../fields/counts.ts';
 import { forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateCrossVersionObjectReference, validateMetricSpec } from './autoscaler-metrics.ts';
-
-/** Limits how fast an autoscaler scales in one direction. */
-interface ScalingRules {
-  readonly stabilizationWindowSeconds?: number;
-  readonly selectPolicy?: string;
-  readonly policies?: readonly { type?: string; value?: number; periodSeconds?: number }[];
-}
-
-type Behavior = Partial<Record<'scaleUp' | 'scaleDown', ScalingRules>>;
 
 const defaultCpuMetric = {
   type: 'Resource',
@@ -60,14 +57,17 @@ export const autoscalerStrategy: Partial<ResourceStrategy> = {
       ...metrics.flatMap((metric, i) => validateMetricSpec(`spec.metrics[${i}]`, metric)),
       ...forbiddenIf(minReplicas === 0 && !scalesToZero, 'spec.metrics', scaleToZeroDetail),
       ...(['scaleUp', 'scaleDown'] as const).flatMap((direction) => {
-        const rules = (spec.behavior as Behavior | undefined)?.[direction];
+        const rules = spec.behavior?.[direction];
         return rules ? validateScalingRules(`spec.behavior.${direction}`, rules) : [];
       }),
     ];
   },
 };
 
-function defaultBehavior({ scaleUp, scaleDown }: Behavior): Behavior {
+function defaultBehavior({
+  scaleUp,
+  scaleDown,
+}: HorizontalPodAutoscalerBehavior): HorizontalPodAutoscalerBehavior {
   return {
     scaleUp: { ...behaviorDefaults.scaleUp, ...scaleUp },
     scaleDown: { ...behaviorDefaults.scaleDown, ...scaleDown },
@@ -87,7 +87,7 @@ function validateTargetGroup({ kind = '', apiVersion = '' } = {}): FieldError[] 
   );
 }
 
-function validateScalingRules(field: string, rules: ScalingRules): FieldError[] {
+function validateScalingRules(field: string, rules: HPAScalingRules): FieldError[] {
   const { stabilizationWindowSeconds: window = 0, selectPolicy, policies = [] } = rules;
   return [
     ...validateRange(`${field}.stabilizationWindowSeconds`, window, 0, 3600),

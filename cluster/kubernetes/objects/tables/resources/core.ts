@@ -1,4 +1,5 @@
 import type {
+  ComponentStatus,
   ConfigMap,
   Event,
   KubernetesObject,
@@ -66,15 +67,6 @@ export const runtimeClassColumns: readonly Column<RuntimeClass>[] = [
   textColumn('Handler', ({ handler }) => handler),
   ageColumn,
 ];
-
-/** The health of a control plane component. */
-interface ComponentStatus extends KubernetesObject {
-  readonly conditions?: readonly {
-    readonly status: string;
-    readonly message?: string;
-    readonly error?: string;
-  }[];
-}
 
 export const componentStatusColumns: readonly Column<ComponentStatus>[] = [
   nameColumn,

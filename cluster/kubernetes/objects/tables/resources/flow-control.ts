@@ -1,32 +1,10 @@
-import type { KubernetesObject } from 'course/kit';
+import type { Unstructured } from 'course/kit';
+import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
 
-/** Classifies requests into flows. */
-interface FlowSchema extends KubernetesObject {
-  readonly spec?: {
-    readonly priorityLevelConfiguration?: { readonly name: string };
-    readonly matchingPrecedence?: number;
-    readonly distinguisherMethod?: { readonly type: string };
-  };
-  readonly status?: {
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-  };
-}
+type PriorityLevel = PriorityLevelConfiguration & Unstructured;
 
-/** Limits how many requests run concurrently. */
-interface PriorityLevel extends KubernetesObject {
-  readonly spec?: {
-    readonly type?: string;
-    readonly limited?: {
-      readonly nominalConcurrencyShares?: number;
-      readonly limitResponse?: { readonly queuing?: Queuing };
-    };
-  };
-}
-
-type Queuing = Readonly<Partial<Record<'queues' | 'handSize' | 'queueLengthLimit', number>>>;
-
-export const flowSchemaColumns: readonly Column<FlowSchema>[] = [
+export const flowSchemaColumns: readonly Column<FlowSchema & Unstructured>[] = [
   nameColumn,
   textColumn('PriorityLevel', ({ spec }) => spec?.priorityLevelConfiguration?.name),
   countColumn('MatchingPrecedence', ({ spec }) => spec?.matchingPrecedence),

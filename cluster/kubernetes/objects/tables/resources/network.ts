@@ -1,12 +1,15 @@
 import type {
   EndpointSlice,
+  EndpointSubset,
   Endpoints,
   Ingress,
   IngressClass,
   IPAddress,
+  LoadBalancerStatus,
   NetworkPolicy,
   Service,
   ServiceCIDR,
+  ServicePort,
 } from 'course/kit';
 import { formatLabels, formatSelector } from '../../format-selector.ts';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
@@ -81,11 +84,7 @@ function formatExternalIP({ spec = {}, status }: Service): string {
   return [...(balancer ? [balancer] : []), ...externalIPs].join(',') || '<pending>';
 }
 
-function formatLoadBalancer({
-  ingress = [],
-}: {
-  ingress?: { ip?: string; hostname?: string }[];
-} = {}) {
+function formatLoadBalancer({ ingress = [] }: LoadBalancerStatus = {}): string {
   const addresses = ingress.map(({ ip, hostname }) => ip || hostname || '').filter(Boolean);
   return [...new Set(addresses)].sort().join(',');
 }
@@ -94,8 +93,6 @@ function formatPort({ port, nodePort, protocol = 'TCP' }: ServicePort): string {
   return nodePort ? `${port}:${nodePort}/${protocol}` : `${port}/${protocol}`;
 }
 
-type ServicePort = { port: number; nodePort?: number; protocol?: string };
-
 function listAddresses({ addresses = [], ports = [] }: EndpointSubset): string[] {
   const ips = addresses.map(({ ip }) => ip);
   if (ports.length === 0) return ips;
@@ -103,8 +100,6 @@ function listAddresses({ addresses = [], ports = [] }: EndpointSubset): string[]
     ips.map((ip) => (ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`)),
   );
 }
-
-type EndpointSubset = NonNullable<Endpoints['subsets']>[number];
 
 /** Shows up to three hosts. The count of the remaining rules includes those without a host. */
 function formatHosts({ spec }: Ingress): string {

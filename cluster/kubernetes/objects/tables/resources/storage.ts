@@ -25,12 +25,7 @@ const classColumns: readonly Column<Volume>[] = [
     ({ metadata, spec }) =>
       metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec?.storageClassName,
   ),
-  // This field is newer than our types.
-  textColumn(
-    'VolumeAttributesClass',
-    ({ spec }) =>
-      (spec as { volumeAttributesClassName?: string })?.volumeAttributesClassName ?? '<unset>',
-  ),
+  textColumn('VolumeAttributesClass', ({ spec }) => spec?.volumeAttributesClassName ?? '<unset>'),
 ];
 
 const modeColumn: Column<Volume> = {
