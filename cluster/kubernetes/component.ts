@@ -62,7 +62,7 @@ export interface ComponentDefinition<Part extends PartName = PartName> {
   readonly partOf?: (write: Write) => PartName;
   readonly role: ComponentRole;
   /** The summarizers for its writes, by resource. */
-  readonly summarizers: Readonly<Partial<Record<ResourceName, WriteSummarizer>>>;
+  readonly summarizers?: Readonly<Partial<Record<ResourceName, WriteSummarizer>>>;
 }
 
 /** The dependencies passed to a controller's `start`. */

@@ -37,7 +37,7 @@ export function narrateWrites(writes: readonly Write[], findSender: FindSender):
   for (const write of writes) {
     const { by, revision } = write;
     const sender = findSender(by);
-    const summary = sender?.summarizers[write.resource]?.(write);
+    const summary = sender?.summarizers?.[write.resource]?.(write);
     if (!sender || !summary) continue;
     const existing = groups.find(
       (group) => group.by === by && canMergeSummaries(group.summaries[0]!, summary),

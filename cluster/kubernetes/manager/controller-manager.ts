@@ -36,7 +36,6 @@ export const controllerManager: ComponentDefinition = {
     to: userSubject('system:kube-controller-manager'),
     rules: [allow(['list', 'watch'], '*', '*')],
   },
-  summarizers: {},
 };
 
 /** More than any correct controller processes in one turn. */

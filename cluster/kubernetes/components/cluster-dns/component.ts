@@ -16,7 +16,6 @@ export const component = defineController({
       allow(['list', 'watch'], 'discovery.k8s.io', 'endpointslices'),
     ],
   },
-  summarizers: {},
   start({ parts, informer }) {
     const listers = {
       services: informer('services'),

@@ -14,7 +14,6 @@ export const component = defineController({
     allow(['update'], 'batch', 'cronjobs/status'),
     allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'batch', 'jobs'),
   ),
-  summarizers: {},
   start({ client, clock, events, queue, informer }) {
     enqueueOwnersOnChange(queue, 'CronJob', informer('cronjobs'), informer('jobs'));
     return { controller: new CronJobController({ client, clock, events }) };

@@ -14,7 +14,6 @@ export const component = defineController({
     allow(['update'], 'policy', 'poddisruptionbudgets/status'),
     allow(readVerbs, '', 'pods'),
   ),
-  summarizers: {},
   start({ client, clock, queue, informer }) {
     const [budgets, pods] = [informer('poddisruptionbudgets'), informer('pods')];
     // The queue key is the namespace, because a Pod whose labels changed may have left any budget

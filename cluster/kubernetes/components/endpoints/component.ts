@@ -29,7 +29,6 @@ export const component = defineController({
     allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
     allow([...readVerbs, 'create', 'delete', 'update'], '', 'endpoints'),
   ),
-  summarizers: {},
   start({ client, queue, informer }) {
     const [services, slices] = [informer('services'), informer('endpointslices')];
     onAnyChange(services, (service) => queue.add(keyOf(service)));

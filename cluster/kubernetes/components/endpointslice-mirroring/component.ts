@@ -20,7 +20,6 @@ export const component = defineController({
     allow(readVerbs, '', 'endpoints', 'services'),
     allow([...readVerbs, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
   ),
-  summarizers: {},
   start({ client, queue, informer }) {
     const [services, endpointsInformer] = [informer('services'), informer('endpoints')];
     const slices = informer('endpointslices');

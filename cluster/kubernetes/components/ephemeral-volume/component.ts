@@ -36,7 +36,6 @@ export const component = defineController({
     allow(readVerbs, '', 'pods'),
     allow([...readVerbs, 'create'], '', resource),
   ),
-  summarizers: {},
   start({ client, events, queue, informer }) {
     const pods = informer('pods');
     onAnyChange(pods, (pod) => {

@@ -22,7 +22,6 @@ export const component = defineController({
       'resourceslices',
     ),
   ),
-  summarizers: {},
   start({ client, events, queue, informer }) {
     const [nodes, slices] = [informer('nodes'), informer('resourceslices')];
     onAnyChange(nodes, ({ metadata: { name, labels = {} } }) => {

@@ -12,7 +12,6 @@ export const component = defineController({
   parts: ['addons/helm-values'],
   rank: 200,
   role: controllerRole('helm'),
-  summarizers: {},
   start({ parts }) {
     const part = parts['addons/helm-values'];
     return { handleQuery: (request) => handleHelmRequest(part, request as HelmRequest) };

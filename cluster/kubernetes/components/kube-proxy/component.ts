@@ -16,5 +16,4 @@ export const component: ComponentDefinition = {
       allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
     ],
   },
-  summarizers: {},
 };

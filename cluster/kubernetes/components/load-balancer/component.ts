@@ -16,7 +16,6 @@ export const component = defineController({
     allow(readVerbs, '', 'services'),
     allow(['update'], '', 'services/status'),
   ),
-  summarizers: {},
   start({ client, queue, informer }) {
     onAnyChange(informer('services'), (service) => {
       if (getDesiredAddress(service) !== getCurrentAddress(service)) queue.add(keyOf(service));

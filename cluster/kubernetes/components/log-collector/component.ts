@@ -13,7 +13,6 @@ export const component = defineController({
   parts: ['addons/log-collector'],
   rank: 200,
   role: controllerRole('log-collector', allow(readVerbs, '', 'pods')),
-  summarizers: {},
   start({ parts, informer }) {
     const pods = informer('pods');
     /**

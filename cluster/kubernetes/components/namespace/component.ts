@@ -13,7 +13,6 @@ export const component = defineController({
     allow(['patch', 'update'], '', 'namespaces/status', 'namespaces/finalize'),
     allow(['delete', 'deletecollection', 'get', 'list'], '*', '*'),
   ),
-  summarizers: {},
   start({ client, clock, queue, informer, discovery }) {
     const namespaces = informer('namespaces');
     return { controller: new NamespaceController({ client, clock, queue, namespaces, discovery }) };

@@ -17,7 +17,6 @@ export const component = defineController({
     allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
     allow(readVerbs, 'networking.k8s.io', 'networkpolicies'),
   ),
-  summarizers: {},
   start({ parts, informer, catchUp }) {
     const listers = {
       policies: informer('networkpolicies'),

@@ -22,7 +22,6 @@ export const component = defineController({
     allow([...readVerbs, 'patch', 'update'], '', resource),
     allow(readVerbs, '', 'persistentvolumeclaims'),
   ),
-  summarizers: {},
   start({ client, queue, informer }) {
     const volumes = informer(resource);
     onAnyChange(volumes, (volume) => queue.add(keyOf(volume)));

@@ -22,7 +22,6 @@ export const component = defineController({
     allow([...readVerbs, 'patch', 'update'], '', resource),
     allow(readVerbs, '', 'pods'),
   ),
-  summarizers: {},
   start({ client, queue, informer }) {
     const claims = informer(resource);
     onAnyChange(claims, (claim) => queue.add(keyOf(claim)));

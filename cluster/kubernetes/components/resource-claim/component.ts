@@ -25,7 +25,6 @@ export const component = defineController({
     allow([...readVerbs, 'create', 'delete'], group, 'resourceclaims'),
     allow(['update', 'patch'], group, 'resourceclaims', 'resourceclaims/status'),
   ),
-  summarizers: {},
   start({ client, events, queue, informer }) {
     const [pods, templates] = [informer('pods'), informer('resourceclaimtemplates')];
     onAnyChange(pods, (pod) => {

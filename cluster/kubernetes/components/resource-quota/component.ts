@@ -26,7 +26,6 @@ export const component = defineController({
     allow(readVerbs, '', 'resourcequotas'),
     allow(['update'], '', 'resourcequotas/status'),
   ),
-  summarizers: {},
   start({ client, queue, informer, discovery }) {
     const quotas = informer('resourcequotas');
     onAnyChange(quotas, (quota) => queue.add(keyOf(quota)));

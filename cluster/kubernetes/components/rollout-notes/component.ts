@@ -37,7 +37,6 @@ export const component = defineController({
     'deployment-controller',
     allow([...readVerbs, 'patch'], 'apps', 'deployments', 'replicasets'),
   ),
-  summarizers: {},
   start({ client, queue, informer }) {
     const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
     enqueueOwnersOnChange(queue, 'Deployment', deployments, replicaSets);

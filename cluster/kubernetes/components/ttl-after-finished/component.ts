@@ -17,7 +17,6 @@ export const component = defineController({
     'ttl-after-finished-controller',
     allow([...readVerbs, 'delete'], 'batch', 'jobs'),
   ),
-  summarizers: {},
   start({ client, clock, queue, informer }) {
     onAnyChange(informer('jobs'), (job) => {
       if (job.spec?.ttlSecondsAfterFinished !== undefined) queue.add(keyOf(job));

@@ -22,7 +22,6 @@ export const component = defineController({
       allow(manageVerbs, 'apps', 'deployments'),
     ],
   },
-  summarizers: {},
   start({ parts, client, clock, events, queue, informer }) {
     const informers = {
       websites: informer(customResourceName(websiteResource)) as unknown as Informer<Website>,
