@@ -1,6 +1,5 @@
 import type {
   CompactionResponse,
-  DeleteRangeOptions,
   DeleteRangeResponse,
   EtcdErrorCode,
   LeaseGrantResponse,
@@ -9,32 +8,22 @@ import type {
   LeaseTimeToLiveResponse,
   PutResponse,
   RangeResponse,
-  TxnRequest,
   TxnResponse,
   WatchOptions,
 } from 'course/kit';
 import type { FilteredRangeOptions } from '../etcd/filter-range.ts';
 import type { MemberStatus } from '../etcd/member-status.ts';
-import type { FullPutOptions } from '../etcd/write.ts';
+import type { Write } from '../etcd/write.ts';
 
 /**
  * A call to the etcd API. In keys and values, bytes that aren't valid UTF-8 are encoded as lone
  * surrogates, from U+DC80 for 0x80 to U+DCFF.
  */
 export type EtcdCall =
-  | {
-      readonly call: 'put';
-      readonly key: string;
-      readonly value: string;
-      readonly options?: FullPutOptions;
-    }
+  | Write
   | { readonly call: 'range'; readonly key: string; readonly options?: FilteredRangeOptions }
-  | { readonly call: 'deleteRange'; readonly key: string; readonly options?: DeleteRangeOptions }
-  | { readonly call: 'txn'; readonly request: TxnRequest }
-  | { readonly call: 'compact'; readonly revision: number }
   | EtcdWatchCall
-  | { readonly call: 'grant'; readonly lease: number; readonly ttl: number }
-  | { readonly call: 'revoke' | 'keepAlive' | 'timeToLive'; readonly lease: number }
+  | { readonly call: 'keepAlive' | 'timeToLive'; readonly lease: number }
   | { readonly call: 'leases' | 'status' | 'alarms' }
   | { readonly call: 'raiseAlarm' | 'disarm' | 'defragment'; readonly member: number }
   /** Transfers leadership to a member. */
