@@ -9,6 +9,7 @@ import {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
+import { validateTokenLifetime } from '../../apiserver/defaults-and-validation/fields/validators.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { decodeBody } from '../decode-body.ts';
@@ -69,11 +70,8 @@ function completeRequest(request: Request, account: Stored, now: number): Unstru
   const mismatchMessage = 'must match the service account name if specified';
   if (sentName !== name)
     throw invalid(type, name, [invalidValue('metadata.name', sentName, mismatchMessage)]);
-  const limit = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
-  if (seconds < 600 || seconds > 2 ** 32)
-    throw invalid(type, '', [
-      invalidValue('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`),
-    ]);
+  const errors = validateTokenLifetime('spec.expirationSeconds', seconds);
+  if (errors.length > 0) throw invalid(type, '', errors);
   const metadata = { ...request.metadata, name, uid, creationTimestamp: formatTime(now) };
   const spec = { ...request.spec, audiences: audiences.length > 0 ? audiences : [tokenIssuer] };
   return { ...request, metadata, spec };

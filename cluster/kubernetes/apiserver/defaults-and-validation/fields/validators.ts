@@ -103,3 +103,10 @@ export function validateImmutableField(
     invalidValue(path, value ?? null, immutableFieldMessage),
   );
 }
+
+export function validateTokenLifetime(path: string, seconds?: number): FieldError[] {
+  if (seconds === undefined) return [];
+  const limit = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
+  const isOutOfRange = seconds < 600 || seconds > 2 ** 32;
+  return invalidIf(isOutOfRange, path, seconds, `may not specify a duration ${limit}`);
+}

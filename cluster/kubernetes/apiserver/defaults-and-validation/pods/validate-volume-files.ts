@@ -16,7 +16,12 @@ import type {
 } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { validateLocalNonReservedPath } from '#kubernetes-logic';
-import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
+import {
+  forbiddenIf,
+  invalidIf,
+  validateEach,
+  validateTokenLifetime,
+} from '../fields/validators.ts';
 import { between, each, fields, required } from './rules.ts';
 import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
@@ -97,7 +102,7 @@ export function validateProjectedVolume(
       ]),
     serviceAccountToken: (itemPath, token) =>
       token
-        ? [...validateTokenLifetime(itemPath, token), ...filePath(`${path}.path`, token.path)]
+        ? [...validateTokenProjection(itemPath, token), ...filePath(`${path}.path`, token.path)]
         : [],
   });
   return [
@@ -113,14 +118,6 @@ export function validateProjectedVolume(
   ];
 }
 
-const validateTokenLifetime = fields<ServiceAccountTokenProjection>({
-  expirationSeconds: (path, seconds = 3600) => [
-    ...invalidIf(seconds < 600, path, seconds, 'may not specify a duration less than 10 minutes'),
-    ...invalidIf(
-      seconds > 2 ** 32,
-      path,
-      seconds,
-      'may not specify a duration larger than 2^32 seconds',
-    ),
-  ],
+const validateTokenProjection = fields<ServiceAccountTokenProjection>({
+  expirationSeconds: validateTokenLifetime,
 });

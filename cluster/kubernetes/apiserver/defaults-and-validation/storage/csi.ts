@@ -21,7 +21,6 @@ import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
   duplicateIf,
-  errorIf,
   forbiddenIf,
   invalidIf,
   requiredIf,
@@ -29,6 +28,7 @@ import {
   validateImmutableField,
   validateOptionalString,
   validateRequiredString,
+  validateTokenLifetime,
 } from '../fields/validators.ts';
 import { validateDriverName } from './volume-fields.ts';
 
@@ -71,14 +71,9 @@ export const csiDriverStrategy: Partial<ResourceStrategy> = {
 function validateTokenRequests(requests: CSIDriver['spec']['tokenRequests'] = []): FieldError[] {
   const audiences = requests.map(({ audience = '' }) => audience);
   return validateEach('spec.tokenRequests', requests, (field, request, i) => {
-    const { audience = '', expirationSeconds: seconds = 600 } = request;
+    const { audience = '', expirationSeconds } = request;
     if (audiences.indexOf(audience) < i) return [duplicateValue(`${field}.audience`, audience)];
-    const durationError = (reason: string) =>
-      invalidValue(`${field}.expirationSeconds`, seconds, `may not specify a duration ${reason}`);
-    return [
-      ...errorIf(seconds < 600, durationError('less than 10 minutes')),
-      ...errorIf(seconds > 2 ** 32, durationError('larger than 2^32 seconds')),
-    ];
+    return validateTokenLifetime(`${field}.expirationSeconds`, expirationSeconds);
   });
 }
 
