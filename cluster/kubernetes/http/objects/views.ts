@@ -50,13 +50,9 @@ const viewOverrides: Readonly<Record<string, Readonly<Record<string, ObjectView>
 export function findApplyView(call: ApiCall): ObjectView {
   const { info, resource } = call;
   if (info.subresource !== '') return findView(call);
-  const overrides = {
-    namespaces: preserveFinalizers(applyView),
-    pods: podViews(applyView, statusView)[''],
-  };
-  return (
-    (!resource.definition && new Map(Object.entries(overrides)).get(resource.resource)) || applyView
-  );
+  if (resource.definition) return applyView;
+  if (resource.resource === 'namespaces') return preserveFinalizers(applyView);
+  return (resource.resource === 'pods' && podViews(applyView, statusView)['']) || applyView;
 }
 
 /**
