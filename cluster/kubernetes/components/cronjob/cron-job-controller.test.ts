@@ -113,6 +113,16 @@ describe('CronJobController', async () => {
     expect(jobs()).toHaveLength(count);
   });
 
+  it('treats a Job whose Failed condition is False as running', () => {
+    const { cluster, jobs } = setUp({ concurrencyPolicy: 'Forbid' });
+    cluster.advance(70);
+    const job = jobs()[0]!;
+    const conditions = [{ type: 'Failed', status: 'False' }];
+    cluster.you.updateStatus('jobs', { ...job, status: { ...job.status, conditions } });
+    cluster.advance(120);
+    expect(jobs().map(({ metadata }) => metadata.name)).toEqual([job.metadata.name]);
+  });
+
   it.each([
     ['* * * * *', 14, 60],
     ['*/5 * * * *', 24 * 400, 300],

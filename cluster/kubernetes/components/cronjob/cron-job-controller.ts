@@ -14,6 +14,7 @@ import {
 import { captureError, findObject, newControllerRef } from '#kubernetes-logic';
 import { validateTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
 import type { ControllerContext } from '../../component.ts';
+import { findFinishedCondition } from '../../objects/conditions.ts';
 import { findNextTime } from './find-next-time.ts';
 import { formatTimeInZone } from './time-zone.ts';
 
@@ -73,7 +74,7 @@ export class CronJobController implements Controller {
     const { events } = this.#options;
     for (const { uid, name } of cronJob.status?.active ?? []) {
       const job = jobs.find(({ metadata }) => metadata.uid === uid);
-      const finished = job && getFinishedCondition(job);
+      const finished = findFinishedCondition(job);
       if (!job) events.event(cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`);
       if (!finished) continue;
       const message = `Saw completed job: ${name}, condition: ${finished.type}`;
@@ -90,7 +91,7 @@ export class CronJobController implements Controller {
       events.event(cronJob, 'Warning', 'MissSchedule', message);
       return;
     }
-    const active = jobs.filter((job) => !getFinishedCondition(job));
+    const active = jobs.filter((job) => !findFinishedCondition(job));
     if (concurrencyPolicy === 'Forbid' && active.length > 0) {
       const message =
         'Not starting job because prior execution is running and concurrency policy is Forbid';
@@ -131,7 +132,7 @@ export class CronJobController implements Controller {
     const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1 } = cronJob.spec!;
     const limits = { Complete: successfulJobsHistoryLimit, Failed: failedJobsHistoryLimit };
     for (const [type, limit] of Object.entries(limits)) {
-      const finishedJobs = jobs.filter((job) => getFinishedCondition(job)?.type === type);
+      const finishedJobs = jobs.filter((job) => findFinishedCondition(job)?.type === type);
       const newestFirst = finishedJobs.sort((a, b) => getStartTime(b) - getStartTime(a));
       for (const job of newestFirst.slice(limit)) this.#deleteJob(cronJob, job);
     }
@@ -151,7 +152,7 @@ export class CronJobController implements Controller {
 
   #updateStatus(cronJob: Stored<CronJob>, due?: number): void {
     const jobs = this.#listJobs(cronJob);
-    const active = jobs.filter((job) => !getFinishedCondition(job));
+    const active = jobs.filter((job) => !findFinishedCondition(job));
     const successes = jobs.flatMap(({ status }) => status?.completionTime ?? []).sort();
     const lastSuccessfulTime = successes.at(-1) ?? cronJob.status?.lastSuccessfulTime;
     const lastScheduleTime = due === undefined ? cronJob.status?.lastScheduleTime : formatTime(due);
@@ -205,10 +206,6 @@ function findMostRecentTime(
     else [last, from] = [next, middle + 1];
   }
   return last;
-}
-
-function getFinishedCondition({ status }: Job) {
-  return status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed');
 }
 
 function getStartTime({ metadata, status }: Stored<Job>): number {
