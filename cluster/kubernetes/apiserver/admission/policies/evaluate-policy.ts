@@ -1,5 +1,6 @@
 import type { ValidatingAdmissionPolicy } from 'course/kit';
 import type { EvaluationInput, VariableTypes } from '../../cel/cel.ts';
+import { toMessage } from '../../crd/rules/evaluate-rules.ts';
 import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { evaluateExpression, meetsConditions } from '../cel/match-conditions.ts';
 import { requestVariables } from '../cel/request-values.ts';
@@ -12,9 +13,6 @@ export interface PolicyViolation {
 
 type PolicySpec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 type Validation = NonNullable<PolicySpec['validations']>[number];
-
-/** A longer result of a `messageExpression` is ignored. */
-const maxMessageLength = 5 * 1024;
 
 /**
  * Returns the CEL variables available to a policy. `names` are its `spec.variables` in scope: each
@@ -43,8 +41,7 @@ export function evaluatePolicy(
     failurePolicy === 'Ignore' ? [] : [{ message: (error as Error).message }];
   try {
     const variableTypes = getPolicyVariableTypes(spec, []);
-    if (!meetsConditions(matchConditions, { compiler, variables: variableTypes, values }))
-      return [];
+    if (!meetsConditions(matchConditions, compiler, variableTypes, values)) return [];
   } catch (error) {
     return fail(error);
   }
@@ -54,23 +51,15 @@ export function evaluatePolicy(
     ...values,
     variables: { ...values.variables, variables: createLazyVariables(compiler, spec, values) },
   };
+  const evaluate = (text: string) => evaluateExpression(compiler, text, variableTypes, allValues);
   return validations.flatMap((validation) => {
     try {
-      const signature = { variables: variableTypes, results: ['bool'] };
-      if (evaluateExpression(compiler, validation.expression, signature, allValues) === true)
-        return [];
+      if (evaluate(validation.expression) === true) return [];
     } catch (error) {
       return fail(error);
     }
     const { reason } = validation;
-    const message = getViolationMessage(validation, (text) =>
-      evaluateExpression(
-        compiler,
-        text,
-        { variables: variableTypes, results: ['string'] },
-        allValues,
-      ),
-    );
+    const message = getViolationMessage(validation, evaluate);
     return [{ message, ...(reason && { reason }) }];
   });
 }
@@ -87,12 +76,7 @@ function createLazyVariables(
     const variables = getPolicyVariableTypes(spec, Object.keys(earlier));
     getters[name] = once(() => {
       const scopedValues = { ...values, variables: { ...values.variables, variables: earlier } };
-      return evaluateExpression(
-        compiler,
-        expression,
-        { variables, results: ['dyn'] },
-        scopedValues,
-      );
+      return evaluateExpression(compiler, expression, variables, scopedValues);
     });
   }
   return getters;
@@ -125,9 +109,7 @@ function getViolationMessage(
  */
 function evaluateMessage(evaluate: () => unknown): string {
   try {
-    const text = evaluate();
-    const trimmed = typeof text === 'string' ? text.trim() : '';
-    return trimmed.length > maxMessageLength || trimmed.includes('\n') ? '' : trimmed;
+    return toMessage(evaluate());
   } catch {
     return '';
   }

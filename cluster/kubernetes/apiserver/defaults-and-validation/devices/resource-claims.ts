@@ -1,19 +1,18 @@
 // Upstream: strategy.go in kubernetes pkg/registry/resource/resourceclaim and resourceclaimtemplate.
+
 import type {
   DeviceClaim,
   FieldError,
   KubernetesObject,
-  ObjectMeta,
   ResourceClaimObject,
   ResourceClaimTemplate,
   ResourceStrategy,
 } from 'course/kit';
-import { findResourceType, forbiddenValue } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
-import { validateImmutableStruct } from '../fields/internal-struct.ts';
-import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import { validateImmutableStruct } from '../fields/go-struct.ts';
+import { validateClaimTemplateMetadata } from '../fields/metadata.ts';
+import { forbiddenIf } from '../fields/validators.ts';
 import type { FindNamespace } from '../namespaces.ts';
-import { forbiddenIf } from '../pods/rules.ts';
 import { defaultClaimSpec } from './default-claim.ts';
 import { dropReleasedDevices } from './device-statuses.ts';
 import { validateDeviceClaim } from './validate-claim-spec.ts';
@@ -41,7 +40,7 @@ export function resourceClaimStrategy(
         ...validateAdminAccess(adminPath, object, findNamespace),
         ...validateDeviceClaim('spec.devices', spec.devices, compiler),
         ...(old
-          ? validateImmutableStruct(findResourceType('resourceclaims'), 'spec', spec, old.spec)
+          ? validateImmutableStruct('spec', 'resource.k8s.io/v1.ResourceClaimSpec', spec, old.spec)
           : []),
         ...(old ? validateClaimStatus(status, old as unknown as ResourceClaimObject) : []),
       ];
@@ -63,12 +62,12 @@ export function claimTemplateStrategy(
       const { devices } = spec.spec;
       return [
         ...(old ? [] : validateAdminAccess(findAdminRequest(devices), object, findNamespace)),
-        ...validateTemplateMetadata(spec.metadata),
+        ...validateClaimTemplateMetadata('spec.metadata', spec.metadata),
         ...validateDeviceClaim('spec.spec.devices', devices, compiler),
         ...(old
           ? validateImmutableStruct(
-              findResourceType('resourceclaimtemplates'),
               'spec',
+              'resource.k8s.io/v1.ResourceClaimTemplateSpec',
               spec,
               old.spec,
             )
@@ -76,18 +75,6 @@ export function claimTemplateStrategy(
       ];
     },
   };
-}
-
-function validateTemplateMetadata({
-  annotations,
-  labels,
-  ...others
-}: ObjectMeta = {}): FieldError[] {
-  return [
-    ...validateAnnotations('spec.metadata.annotations', annotations),
-    ...validateLabels('spec.metadata.labels', labels),
-    ...Object.keys(others).map((name) => forbiddenValue(`spec.metadata.${name}`, 'cannot be set')),
-  ];
 }
 
 function findAdminRequest({ requests = [] }: DeviceClaim): string | undefined {

@@ -5,9 +5,9 @@ import type {
   FieldError,
   ResourceClaimObject,
 } from 'course/kit';
-import { findResourceType } from '#apimachinery';
-import { validateImmutableStruct } from '../fields/internal-struct.ts';
-import { enumOf, fields, forbiddenIf, type Rule, required } from '../pods/rules.ts';
+import { validateImmutableStruct } from '../fields/go-struct.ts';
+import { forbiddenIf } from '../fields/validators.ts';
+import { enumOf, fields, type Rule, required } from '../pods/rules.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import { listOf, maxEntries, opaque, setOf } from './device-fields.ts';
 import { type ClaimStatus, deviceIdRules, validateDeviceStatuses } from './device-statuses.ts';
@@ -31,7 +31,12 @@ export function validateClaimStatus(status: ClaimStatus, old: ResourceClaimObjec
     ...validateDeviceStatuses(status),
     ...validateReservable('status.reservedFor', status, old),
     ...(allocation && oldAllocation
-      ? validateImmutableStruct(findResourceType('resourceclaims'), path, allocation, oldAllocation)
+      ? validateImmutableStruct(
+          path,
+          'resource.k8s.io/v1.AllocationResult',
+          allocation,
+          oldAllocation,
+        )
       : allocationResult(old.spec.devices)(path, allocation)),
   ];
 }

@@ -1,36 +1,23 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
-import {
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-  validateEnum,
-  validateString,
-} from '#apimachinery';
+import type {
+  FlowSchemaSpec,
+  PolicyRulesWithSubjects,
+  ResourcePolicyRule,
+  ServiceAccountSubject,
+  Subject,
+} from 'kubernetes-types/flowcontrol/v1';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
-import { errorIf, validateEach, validateRequiredString } from '../fields/validators.ts';
+import {
+  errorIf,
+  forbiddenIf,
+  invalidIf,
+  requiredIf,
+  validateEach,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { validateMandatorySpec } from './mandatory.ts';
-
-type NameRef = { readonly name?: string; readonly namespace?: string };
-type Subject = { readonly kind?: string } & Partial<Record<SubjectField, NameRef>>;
-type SubjectField = (typeof subjectFields)[keyof typeof subjectFields];
-type ListField = 'verbs' | 'apiGroups' | 'resources' | 'namespaces' | 'nonResourceURLs';
-type RequestRule = { readonly clusterScope?: boolean } & Partial<
-  Record<ListField, readonly string[]>
->;
-
-interface Rule {
-  readonly subjects?: readonly Subject[];
-  readonly resourceRules?: readonly RequestRule[];
-  readonly nonResourceRules?: readonly RequestRule[];
-}
-
-interface FlowSchemaSpec {
-  readonly matchingPrecedence?: number;
-  readonly distinguisherMethod?: { readonly type?: string };
-  readonly priorityLevelConfiguration?: NameRef;
-  readonly rules?: readonly Rule[];
-}
 
 const subjectFields = { ServiceAccount: 'serviceAccount', User: 'user', Group: 'group' } as const;
 
@@ -86,17 +73,19 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
   },
 };
 
-function validateRule(path: string, rule: Rule): FieldError[] {
+function validateRule(path: string, rule: PolicyRulesWithSubjects): FieldError[] {
   const { subjects = [], resourceRules = [], nonResourceRules = [] } = rule;
   return [
-    ...errorIf(
+    ...requiredIf(
       subjects.length === 0,
-      requiredValue(`${path}.subjects`, 'subjects must contain at least one value'),
+      `${path}.subjects`,
+      'subjects must contain at least one value',
     ),
     ...validateEach(`${path}.subjects`, subjects, validateSubject),
-    ...errorIf(
+    ...requiredIf(
       resourceRules.length + nonResourceRules.length === 0,
-      requiredValue(path, 'at least one of resourceRules and nonResourceRules has to be non-empty'),
+      path,
+      'at least one of resourceRules and nonResourceRules has to be non-empty',
     ),
     ...validateEach(`${path}.resourceRules`, resourceRules, validateResourceRule),
     ...validateEach(`${path}.nonResourceRules`, nonResourceRules, (itemPath, requestRule) => [
@@ -116,9 +105,9 @@ function validateSubject(path: string, subject: Subject): FieldError[] {
   return matchingKindFirst.flatMap(([fieldKind, name]) => {
     const itemPath = `${path}.${name}`;
     const describe = (condition: string) => `${name} is ${condition} '${fieldKind}'`;
-    const ref = subject[name];
+    const ref: Partial<ServiceAccountSubject> | undefined = subject[name];
     if (fieldKind !== kind)
-      return errorIf(ref, forbiddenValue(itemPath, describe('forbidden when subject kind is not')));
+      return forbiddenIf(ref, itemPath, describe('forbidden when subject kind is not'));
     if (!ref) return [requiredValue(itemPath, describe('required when subject kind is'))];
     if (name !== 'serviceAccount') return validateRequiredString(`${itemPath}.name`, ref.name);
     const message = 'must specify namespace for service account';
@@ -133,7 +122,7 @@ function allowWildcard(format: TextFormat): TextFormat {
   return (text) => (text === '*' ? [] : format(text));
 }
 
-function validateResourceRule(path: string, requestRule: RequestRule): FieldError[] {
+function validateResourceRule(path: string, requestRule: ResourcePolicyRule): FieldError[] {
   const { apiGroups, resources, namespaces = [], clusterScope } = requestRule;
   const requiredMessage = (noun: string) => `resource rules must supply at least one ${noun}`;
   const noNamespaceMessage =
@@ -176,8 +165,8 @@ function validateWildcardList(
 ) {
   const wildcardMessage = `if '*' is present, must not specify other ${noun}`;
   return [
-    ...errorIf(list.length === 0, requiredValue(path, emptyMessage)),
-    ...errorIf(list.includes('*') && list.length > 1, invalidValue(path, list, wildcardMessage)),
+    ...requiredIf(list.length === 0, path, emptyMessage),
+    ...invalidIf(list.includes('*') && list.length > 1, path, list, wildcardMessage),
   ];
 }
 

@@ -1,26 +1,17 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
-import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import type {
+  PriorityLevelConfigurationSpec as LevelSpec,
+  LimitedPriorityLevelConfiguration as Limited,
+  LimitResponse,
+} from 'kubernetes-types/flowcontrol/v1';
+import { invalidValue, validateEnum } from '#apimachinery';
 import { mandatoryLevels } from '../../flow-control/bootstrap.ts';
-import { errorIf } from '../fields/validators.ts';
+import { errorIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateMandatorySpec } from './mandatory.ts';
 
-interface Shares {
-  readonly nominalConcurrencyShares?: number;
-  readonly lendablePercent?: number;
-  readonly borrowingLimitPercent?: number;
-}
+type Shares = Omit<Limited, 'limitResponse'>;
 
 type Queuing = Readonly<Record<keyof typeof defaultQueuing, number>>;
-
-interface Limited extends Shares {
-  readonly limitResponse?: { readonly type?: string; readonly queuing?: Partial<Queuing> };
-}
-
-interface LevelSpec {
-  readonly type?: string;
-  readonly limited?: Limited;
-  readonly exempt?: Shares;
-}
 
 const preserveZeroAnnotation = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares';
 const defaultQueuing = { queueLengthLimit: 50, queues: 64, handSize: 8 };
@@ -46,29 +37,28 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
     const exemptMessage = "must be 'Exempt' if and only if `name` is 'exempt'";
     const isLimited = type === 'Limited';
     return [
-      ...errorIf(
+      ...forbiddenIf(
         metadata?.annotations?.[preserveZeroAnnotation] !== undefined,
-        forbiddenValue(
-          'metadata.annotations',
-          `annotation '${preserveZeroAnnotation}' is forbidden`,
-        ),
+        'metadata.annotations',
+        `annotation '${preserveZeroAnnotation}' is forbidden`,
       ),
-      ...errorIf(
+      ...invalidIf(
         (metadata?.name === 'exempt') !== (type === 'Exempt'),
-        invalidValue('spec.type', type, exemptMessage),
+        'spec.type',
+        type,
+        exemptMessage,
       ),
       ...validateEnum('spec.type', type, ['Exempt', 'Limited']),
-      ...errorIf(
+      ...forbiddenIf(
         type === 'Exempt' && limited,
-        forbiddenValue('spec.limited', 'must be nil if the type is not Limited'),
+        'spec.limited',
+        'must be nil if the type is not Limited',
       ),
-      ...errorIf(
-        isLimited && exempt,
-        forbiddenValue('spec.exempt', 'must be nil if the type is Limited'),
-      ),
-      ...errorIf(
+      ...forbiddenIf(isLimited && exempt, 'spec.exempt', 'must be nil if the type is Limited'),
+      ...requiredIf(
         isLimited && !limited,
-        requiredValue('spec.limited', 'must not be empty when type is Limited'),
+        'spec.limited',
+        'must not be empty when type is Limited',
       ),
       ...(isLimited && limited ? validateLimited('spec.limited', limited) : []),
       ...(type === 'Exempt' && exempt ? validateShares('spec.exempt', exempt) : []),
@@ -78,7 +68,10 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
 };
 
 /** Applies the defaults for `spec.limited`. */
-export function defaultLimited({ limitResponse = {}, ...shares }: Limited): Limited {
+export function defaultLimited({
+  limitResponse = {} as LimitResponse,
+  ...shares
+}: Limited): Limited {
   const nonZero = Object.entries(limitResponse.queuing ?? {}).filter(([, number]) => number !== 0);
   const queuing = limitResponse.queuing && { ...defaultQueuing, ...Object.fromEntries(nonZero) };
   return {
@@ -124,13 +117,15 @@ function validateLimited(path: string, limited: Limited): FieldError[] {
   const queuingPath = `${path}.limitResponse.queuing`;
   return validateShares(path, limited, [
     ...validateEnum(`${path}.limitResponse.type`, type, ['Queue', 'Reject']),
-    ...errorIf(
+    ...forbiddenIf(
       type === 'Reject' && queuing,
-      forbiddenValue(queuingPath, 'must be nil if limited.limitResponse.type is not Limited'),
+      queuingPath,
+      'must be nil if limited.limitResponse.type is not Limited',
     ),
-    ...errorIf(
+    ...requiredIf(
       type === 'Queue' && !queuing,
-      requiredValue(queuingPath, 'must not be empty if limited.limitResponse.type is Limited'),
+      queuingPath,
+      'must not be empty if limited.limitResponse.type is Limited',
     ),
     ...(type === 'Queue' && queuing ? validateQueuing(queuingPath, queuing as Queuing) : []),
   ]);

@@ -2,8 +2,10 @@ import {
   byAge,
   type Client,
   type FieldError,
+  type HTTPIngressPath,
   type Ingress,
   type IngressBackend,
+  type IngressRule,
   type IngressServiceBackend,
   type ResourceStrategy,
 } from 'course/kit';
@@ -11,7 +13,8 @@ import { invalidValue, requiredValue, validateEnum, validateString } from '#apim
 import { validatePortNumberOrName } from '../fields/ports.ts';
 import { dns1035Label, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
 import {
-  errorIf,
+  invalidIf,
+  requiredIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
@@ -24,9 +27,6 @@ export const defaultClassAnnotation = 'ingressclass.kubernetes.io/is-default-cla
 
 /** The legacy annotation that set an Ingress's class before `spec.ingressClassName` existed. */
 export const classAnnotation = 'kubernetes.io/ingress.class';
-
-type IngressRule = NonNullable<NonNullable<Ingress['spec']>['rules']>[number];
-type IngressPath = NonNullable<IngressRule['http']>['paths'][number];
 
 /**
  * Creates the strategy for Ingresses.
@@ -41,10 +41,7 @@ export const ingressStrategy = (registries: () => Client): Partial<ResourceStrat
     const { rules = [], defaultBackend, tls, ingressClassName } = spec;
     const noBackendMessage = 'either `defaultBackend` or `rules` must be specified';
     return [
-      ...errorIf(
-        rules.length === 0 && !defaultBackend,
-        invalidValue('spec', null, noBackendMessage),
-      ),
+      ...invalidIf(rules.length === 0 && !defaultBackend, 'spec', null, noBackendMessage),
       ...(defaultBackend ? validateIngressBackend('spec.defaultBackend', defaultBackend) : []),
       ...validateEach('spec.rules', rules, validateIngressRule),
       ...validateEach('spec.tls', tls, (path, { hosts, secretName }) => [
@@ -95,9 +92,11 @@ function applyDefaultClass(ingress: Ingress, registries: Client): Ingress {
 function validateClassAnnotation({ metadata, spec }: Ingress): FieldError[] {
   const annotatedClass = metadata?.annotations?.[classAnnotation];
   const message = 'must match `ingressClassName` when both are specified';
-  return errorIf(
+  return invalidIf(
     annotatedClass !== undefined && annotatedClass !== (spec?.ingressClassName ?? annotatedClass),
-    invalidValue(`annotations.${classAnnotation}`, annotatedClass, message),
+    `annotations.${classAnnotation}`,
+    annotatedClass,
+    message,
   );
 }
 
@@ -132,14 +131,14 @@ function validateIngressRule(path: string, { host, http }: IngressRule): FieldEr
   return [
     ...validateOptionalString(`${path}.host`, host, notIpAddress),
     ...validateOptionalString(`${path}.host`, host, hostName),
-    ...errorIf(http && !http.paths?.length, requiredValue(`${path}.http.paths`)),
+    ...requiredIf(http && !http.paths?.length, `${path}.http.paths`),
     ...validateEach(`${path}.http.paths`, http?.paths, validateIngressPath),
   ];
 }
 
 function validateIngressPath(
   path: string,
-  { path: urlPath = '', pathType, backend }: IngressPath,
+  { path: urlPath = '', pathType, backend }: HTTPIngressPath,
 ): FieldError[] {
   if (pathType === undefined)
     return [requiredValue(`${path}.pathType`, 'pathType must be specified')];

@@ -2,6 +2,7 @@
 // and a value to errors. `fields` builds one for an object, and `each` for a list.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateAffinity and
 // validateTopologySpreadConstraints.
+
 import type {
   Affinity,
   FieldError,
@@ -17,28 +18,23 @@ import type {
   WeightedPodAffinityTerm,
 } from 'course/kit';
 import { invalidValue, validateEnum, validateString } from '#apimachinery';
-import { validateLabelSelector } from '../fields/selectors.ts';
+import {
+  setOperators,
+  validateLabelSelector,
+  validateOperator,
+  whenOperator,
+} from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
 import {
-  between,
   duplicateIf,
-  each,
-  enumOf,
-  fields,
   forbiddenIf,
   invalidIf,
-  optionalString,
-  type Rule,
-  required,
   requiredIf,
-} from './rules.ts';
+  validateEach,
+} from '../fields/validators.ts';
+import { between, each, enumOf, fields, optionalString, type Rule, required } from './rules.ts';
 
 const duplicateKeyMessage = 'exists in both matchLabelKeys and labelSelector';
-const whenOperator = 'when `operator` is';
-const atLeastOneValue: Rule<number> = (path, count) =>
-  requiredIf(count === 0, path, `must be specified ${whenOperator} 'In' or 'NotIn'`);
-const noValues: Rule<number> = (path, count) =>
-  forbiddenIf(count > 0, path, `may not be specified ${whenOperator} 'Exists' or 'DoesNotExist'`);
 const oneValue: Rule<number> = (path, count) =>
   requiredIf(count !== 1, path, `must be specified single value ${whenOperator} 'Lt' or 'Gt'`);
 const oneNodeName: Rule<number> = (path, count) =>
@@ -49,25 +45,8 @@ const oneNodeName: Rule<number> = (path, count) =>
   );
 
 /** The rule for how many values each operator takes. */
-const labelOperators = {
-  In: atLeastOneValue,
-  NotIn: atLeastOneValue,
-  Exists: noValues,
-  DoesNotExist: noValues,
-  Gt: oneValue,
-  Lt: oneValue,
-};
+const labelOperators = { ...setOperators, Gt: oneValue, Lt: oneValue };
 const fieldOperators = { In: oneNodeName, NotIn: oneNodeName };
-
-function validateOperator(
-  path: string,
-  { operator = '', values = [] }: NodeSelectorRequirement,
-  operators: Readonly<Record<string, Rule<number>>>,
-): FieldError[] {
-  if (Object.hasOwn(operators, operator))
-    return operators[operator]!(`${path}.values`, values.length);
-  return [invalidValue(`${path}.operator`, operator, 'not a valid selector operator')];
-}
 
 const nodeTerm = fields<NodeSelectorTerm>({
   matchExpressions: each((path, requirement) => [
@@ -77,9 +56,8 @@ const nodeTerm = fields<NodeSelectorTerm>({
   matchFields: each((path, requirement) => [
     ...validateOperator(path, requirement, fieldOperators),
     ...(requirement.key === 'metadata.name'
-      ? each<string>((itemPath, name) => validateString(itemPath, name, dnsSubdomain))(
-          `${path}.values`,
-          requirement.values,
+      ? validateEach(`${path}.values`, requirement.values, (itemPath, name) =>
+          validateString(itemPath, name, dnsSubdomain),
         )
       : [invalidValue(`${path}.key`, requirement.key ?? '', 'not a valid field selector key')]),
   ]),
@@ -124,14 +102,14 @@ function validatePodAffinityTerm(path: string, term: Partial<PodAffinityTerm> = 
     ...validateLabelKeys(`${path}.matchLabelKeys`, matchLabelKeys, labelSelector),
     ...validateLabelKeys(`${path}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
     ...validateKeysNotInSelector(path, matchLabelKeys, labelSelector),
-    ...each<string>((itemPath, key) =>
+    ...validateEach(`${path}.matchLabelKeys`, matchLabelKeys, (itemPath, key) =>
       invalidIf(
         mismatchLabelKeys.includes(key),
         itemPath,
         key,
         'exists in both matchLabelKeys and mismatchLabelKeys',
       ),
-    )(`${path}.matchLabelKeys`, matchLabelKeys),
+    ),
     ...requiredIf(!topologyKey, `${path}.topologyKey`, 'can not be empty'),
     ...validateString(`${path}.topologyKey`, topologyKey, qualifiedName),
   ];
@@ -148,7 +126,7 @@ function validateLabelKeys(
       path,
       'must not be specified when labelSelector is not set',
     );
-  return each<string>((itemPath, key) => validateString(itemPath, key, qualifiedName))(path, keys);
+  return validateEach(path, keys, (itemPath, key) => validateString(itemPath, key, qualifiedName));
 }
 
 /**
@@ -160,14 +138,14 @@ function validateKeysNotInSelector(
   keys: readonly string[],
   selector?: LabelSelector,
 ): FieldError[] {
-  return each<string>((itemPath, key) =>
+  return validateEach(path, keys, (itemPath, key) =>
     invalidIf(
       listKeys(selector).filter((other) => other === key).length > 1,
       itemPath,
       key,
       duplicateKeyMessage,
     ),
-  )(path, keys);
+  );
 }
 
 function listKeys({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string[] {

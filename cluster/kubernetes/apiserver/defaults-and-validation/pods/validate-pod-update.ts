@@ -1,7 +1,9 @@
 // Validation of updates to a Pod's spec.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodUpdate and
 // ValidatePodEphemeralContainersUpdate.
+
 import {
+  type Container,
   deepEqual,
   type EphemeralContainer,
   type FieldError,
@@ -12,7 +14,10 @@ import {
   type Toleration,
 } from 'course/kit';
 import { forbiddenValue, invalidValue } from '#apimachinery';
-import { between, each, forbiddenIf, invalidIf, maxInt32, required } from './rules.ts';
+import { asGoValue } from '../fields/go-struct.ts';
+import { forbiddenIf, invalidIf, requiredIf, validateEach } from '../fields/validators.ts';
+import { between, each, maxInt32 } from './rules.ts';
+import { validateImageWhitespace } from './validate-container.ts';
 import { validateTolerations } from './validate-tolerations.ts';
 
 const mutableFields = [
@@ -88,14 +93,9 @@ function resetMutableFields(spec: PodSpec, old: PodSpec): PodSpec {
   };
 }
 
-const validateImages = each<{ image?: string }>((path, { image = '' }) => [
-  ...required()(`${path}.image`, image),
-  ...invalidIf(
-    image !== image.trim(),
-    `${path}.image`,
-    image,
-    'must not have leading or trailing whitespace',
-  ),
+const validateImages = each<Container>((path, container) => [
+  ...requiredIf(!container.image, `${path}.image`),
+  ...validateImageWhitespace(path, container),
 ]);
 
 function validateEphemeralContainersUpdate(
@@ -144,13 +144,13 @@ function validateOnlyDeletedGates(
   updated: readonly PodSchedulingGate[] = [],
   old: typeof updated = [],
 ): FieldError[] {
-  return each<PodSchedulingGate>((path, { name = '' }) =>
+  return validateEach('spec.schedulingGates', updated, (path, { name = '' }) =>
     forbiddenIf(
       !old.some((gate) => gate.name === name),
       `${path}.name`,
       `only deletion is allowed, but found new scheduling gate '${name}'`,
     ),
-  )('spec.schedulingGates', updated);
+  );
 }
 
 /** While a Pod is gated, its node constraints may be narrowed but never widened. */
@@ -169,20 +169,6 @@ function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] | undefined
   return affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 }
 
-/** Converts a term to the Go struct that the real apiserver prints in errors. */
-function toGoTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
-  const toGoRequirements = (list?: readonly NodeSelectorRequirement[]) =>
-    list?.map(({ key = '', operator = '', values = null }) => ({
-      Key: key,
-      Operator: operator,
-      Values: values,
-    })) ?? null;
-  return {
-    MatchExpressions: toGoRequirements(matchExpressions),
-    MatchFields: toGoRequirements(matchFields),
-  };
-}
-
 function validateNodeSelectorTermsUpdate(
   updated: readonly NodeSelectorTerm[] | undefined,
   old: readonly NodeSelectorTerm[] = [],
@@ -193,7 +179,7 @@ function validateNodeSelectorTermsUpdate(
     return [
       invalidValue(
         path,
-        updated?.map(toGoTerm) ?? null,
+        asGoValue(updated, 'v1.NodeSelectorTerm'),
         'no additions/deletions to non-empty NodeSelectorTerms list are allowed',
       ),
     ];
@@ -206,7 +192,7 @@ function validateNodeSelectorTermsUpdate(
     return invalidIf(
       !isPreserved,
       `${path}[${i}]`,
-      toGoTerm(updated![i]!),
+      asGoValue(updated![i], 'v1.NodeSelectorTerm'),
       'only additions are allowed (no mutations or deletions)',
     );
   });

@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue } from '#apimachinery';
 import type {
   ExpressionCompiler,
   ExpressionSignature,
@@ -7,7 +7,7 @@ import type {
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
-import { validateRequiredString } from '../fields/validators.ts';
+import { duplicateIf, invalidIf, validateRequiredString } from '../fields/validators.ts';
 
 /**
  * Validates that a CEL expression is present, compiles, and has one of the allowed result types.
@@ -16,17 +16,19 @@ export function validateExpression(
   compiler: ExpressionCompiler,
   field: string,
   text: string | undefined,
-  options: ExpressionSignature,
+  { variables, results }: ExpressionSignature,
 ): FieldError[] {
   if (!text?.trim()) return [requiredValue(field, `${field.split('.').at(-1)} is not specified`)];
-  const { errors, canReturn, type } = compiler.compile(text, options);
+  const { errors, canReturn, type } = compiler.compile(text, variables);
   if (errors.length > 0)
     return [invalidValue(field, text, `compilation failed: ${errors.join('\n')}`)];
-  const { results } = options;
   const expected = results.length > 1 ? `one of [${results.join(' ')}]` : results[0];
-  return results.some(canReturn)
-    ? []
-    : [invalidValue(field, text, `must evaluate to ${expected} but got ${type}`)];
+  return invalidIf(
+    !results.some(canReturn),
+    field,
+    text,
+    `must evaluate to ${expected} but got ${type}`,
+  );
 }
 
 /** Validates the names and expressions of a policy's or webhook's match conditions. */
@@ -47,7 +49,7 @@ export function validateMatchConditions(
           })
         : [requiredValue(`${conditionField}.expression`)]),
       ...validateRequiredString(`${conditionField}.name`, name, qualifiedName),
-      ...(name && names.indexOf(name) < i ? [duplicateValue(`${conditionField}.name`, name)] : []),
+      ...duplicateIf(name && names.indexOf(name) < i, `${conditionField}.name`, name),
     ];
   });
 }
