@@ -77,6 +77,11 @@ export class ClusterClient<B extends Backend = Backend> {
     }
   }
 
+  /** Polls until a GET of the URL has this status code, such as 404 once an object is gone. */
+  async waitForStatusCode(url: string, code: number, timeoutSeconds?: number): Promise<void> {
+    await this.eventually(async () => (await this.send('GET', url)).status, code, timeoutSeconds);
+  }
+
   /** Creates the error to throw when the last request had an unexpected result. */
   fail(expected: string, actual: string): MismatchError {
     return new MismatchError({ request: this.lastRequest, correct: expected, came: actual });

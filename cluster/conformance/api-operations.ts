@@ -1,3 +1,4 @@
+import { nameOf } from '../diagnosis/objects.ts';
 import type { ConformanceClient } from './conformance-client.ts';
 
 /** Describes the resource that `verifyApiOperations` tests. */
@@ -33,9 +34,7 @@ export async function verifyApiOperations(
   const events = await cluster.watch(`${selectorUrl}&resourceVersion=${metadata.resourceVersion}`);
   for (const name of [first, second, third])
     await cluster.request('POST', url, withNameAndLabel(build(name), name, namespace));
-  const listNames = async () =>
-    // biome-ignore lint/suspicious/noExplicitAny: objects of any kind.
-    (await cluster.get(selectorUrl)).items.map((item: any) => item.metadata.name);
+  const listNames = async () => (await cluster.get(selectorUrl)).items.map(nameOf);
   cluster.expect(await listNames(), [first, second, third]);
 
   const patch = { metadata: { annotations: { patched: 'true' } } };

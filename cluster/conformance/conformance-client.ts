@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { apiResources, type ResourceName } from 'course/kit';
+import { apiResources, type ResourceName, type ResourceTypes, type Stored } from 'course/kit';
 import { ClusterClient, type Json } from '../client/cluster-client.ts';
 import { HttpsBackend } from '../client/https-backend.ts';
 import { resourceUrl } from '../kubernetes/objects/resource-url.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
 import { type ExecResult, execInContainer, receiveAll } from './exec-client.ts';
+
+/** With the pauses between them, these take at least ten seconds. */
+const maxConflictRetries = 23;
 
 export interface WatchEvent {
   readonly type: string;
@@ -51,14 +54,41 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
     return this.request('POST', this.url(resource), { apiVersion, kind, ...object });
   }
 
+  /** Lists a built-in resource's objects. Namespaced ones are limited to the check's namespace. */
+  async list<R extends ResourceName>(
+    resource: R,
+    labelSelector?: string,
+  ): Promise<Stored<ResourceTypes[R]>[]> {
+    const query = labelSelector ? `?labelSelector=${encodeURIComponent(labelSelector)}` : '';
+    return (await this.get(this.url(resource) + query)).items;
+  }
+
+  /** Returns a response that needn't be JSON, such as a log, whatever its status. */
+  async getText(url: string): Promise<string> {
+    return (await this.send('GET', url, { accept: '*/*' })).text;
+  }
+
+  strategicPatch(url: string, patch: object): Promise<Json> {
+    return this.request('PATCH', url, patch, {
+      contentType: 'application/strategic-merge-patch+json',
+    });
+  }
+
+  jsonPatch(url: string, ...operations: readonly object[]): Promise<Json> {
+    return this.request('PATCH', url, operations, { contentType: 'application/json-patch+json' });
+  }
+
   /** Reads, edits and writes an object, retrying on conflict. Returns the stored object. */
-  async update(url: string, edit: (object: Json) => void, attempts = 5): Promise<Json> {
-    const object = await this.get(url);
-    edit(object);
-    const response = await this.send('PUT', url, { body: object });
-    if (response.status < 300) return response.body;
-    if (response.status === 409 && attempts > 1) return this.update(url, edit, attempts - 1);
-    throw this.fail('success', `${response.status} ${response.body.message}`);
+  async update(url: string, edit: (object: Json) => void): Promise<Json> {
+    for (let attempt = 0; ; attempt++) {
+      const object = await this.get(url);
+      edit(object);
+      const { status, body } = await this.send('PUT', url, { body: object });
+      if (status < 300) return body;
+      if (status !== 409 || attempt === maxConflictRetries)
+        throw this.fail('success', `${status} ${body.message}`);
+      await this.backend.pause(attempt);
+    }
   }
 
   /**
@@ -133,8 +163,7 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
   override async runWithHooks(check: () => Promise<void>): Promise<void> {
     await this.request('POST', this.url('namespaces'), { metadata: { name: this.namespace } });
     // Pods can't be created until the namespace has its default ServiceAccount.
-    const account = this.url('serviceaccounts', 'default');
-    await this.eventually(async () => (await this.send('GET', account)).status, 200);
+    await this.waitForStatusCode(this.url('serviceaccounts', 'default'), 200);
     await check();
   }
 

@@ -46,13 +46,12 @@ export async function runPod(cluster: ConformanceClient, pod: Pod): Promise<stri
 }
 
 /** Returns a container's log so far. */
-export async function readLog(
+export function readLog(
   cluster: ConformanceClient,
   pod: string,
   container = 'main',
 ): Promise<string> {
-  const url = `${cluster.url('pods', pod)}/log?container=${container}`;
-  return (await cluster.send('GET', url, { accept: '*/*' })).text;
+  return cluster.getText(`${cluster.url('pods', pod)}/log?container=${container}`);
 }
 
 /** Checks whether a Pod is being deleted or is already gone. */

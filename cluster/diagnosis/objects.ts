@@ -7,6 +7,7 @@ import type {
   PodSpec,
   Stored,
 } from 'course/kit';
+import { isConditionTrue } from '../kubernetes/objects/conditions.ts';
 import type { DiagnosisCluster } from './diagnosis-cluster.ts';
 
 export const podsUrl = '/api/v1/namespaces/default/pods';
@@ -44,12 +45,8 @@ export interface List<T extends KubernetesObject> {
 }
 
 /** Returns whether a Pod's or Node's Ready condition is True. */
-export function isReady({ status }: Pick<Pod, 'status'> | Pick<Node, 'status'>): boolean {
-  return (
-    status?.conditions?.some(
-      ({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True',
-    ) ?? false
-  );
+export function isReady(object: Pick<Pod, 'status'> | Pick<Node, 'status'>): boolean {
+  return isConditionTrue(object, 'Ready');
 }
 
 export const nameOf = ({ metadata }: Stored<object>): string => metadata.name;

@@ -46,11 +46,7 @@ export const operatorChecks: readonly DiagnosisCheck[] = [
       await cluster.request('DELETE', `${deploymentsUrl}/${first!.metadata!.name}`);
       await cluster.eventually(() => countAvailable(cluster), [2], timeoutSeconds);
       await cluster.request('DELETE', `${websitesUrl}/kiosk`);
-      await cluster.eventually(
-        async () => (await cluster.send('GET', `${websitesUrl}/kiosk`)).status,
-        404,
-        timeoutSeconds,
-      );
+      await cluster.waitForStatusCode(`${websitesUrl}/kiosk`, 404, timeoutSeconds);
       await cluster.eventually(() => countChildren(cluster), [0, 0, 0], timeoutSeconds);
       await cluster.eventually(() => listDirectoryEntries(cluster), [], timeoutSeconds);
       await cluster.request('DELETE', `${crdsUrl}/${websiteDefinition.metadata!.name}`);

@@ -1,4 +1,5 @@
 import type { KubernetesList } from 'course/kit';
+import { nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 
@@ -67,9 +68,9 @@ async function expectPage(
   start: number,
 ): Promise<KubernetesList['metadata']> {
   const { items, metadata } = await cluster.get(pageUrl(cluster, token));
-  const actualNames = items.map((item: { metadata: { name: string } }) => item.metadata.name);
+
   const end = start + limit;
-  cluster.expect(actualNames, names.slice(start, end));
+  cluster.expect(items.map(nameOf), names.slice(start, end));
   cluster.expect(
     metadata.remainingItemCount,
     end < templateCount ? templateCount - end : undefined,

@@ -85,9 +85,6 @@ export async function createCrd(cluster: ConformanceClient, options: CrdOptions)
   cluster.deferDelete(crd.url);
   await cluster.request('POST', crdsUrl, crd.definition);
   const [version = ''] = Object.keys(options.versions);
-  await cluster.eventually(
-    async () => (await cluster.send('GET', crd.objectUrl(version))).status,
-    200,
-  );
+  await cluster.waitForStatusCode(crd.objectUrl(version), 200);
   return crd;
 }

@@ -1,10 +1,5 @@
-import type {
-  KubernetesObject,
-  ObjectMeta,
-  OwnerReference,
-  PodSpec,
-  ResourceName,
-} from 'course/kit';
+import type { KubernetesObject, OwnerReference, PodSpec, ResourceName } from 'course/kit';
+import { nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { pause } from '../../pods.ts';
@@ -31,7 +26,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
         'replicationcontrollers',
         makeReplicationController('web', 2, pausePodSpec),
       );
-      await cluster.eventually(async () => (await listMetadata(cluster, 'pods')).length > 0, true);
+      await cluster.eventually(async () => (await cluster.list('pods')).length > 0, true);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Background');
       await waitForCount(cluster, 'replicationcontrollers', 0);
       await waitForCount(cluster, 'pods', 0);
@@ -70,7 +65,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
       await deleteWithPolicy(cluster, 'deployments', 'Orphan');
       await waitForCount(cluster, 'deployments', 0);
       cluster.expect(await listOwners(cluster, 'replicasets'), [[]]);
-      cluster.expect((await listMetadata(cluster, 'pods')).length, 2);
+      cluster.expect((await cluster.list('pods')).length, 2);
     },
   },
   {
@@ -83,7 +78,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
       );
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
       await waitForCount(cluster, 'replicationcontrollers', 0);
-      cluster.expect((await listMetadata(cluster, 'pods')).length, 0);
+      cluster.expect((await cluster.list('pods')).length, 0);
     },
   },
   {
@@ -98,13 +93,13 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
         cluster,
         makeReplicationController('web', replicas, pausePodSpec),
       );
-      const sharedPods = (await listMetadata(cluster, 'pods')).slice(0, replicas / 2);
-      for (const { name } of sharedPods) await addOwner(cluster, name!, toOwnerReference(other));
+      const sharedPods = (await cluster.list('pods')).slice(0, replicas / 2);
+      for (const pod of sharedPods) await addOwner(cluster, nameOf(pod), toOwnerReference(other));
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
       await waitForCount(cluster, 'replicationcontrollers', 1);
       cluster.expect(await listOwners(cluster, 'pods'), Array(sharedPods.length).fill(['other']));
-      const terminating = (await listMetadata(cluster, 'pods')).filter(
-        (each) => each.deletionTimestamp,
+      const terminating = (await cluster.list('pods')).filter(
+        ({ metadata }) => metadata.deletionTimestamp,
       );
       cluster.expect(terminating, []);
     },
@@ -145,17 +140,11 @@ async function deleteWithPolicy(
   await cluster.request('DELETE', url, { propagationPolicy, preconditions: { uid } });
 }
 
-async function listMetadata(
-  cluster: ConformanceClient,
-  resource: ResourceName,
-): Promise<ObjectMeta[]> {
-  const { items } = await cluster.get(cluster.url(resource));
-  return items.map(({ metadata }: { metadata: ObjectMeta }) => metadata);
-}
-
 async function listOwners(cluster: ConformanceClient, resource: ResourceName): Promise<string[][]> {
-  const objects = await listMetadata(cluster, resource);
-  return objects.map(({ ownerReferences = [] }) => ownerReferences.map(({ name }) => name));
+  const objects = await cluster.list(resource);
+  return objects.map(({ metadata: { ownerReferences = [] } }) =>
+    ownerReferences.map(({ name }) => name),
+  );
 }
 
 function waitForCount(
@@ -163,14 +152,13 @@ function waitForCount(
   resource: ResourceName,
   count: number,
 ): Promise<void> {
-  return cluster.eventually(async () => (await listMetadata(cluster, resource)).length, count);
+  return cluster.eventually(async () => (await cluster.list(resource)).length, count);
 }
 
 /** Adds an owner to a Pod. The strategic merge patch preserves the existing owners. */
 async function addOwner(cluster: ConformanceClient, pod: string, owner: OwnerReference) {
-  const contentType = 'application/strategic-merge-patch+json';
   const patch = { metadata: { ownerReferences: [owner] } };
-  await cluster.request('PATCH', cluster.url('pods', pod), patch, { contentType });
+  await cluster.strategicPatch(cluster.url('pods', pod), patch);
 }
 
 function toOwnerReference({ kind, metadata }: KubernetesObject): OwnerReference {

@@ -44,19 +44,15 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
       } finally {
         await cluster.request('PATCH', podUrl, { metadata: { finalizers: null } });
       }
-      await cluster.eventually(
-        async () => (await cluster.send('GET', namespaceUrl(cluster))).status,
-        404,
-      );
+      await cluster.waitForStatusCode(namespaceUrl(cluster), 404);
     },
   },
   {
     name: 'Namespaces should patch a Namespace',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      const contentType = 'application/strategic-merge-patch+json';
       const patch = { metadata: { labels: { patched: 'yes' } } };
-      await cluster.request('PATCH', namespaceUrl(cluster), patch, { contentType });
+      await cluster.strategicPatch(namespaceUrl(cluster), patch);
       cluster.expect((await cluster.get(namespaceUrl(cluster))).metadata.labels.patched, 'yes');
     },
   },
@@ -110,11 +106,7 @@ function namespaceUrl(cluster: ConformanceClient): string {
 /** Deletes the check's namespace, waits until it's gone, and creates it again. */
 async function recreateNamespace(cluster: ConformanceClient): Promise<void> {
   await cluster.request('DELETE', namespaceUrl(cluster));
-  await cluster.eventually(
-    async () => (await cluster.send('GET', namespaceUrl(cluster))).status,
-    404,
-    90,
-  );
+  await cluster.waitForStatusCode(namespaceUrl(cluster), 404, 90);
   await cluster.create('namespaces', { metadata: { name: cluster.namespace } });
 }
 

@@ -45,9 +45,9 @@ export const quotaCountChecks: readonly ConformanceCheck[] = [
         // Every new namespace gets this ConfigMap, so wait for it before counting.
         if (resource === 'configmaps') {
           const rootCaUrl = cluster.url('configmaps', 'kube-root-ca.crt');
-          await cluster.eventually(async () => (await cluster.send('GET', rootCaUrl)).status, 200);
+          await cluster.waitForStatusCode(rootCaUrl, 200);
         }
-        const initialCount = (await cluster.get(cluster.url(resource))).items.length;
+        const initialCount = (await cluster.list(resource)).length;
         await createQuota(cluster, 'all', { [quotaKey]: `${initialCount + 1}` });
         await waitForQuotaUsage(cluster, 'all', { [quotaKey]: `${initialCount}` });
         await cluster.create(resource, { metadata: { name: 'one' }, ...object });

@@ -1,6 +1,6 @@
 import type { ControllerRevision, Stored } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { makeWorkload, updateWithRetry } from './workloads.ts';
+import { makeWorkload } from './workloads.ts';
 
 /** Upstream: test/e2e/apps/controller_revision.go. */
 export const controllerRevisionChecks: readonly ConformanceCheck[] = [
@@ -9,8 +9,7 @@ export const controllerRevisionChecks: readonly ConformanceCheck[] = [
     suspect: 'controllers/daemonset',
     async run(cluster) {
       const url = cluster.url('controllerrevisions');
-      const listRevisions = async (label = 'name=web'): Promise<Stored<ControllerRevision>[]> =>
-        (await cluster.get(`${url}?labelSelector=${encodeURIComponent(label)}`)).items;
+      const listRevisions = (label = 'name=web') => cluster.list('controllerrevisions', label);
       const countRevisions = async () => (await listRevisions()).length;
       await cluster.create('daemonsets', makeWorkload('web'));
       await cluster.eventually(countRevisions, 1);
@@ -28,7 +27,7 @@ export const controllerRevisionChecks: readonly ConformanceCheck[] = [
       cluster.expect(await countRevisions(), 2);
       await cluster.request('DELETE', `${url}/${first.metadata.name}`);
       await cluster.eventually(countRevisions, 1);
-      await updateWithRetry(cluster, `${url}/second`, ({ metadata }) => {
+      await cluster.update(`${url}/second`, ({ metadata }) => {
         metadata.labels.second = 'updated';
       });
       cluster.expect((await listRevisions('second=updated')).length, 1);

@@ -1,4 +1,4 @@
-import type { Stored } from 'course/kit';
+import { nameOf } from '../../../diagnosis/objects.ts';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
@@ -29,10 +29,8 @@ async function startCronJob(cluster: ConformanceClient, spec: object = {}): Prom
 
 /** Lists the names of the Jobs that aren't being deleted. */
 async function listJobNames(cluster: ConformanceClient): Promise<string[]> {
-  const jobs: Stored[] = (await cluster.get(cluster.url('jobs'))).items;
-  return jobs
-    .filter(({ metadata }) => !metadata.deletionTimestamp)
-    .map(({ metadata }) => metadata.name);
+  const jobs = await cluster.list('jobs');
+  return jobs.filter(({ metadata }) => !metadata.deletionTimestamp).map(nameOf);
 }
 
 /** Upstream: test/e2e/apps/cronjob.go. */

@@ -1,6 +1,6 @@
-import type { ControllerRevision, Pod, Stored } from 'course/kit';
+import type { Pod, Stored } from 'course/kit';
 import { restoringPatch } from '#kubernetes-logic';
-import { isReady } from '../../../diagnosis/objects.ts';
+import { isReady, nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { pause } from '../../pods.ts';
@@ -9,7 +9,6 @@ import {
   listPods,
   makeTemplate,
   makeWorkload,
-  updateWithRetry,
   verifyListAndDeleteCollection,
   verifyStatusUpdates,
   withImage,
@@ -18,8 +17,7 @@ import {
 const suspect = 'controllers/daemonset';
 
 async function listNodeNames(cluster: ConformanceClient): Promise<string[]> {
-  const { items } = await cluster.get(cluster.url('nodes'));
-  return items.map(({ metadata }: { metadata: { name: string } }) => metadata.name).sort();
+  return (await cluster.list('nodes')).map(nameOf).sort();
 }
 
 /** Waits until each of these nodes has one ready Pod, and returns the Pods. */
@@ -56,18 +54,16 @@ async function startDaemonSet(cluster: ConformanceClient) {
  */
 async function expectRevision(cluster: ConformanceClient, url: string, revision: number) {
   const { template } = (await cluster.get(url)).spec;
-  const { items } = await cluster.get(cluster.url('controllerrevisions'));
+  const revisions = await cluster.list('controllerrevisions');
   const currentData = JSON.stringify(restoringPatch(template));
-  const matching = items.filter(
-    ({ data }: ControllerRevision) => JSON.stringify(data) === currentData,
-  );
+  const matching = revisions.filter(({ data }) => JSON.stringify(data) === currentData);
   cluster.expect(
-    matching.map((each: ControllerRevision) => each.revision),
+    matching.map((each) => each.revision),
     [revision],
   );
   const hashLabel = 'controller-revision-hash';
   for (const { metadata } of await listPods(cluster, 'daemon'))
-    cluster.expect(metadata.labels?.[hashLabel], matching[0].metadata.labels[hashLabel]);
+    cluster.expect(metadata.labels?.[hashLabel], matching[0]!.metadata.labels![hashLabel]);
 }
 
 /** Upstream: test/e2e/apps/daemon_set.go. */
@@ -123,10 +119,10 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const { nodes, pods } = await startDaemonSet(cluster);
       const url = cluster.url('pods', pods[0]!.metadata.name);
-      await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
+      await cluster.update(`${url}/status`, ({ status }) => {
         status.phase = 'Failed';
       });
-      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.waitForStatusCode(url, 404);
       await waitForDaemonPods(cluster, nodes);
     },
   },
@@ -156,14 +152,12 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
       await cluster.request('PATCH', url, withImage('foo:non-existent'));
       const isStuck = ({ spec }: Pod) => spec?.containers[0]?.image === 'foo:non-existent';
       await cluster.eventually(async () => (await listPods(cluster, 'daemon')).some(isStuck), true);
-      const namesOf = (podList: readonly Stored<Pod>[]) =>
-        podList.map(({ metadata }) => metadata.name);
-      const oldPodNames = namesOf(
-        (await listPods(cluster, 'daemon')).filter((pod) => !isStuck(pod)),
-      );
+      const oldPodNames = (await listPods(cluster, 'daemon'))
+        .filter((pod) => !isStuck(pod))
+        .map(nameOf);
       cluster.expect(oldPodNames.length, pods.length - 1);
       await cluster.request('PATCH', url, withImage(pause));
-      const namesAfterRollback = namesOf(await waitForDaemonPods(cluster, nodes));
+      const namesAfterRollback = (await waitForDaemonPods(cluster, nodes)).map(nameOf);
       cluster.expect(
         oldPodNames.filter((name) => !namesAfterRollback.includes(name)),
         [],

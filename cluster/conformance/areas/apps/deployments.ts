@@ -6,7 +6,6 @@ import {
   httpd,
   listPods,
   makeWorkload,
-  updateWithRetry,
   verifyScale,
   verifyStatusUpdates,
   waitForReadyPods,
@@ -24,10 +23,6 @@ async function createDeployment(
 ): Promise<string> {
   await cluster.create('deployments', makeWorkload('web', { replicas: 1, ...spec }, { image }));
   return cluster.url('deployments', 'web');
-}
-
-async function listReplicaSets(cluster: ConformanceClient): Promise<Stored<ReplicaSet>[]> {
-  return (await cluster.get(cluster.url('replicasets'))).items;
 }
 
 /** Waits until a Deployment has exactly its desired replicas, all updated and available. */
@@ -101,8 +96,8 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await startOrphanReplicaSet(cluster);
       await waitForRollout(cluster, await createDeployment(cluster, { revisionHistoryLimit: 0 }));
-      await cluster.eventually(async () => (await listReplicaSets(cluster)).length, 1);
-      const [set] = await listReplicaSets(cluster);
+      await cluster.eventually(async () => (await cluster.list('replicasets')).length, 1);
+      const [set] = await cluster.list('replicasets');
       cluster.expect(set?.metadata.ownerReferences?.[0]?.name, 'web');
     },
   },
@@ -118,7 +113,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       cluster.expect((await listPods(cluster, 'web')).map(imageOf).sort(), ['foo:missing', httpd]);
       await cluster.request('PATCH', url, withImage(agnhost));
       await waitForRollout(cluster, url);
-      const sizes = (await listReplicaSets(cluster)).map(({ spec }) => spec?.replicas);
+      const sizes = (await cluster.list('replicasets')).map(({ spec }) => spec?.replicas);
       cluster.expect(sizes.sort(), [0, 0, 1]);
     },
   },
@@ -137,7 +132,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       const sizes = async () => {
         const isNew = ({ spec }: ReplicaSet) =>
           spec?.template?.spec?.containers[0]?.image === 'foo:missing';
-        const sets = (await listReplicaSets(cluster)).sort(
+        const sets = (await cluster.list('replicasets')).sort(
           (a, b) => Number(isNew(a)) - Number(isNew(b)),
         );
         return sets.map(({ spec }) => spec?.replicas);
@@ -183,7 +178,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
         async () => (await cluster.get(`${url}/status`)).status.readyReplicas,
         2,
       );
-      await updateWithRetry(cluster, url, ({ spec }) => {
+      await cluster.update(url, ({ spec }) => {
         spec.template.spec.containers[0].image = httpd;
       });
       await waitForRollout(cluster, url);

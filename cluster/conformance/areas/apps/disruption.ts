@@ -2,7 +2,7 @@ import { formatTime, type Pod, type Stored } from 'course/kit';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { listPods, makeWorkload, updateWithRetry, waitForReadyPods } from './workloads.ts';
+import { listPods, makeWorkload, waitForReadyPods } from './workloads.ts';
 
 const selector = { matchLabels: { name: 'web' } };
 
@@ -35,14 +35,14 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const url = await createBudget(cluster, '1%');
       await cluster.eventually(async () => (await cluster.get(url)).status?.observedGeneration, 1);
-      const updated = await updateWithRetry(cluster, url, ({ spec }) => {
+      const updated = await cluster.update(url, ({ spec }) => {
         spec.minAvailable = '2%';
       });
       cluster.expect(updated.spec.minAvailable, '2%');
       const patched = await cluster.request('PATCH', url, { spec: { minAvailable: '3%' } });
       cluster.expect(patched.spec.minAvailable, '3%');
       await cluster.request('DELETE', url);
-      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.waitForStatusCode(url, 404);
     },
   },
   {
@@ -72,7 +72,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 1);
       // The controller drops entries whose Pod is gone, or still exists after two minutes.
       const disrupted = { [pod!.metadata.name]: formatTime(Date.now()) };
-      await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
+      await cluster.update(`${url}/status`, ({ status }) => {
         status.disruptedPods = disrupted;
       });
       cluster.expect((await cluster.get(`${url}/status`)).status.disruptedPods, disrupted);
@@ -90,7 +90,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 3);
       const [first] = await waitForReadyPods(cluster, 'web', 3);
       cluster.expect(await evict(cluster, first!), 'DisruptionBudget');
-      await updateWithRetry(cluster, url, ({ spec }) => {
+      await cluster.update(url, ({ spec }) => {
         spec.minAvailable = 2;
       });
       await cluster.eventually(() => evict(cluster, first!), undefined);

@@ -1,8 +1,9 @@
 import { controllerOf, type Job, type Pod, type Stored } from 'course/kit';
+import { findFinishedCondition } from '../../../kubernetes/objects/conditions.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, shellCommand } from '../../pods.ts';
-import { listPods, makeTemplate, updateWithRetry, waitForReadyPods } from './workloads.ts';
+import { listPods, makeTemplate, waitForReadyPods } from './workloads.ts';
 
 // The exercise to blame if a check fails. Checks of features that no exercise implements omit it.
 const suspect = 'controllers/job';
@@ -40,19 +41,14 @@ export async function waitForJobFinished(
   url: string,
   expectedCondition: 'Complete' | 'Failed',
 ): Promise<Stored<Job>> {
-  const getFinishedCondition = async () => {
-    const { status } = (await cluster.get(url)) as Job;
-    const isFinished = (type: string) => type === 'Complete' || type === 'Failed';
-    return status?.conditions?.find(({ type, status }) => isFinished(type) && status === 'True')
-      ?.type;
-  };
+  const getFinishedCondition = async () => findFinishedCondition(await cluster.get(url))?.type;
   await cluster.eventually(getFinishedCondition, expectedCondition);
   return cluster.get(url);
 }
 
 /** Picks a node to pin the Pods to, so that they all see the same hostPath directory. */
 async function getFirstNodeName(cluster: ConformanceClient): Promise<string> {
-  return (await cluster.get(cluster.url('nodes'))).items[0].metadata.name;
+  return (await cluster.list('nodes'))[0]!.metadata.name;
 }
 
 /** Upstream: test/e2e/apps/job.go. */
@@ -77,7 +73,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
       const url = await createJob(cluster);
       await waitForReadyPods(cluster, 'work', 2);
       await cluster.request('DELETE', url, { propagationPolicy: 'Foreground' });
-      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.waitForStatusCode(url, 404);
       cluster.expect(await listPods(cluster, 'work'), []);
     },
   },
@@ -88,11 +84,11 @@ export const jobChecks: readonly ConformanceCheck[] = [
       const [pod] = (await waitForReadyPods(cluster, 'work', 2)) as [Stored<Pod>];
       const url = cluster.url('pods', pod.metadata.name);
       const getOwnerUid = async () => controllerOf(await cluster.get(url))?.uid;
-      await updateWithRetry(cluster, url, ({ metadata }) => {
+      await cluster.update(url, ({ metadata }) => {
         delete metadata.ownerReferences;
       });
       await cluster.eventually(getOwnerUid, job.metadata.uid);
-      await updateWithRetry(cluster, url, ({ metadata }) => {
+      await cluster.update(url, ({ metadata }) => {
         delete metadata.labels;
       });
       await cluster.eventually(getOwnerUid, undefined);
@@ -115,9 +111,8 @@ export const jobChecks: readonly ConformanceCheck[] = [
       for (const { metadata, spec } of pods) {
         const completionIndex = metadata.annotations?.[indexAnnotation];
         cluster.expect(spec?.hostname, `work-${completionIndex}`);
-        const logUrl = `${cluster.url('pods', metadata.name)}/log`;
-        const { text } = await cluster.send('GET', logUrl, { accept: '*/*' });
-        cluster.expect(text, `I am ${completionIndex} of work-${completionIndex}\n`);
+        const log = await cluster.getText(`${cluster.url('pods', metadata.name)}/log`);
+        cluster.expect(log, `I am ${completionIndex} of work-${completionIndex}\n`);
       }
     },
   },
@@ -194,7 +189,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
       cluster.expect(patched.metadata.annotations?.patchedstatus, 'true');
       cluster.expect(patched.status.conditions?.length, 1);
       const lastTransitionTime = '2026-12-24T12:00:00Z';
-      const updated = await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
+      const updated = await cluster.update(`${url}/status`, ({ status }) => {
         status.conditions = [{ ...condition, lastTransitionTime }];
       });
       cluster.expect(updated.status.conditions[0].lastTransitionTime, lastTransitionTime);
@@ -210,7 +205,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
         metadata: { labels: { life: 'patched' } },
       });
       cluster.expect(patched.metadata.labels.life, 'patched');
-      const updated = await updateWithRetry(cluster, url, ({ metadata, spec }) => {
+      const updated = await cluster.update(url, ({ metadata, spec }) => {
         spec.suspend = false;
         metadata.annotations = { ...metadata.annotations, updated: 'true' };
       });
@@ -221,7 +216,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
       await cluster.request('DELETE', `${cluster.url('jobs')}?${selector}`, {
         propagationPolicy: 'Background',
       });
-      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.waitForStatusCode(url, 404);
       await cluster.eventually(async () => (await listPods(cluster, 'work')).length, 0);
     },
   },

@@ -4,7 +4,6 @@ import {
   httpd,
   listPods,
   makeWorkload,
-  updateWithRetry,
   verifyListAndDeleteCollection,
   verifyScale,
   verifyStatusUpdates,
@@ -45,7 +44,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('replicasets', 'web');
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
       await waitForReadyPods(cluster, 'web', 1);
-      await updateWithRetry(cluster, url, ({ spec }) => {
+      await cluster.update(url, ({ spec }) => {
         spec.replicas = 2;
       });
       await waitForReadyPods(cluster, 'web', 2);
@@ -54,12 +53,8 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
         containers: [{ name: 'main', image: httpd }],
       };
       const metadata = { labels: { 'test-rs': 'patched' } };
-      const patched = await cluster.request(
-        'PATCH',
-        url,
-        { metadata, spec: { replicas: 3, template: { spec } } },
-        { contentType: 'application/strategic-merge-patch+json' },
-      );
+      const patch = { metadata, spec: { replicas: 3, template: { spec } } };
+      const patched = await cluster.strategicPatch(url, patch);
       cluster.expect(patched.metadata.labels['test-rs'], 'patched');
       cluster.expect(patched.spec.template.spec.terminationGracePeriodSeconds, 0);
       const getReadyReplicas = async () => (await cluster.get(url)).status.readyReplicas;

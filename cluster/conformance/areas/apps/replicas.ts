@@ -39,8 +39,7 @@ export async function verifyServing(
   await cluster.create(resource, makeReplicaController(resource, 2, container));
   for (const { metadata } of await waitForReadyPods(cluster, 'web', 2)) {
     const proxyUrl = `${cluster.url('pods', metadata.name)}/proxy/`;
-    const getResponseText = async () =>
-      (await cluster.send('GET', proxyUrl, { accept: '*/*' })).text;
+    const getResponseText = () => cluster.getText(proxyUrl);
     await cluster.eventually(getResponseText, metadata.name);
   }
 }

@@ -1,5 +1,5 @@
-import type { Container, Pod, Stored } from 'course/kit';
-import { isReady } from '../../../diagnosis/objects.ts';
+import type { Container } from 'course/kit';
+import { isReady, nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause, startPod } from '../../pods.ts';
@@ -35,12 +35,10 @@ async function createStatefulSet(
     metadata: { name: 'web' },
     spec: { clusterIP: 'None', selector: { name: 'web' }, ports },
   });
-  const { metadata, spec: fullSpec } = makeWorkload(
-    'web',
-    { serviceName: 'web', ...spec },
-    container,
+  await cluster.create(
+    'statefulsets',
+    makeWorkload('web', { serviceName: 'web', ...spec }, container),
   );
-  await cluster.create('statefulsets', { metadata, spec: fullSpec });
   return cluster.url('statefulsets', 'web');
 }
 
@@ -65,9 +63,6 @@ async function listImages(cluster: ConformanceClient): Promise<(string | undefin
     .map(({ spec }) => spec?.containers[0]?.image);
 }
 
-const sortedNames = (pods: readonly Stored<Pod>[]) =>
-  pods.map(({ metadata }) => metadata.name).sort();
-
 /** Upstream: test/e2e/apps/statefulset.go. */
 export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
@@ -83,7 +78,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       await setHealth(cluster, false);
       await cluster.request('PATCH', url, { spec: { replicas: 3 } });
       await cluster.eventually(async () => (await cluster.get(url)).status.observedGeneration, 2);
-      cluster.expect(sortedNames(await listPods(cluster, 'web')), ['web-0']);
+      cluster.expect((await listPods(cluster, 'web')).map(nameOf), ['web-0']);
       await setHealth(cluster, true);
       await waitForReadyPods(cluster, 'web', 3);
       cluster.expect(podNamesFor('ADDED'), ['web-0', 'web-1', 'web-2']);
@@ -174,8 +169,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     name: `${prefix} Should recreate evicted statefulset`,
     suspect,
     async run(cluster) {
-      const { items } = await cluster.get(cluster.url('nodes'));
-      const nodeName = items[0].metadata.name;
+      const nodeName = (await cluster.list('nodes'))[0]!.metadata.name;
       const container = { image: pause, ports: [{ containerPort: 21017, hostPort: 21017 }] };
       await startPod(cluster, makePod('neighbour', container, { nodeName }));
       const events = await cluster.watch(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
@@ -211,8 +205,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       const containers = [{ name: 'more', image: httpd }];
       const template = { spec: { terminationGracePeriodSeconds: 0, containers } };
       const patch = { metadata, spec: { replicas: 2, template } };
-      const contentType = 'application/strategic-merge-patch+json';
-      const patched = await cluster.request('PATCH', url, patch, { contentType });
+      const patched = await cluster.strategicPatch(url, patch);
       cluster.expect(patched.metadata.labels.patched, 'true');
       const images = patched.spec.template.spec.containers.map((each: Container) => each.image);
       cluster.expect(images, [httpd, pause]);

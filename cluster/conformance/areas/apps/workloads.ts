@@ -38,8 +38,8 @@ export const withImage = (image: string): object => ({
 
 /** Lists the Pods labeled `name=<name>`, except terminating ones. */
 export async function listPods(cluster: ConformanceClient, name: string): Promise<Stored<Pod>[]> {
-  const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3D${name}`);
-  return items.filter(({ metadata }: Stored<Pod>) => !metadata.deletionTimestamp);
+  const pods = await cluster.list('pods', `name=${name}`);
+  return pods.filter(({ metadata }) => !metadata.deletionTimestamp);
 }
 
 /** Waits until exactly `count` Pods have this label and all are ready. Returns the Pods. */
@@ -54,27 +54,6 @@ export async function waitForReadyPods(
   };
   await cluster.eventually(getCounts, [count, count]);
   return listPods(cluster, name);
-}
-
-/**
- * Reads, edits and writes an object, retrying until there is no conflict. Returns the stored
- * object.
- */
-export async function updateWithRetry(
-  cluster: ConformanceClient,
-  url: string,
-  // biome-ignore lint/suspicious/noExplicitAny: objects of any kind.
-  edit: (object: any) => void,
-) {
-  let response: Awaited<ReturnType<ConformanceClient['send']>>;
-  const send = async () => {
-    const body = await cluster.get(url);
-    edit(body);
-    response = await cluster.send('PUT', url, { body });
-    return response.status;
-  };
-  await cluster.eventually(send, 200, 10);
-  return response!.body;
 }
 
 /**
@@ -99,9 +78,7 @@ export async function verifyScale(cluster: ConformanceClient, url: string): Prom
     spec: { replicas: 3 },
     status: { replicas: 0 },
   };
-  await cluster.request('PATCH', `${url}/scale`, patch, {
-    contentType: 'application/strategic-merge-patch+json',
-  });
+  await cluster.strategicPatch(`${url}/scale`, patch);
   cluster.expect(await getDesiredReplicas(), 3);
 }
 
@@ -117,7 +94,7 @@ export async function verifyStatusUpdates(cluster: ConformanceClient, url: strin
       object.status?.conditions?.some((each: { type: string }) => each.type === type),
     );
   const condition = { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'from a test' };
-  await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
+  await cluster.update(`${url}/status`, ({ status }) => {
     status.conditions = [...(status.conditions ?? []), condition];
   });
   await cluster.eventually(() => sawCondition('StatusUpdate'), true, 10);

@@ -1,4 +1,5 @@
 import type { Node } from 'course/kit';
+import { isReady } from '../../../diagnosis/objects.ts';
 import type { ConformanceArea } from '../../conformance-check.ts';
 
 /** Upstream: test/e2e/architecture/conformance.go. */
@@ -9,10 +10,8 @@ export const architecture: ConformanceArea = {
       name: 'Conformance Tests should have at least two untainted nodes',
       suspect: 'kubelet/node-registration-heartbeat',
       async run(cluster) {
-        const hasTwoSchedulableNodes = async () => {
-          const { items } = await cluster.get(cluster.url('nodes'));
-          return items.filter(isSchedulable).length >= 2;
-        };
+        const hasTwoSchedulableNodes = async () =>
+          (await cluster.list('nodes')).filter(isSchedulable).length >= 2;
         await cluster.eventually(hasTwoSchedulableNodes, true);
       },
     },
@@ -21,9 +20,6 @@ export const architecture: ConformanceArea = {
 };
 
 /** Checks whether a node is ready, untainted and not cordoned. */
-function isSchedulable({ spec, status }: Node): boolean {
-  const isReady = status?.conditions?.some(
-    ({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True',
-  );
-  return Boolean(isReady) && !spec?.unschedulable && !spec?.taints?.length;
+function isSchedulable(node: Node): boolean {
+  return isReady(node) && !node.spec?.unschedulable && !node.spec?.taints?.length;
 }

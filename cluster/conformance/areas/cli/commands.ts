@@ -5,7 +5,6 @@ import {
   startReplicationController,
 } from '../../replication-controllers.ts';
 
-const strategicMerge = { contentType: 'application/strategic-merge-patch+json' };
 const pausePodSpec = { containers: [{ name: 'main', image: pause }] };
 
 /**
@@ -49,8 +48,8 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
         cluster,
         makeReplicationController('web', 1, pausePodSpec),
       );
-      const [pod] = (await cluster.get(cluster.url('pods'))).items;
-      cluster.expect(pod.metadata.ownerReferences[0].uid, metadata!.uid);
+      const [pod] = await cluster.list('pods');
+      cluster.expect(pod!.metadata.ownerReferences![0]!.uid, metadata!.uid);
       const fields = `involvedObject.name=web,involvedObject.uid=${metadata!.uid}`;
       const eventsUrl = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
       const readReasons = async () =>
@@ -70,12 +69,7 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('deployments', 'web');
       const imageOf = (deployment: { spec: { template: { spec: typeof pausePodSpec } } }) =>
         deployment.spec.template.spec.containers[0]!.image;
-      const dryRunResult = await cluster.request(
-        'PATCH',
-        `${url}?dryRun=All`,
-        patch,
-        strategicMerge,
-      );
+      const dryRunResult = await cluster.strategicPatch(`${url}?dryRun=All`, patch);
       cluster.expect([imageOf(dryRunResult), imageOf(await cluster.get(url))], [busybox, pause]);
     },
   },
@@ -117,10 +111,8 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
       const setLabel = (value: string | null) =>
         cluster.request('PATCH', url, { metadata: { labels: { 'testing-label': value } } });
       await setLabel('testing-label-value');
-      const countSelected = async () => {
-        const selector = 'labelSelector=testing-label%3Dtesting-label-value';
-        return (await cluster.get(`${cluster.url('pods')}?${selector}`)).items.length;
-      };
+      const countSelected = async () =>
+        (await cluster.list('pods', 'testing-label=testing-label-value')).length;
       cluster.expect(await countSelected(), 1);
       await setLabel(null);
       cluster.expect(await countSelected(), 0);
@@ -131,18 +123,13 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/patch',
     async run(cluster) {
       await startReplicationController(cluster, makeReplicationController('web', 2, pausePodSpec));
-      const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
-      for (const { metadata } of items) {
+      const pods = await cluster.list('pods', 'name=web');
+      for (const { metadata } of pods) {
         const url = cluster.url('pods', metadata.name);
-        await cluster.request(
-          'PATCH',
-          url,
-          { metadata: { annotations: { x: 'y' } } },
-          strategicMerge,
-        );
+        await cluster.strategicPatch(url, { metadata: { annotations: { x: 'y' } } });
         cluster.expect((await cluster.get(url)).metadata.annotations?.x, 'y');
       }
-      cluster.expect(items.length, 2);
+      cluster.expect(pods.length, 2);
     },
   },
   {
@@ -151,13 +138,9 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await startPod(cluster, makePod('web', { image: 'httpd:2.4' }));
       const url = cluster.url('pods', 'web');
-      const replace = async () => {
-        const pod = await cluster.get(url);
-        pod.spec.containers[0].image = busybox;
-        return (await cluster.send('PUT', url, { body: pod })).status;
-      };
-      // Retry, because the kubelet may update the Pod between the read and the write.
-      await cluster.eventually(replace, 200);
+      await cluster.update(url, ({ spec }) => {
+        spec.containers[0].image = busybox;
+      });
       cluster.expect((await cluster.get(url)).spec.containers[0].image, busybox);
     },
   },
@@ -177,12 +160,7 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
       const patch = { spec: { containers: [{ name: 'main', image: busybox }] } };
       const url = cluster.url('pods', 'web');
-      const dryRunResult = await cluster.request(
-        'PATCH',
-        `${url}?dryRun=All`,
-        patch,
-        strategicMerge,
-      );
+      const dryRunResult = await cluster.strategicPatch(`${url}?dryRun=All`, patch);
       cluster.expect(dryRunResult.spec.containers[0].image, busybox);
       cluster.expect((await cluster.get(url)).spec.containers[0].image, 'httpd:2.4');
     },

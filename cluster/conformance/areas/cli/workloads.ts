@@ -1,4 +1,4 @@
-import type { Pod, PodSpec } from 'course/kit';
+import type { PodSpec } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
@@ -66,10 +66,7 @@ export const kubectlWorkloadChecks: readonly ConformanceCheck[] = [
       await waitForDemoPods(cluster, 2);
       const url = cluster.url('replicationcontrollers', 'update-demo');
       await cluster.request('DELETE', url, { propagationPolicy: 'Background' });
-      await cluster.eventually(
-        async () => (await cluster.get(cluster.url('pods'))).items.length,
-        0,
-      );
+      await cluster.eventually(async () => (await cluster.list('pods')).length, 0);
     },
   },
   {
@@ -94,15 +91,14 @@ export const kubectlWorkloadChecks: readonly ConformanceCheck[] = [
 
 /** Waits until exactly `count` Pods are ready and each one serves the name of its picture. */
 async function waitForDemoPods(cluster: ConformanceClient, count: number): Promise<void> {
-  const listDemoPods = async (): Promise<Pod[]> =>
-    (await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dupdate-demo`)).items;
+  const listDemoPods = () => cluster.list('pods', 'name=update-demo');
   const areReady = async () => {
     const pods = await listDemoPods();
     return pods.length === count && pods.every(isReady);
   };
   await cluster.eventually(areReady, true);
   for (const { metadata } of await listDemoPods()) {
-    const url = `${cluster.url('pods', metadata!.name!)}/proxy/data.json`;
+    const url = `${cluster.url('pods', metadata.name)}/proxy/data.json`;
     // A container can be running before its server is listening.
     await cluster.eventually(
       async () => (await cluster.send('GET', url)).body.image,

@@ -67,8 +67,7 @@ async function verifyEventLifecycle(
   // In events.k8s.io, only `series` is mutable.
   const messagePatch = messageField === 'message' && { message: 'patched' };
   const patch = { ...messagePatch, series: { count: 2, lastObservedTime: earlierTime } };
-  const contentType = 'application/strategic-merge-patch+json';
-  await cluster.request('PATCH', eventUrl, patch, { contentType });
+  await cluster.strategicPatch(eventUrl, patch);
   const patched = await cluster.get(eventUrl);
   cluster.expect(withoutWriteMetadata(patched), withoutWriteMetadata({ ...before, ...patch }));
   // An Event can be replaced without a resourceVersion.

@@ -1,4 +1,4 @@
-import type { EndpointSlice, Endpoints, Stored } from 'course/kit';
+import type { Endpoints } from 'course/kit';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
@@ -6,14 +6,13 @@ import { startPod } from '../../pods.ts';
 import { createService, makeNetexecPod } from './services.ts';
 
 const suspect = 'proxy/endpointslice-controller';
+const webSliceLabel = 'kubernetes.io/service-name=web';
 
 /**
  * Lists the endpoints of the Service `web` from its EndpointSlices, in the form `127.244.1.2:80`.
  */
 async function listSliceEndpoints(cluster: ConformanceClient): Promise<string[]> {
-  const label = 'kubernetes.io/service-name%3Dweb';
-  const { items } = await cluster.get(`${cluster.url('endpointslices')}?labelSelector=${label}`);
-  return (items as Stored<EndpointSlice>[])
+  return (await cluster.list('endpointslices', webSliceLabel))
     .flatMap(({ endpoints, ports = [] }) =>
       endpoints.flatMap(({ addresses }) =>
         addresses.flatMap((address) => ports.map(({ port }) => `${address}:${port}`)),
@@ -32,9 +31,6 @@ async function listEndpoints(cluster: ConformanceClient, name = 'web'): Promise<
     .sort();
 }
 
-const exists = async (cluster: ConformanceClient, url: string) =>
-  (await cluster.send('GET', url)).status === 200;
-
 /** Upstream: test/e2e/network/endpointslice.go, endpointslicemirroring.go, endpoints.go. */
 export const endpointChecks: readonly ConformanceCheck[] = [
   {
@@ -42,12 +38,11 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     suspect,
     async run(cluster) {
       await createService(cluster);
-      const slicesUrl = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3Dweb`;
-      const countSlices = async () => (await cluster.get(slicesUrl)).items.length;
-      await cluster.eventually(() => exists(cluster, cluster.url('endpoints', 'web')), true);
+      const countSlices = async () => (await cluster.list('endpointslices', webSliceLabel)).length;
+      await cluster.waitForStatusCode(cluster.url('endpoints', 'web'), 200);
       await cluster.eventually(countSlices, 1);
       await cluster.request('DELETE', cluster.url('services', 'web'));
-      await cluster.eventually(() => exists(cluster, cluster.url('endpoints', 'web')), false);
+      await cluster.waitForStatusCode(cluster.url('endpoints', 'web'), 404);
       await cluster.eventually(countSlices, 0);
     },
   },

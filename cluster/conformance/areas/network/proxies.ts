@@ -89,7 +89,7 @@ export const proxyChecks: readonly ConformanceCheck[] = [
         [podProxyUrl('https:porter:443')]: link(`${podProxyUrl('https:porter:443')}/tlsrewriteme`),
       };
       for (const [url, page] of Object.entries(pages)) {
-        const getPage = async () => (await cluster.send('GET', `${url}/`, { accept: '*/*' })).text;
+        const getPage = () => cluster.getText(`${url}/`);
         await cluster.eventually(getPage, page, 30);
       }
     },

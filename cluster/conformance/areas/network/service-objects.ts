@@ -1,4 +1,5 @@
-import type { Endpoints } from 'course/kit';
+import type { Endpoints, Stored } from 'course/kit';
+import { nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { startPod } from '../../pods.ts';
@@ -67,11 +68,8 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       const { items } = await cluster.get('/api/v1/services');
-      const isKubernetesService = ({
-        metadata,
-      }: {
-        metadata: { name: string; namespace: string };
-      }) => metadata.name === 'kubernetes' && metadata.namespace === 'default';
+      const isKubernetesService = ({ metadata }: Stored) =>
+        metadata.name === 'kubernetes' && metadata.namespace === 'default';
       cluster.expect(items.some(isKubernetesService), true);
     },
   },
@@ -90,10 +88,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
           spec: { ports: [{ port: 80 }] },
         });
       await cluster.request('DELETE', `${url}?labelSelector=kind%3Dsome`);
-      const serviceNames = async () =>
-        (await cluster.get(url)).items.map(
-          (each: { metadata: { name: string } }) => each.metadata.name,
-        );
+      const serviceNames = async () => (await cluster.list('services')).map(nameOf);
       await cluster.eventually(serviceNames, ['c']);
     },
   },

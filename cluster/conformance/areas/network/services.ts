@@ -50,11 +50,8 @@ export async function sendUdpFromClient(
 
 /** Lists the nodes' internal IPs. */
 export async function listNodeAddresses(cluster: ConformanceClient): Promise<string[]> {
-  const { items } = await cluster.get(cluster.url('nodes'));
-  return items.flatMap(
-    ({ status }: { status: { addresses: { type: string; address: string }[] } }) =>
-      status.addresses.filter(({ type }) => type === 'InternalIP').map(({ address }) => address),
-  );
+  const addresses = (await cluster.list('nodes')).flatMap(({ status }) => status!.addresses!);
+  return addresses.filter(({ type }) => type === 'InternalIP').map(({ address }) => address);
 }
 
 /** Replaces fields in the spec of the Service `web`, and returns the new spec. */

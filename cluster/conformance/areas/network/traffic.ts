@@ -16,9 +16,9 @@ async function startServersAndClient(
   cluster: ConformanceClient,
   hostNetwork: boolean,
 ): Promise<Pod[]> {
-  const { items } = await cluster.get(cluster.url('nodes'));
+  const nodes = await cluster.list('nodes');
   const client = startPod(cluster, makePod('client', { image: agnhost }, { hostNetwork }));
-  const servers = items.map(({ metadata }: { metadata: { name: string } }, i: number) => {
+  const servers = nodes.map(({ metadata }, i) => {
     const { spec, ...server } = makeNetexecPod(`web-${i}`);
     return startPod(cluster, { ...server, spec: { ...spec!, nodeName: metadata.name } });
   });
@@ -74,8 +74,7 @@ export const trafficChecks: readonly ConformanceCheck[] = [
     name: 'HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol',
     needs: ['isolation', 'bash'],
     async run(cluster) {
-      const { items } = await cluster.get(cluster.url('nodes'));
-      const nodeName = items[0].metadata.name;
+      const nodeName = (await cluster.list('nodes'))[0]!.metadata.name;
       const [node] = await listNodeAddresses(cluster);
       const hostPort = 54323;
       const bindings = [

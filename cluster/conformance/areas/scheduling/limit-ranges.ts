@@ -71,8 +71,7 @@ async function verifyCollectionOperations(cluster: ConformanceClient): Promise<v
       metadata: { labels: { patched: namespace } },
       spec: { limits: [{ ...limit, min: loweredMin }] },
     };
-    const contentType = 'application/strategic-merge-patch+json';
-    const patched = await cluster.request('PATCH', `${url}/limits`, patch, { contentType });
+    const patched = await cluster.strategicPatch(`${url}/limits`, patch);
     cluster.expect(patched.spec.limits[0].min, loweredMin);
     await cluster.request('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
     await cluster.eventually(countAll, 1, 10);

@@ -1,10 +1,4 @@
-import {
-  type ContainerPort,
-  type Node,
-  type Pod,
-  type PodSpec,
-  quantityMilliValue,
-} from 'course/kit';
+import { type ContainerPort, type Pod, type PodSpec, quantityMilliValue } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause } from '../../pods.ts';
@@ -27,10 +21,6 @@ async function expectScheduledTo(
   await cluster.eventually(getNodeOrReason, nodeName ?? 'Unschedulable');
 }
 
-async function listNodes(cluster: ConformanceClient): Promise<Node[]> {
-  return (await cluster.get(cluster.url('nodes'))).items;
-}
-
 /** Sums the CPU requests of a Pod's containers, in millicores. */
 function getMilliCpuRequest({ spec }: Pod): number {
   const requests = (spec?.containers ?? []).map(({ resources }) => resources?.requests?.cpu ?? '0');
@@ -49,8 +39,8 @@ function makeCpuPod(name: string, milliCpu: number, spec: Partial<PodSpec> = {})
 async function verifyResourceLimits(cluster: ConformanceClient): Promise<void> {
   const pods: Pod[] = (await cluster.get('/api/v1/pods')).items;
   const sizes: number[] = [];
-  for (const { metadata, status } of await listNodes(cluster)) {
-    const name = metadata!.name!;
+  for (const { metadata, status } of await cluster.list('nodes')) {
+    const { name } = metadata;
     const size = quantityMilliValue(status?.allocatable?.cpu ?? '0');
     const podsOnNode = pods.filter(
       (pod) => pod.spec?.nodeName === name && !/Succeeded|Failed/.test(pod.status?.phase ?? ''),
@@ -66,19 +56,19 @@ async function verifyResourceLimits(cluster: ConformanceClient): Promise<void> {
 }
 
 async function verifyNodeSelector(cluster: ConformanceClient): Promise<void> {
-  const [node] = await listNodes(cluster);
-  const url = cluster.url('nodes', node!.metadata!.name);
+  const [node] = await cluster.list('nodes');
+  const url = cluster.url('nodes', node!.metadata.name);
   const key = `kubernetes.io/e2e-${cluster.namespace}`;
   await cluster.request('PATCH', url, { metadata: { labels: { [key]: '42' } } });
   const pod = makePod('with-labels', { image: pause }, { nodeSelector: { [key]: '42' } });
-  await expectScheduledTo(cluster, pod, node!.metadata!.name!).finally(() =>
+  await expectScheduledTo(cluster, pod, node!.metadata.name).finally(() =>
     cluster.request('PATCH', url, { metadata: { labels: { [key]: null } } }),
   );
 }
 
 async function verifyHostPortConflict(cluster: ConformanceClient): Promise<void> {
-  const [node] = await listNodes(cluster);
-  const name = node!.metadata!.name!;
+  const [node] = await cluster.list('nodes');
+  const name = node!.metadata.name;
   const hostIP = node!.status!.addresses!.find(({ type }) => type === 'InternalIP')!.address;
   const nodeSelector = { 'kubernetes.io/hostname': name };
   const port: ContainerPort = { containerPort: 8080, hostPort: 54322, protocol: 'TCP' };

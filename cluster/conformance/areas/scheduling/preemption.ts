@@ -13,7 +13,7 @@ async function withExtendedResource(
   amount: number,
   action: (nodes: readonly Node[]) => Promise<void>,
 ): Promise<void> {
-  const nodes: Node[] = (await cluster.get(cluster.url('nodes'))).items;
+  const nodes: Node[] = await cluster.list('nodes');
   const setCapacity = async (value: string | null) => {
     const status = {
       capacity: { [extendedResource]: value },

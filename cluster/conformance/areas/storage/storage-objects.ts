@@ -2,7 +2,7 @@ import type { ResourceName } from 'course/kit';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { busybox, makePod } from '../../pods.ts';
+import { busybox, isTerminatingOrGone, makePod } from '../../pods.ts';
 
 /**
  * Resources that are only stored and never acted on, each with a sample object, keyed by
@@ -47,7 +47,7 @@ async function verifyAttachmentStatus(cluster: ConformanceClient): Promise<void>
   const updated = await cluster.request('PUT', `${url}/status`, { ...patched, status });
   cluster.expect(updated.status.attached, false);
   await cluster.request('DELETE', url);
-  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+  await cluster.waitForStatusCode(url, 404);
 }
 
 /**
@@ -73,11 +73,7 @@ async function verifyInlineCsiVolumes(cluster: ConformanceClient): Promise<void>
   });
   cluster.expect(patched.metadata.annotations.patched, 'true');
   await cluster.request('DELETE', url);
-  const isTerminatingOrGone = async () => {
-    const { status, body } = await cluster.send('GET', url);
-    return status === 404 || body.metadata.deletionTimestamp !== undefined;
-  };
-  cluster.expect(await isTerminatingOrGone(), true);
+  cluster.expect(await isTerminatingOrGone(cluster, 'inline'), true);
 }
 
 /** Upstream: test/e2e/storage/csi_inline.go, csi_node.go, csistoragecapacity.go, storageclass.go, volume_attachment.go. */

@@ -1,3 +1,4 @@
+import { nameOf } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient, WatchEvent } from '../../../conformance-client.ts';
 import { createCrd, type TestCrd } from '../crds.ts';
@@ -109,10 +110,6 @@ interface HostPortObject {
 function formatHostPort({ apiVersion, hostPort, host, port }: HostPortObject): string {
   const fields = [apiVersion.split('/')[1], hostPort, host, port];
   return fields.filter((field) => field !== undefined).join(' ');
-}
-
-function nameOf({ metadata }: { metadata: { name: string } }): string {
-  return metadata.name;
 }
 
 function formatEvents(events: readonly WatchEvent[]): string[] {

@@ -10,11 +10,8 @@ export const crdChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const crd = await createCrd(cluster, { versions: { v1: permissiveSchema } });
       await cluster.request('DELETE', crd.url);
-      await cluster.eventually(async () => (await cluster.send('GET', crd.url)).status, 404);
-      await cluster.eventually(
-        async () => (await cluster.send('GET', crd.objectUrl('v1'))).status,
-        404,
-      );
+      await cluster.waitForStatusCode(crd.url, 404);
+      await cluster.waitForStatusCode(crd.objectUrl('v1'), 404);
     },
   },
   {
@@ -54,12 +51,12 @@ export const crdChecks: readonly ConformanceCheck[] = [
       ) => object.status.conditions.some(({ message }) => message === text);
       cluster.expect(hasConditionMessage(updated, 'updated'), true);
       const value = [{ message: 'patched' }];
-      const patch = [{ op: 'add', path: '/status/conditions', value }];
-      const contentType = 'application/json-patch+json';
-      cluster.expect(
-        hasConditionMessage(await cluster.request('PATCH', url, patch, { contentType }), 'patched'),
-        true,
-      );
+      const patched = await cluster.jsonPatch(url, {
+        op: 'add',
+        path: '/status/conditions',
+        value,
+      });
+      cluster.expect(hasConditionMessage(patched, 'patched'), true);
     },
   },
   {
@@ -85,10 +82,7 @@ export const crdChecks: readonly ConformanceCheck[] = [
       const crd = await createCrd(cluster, { versions: { v1: schema } });
       const create = (name: string) =>
         cluster.request('POST', crd.objectUrl('v1'), crd.makeObject('v1', name));
-      const patch = (...operations: readonly object[]) =>
-        cluster.request('PATCH', crd.url, operations, {
-          contentType: 'application/json-patch+json',
-        });
+
       const getFields = async (name: string) => {
         const { a, b } = await cluster.get(crd.objectUrl('v1', name));
         return { a, b };
@@ -96,11 +90,11 @@ export const crdChecks: readonly ConformanceCheck[] = [
       const defaultPath = (field: string) =>
         `/spec/versions/0/schema/openAPIV3Schema/properties/${field}/default`;
       cluster.expect((await create('one')).a, undefined);
-      await patch({ op: 'add', path: defaultPath('a'), value: 'A' });
+      await cluster.jsonPatch(crd.url, { op: 'add', path: defaultPath('a'), value: 'A' });
       await cluster.eventually(() => getFields('one'), { a: 'A', b: undefined });
       cluster.expect((await create('two')).a, 'A');
       const added = { op: 'add', path: defaultPath('b'), value: 'B' };
-      await patch({ op: 'remove', path: defaultPath('a') }, added);
+      await cluster.jsonPatch(crd.url, { op: 'remove', path: defaultPath('a') }, added);
       // Only the second object was stored with the default for `a`.
       await cluster.eventually(() => getFields('two'), { a: 'A', b: 'B' });
       cluster.expect(await getFields('one'), { a: undefined, b: 'B' });

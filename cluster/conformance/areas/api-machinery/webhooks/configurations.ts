@@ -115,8 +115,7 @@ export const webhookConfigurationChecks: readonly ConformanceCheck[] = [
         await cluster.request('PUT', url, stored);
         await waitForWebhookEffect(cluster, webhookType, false);
         const path = '/webhooks/0/rules/0/operations';
-        const patch = [{ op: 'replace', path, value: ['CREATE'] }];
-        await cluster.request('PATCH', url, patch, { contentType: 'application/json-patch+json' });
+        await cluster.jsonPatch(url, { op: 'replace', path, value: ['CREATE'] });
         await waitForWebhookEffect(cluster, webhookType, true);
       },
     }),

@@ -1,7 +1,6 @@
-import { isReady } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
-import { makePod } from '../../../pods.ts';
+import { makePod, pause, startPod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
 import { createCrd, makeCrd, permissiveSchema } from '../crds.ts';
 import { registerWebhooks, type WebhookOptions } from './register-webhooks.ts';
@@ -9,7 +8,7 @@ import { startWebhookServer } from './webhook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
-const pause = 'registry.k8s.io/pause:3.10';
+
 const testMarker = (value: string) => ({ 'webhook-e2e-test': value });
 
 /**
@@ -107,10 +106,8 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
         },
       ]);
       const name = 'to-be-attached-pod';
-      await cluster.create('pods', makePod(name, { name: 'container1', image: pause }));
-      const url = cluster.url('pods', name);
-      await cluster.eventually(async () => isReady(await cluster.get(url)), true);
-      const attach = `${url}/attach?container=container1&stdin=true&stdout=true`;
+      await startPod(cluster, makePod(name, { name: 'container1', image: pause }));
+      const attach = `${cluster.url('pods', name)}/attach?container=container1&stdin=true&stdout=true`;
       await waitForDenial(cluster, ['POST', attach], `attaching to pod '${name}' is not allowed`);
     },
   },
@@ -212,11 +209,8 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
       const url = await registerWebhooks(cluster, kind, [makeSlowWebhook({ timeoutSeconds: 1 })]);
       const request = ['POST', configMapsUrl, { metadata: { generateName: 'any-' } }] as const;
       await waitForDenial(cluster, request, 'deadline exceeded');
-      const updateWebhook = async (fields: object) => {
-        const { webhooks, ...configuration } = await cluster.get(url);
-        const changed = [{ ...webhooks[0], ...fields }];
-        return cluster.request('PUT', url, { ...configuration, webhooks: changed });
-      };
+      const updateWebhook = (fields: object) =>
+        cluster.update(url, ({ webhooks }) => Object.assign(webhooks[0], fields));
       const create = async () =>
         (await cluster.send('POST', configMapsUrl, { body: request[2] })).status;
       await updateWebhook({ failurePolicy: 'Ignore' });

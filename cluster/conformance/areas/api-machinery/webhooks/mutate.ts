@@ -90,18 +90,9 @@ export const mutatingWebhookChecks: readonly ConformanceCheck[] = [
         ...each,
         storage: each.name === 'v2',
       }));
-      const strategicMergeType = 'application/strategic-merge-patch+json';
-      await cluster.request(
-        'PATCH',
-        url,
-        { spec: { versions } },
-        { contentType: strategicMergeType },
-      );
-      const patch = [{ op: 'add', path: '/dummy', value: 'test' }];
-      const contentType = 'application/json-patch+json';
-      const patched = await cluster.request('PATCH', objectUrl('v2', 'one'), patch, {
-        contentType,
-      });
+      await cluster.strategicPatch(url, { spec: { versions } });
+      const operation = { op: 'add', path: '/dummy', value: 'test' };
+      const patched = await cluster.jsonPatch(objectUrl('v2', 'one'), operation);
       cluster.expect(patched.data, mutatedData);
       cluster.expect(patched.dummy, 'test');
     },

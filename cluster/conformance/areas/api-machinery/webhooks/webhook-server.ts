@@ -26,10 +26,9 @@ export async function startWebhookServer(
   const ports = [{ port, targetPort: containerPort }];
   await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
   await startPod(cluster, makeServerPod(subcommand));
-  const slicesUrl = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3D${name}`;
   await cluster.eventually(async () => {
-    const { items } = await cluster.get(slicesUrl);
-    return items.some((slice: { endpoints?: unknown[] }) => (slice.endpoints ?? []).length > 0);
+    const slices = await cluster.list('endpointslices', `kubernetes.io/service-name=${name}`);
+    return slices.some(({ endpoints }) => endpoints?.length);
   }, true);
   const caBundle = Buffer.from(authority).toString('base64');
   const service = { namespace: cluster.namespace, name, port };

@@ -44,8 +44,7 @@ async function addEphemeralContainer(cluster: ConformanceClient): Promise<void> 
   await startPod(cluster, makePod('target', { command: ['/bin/sleep'], args: ['10000'] }));
   const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
   const patch = { spec: { ephemeralContainers: [debuggerContainer] } };
-  const contentType = 'application/strategic-merge-patch+json';
-  await cluster.request('PATCH', url, patch, { contentType });
+  await cluster.strategicPatch(url, patch);
   await waitForRunning(cluster, 'debugger');
   const { stdout } = await cluster.exec('target', ['/bin/echo', 'marco'], 'debugger');
   cluster.expect(stdout, 'marco\n');

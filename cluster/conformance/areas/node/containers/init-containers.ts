@@ -1,4 +1,4 @@
-import type { Pod } from 'course/kit';
+import type { Pod, PodCondition } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { busybox, makePod, pause } from '../../../pods.ts';
@@ -90,13 +90,6 @@ async function readStatus(cluster: ConformanceClient) {
   return (await cluster.get(cluster.url('pods', 'p'))).status;
 }
 
-function findInitialized(conditions: readonly Condition[]): Partial<Condition> {
+function findInitialized(conditions: readonly PodCondition[]): Partial<PodCondition> {
   return conditions.find(({ type }) => type === 'Initialized') ?? {};
-}
-
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
 }

@@ -64,5 +64,5 @@ async function startAndDeletePod(
   await startPod(cluster, makePod('hooked', { image, lifecycle, ...command }));
   const url = cluster.url('pods', 'hooked');
   await cluster.request('DELETE', url, { gracePeriodSeconds: 15 });
-  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+  await cluster.waitForStatusCode(url, 404);
 }

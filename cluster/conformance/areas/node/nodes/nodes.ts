@@ -16,16 +16,13 @@ export const nodeChecks: readonly ConformanceCheck[] = [
       cluster.expect(created.metadata.name, name);
       const url = cluster.url('nodes', name);
       await cluster.request('PATCH', url, { metadata: { labels: { [name]: 'patched' } } });
-      const { items } = await cluster.get(
-        `${cluster.url('nodes')}?labelSelector=${name}%3Dpatched`,
-      );
-      cluster.expect(items.length, 1);
+      cluster.expect((await cluster.list('nodes', `${name}=patched`)).length, 1);
       const updated = await cluster.update(url, ({ metadata }) => {
         metadata.labels[name] = 'updated';
       });
       cluster.expect(updated.metadata.labels[name], 'updated');
       await cluster.request('DELETE', url);
-      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.waitForStatusCode(url, 404);
     },
   },
   {

@@ -25,9 +25,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
       await cluster.request('DELETE', cluster.url('pods', 'p'));
-      const getStatusCode = async () =>
-        (await cluster.send('GET', cluster.url('pods', 'p'))).status;
-      await cluster.eventually(getStatusCode, 404);
+      await cluster.waitForStatusCode(cluster.url('pods', 'p'), 404);
     },
   },
   {

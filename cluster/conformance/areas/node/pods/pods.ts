@@ -146,8 +146,7 @@ async function verifyPodLifecycle(cluster: ConformanceClient): Promise<void> {
     metadata: { labels: { 'test-pod': 'patched' } },
     spec: { terminationGracePeriodSeconds: 1, containers: [{ name: 'main', image: httpd }] },
   };
-  const contentType = 'application/strategic-merge-patch+json';
-  await cluster.request('PATCH', url, patch, { contentType });
+  await cluster.strategicPatch(url, patch);
   const patched = await cluster.get(url);
   cluster.expect(patched.metadata.labels, { name: 'web', 'test-pod': 'patched' });
   cluster.expect(patched.spec.containers[0].image, httpd);
@@ -162,7 +161,7 @@ async function verifyPodLifecycle(cluster: ConformanceClient): Promise<void> {
   );
 
   await cluster.request('DELETE', selectorUrl, { gracePeriodSeconds: 1 });
-  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+  await cluster.waitForStatusCode(url, 404);
 }
 
 function getReadinessConditions({ status }: Pod): PodCondition[] {

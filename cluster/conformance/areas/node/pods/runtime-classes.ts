@@ -3,7 +3,6 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, pause } from '../../../pods.ts';
 
-const runtimeClassesUrl = '/apis/node.k8s.io/v1/runtimeclasses';
 const podFixed = { cpu: '10m', memory: '1Mi' };
 
 /**
@@ -15,8 +14,8 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
     name: 'RuntimeClass should support RuntimeClasses API operations',
     run: (cluster) =>
       verifyApiOperations(cluster, {
-        url: runtimeClassesUrl,
-        build: () => ({ ...typeMeta, handler: 'any' }),
+        url: cluster.url('runtimeclasses'),
+        build: () => ({ apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', handler: 'any' }),
       }),
   },
   {
@@ -27,7 +26,7 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
     name: 'RuntimeClass should reject a Pod requesting a deleted RuntimeClass',
     async run(cluster) {
       await createRuntimeClass(cluster, {});
-      await cluster.request('DELETE', `${runtimeClassesUrl}/${cluster.namespace}`);
+      await cluster.request('DELETE', cluster.url('runtimeclasses', cluster.namespace));
       await expectPodRejected(cluster);
     },
   },
@@ -41,16 +40,9 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-const typeMeta = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass' };
-
 async function createRuntimeClass(cluster: ConformanceClient, fields: object): Promise<void> {
   const metadata = { name: cluster.namespace };
-  await cluster.request('POST', runtimeClassesUrl, {
-    ...typeMeta,
-    metadata,
-    handler: 'runc',
-    ...fields,
-  });
+  await cluster.create('runtimeclasses', { metadata, handler: 'runc', ...fields });
 }
 
 function makePodWithRuntimeClass(cluster: ConformanceClient) {
@@ -74,5 +66,5 @@ async function expectOverhead(
   const url = cluster.url('pods', 'classy');
   await cluster.eventually(async () => (await cluster.get(url)).spec.nodeName !== undefined, true);
   cluster.expect((await cluster.get(url)).spec.overhead, overhead);
-  await cluster.request('DELETE', `${runtimeClassesUrl}/${cluster.namespace}`);
+  await cluster.request('DELETE', cluster.url('runtimeclasses', cluster.namespace));
 }

@@ -1,3 +1,4 @@
+import { nameOf } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod } from '../../../pods.ts';
 import { verifyPrefixes } from './prefixes.ts';
@@ -55,13 +56,11 @@ export const secretChecks: readonly ConformanceCheck[] = [
       const labels = { constant: cluster.namespace };
       await cluster.create('secrets', { metadata: { name: 'words', labels }, data });
       const allNamespacesUrl = `/api/v1/secrets?labelSelector=constant%3D${cluster.namespace}`;
-      const listNames = async () =>
-        (await cluster.get(allNamespacesUrl)).items.map((each: NamedObject) => each.metadata.name);
+      const listNames = async () => (await cluster.get(allNamespacesUrl)).items.map(nameOf);
       cluster.expect(await listNames(), ['words']);
       const url = cluster.url('secrets', 'words');
       const patch = { metadata: { labels: { patched: 'true' } }, data: { 'data-1': btoa('new') } };
-      const contentType = 'application/strategic-merge-patch+json';
-      await cluster.request('PATCH', url, patch, { contentType });
+      await cluster.strategicPatch(url, patch);
       const patched = await cluster.get(url);
       cluster.expect(patched.data, { ...data, 'data-1': btoa('new') });
       cluster.expect(patched.metadata.labels, { ...labels, patched: 'true' });
@@ -70,7 +69,3 @@ export const secretChecks: readonly ConformanceCheck[] = [
     },
   },
 ];
-
-interface NamedObject {
-  readonly metadata: { readonly name: string };
-}

@@ -86,7 +86,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
       await cluster.request('PATCH', url, { metadata: { annotations: { part: 'mynewpath' } } });
       await cluster.consistently(async () => (await cluster.get(url)).status.phase, 'Running', 1);
       await cluster.request('DELETE', url, { gracePeriodSeconds: 1 });
-      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.waitForStatusCode(url, 404);
     },
   },
 ];

@@ -1,4 +1,4 @@
-import type { Pod, Volume } from 'course/kit';
+import type { Volume } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
@@ -28,18 +28,17 @@ async function verifyConcurrentMounts(cluster: ConformanceClient): Promise<void>
     (name): Volume => ({ name, ...configMapVolume.makeSource(name, { items }) }),
   );
   const volumeMounts = names.map((name) => ({ name, mountPath: `/etc/${name}` }));
-  const [node] = (await cluster.get(cluster.url('nodes'))).items;
+  const [node] = await cluster.list('nodes');
   const { metadata, spec } = makePod('many', { image: pause, volumeMounts }, { volumes });
-  const nodeSelector = { 'kubernetes.io/hostname': node.metadata.labels['kubernetes.io/hostname'] };
+  const nodeSelector = {
+    'kubernetes.io/hostname': node!.metadata.labels!['kubernetes.io/hostname'],
+  };
   const template = { metadata, spec: { ...spec, nodeSelector, restartPolicy: 'Always' } };
   await cluster.create('replicationcontrollers', {
     metadata: { name: 'many' },
     spec: { replicas: 5, selector: metadata!.labels, template },
   });
-  const countReady = async () => {
-    const { items: pods } = await cluster.get(cluster.url('pods'));
-    return pods.filter((pod: Pod) => isReady(pod)).length;
-  };
+  const countReady = async () => (await cluster.list('pods')).filter(isReady).length;
   await cluster.eventually(countReady, 5, 120);
 }
 
