@@ -132,6 +132,11 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
     return this.awaitResponse(receiveAll(port, certificates, path, protocol), 'a websocket');
   }
 
+  /** Throws MismatchError unless the text contains the substring. */
+  expectToContain(text: string, substring: string): void {
+    if (!text.includes(substring)) throw this.fail(substring, text);
+  }
+
   /** Uses a longer default timeout, because real containers are slower than simulated ones. */
   override eventually<T>(
     getActual: () => T | Promise<T>,

@@ -1,5 +1,6 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 
 /** How many conformance checks a cluster passes, out of all that apply. */
@@ -19,9 +20,5 @@ export function saveScore(root: string, { passed, all }: ConformanceScore): void
 
 /** Returns the last saved score, or undefined if there is none. */
 export function readScore(root: string): ConformanceScore | undefined {
-  try {
-    return JSON.parse(readFileSync(getScorePath(root), 'utf8')) as ConformanceScore;
-  } catch {
-    return undefined;
-  }
+  return readJson(getScorePath(root)) as ConformanceScore | undefined;
 }

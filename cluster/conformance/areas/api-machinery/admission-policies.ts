@@ -1,6 +1,7 @@
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
+import { makeWorkload } from '../../workloads.ts';
 
 const prefix = 'ValidatingAdmissionPolicy [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
@@ -36,7 +37,7 @@ export const admissionPolicyChecks: readonly ConformanceCheck[] = [
       });
       await cluster.eventually(() => getDenialMessage(cluster, 1), 'wants replicas > 1, got 1');
       cluster.expect(await getDenialMessage(cluster, 2), '');
-      await cluster.create('replicasets', makeWorkload(1));
+      await cluster.create('replicasets', makeWorkload('checked', { replicas: 1 }));
     },
   },
   {
@@ -62,7 +63,7 @@ export const admissionPolicyChecks: readonly ConformanceCheck[] = [
         'failed expression: variables.oddReplicas',
       );
       cluster.expect(await getDenialMessage(cluster, 3), '');
-      await cluster.create('replicasets', makeWorkload(1));
+      await cluster.create('replicasets', makeWorkload('checked', { replicas: 1 }));
     },
   },
   {
@@ -125,17 +126,8 @@ async function bindPolicy(cluster: ConformanceClient, spec: object): Promise<voi
  */
 async function getDenialMessage(cluster: ConformanceClient, replicas: number): Promise<string> {
   const url = `${cluster.url('deployments')}?dryRun=All`;
-  const { status, body } = await cluster.send('POST', url, { body: makeWorkload(replicas) });
+  const deployment = makeWorkload('checked', { replicas });
+  const { status, body } = await cluster.send('POST', url, { body: deployment });
   if (status === 201) return '';
   return body.reason === 'Invalid' ? body.message.replace(/.* denied request: /, '') : body.message;
-}
-
-function makeWorkload(replicas: number): object {
-  const labels = { app: 'nginx' };
-  const containers = [{ name: 'nginx', image: 'nginx:latest' }];
-  const template = { metadata: { labels }, spec: { containers } };
-  return {
-    metadata: { name: 'checked' },
-    spec: { replicas, selector: { matchLabels: labels }, template },
-  };
 }

@@ -68,7 +68,6 @@ async function expectPage(
   start: number,
 ): Promise<KubernetesList['metadata']> {
   const { items, metadata } = await cluster.get(pageUrl(cluster, token));
-
   const end = start + limit;
   cluster.expect(items.map(nameOf), names.slice(start, end));
   cluster.expect(

@@ -85,7 +85,7 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
         schema,
         `unknownField: unknown\nspec:\n${commonSpecYaml}`,
       );
-      expectToContain(cluster, message, '.unknownField: field not declared in schema');
+      cluster.expectToContain(message, '.unknownField: field not declared in schema');
     },
   },
   {
@@ -111,7 +111,7 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
         `  unknownMeta: a\nspec:\n${object}\n${commonSpecYaml}`,
       );
       for (const path of ['.metadata.unknownMeta', '.spec.template.metadata.unknownSubMeta'])
-        expectToContain(cluster, message, `${path}: field not declared in schema`);
+        cluster.expectToContain(message, `${path}: field not declared in schema`);
     },
   },
   {
@@ -123,7 +123,7 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
         schema,
         `spec:\n  foo: a\n  foo: b\n${commonSpecYaml}`,
       );
-      expectToContain(cluster, message, 'line 7: key "foo" already set in map');
+      cluster.expectToContain(message, 'line 7: key "foo" already set in map');
     },
   },
 ];
@@ -152,7 +152,7 @@ async function expectRejected(
   const url = `${cluster.url('deployments')}?fieldValidation=Strict`;
   const response = await cluster.send('POST', url, { body });
   cluster.expect(response.status, 400);
-  expectToContain(cluster, response.body.message, message);
+  cluster.expectToContain(response.body.message, message);
 }
 
 /**
@@ -172,8 +172,4 @@ async function applyCustomResource(
   const body = `${typeMeta}\nmetadata:\n  name: mytest\n${fields}\n`;
   const response = await cluster.send('PATCH', url, { body, contentType });
   return response.status < 300 ? '' : response.body.message;
-}
-
-function expectToContain(cluster: ConformanceClient, actual: string, substring: string): void {
-  if (!actual.includes(substring)) throw cluster.fail(substring, actual);
 }

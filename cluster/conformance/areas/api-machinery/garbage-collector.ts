@@ -1,20 +1,20 @@
-import type { KubernetesObject, OwnerReference, PodSpec, ResourceName } from 'course/kit';
+import type { KubernetesObject, OwnerReference, ResourceName } from 'course/kit';
 import { nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { pause } from '../../pods.ts';
 import {
   makeReplicationController,
+  makeTemplate,
+  makeWorkload,
   startReplicationController,
-} from '../../replication-controllers.ts';
+} from '../../workloads.ts';
 
 const suspect = 'controllers/garbage-collector';
 const replicas = 10;
 
-const pausePodSpec: PodSpec = {
-  terminationGracePeriodSeconds: 0,
-  containers: [{ name: 'main', image: pause }],
-};
+const container = { image: pause };
+const podSpec = { terminationGracePeriodSeconds: 0 };
 
 /** Upstream: test/e2e/apimachinery/garbage_collector.go. */
 export const garbageCollectorChecks: readonly ConformanceCheck[] = [
@@ -22,10 +22,8 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should delete pods created by rc when not orphaning',
     suspect,
     async run(cluster) {
-      await cluster.create(
-        'replicationcontrollers',
-        makeReplicationController('web', 2, pausePodSpec),
-      );
+      const controller = makeReplicationController('web', 2, container, podSpec);
+      await cluster.create('replicationcontrollers', controller);
       await cluster.eventually(async () => (await cluster.list('pods')).length > 0, true);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Background');
       await waitForCount(cluster, 'replicationcontrollers', 0);
@@ -36,10 +34,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should orphan pods created by rc if delete options say so',
     suspect,
     async run(cluster) {
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', replicas, pausePodSpec),
-      );
+      await startReplicationController(cluster, 'web', replicas, container, podSpec);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Orphan');
       await waitForCount(cluster, 'replicationcontrollers', 0);
       cluster.expect(await listOwners(cluster, 'pods'), Array(replicas).fill([]));
@@ -72,10 +67,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should keep the rc around until all its pods are deleted if the deleteOptions says so',
     suspect,
     async run(cluster) {
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', replicas, pausePodSpec),
-      );
+      await startReplicationController(cluster, 'web', replicas, container, podSpec);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
       await waitForCount(cluster, 'replicationcontrollers', 0);
       cluster.expect((await cluster.list('pods')).length, 0);
@@ -85,14 +77,8 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: "Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted",
     suspect,
     async run(cluster) {
-      const other = await startReplicationController(
-        cluster,
-        makeReplicationController('other', 0, pausePodSpec),
-      );
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', replicas, pausePodSpec),
-      );
+      const other = await startReplicationController(cluster, 'other', 0, container, podSpec);
+      await startReplicationController(cluster, 'web', replicas, container, podSpec);
       const sharedPods = (await cluster.list('pods')).slice(0, replicas / 2);
       for (const pod of sharedPods) await addOwner(cluster, nameOf(pod), toOwnerReference(other));
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
@@ -109,9 +95,10 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     suspect,
     async run(cluster) {
       const names = ['web', 'second', 'third'];
+      const { spec } = makeTemplate('web', container, podSpec);
       const pods = [];
       for (const name of names)
-        pods.push(await cluster.create('pods', { metadata: { name }, spec: pausePodSpec }));
+        pods.push(await cluster.create('pods', { metadata: { name }, spec }));
       for (const [i, name] of names.entries()) {
         const owner = toOwnerReference(pods.at(i - 1));
         await addOwner(cluster, name, { ...owner, controller: true, blockOwnerDeletion: true });
@@ -123,9 +110,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
 ];
 
 async function startDeployment(cluster: ConformanceClient): Promise<void> {
-  const { metadata, spec } = makeReplicationController('web', 2, pausePodSpec);
-  const selector = { matchLabels: spec?.selector };
-  await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
+  await cluster.create('deployments', makeWorkload('web', { replicas: 2 }, container, podSpec));
   await waitForCount(cluster, 'replicasets', 1);
 }
 

@@ -1,13 +1,12 @@
 import type { ResourceName } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { makeReplicationController } from '../../replication-controllers.ts';
+import { makeReplicationController, makeWorkload } from '../../workloads.ts';
 import { createQuota, waitForQuotaUsage } from './quotas.ts';
 
 const suspect = 'apiserver/admission';
 const deleteOptions = { propagationPolicy: 'Background' };
-const { spec: zeroReplicaSpec } = makeReplicationController('web', 0, {
-  containers: [{ name: 'main', image: 'nginx' }],
-});
+const { spec: controllerSpec } = makeReplicationController('web', 0);
+const { spec: replicaSetSpec } = makeWorkload('web', { replicas: 0 });
 
 /**
  * The resources to test, labeled as in upstream's test names. Each gets a quota that allows one
@@ -25,14 +24,9 @@ const countedResources: readonly (readonly [
     'replication controller',
     'replicationcontrollers',
     'replicationcontrollers',
-    { spec: zeroReplicaSpec },
+    { spec: controllerSpec },
   ],
-  [
-    'replica set',
-    'count/replicasets.apps',
-    'replicasets',
-    { spec: { ...zeroReplicaSpec, selector: { matchLabels: zeroReplicaSpec!.selector } } },
-  ],
+  ['replica set', 'count/replicasets.apps', 'replicasets', { spec: replicaSetSpec }],
 ];
 
 /** Checks for quotas on object counts. Upstream: test/e2e/apimachinery/resource_quota.go. */
@@ -43,10 +37,8 @@ export const quotaCountChecks: readonly ConformanceCheck[] = [
       suspect,
       async run(cluster) {
         // Every new namespace gets this ConfigMap, so wait for it before counting.
-        if (resource === 'configmaps') {
-          const rootCaUrl = cluster.url('configmaps', 'kube-root-ca.crt');
-          await cluster.waitForStatusCode(rootCaUrl, 200);
-        }
+        if (resource === 'configmaps')
+          await cluster.waitForStatusCode(cluster.url('configmaps', 'kube-root-ca.crt'), 200);
         const initialCount = (await cluster.list(resource)).length;
         await createQuota(cluster, 'all', { [quotaKey]: `${initialCount + 1}` });
         await waitForQuotaUsage(cluster, 'all', { [quotaKey]: `${initialCount}` });

@@ -1,6 +1,6 @@
 import type { ControllerRevision, Stored } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { makeWorkload } from './workloads.ts';
+import { makeWorkload } from '../../workloads.ts';
 
 /** Upstream: test/e2e/apps/controller_revision.go. */
 export const controllerRevisionChecks: readonly ConformanceCheck[] = [

@@ -2,7 +2,7 @@ import { nameOf } from '../../../diagnosis/objects.ts';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { makeTemplate } from './workloads.ts';
+import { makeTemplate } from '../../workloads.ts';
 
 const minuteMs = 60_000;
 

@@ -12,7 +12,7 @@ import {
   verifyListAndDeleteCollection,
   verifyStatusUpdates,
   withImage,
-} from './workloads.ts';
+} from '../../workloads.ts';
 
 const suspect = 'controllers/daemonset';
 

@@ -10,7 +10,7 @@ import {
   verifyStatusUpdates,
   waitForReadyPods,
   withImage,
-} from './workloads.ts';
+} from '../../workloads.ts';
 
 const suspect = 'controllers/deployment-rollout';
 const revisionAnnotation = 'deployment.kubernetes.io/revision';

@@ -2,7 +2,7 @@ import { formatTime, type Pod, type Stored } from 'course/kit';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { listPods, makeWorkload, waitForReadyPods } from './workloads.ts';
+import { listPods, makeWorkload, waitForReadyPods } from '../../workloads.ts';
 
 const selector = { matchLabels: { name: 'web' } };
 

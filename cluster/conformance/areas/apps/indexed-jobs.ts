@@ -2,8 +2,8 @@ import type { JobSpec, JobStatus, SuccessPolicyRule } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, shellCommand } from '../../pods.ts';
+import { makeTemplate } from '../../workloads.ts';
 import { createJob, waitForJobFinished } from './jobs.ts';
-import { makeTemplate } from './workloads.ts';
 
 const failOddIndexes = 'exit $((JOB_COMPLETION_INDEX % 2))';
 const finishOnlyFirstIndex = '[ "$JOB_COMPLETION_INDEX" = 0 ] || exec sleep 1000000';

@@ -3,7 +3,7 @@ import { findFinishedCondition } from '../../../kubernetes/objects/conditions.ts
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, shellCommand } from '../../pods.ts';
-import { listPods, makeTemplate, waitForReadyPods } from './workloads.ts';
+import { listPods, makeTemplate, waitForReadyPods } from '../../workloads.ts';
 
 // The exercise to blame if a check fails. Checks of features that no exercise implements omit it.
 const suspect = 'controllers/job';

@@ -1,5 +1,4 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyAdoption, verifyRelease, verifyServing } from './replicas.ts';
 import {
   httpd,
   listPods,
@@ -8,7 +7,8 @@ import {
   verifyScale,
   verifyStatusUpdates,
   waitForReadyPods,
-} from './workloads.ts';
+} from '../../workloads.ts';
+import { verifyAdoption, verifyRelease, verifyServing } from './replicas.ts';
 
 const suspect = 'controllers/replicaset';
 

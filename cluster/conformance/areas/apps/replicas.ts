@@ -1,7 +1,13 @@
 import { type Container, controllerOf, type Pod, type Stored } from 'course/kit';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { agnhost, pause, startPod } from '../../pods.ts';
-import { listPods, makeTemplate, waitForReadyPods } from './workloads.ts';
+import { agnhost, startPod } from '../../pods.ts';
+import {
+  listPods,
+  makeReplicationController,
+  makeTemplate,
+  makeWorkload,
+  waitForReadyPods,
+} from '../../workloads.ts';
 
 /**
  * The resources that share the scenarios in this file: ReplicaSets and the older
@@ -9,21 +15,16 @@ import { listPods, makeTemplate, waitForReadyPods } from './workloads.ts';
  */
 type ReplicaResource = 'replicasets' | 'replicationcontrollers';
 
-/** Builds a ReplicaSet or a ReplicationController. The latter's selector is a plain label map. */
-export function makeReplicaController(
+/** Creates a ReplicaSet or a ReplicationController named `web`. */
+function createController(
+  cluster: ConformanceClient,
   resource: ReplicaResource,
   replicas: number,
-  container: Partial<Container> = { image: pause },
+  container?: Partial<Container>,
 ) {
-  const labels = { name: 'web' };
-  return {
-    metadata: { name: 'web' },
-    spec: {
-      replicas,
-      selector: resource === 'replicasets' ? { matchLabels: labels } : labels,
-      template: makeTemplate('web', container),
-    },
-  };
+  return resource === 'replicasets'
+    ? cluster.create(resource, makeWorkload('web', { replicas }, container))
+    : cluster.create(resource, makeReplicationController('web', replicas, container));
 }
 
 /** Verifies that each Pod responds with its name through the apiserver's proxy. */
@@ -36,11 +37,10 @@ export async function verifyServing(
     args: ['serve-hostname'],
     ports: [{ containerPort: 9376 }],
   };
-  await cluster.create(resource, makeReplicaController(resource, 2, container));
+  await createController(cluster, resource, 2, container);
   for (const { metadata } of await waitForReadyPods(cluster, 'web', 2)) {
     const proxyUrl = `${cluster.url('pods', metadata.name)}/proxy/`;
-    const getResponseText = () => cluster.getText(proxyUrl);
-    await cluster.eventually(getResponseText, metadata.name);
+    await cluster.eventually(() => cluster.getText(proxyUrl), metadata.name);
   }
 }
 
@@ -54,7 +54,7 @@ export async function verifyAdoption(
     metadata: { ...metadata, name: 'orphan' },
     spec: spec!,
   });
-  const { uid } = (await cluster.create(resource, makeReplicaController(resource, 1))).metadata;
+  const { uid } = (await createController(cluster, resource, 1)).metadata;
   const url = cluster.url('pods', orphan.metadata!.name);
   await cluster.eventually(async () => controllerOf(await cluster.get(url))?.uid, uid);
   cluster.expect((await listPods(cluster, 'web')).length, 1);

@@ -1,6 +1,6 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { makeReplicaController, verifyAdoption, verifyRelease, verifyServing } from './replicas.ts';
-import { verifyScale, waitForReadyPods } from './workloads.ts';
+import { makeReplicationController, verifyScale, waitForReadyPods } from '../../workloads.ts';
+import { verifyAdoption, verifyRelease, verifyServing } from './replicas.ts';
 
 const resource = 'replicationcontrollers';
 
@@ -17,7 +17,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicationController should release no longer matching pods',
     async run(cluster) {
-      await cluster.create(resource, makeReplicaController(resource, 1));
+      await cluster.create(resource, makeReplicationController('web', 1));
       await waitForReadyPods(cluster, 'web', 1);
       await verifyRelease(cluster);
     },
@@ -25,7 +25,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicationController should get and update a ReplicationController scale',
     async run(cluster) {
-      await cluster.create(resource, makeReplicaController(resource, 1));
+      await cluster.create(resource, makeReplicationController('web', 1));
       await waitForReadyPods(cluster, 'web', 1);
       await verifyScale(cluster, cluster.url(resource, 'web'));
       await waitForReadyPods(cluster, 'web', 3);
@@ -40,7 +40,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
       });
       const quotaUrl = cluster.url('resourcequotas', 'two');
       await cluster.eventually(async () => (await cluster.get(quotaUrl)).status?.hard?.pods, '2');
-      await cluster.create(resource, makeReplicaController(resource, 3));
+      await cluster.create(resource, makeReplicationController('web', 3));
       const url = cluster.url(resource, 'web');
       const countFailures = async () => {
         const { conditions = [] } = (await cluster.get(url)).status ?? {};
@@ -58,7 +58,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const url = cluster.url(resource, 'web');
       const events = await cluster.watch(cluster.url(resource));
-      const { metadata, spec } = makeReplicaController(resource, 1);
+      const { metadata, spec } = makeReplicationController('web', 1);
       const labels = { life: cluster.namespace };
       await cluster.create(resource, { metadata: { ...metadata, labels }, spec });
       await cluster.eventually(async () => (await cluster.get(url)).status.readyReplicas, 1);

@@ -13,7 +13,7 @@ import {
   verifyStatusUpdates,
   waitForReadyPods,
   withImage,
-} from './workloads.ts';
+} from '../../workloads.ts';
 
 const suspect = 'controllers/statefulset';
 const prefix = 'StatefulSet Basic StatefulSet functionality [StatefulSetBasic]';

@@ -1,11 +1,7 @@
+import type { Deployment } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../pods.ts';
-import {
-  makeReplicationController,
-  startReplicationController,
-} from '../../replication-controllers.ts';
-
-const pausePodSpec = { containers: [{ name: 'main', image: pause }] };
+import { makeWorkload, startReplicationController } from '../../workloads.ts';
 
 /**
  * Checks for individual kubectl commands. They send the requests that kubectl would, instead of
@@ -44,13 +40,10 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
     suspect: 'controllers/replicaset',
     async run(cluster) {
-      const { metadata } = await startReplicationController(
-        cluster,
-        makeReplicationController('web', 1, pausePodSpec),
-      );
+      const { metadata } = await startReplicationController(cluster, 'web', 1);
       const [pod] = await cluster.list('pods');
-      cluster.expect(pod!.metadata.ownerReferences![0]!.uid, metadata!.uid);
-      const fields = `involvedObject.name=web,involvedObject.uid=${metadata!.uid}`;
+      cluster.expect(pod!.metadata.ownerReferences![0]!.uid, metadata.uid);
+      const fields = `involvedObject.name=web,involvedObject.uid=${metadata.uid}`;
       const eventsUrl = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
       const readReasons = async () =>
         (await cluster.get(eventsUrl)).items.map((event: { reason: string }) => event.reason);
@@ -61,14 +54,11 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      const { metadata, spec } = makeReplicationController('web', 1, pausePodSpec);
-      const selector = { matchLabels: spec!.selector };
-      await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
+      await cluster.create('deployments', makeWorkload('web', { replicas: 1 }));
       const containers = [{ name: 'main', image: busybox }];
       const patch = { spec: { template: { spec: { containers } } } };
       const url = cluster.url('deployments', 'web');
-      const imageOf = (deployment: { spec: { template: { spec: typeof pausePodSpec } } }) =>
-        deployment.spec.template.spec.containers[0]!.image;
+      const imageOf = ({ spec }: Deployment) => spec!.template.spec!.containers[0]!.image;
       const dryRunResult = await cluster.strategicPatch(`${url}?dryRun=All`, patch);
       cluster.expect([imageOf(dryRunResult), imageOf(await cluster.get(url))], [busybox, pause]);
     },
@@ -78,12 +68,8 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     suspect: 'proxy/endpointslice-controller',
     async run(cluster) {
       const args = ['guestbook', '--http-port', '6379'];
-      const containers = [{ name: 'main', image: agnhost, args, ports: [{ containerPort: 6379 }] }];
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', 1, { containers }),
-      );
-      const { spec } = await cluster.get(cluster.url('replicationcontrollers', 'web'));
+      const container = { image: agnhost, args, ports: [{ containerPort: 6379 }] };
+      const { spec } = await startReplicationController(cluster, 'web', 1, container);
       for (const [name, port] of [
         ['rm2', 1234],
         ['rm3', 2345],
@@ -91,7 +77,7 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
         const ports = [{ port, targetPort: 6379, protocol: 'TCP' }];
         await cluster.create('services', {
           metadata: { name },
-          spec: { selector: spec.selector, ports },
+          spec: { selector: spec!.selector, ports },
         });
         const readPorts = async () => {
           const { subsets = [] } = (await cluster.send('GET', cluster.url('endpoints', name))).body;
@@ -122,7 +108,7 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl patch should add annotations for pods in rc',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      await startReplicationController(cluster, makeReplicationController('web', 2, pausePodSpec));
+      await startReplicationController(cluster, 'web', 2);
       const pods = await cluster.list('pods', 'name=web');
       for (const { metadata } of pods) {
         const url = cluster.url('pods', metadata.name);

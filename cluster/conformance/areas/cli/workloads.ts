@@ -1,25 +1,18 @@
-import type { PodSpec } from 'course/kit';
+import type { Container } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost } from '../../pods.ts';
-import {
-  makeReplicationController,
-  startReplicationController,
-} from '../../replication-controllers.ts';
+import { makeWorkload, startReplicationController } from '../../workloads.ts';
 
 const suspect = 'controllers/replicaset';
 
-const nautilus: PodSpec = {
-  terminationGracePeriodSeconds: 0,
-  containers: [
-    {
-      name: 'update-demo',
-      image: 'registry.k8s.io/e2e-test-images/nautilus:1.7',
-      ports: [{ containerPort: 80 }],
-    },
-  ],
+const nautilus: Container = {
+  name: 'update-demo',
+  image: 'registry.k8s.io/e2e-test-images/nautilus:1.7',
+  ports: [{ containerPort: 80 }],
 };
+const podSpec = { terminationGracePeriodSeconds: 0 };
 
 /** The guestbook's components, each with its port and container arguments. */
 const guestbook: readonly (readonly [name: string, port: number, ...args: string[]])[] = [
@@ -38,10 +31,8 @@ export const kubectlWorkloadChecks: readonly ConformanceCheck[] = [
         const ports = [{ port }];
         const selector = { name };
         await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
-        const containers = [{ name, image: agnhost, args, ports: [{ containerPort: port }] }];
-        const { metadata, spec } = makeReplicationController(name, 1, { containers });
-        const deploymentSpec = { ...spec, selector: { matchLabels: selector } };
-        await cluster.create('deployments', { metadata, spec: deploymentSpec });
+        const container = { name, image: agnhost, args, ports: [{ containerPort: port }] };
+        await cluster.create('deployments', makeWorkload(name, { replicas: 1 }, container));
       }
       const queryGuestbook = async (query: string) => {
         const url = `${cluster.url('services', 'frontend')}/proxy/guestbook?${query}`;
@@ -59,10 +50,7 @@ export const kubectlWorkloadChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Update Demo should create and stop a replication controller',
     suspect,
     async run(cluster) {
-      await startReplicationController(
-        cluster,
-        makeReplicationController('update-demo', 2, nautilus),
-      );
+      await startReplicationController(cluster, 'update-demo', 2, nautilus, podSpec);
       await waitForDemoPods(cluster, 2);
       const url = cluster.url('replicationcontrollers', 'update-demo');
       await cluster.request('DELETE', url, { propagationPolicy: 'Background' });
@@ -73,10 +61,7 @@ export const kubectlWorkloadChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Update Demo should scale a replication controller',
     suspect,
     async run(cluster) {
-      await startReplicationController(
-        cluster,
-        makeReplicationController('update-demo', 2, nautilus),
-      );
+      await startReplicationController(cluster, 'update-demo', 2, nautilus, podSpec);
       await waitForDemoPods(cluster, 2);
       const url = `${cluster.url('replicationcontrollers', 'update-demo')}/scale`;
       for (const replicas of [1, 2]) {

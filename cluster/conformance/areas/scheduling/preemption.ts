@@ -3,6 +3,7 @@ import { isReady } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient, WatchEvent } from '../../conformance-client.ts';
 import { isTerminatingOrGone, makePod, pause, startPod } from '../../pods.ts';
+import { makeWorkload } from '../../workloads.ts';
 
 /** An extended resource that no real node has, so only these checks use it. */
 const extendedResource = 'scheduling.k8s.io/foo';
@@ -110,13 +111,9 @@ async function verifyReplicaSetPreemption(cluster: ConformanceClient): Promise<v
       const events = await cluster.watch(cluster.url('pods'));
       for (const [i, amount] of [200, 300, 450].entries()) {
         const name = `rs-${i + 1}`;
-        const { metadata, spec } = makePriorityPod(name, amount, nameOf(i + 1), pinTo(node!));
-        const template = { metadata, spec: { ...spec, restartPolicy: 'Always' } };
-        const selector = { matchLabels: metadata!.labels };
-        await cluster.create('replicasets', {
-          metadata: { name },
-          spec: { replicas: 1, selector, template },
-        });
+        const { spec } = makePriorityPod(name, amount, nameOf(i + 1), pinTo(node!));
+        const podSpec = { ...spec, restartPolicy: 'Always' };
+        await cluster.create('replicasets', makeWorkload(name, { replicas: 1 }, {}, podSpec));
         await cluster.eventually(() => events.some((each) => isReadyPodOf(each, name)), true);
       }
       await startPod(cluster, makePriorityPod('urgent', 500, nameOf(4), pinTo(node!)));

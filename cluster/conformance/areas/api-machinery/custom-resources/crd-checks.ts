@@ -51,11 +51,8 @@ export const crdChecks: readonly ConformanceCheck[] = [
       ) => object.status.conditions.some(({ message }) => message === text);
       cluster.expect(hasConditionMessage(updated, 'updated'), true);
       const value = [{ message: 'patched' }];
-      const patched = await cluster.jsonPatch(url, {
-        op: 'add',
-        path: '/status/conditions',
-        value,
-      });
+      const operation = { op: 'add', path: '/status/conditions', value };
+      const patched = await cluster.jsonPatch(url, operation);
       cluster.expect(hasConditionMessage(patched, 'patched'), true);
     },
   },
@@ -82,7 +79,6 @@ export const crdChecks: readonly ConformanceCheck[] = [
       const crd = await createCrd(cluster, { versions: { v1: schema } });
       const create = (name: string) =>
         cluster.request('POST', crd.objectUrl('v1'), crd.makeObject('v1', name));
-
       const getFields = async (name: string) => {
         const { a, b } = await cluster.get(crd.objectUrl('v1', name));
         return { a, b };

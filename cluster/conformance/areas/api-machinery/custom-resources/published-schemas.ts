@@ -55,16 +55,12 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
         const body = crd.makeObject('v1', 'bad', { spec });
         const url = `${crd.objectUrl('v1')}?fieldValidation=Strict`;
         const response = await cluster.send('POST', url, { body });
-        cluster.expect(findSubstring(response.body.message, message), message);
+        cluster.expectToContain(response.body.message, message);
       }
       const { description, properties } = await getOpenApiV3Schema(cluster, crd);
       cluster.expect(description, foo.description);
       cluster.expect(properties.spec, foo.properties.spec);
-      const apiVersionDescription: string = properties.apiVersion.description;
-      cluster.expect(
-        findSubstring(apiVersionDescription, 'APIVersion defines'),
-        'APIVersion defines',
-      );
+      cluster.expectToContain(properties.apiVersion.description, 'APIVersion defines');
     },
   },
   {
@@ -224,12 +220,4 @@ async function createAndApply(
   const url = `${crd.objectUrl('v1', 'applied')}?fieldValidation=Strict&fieldManager=check`;
   const contentType = 'application/apply-patch+yaml';
   await cluster.request('PATCH', url, crd.makeObject('v1', 'applied', fields), { contentType });
-}
-
-/**
- * Returns `substring` if `text` contains it, and otherwise the full text, so that a failure shows
- * it.
- */
-function findSubstring(text: string, substring: string): string {
-  return text.includes(substring) ? substring : text;
 }

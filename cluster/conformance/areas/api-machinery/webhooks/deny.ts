@@ -8,7 +8,6 @@ import { startWebhookServer } from './webhook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
-
 const testMarker = (value: string) => ({ 'webhook-e2e-test': value });
 
 /**

@@ -52,9 +52,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const command = shellCommand('ip link add dummy0 type dummy || true');
       const pod = makePod('maker', { command, securityContext: { privileged: false } });
-      const log = await runPod(cluster, pod);
-      if (!log.includes('Operation not permitted'))
-        throw cluster.fail('Operation not permitted', log);
+      cluster.expectToContain(await runPod(cluster, pod), 'Operation not permitted');
     },
   },
   {
@@ -64,7 +62,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
       const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.3';
       const securityContext = { allowPrivilegeEscalation: false, runAsUser: 1000 };
       const log = await runPod(cluster, makePod('climber', { image, securityContext }));
-      if (!log.includes('Effective uid: 1000')) throw cluster.fail('Effective uid: 1000', log);
+      cluster.expectToContain(log, 'Effective uid: 1000');
     },
   },
 ];

@@ -3,9 +3,9 @@ import { isReady } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, pause, runPod, shellCommand, startPod } from '../../../pods.ts';
+import { httpd } from '../../../workloads.ts';
 
 const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';
-const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 
 /** Upstream: test/e2e/common/node/pods.go and test/e2e/node/pods.go. */
 export const podChecks: readonly ConformanceCheck[] = [

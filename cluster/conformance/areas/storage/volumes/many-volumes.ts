@@ -3,6 +3,7 @@ import { isReady } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, pause, startPod } from '../../../pods.ts';
+import { makeReplicationController } from '../../../workloads.ts';
 import { configMapVolume, createSourceObject, secretVolume } from './keyed-volumes.ts';
 
 async function verifyNoConflict(cluster: ConformanceClient): Promise<void> {
@@ -29,15 +30,12 @@ async function verifyConcurrentMounts(cluster: ConformanceClient): Promise<void>
   );
   const volumeMounts = names.map((name) => ({ name, mountPath: `/etc/${name}` }));
   const [node] = await cluster.list('nodes');
-  const { metadata, spec } = makePod('many', { image: pause, volumeMounts }, { volumes });
+  const container = { image: pause, volumeMounts };
   const nodeSelector = {
-    'kubernetes.io/hostname': node!.metadata.labels!['kubernetes.io/hostname'],
+    'kubernetes.io/hostname': node!.metadata.labels!['kubernetes.io/hostname']!,
   };
-  const template = { metadata, spec: { ...spec, nodeSelector, restartPolicy: 'Always' } };
-  await cluster.create('replicationcontrollers', {
-    metadata: { name: 'many' },
-    spec: { replicas: 5, selector: metadata!.labels, template },
-  });
+  const controller = makeReplicationController('many', 5, container, { volumes, nodeSelector });
+  await cluster.create('replicationcontrollers', controller);
   const countReady = async () => (await cluster.list('pods')).filter(isReady).length;
   await cluster.eventually(countReady, 5, 120);
 }

@@ -1,7 +1,15 @@
-import type { Container, Pod, PodSpec, PodTemplateSpec, ResourceName, Stored } from 'course/kit';
-import { isReady } from '../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../conformance-client.ts';
-import { makePod, pause } from '../../pods.ts';
+import type {
+  Container,
+  Pod,
+  PodSpec,
+  PodTemplateSpec,
+  ReplicationController,
+  ResourceName,
+  Stored,
+} from 'course/kit';
+import { isReady } from '../diagnosis/objects.ts';
+import type { ConformanceClient } from './conformance-client.ts';
+import { makePod, pause } from './pods.ts';
 
 export const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 
@@ -15,20 +23,45 @@ export function makeTemplate(
   return { metadata: { labels: pod.metadata!.labels! }, spec: pod.spec! };
 }
 
-/** Builds an `apps` workload that selects the Pods labeled `name=<name>`. */
+/** Builds a workload, such as a Deployment, that selects the Pods labeled `name=<name>`. */
 export function makeWorkload(
   name: string,
   spec: object = {},
   container?: Partial<Container>,
+  podSpec?: Partial<PodSpec>,
 ): { metadata: { name: string; labels: Record<string, string> }; spec: object } {
   return {
     metadata: { name, labels: { name } },
     spec: {
       selector: { matchLabels: { name } },
-      template: makeTemplate(name, container),
+      template: makeTemplate(name, container, podSpec),
       ...spec,
     },
   };
+}
+
+/** Builds a ReplicationController, whose selector is a plain label map. */
+export function makeReplicationController(
+  name: string,
+  replicas: number,
+  container?: Partial<Container>,
+  podSpec?: Partial<PodSpec>,
+) {
+  return makeWorkload(name, { replicas, selector: { name } }, container, podSpec);
+}
+
+/**
+ * Creates a ReplicationController, waits until all its Pods exist (running or not), and returns it.
+ */
+export async function startReplicationController(
+  cluster: ConformanceClient,
+  ...args: Parameters<typeof makeReplicationController>
+): Promise<Stored<ReplicationController>> {
+  const [name, replicas] = args;
+  await cluster.create('replicationcontrollers', makeReplicationController(...args));
+  const url = cluster.url('replicationcontrollers', name);
+  await cluster.eventually(async () => (await cluster.get(url)).status?.replicas, replicas);
+  return cluster.get(url);
 }
 
 /** Builds a patch that changes a workload's image. */
