@@ -14,6 +14,7 @@ import {
 } from '../engine/outage/api-clients.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import { requireStep, requireSymptom } from '../engine/outage/polling.ts';
+import { buildWorkload } from '../engine/pod-template.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 /** The importer's 60 dumps add up to more than twice this. */
@@ -153,17 +154,13 @@ async function ensureImporter(cluster: GoalCluster): Promise<void> {
   if (!(await cluster.get('configmaps', 'catalog')))
     await cluster.create('configmaps', { metadata: { name: 'catalog' } });
   if (await cluster.get('deployments', 'importer')) return;
-  const labels = { app: 'importer' };
   const env = [
     { name: 'MAX_ATTEMPTS', value: '60' },
     { name: 'SAVE_DUMPS', value: 'true' },
   ];
   const containers = [{ name: 'importer', image: 'course-importer', env }];
-  const template = { metadata: { labels }, spec: { serviceAccountName: 'importer', containers } };
-  await cluster.create('deployments', {
-    metadata: { name: 'importer' },
-    spec: { selector: { matchLabels: labels }, template },
-  });
+  const spec = { serviceAccountName: 'importer', containers };
+  await cluster.create('deployments', buildWorkload('importer', spec));
 }
 
 /** Also true right after `alarm disarm`, if the next write will raise the alarm again. */

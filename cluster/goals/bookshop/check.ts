@@ -1,4 +1,4 @@
-import { isPodReady, type Pod, type Probe, type Stored } from 'course/kit';
+import { isPodReady, type Pod, type Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -13,6 +13,7 @@ import {
   watchFor,
 } from '../engine/outage/polling.ts';
 import { TriggerJob } from '../engine/outage/trigger-job.ts';
+import { getSecondsToFail } from '../engine/pod-template.ts';
 import { curlFrom, readLog } from '../engine/trials/container-exec.ts';
 import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
@@ -108,20 +109,12 @@ function countRestarts({ status }: Pod): number {
   return (status?.containerStatuses ?? []).reduce((sum, each) => sum + each.restartCount, 0);
 }
 
-/** Returns roughly how long a new container can fail a probe before the kubelet acts. */
-function getReactionSeconds(probe: Probe | undefined): number {
-  if (!probe) return 0;
-  const { initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1 } = probe;
-  const { failureThreshold = 3 } = probe;
-  return initialDelaySeconds + failureThreshold * Math.max(periodSeconds, timeoutSeconds);
-}
-
 /** A real backup takes much longer than the test, so the test has to outlast the probes. */
 function getLongestReaction(pods: readonly Pod[]): number {
   const probes = pods
     .flatMap(({ spec }) => spec?.containers ?? [])
     .flatMap(({ livenessProbe, readinessProbe }) => [livenessProbe, readinessProbe]);
-  return Math.min(maxReactionSeconds, Math.max(...probes.map(getReactionSeconds)));
+  return Math.min(maxReactionSeconds, Math.max(...probes.map(getSecondsToFail)));
 }
 
 /** Rejects a shop that survives only because it no longer uses the database. */
@@ -139,7 +132,7 @@ async function checkOrders(cluster: GoalCluster, pod: Stored<Pod>): Promise<stri
 async function checkGuard(cluster: GoalCluster, pod: Stored<Pod>): Promise<string | undefined> {
   const { containers } = pod.spec!;
   const container = containers.find(({ name }) => name === 'shop') ?? containers[0]!;
-  const seconds = getReactionSeconds(container.livenessProbe);
+  const seconds = getSecondsToFail(container.livenessProbe);
   if (seconds > maxReactionSeconds)
     return t('It could take {seconds} seconds to restart a container that hangs.', { seconds });
   if (container.livenessProbe?.tcpSocket)

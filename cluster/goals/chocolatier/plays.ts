@@ -6,7 +6,7 @@ const restoreAt =
   async (cluster) => {
     const { resourceVersion } = (await cluster.get('configmaps', marker))!.metadata;
     const url = `/api/v1/namespaces/chocolatier/configmaps?fieldSelector=metadata.name=recipe&resourceVersionMatch=Exact&resourceVersion=${Number(resourceVersion) + offset}`;
-    const [recipe] = (await cluster.request<{ items: ConfigMap[] }>({ method: 'GET', url }))!.items;
+    const [recipe] = await cluster.listAt<ConfigMap>(url);
     await cluster.create('configmaps', { metadata: { name: 'recipe' }, data: recipe!.data! });
   };
 

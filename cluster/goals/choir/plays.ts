@@ -1,10 +1,9 @@
+import { editContainer } from '../engine/testing/edit-pods.ts';
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-export const solution: GoalAttempt = (cluster) => {
-  const resources = { requests: { cpu: '250m' }, limits: { cpu: '250m' } };
-  const containers = [{ name: 'singer', image: 'web:1', resources }];
-  return cluster.patch('deployments', 'choir', { spec: { template: { spec: { containers } } } });
-};
+export const solution: GoalAttempt = editContainer({
+  resources: { requests: { cpu: '250m' }, limits: { cpu: '250m' } },
+});
 
 /** Raises the quota just long enough to admit all the Pods. */
 export const nearMiss: GoalAttempt = async (cluster, harness) => {

@@ -1,6 +1,7 @@
 import type { Probe } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
+import { getSecondsToFail } from '../engine/pod-template.ts';
 import { checkStablePods } from '../engine/stable-pods.ts';
 import { fetchPage, servesPage } from '../engine/trials/app-checks.ts';
 import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
@@ -20,7 +21,7 @@ export const check: GoalRules['check'] = (cluster) =>
 const checkLivenessProbe: PodCheck = async (pod, cluster) => {
   const server = (await fetchPage(cluster, pod))?.server;
   if (!server?.livenessProbe || !sendsHttpRequest(server.livenessProbe)) return t(unnoticedMessage);
-  const seconds = secondsToFail(server.livenessProbe);
+  const seconds = getSecondsToFail(server.livenessProbe);
   if (seconds > 60) return t('The cluster would take more than a minute to notice a hung server.');
   if (!(await probeDetectsFailure(cluster, pod, server, 'livenessProbe')))
     return t(unnoticedMessage);
@@ -30,18 +31,4 @@ const checkLivenessProbe: PodCheck = async (pod, cluster) => {
 /** A TCP probe isn't enough, because the kernel accepts connections even for a hung process. */
 function sendsHttpRequest({ httpGet, exec }: Probe): boolean {
   return Boolean(httpGet) || /\b(curl|wget|GET|HEAD|http)\b/.test(exec?.command?.join(' ') ?? '');
-}
-
-/**
- * Returns how long the probe takes to fail against a hung server, where every attempt runs into its
- * timeout.
- */
-function secondsToFail(probe: Probe): number {
-  const {
-    initialDelaySeconds = 0,
-    periodSeconds = 10,
-    timeoutSeconds = 1,
-    failureThreshold = 3,
-  } = probe;
-  return initialDelaySeconds + Math.max(periodSeconds, timeoutSeconds) * failureThreshold;
 }

@@ -4,6 +4,7 @@
 import { t } from '../../../text/messages.ts';
 import { checkRunning } from './check-deployment.ts';
 import type { GoalCluster } from './goal-cluster.ts';
+import { buildWorkload } from './pod-template.ts';
 import { findContainerByCommand } from './trials/app-checks.ts';
 import { cacheTrial } from './trials/cache-trial.ts';
 import { readContainerFile } from './trials/container-exec.ts';
@@ -34,13 +35,9 @@ export async function startCallers(
 ): Promise<void> {
   const command = ['sh', '-c', buildScript(cluster.namespace, loop)];
   for (const name of names) {
-    const labels = { app: name };
     const spec = { serviceAccountName: name, containers: [{ name, image: 'busybox', command }] };
     await cluster.create('serviceaccounts', { metadata: { name } });
-    await cluster.create('deployments', {
-      metadata: { name },
-      spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
-    });
+    await cluster.create('deployments', buildWorkload(name, spec));
   }
 }
 

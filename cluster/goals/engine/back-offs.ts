@@ -42,8 +42,7 @@ export async function describeBackOffs(goalCluster: GoalCluster): Promise<string
 
 async function listFailedCreators(cluster: GoalCluster): Promise<Event['involvedObject'][]> {
   const url = `/api/v1/namespaces/${cluster.namespace}/events?fieldSelector=reason%3DFailedCreate`;
-  const events = await cluster.request<{ items: Event[] }>({ method: 'GET', url });
-  const objects = (events?.items ?? []).map(({ involvedObject }) => involvedObject);
+  const objects = (await cluster.listAt<Event>(url)).map(({ involvedObject }) => involvedObject);
   return [...new Map(objects.map((object) => [object.uid, object])).values()];
 }
 
@@ -76,7 +75,7 @@ async function describeControllerBackOff(
 }
 
 /** Creates one of a workload's Pods in dry-run mode. */
-function wouldAdmit(
+async function wouldAdmit(
   cluster: GoalCluster,
   workload:
     | (Pick<NonNullable<StatefulSet['spec']>, 'volumeClaimTemplates'> & {
@@ -89,14 +88,11 @@ function wouldAdmit(
     name,
     persistentVolumeClaim: { claimName: name },
   }));
-  const body = {
-    apiVersion: 'v1',
-    kind: 'Pod',
+  const result = await cluster.dryRun('pods', {
     metadata: { ...metadata, generateName: 'course-trial-' },
     spec: { ...spec, volumes: [...(spec?.volumes ?? []), ...claims] },
-  };
-  const url = `/api/v1/namespaces/${cluster.namespace}/pods?dryRun=All`;
-  return cluster.request({ method: 'POST', url, body }).then(Boolean, () => false);
+  });
+  return typeof result === 'object';
 }
 
 /**

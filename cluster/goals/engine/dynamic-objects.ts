@@ -53,8 +53,8 @@ export async function listObjects<T extends Stored = Stored>(
   resource: ApiResource,
 ): Promise<(T & ObjectWithUrl)[]> {
   const url = resourceUrl(resource, cluster.namespace);
-  const list = await cluster.request<{ items: T[] }>({ method: 'GET', url });
-  return (list?.items ?? []).map((item) => ({ ...item, url: `${url}/${item.metadata.name}` }));
+  const items = await cluster.listAt<T>(url);
+  return items.map((item) => ({ ...item, url: `${url}/${item.metadata.name}` }));
 }
 
 /** Deletes an object and strips its finalizers. */

@@ -96,33 +96,28 @@ export interface GoalConnection {
   readonly throwaway?: ThrowawayManager;
 }
 
-/** The default number of polls before `waitFor` gives up, which takes about 30 seconds. */
-const defaultMaxPolls = 120;
+/** A live cluster's pause lasts a quarter of a second. */
+export const pollsPerSecond = 4;
+/** The default number of polls before `waitFor` gives up. */
+const defaultMaxPolls = 30 * pollsPerSecond;
 
 /**
  * The client that a goal uses to set up and check a cluster. It acts as the admin, in the goal's
  * namespace.
  */
 export class GoalCluster {
-  readonly namespace: string;
-  readonly #connection: GoalConnection;
-
-  constructor(namespace: string, connection: GoalConnection) {
-    this.namespace = namespace;
-    this.#connection = connection;
-  }
-
-  /** The underlying connection, for code that has its own client, such as Helm. */
-  get connection(): GoalConnection {
-    return this.#connection;
-  }
+  constructor(
+    readonly namespace: string,
+    /** The underlying connection, for code that has its own client, such as Helm. */
+    readonly connection: GoalConnection,
+  ) {}
 
   /**
    * Returns the parsed response body, or undefined on a 404. Rejects with the apiserver's message
    * on any other error.
    */
   async request<T = Unstructured>(api: ApiRequest): Promise<T | undefined> {
-    const response = await this.#connection.request({ web: toWebRequest(api) });
+    const response = await this.connection.request({ web: toWebRequest(api) });
     if (!('web' in response))
       throw new Error('failed' in response ? response.failed : t('no response'));
     const { status, body } = response.web;
@@ -133,10 +128,13 @@ export class GoalCluster {
   }
 
   /** Lists a resource's objects. Namespaced resources are limited to the goal's namespace. */
-  async list<R extends ResourceName>(resource: R): Promise<Stored<ResourceTypes[R]>[]> {
-    const url = this.#urlOf(apiResources[resource]);
-    const list = await this.request<{ items: Stored<ResourceTypes[R]>[] }>({ method: 'GET', url });
-    return list?.items ?? [];
+  list<R extends ResourceName>(resource: R): Promise<Stored<ResourceTypes[R]>[]> {
+    return this.listAt(this.#urlOf(apiResources[resource]));
+  }
+
+  /** Lists the objects at a collection's URL. Returns none if the collection doesn't exist. */
+  async listAt<T = Stored>(url: string): Promise<T[]> {
+    return (await this.request<{ items: T[] }>({ method: 'GET', url }))?.items ?? [];
   }
 
   /** Returns undefined if the object doesn't exist. */
@@ -155,6 +153,22 @@ export class GoalCluster {
       throw new Error(t('{url} is missing', { url }));
   }
 
+  /**
+   * Creates an object in dry-run mode. Returns the object after admission, the apiserver's message
+   * if it's rejected, or undefined if the namespace doesn't exist.
+   */
+  dryRun<R extends ResourceName>(
+    resource: R,
+    object: object,
+  ): Promise<ResourceTypes[R] | string | undefined> {
+    const { apiVersion, kind } = apiResources[resource];
+    const url = `${this.#urlOf(apiResources[resource])}?dryRun=All`;
+    const body = { apiVersion, kind, ...object };
+    return this.request<ResourceTypes[R]>({ method: 'POST', url, body }).catch(
+      ({ message }: Error) => message,
+    );
+  }
+
   /** Applies a JSON merge patch, in which null removes a field. */
   async patch(resource: ResourceName, name: string, patch: object): Promise<void> {
     const url = this.#urlOf(apiResources[resource], name);
@@ -171,7 +185,7 @@ export class GoalCluster {
   async etcd<C extends EtcdCall['call']>(
     etcd: EtcdCall & { readonly call: C },
   ): Promise<EtcdResults[C]> {
-    const response = await this.#connection.request({ etcd });
+    const response = await this.connection.request({ etcd });
     if ('etcd' in response && 'value' in response.etcd)
       return response.etcd.value as EtcdResults[C];
     throw new Error(t("etcd didn't respond: {response}", { response: JSON.stringify(response) }));
@@ -179,7 +193,7 @@ export class GoalCluster {
 
   /** Queries a component, such as the DNS server. Rejects if the query fails. */
   async queryComponent<T>(query: ComponentQuery): Promise<T> {
-    const response = await this.#connection.request({ question: query });
+    const response = await this.connection.request({ question: query });
     if ('told' in response) return response.told as T;
     throw new Error('failed' in response ? response.failed : t('no response'));
   }
@@ -189,31 +203,31 @@ export class GoalCluster {
    * refused or dropped.
    */
   async dial(dial: Dial): Promise<Pick<Dial, 'address' | 'port'> | undefined> {
-    const response = await this.#connection.request({ dial });
+    const response = await this.connection.request({ dial });
     if ('dial' in response) return typeof response.dial === 'string' ? undefined : response.dial;
     throw new Error('failed' in response ? response.failed : t('no response'));
   }
 
   /** Returns a client for another namespace of the same cluster. */
   inNamespace(namespace: string): GoalCluster {
-    return new GoalCluster(namespace, this.#connection);
+    return new GoalCluster(namespace, this.connection);
   }
 
   /** Stops or starts a component. Only for goals with a throwaway cluster. */
   async interfere(action: Interference): Promise<void> {
-    await this.#connection.request({ deed: action });
+    await this.connection.request({ deed: action });
   }
 
   /** Saves an etcd snapshot for the learner. Only for goals with a throwaway cluster. */
   async backUp(name: string): Promise<void> {
-    await this.#connection.throwaway?.backUp(name);
+    await this.connection.throwaway?.backUp(name);
   }
 
   /** Polls until the condition is true. Returns false on a timeout. */
   async waitFor(condition: () => Promise<boolean>, maxPolls = defaultMaxPolls): Promise<boolean> {
     for (let poll = 0; poll < maxPolls; poll++) {
       if (await condition()) return true;
-      await this.#connection.pause();
+      await this.connection.pause();
     }
     return false;
   }

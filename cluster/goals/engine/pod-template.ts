@@ -4,6 +4,7 @@ import {
   type Node,
   type NodeSelectorRequirement,
   type PodSpec,
+  type Probe,
   type StringMap,
 } from 'course/kit';
 import type { GoalCluster } from './goal-cluster.ts';
@@ -16,6 +17,24 @@ export async function readPodSpec(
   name: string,
 ): Promise<PodSpec | undefined> {
   return (await cluster.get('deployments', name))?.spec?.template.spec;
+}
+
+/** Builds a Deployment or DaemonSet whose Pods have the label `app=<name>`. */
+export function buildWorkload(name: string, spec: PodSpec) {
+  const labels = { app: name };
+  const template = { metadata: { labels }, spec };
+  return { metadata: { name }, spec: { selector: { matchLabels: labels }, template } };
+}
+
+/**
+ * Returns roughly how long a new container can hang before a probe fails. Every attempt runs into
+ * its timeout.
+ */
+export function getSecondsToFail(probe: Probe | undefined): number {
+  if (!probe) return 0;
+  const { initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1 } = probe;
+  const { failureThreshold = 3 } = probe;
+  return initialDelaySeconds + failureThreshold * Math.max(periodSeconds, timeoutSeconds);
 }
 
 /** Joins a container's `command` and `args` into one line with normalized whitespace. */

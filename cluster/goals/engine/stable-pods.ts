@@ -1,8 +1,6 @@
 import { t } from '../../../text/messages.ts';
 import { checkReplicas } from './check-replicas.ts';
-import type { GoalCluster } from './goal-cluster.ts';
-
-const pollsPerSecond = 4;
+import { type GoalCluster, pollsPerSecond } from './goal-cluster.ts';
 
 /**
  * Checks that a Deployment has this many ready Pods and that they stay ready for `seconds`. One

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { PersistentVolumeClaim, Pod, Stored, VolumeMount } from 'course/kit';
+import type { Pod, VolumeMount } from 'course/kit';
 import { t } from '../../../text/messages.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { toNanoValue } from './quantities.ts';
@@ -39,10 +39,7 @@ export async function checkClaim(
   name: string,
   size: string,
 ): Promise<string | undefined> {
-  const claim: Stored<PersistentVolumeClaim> | undefined = await cluster.get(
-    'persistentvolumeclaims',
-    name,
-  );
+  const claim = await cluster.get('persistentvolumeclaims', name);
   if (!claim) return t('There is no PersistentVolumeClaim `{name}`.', { name });
   if (claim.metadata.deletionTimestamp) return t('The claim `{name}` is being deleted.', { name });
   const requested = String(claim.spec?.resources?.requests?.storage ?? 0);

@@ -3,20 +3,18 @@ import { t } from '../../../text/messages.ts';
 import { listContainers } from '../../kubernetes/objects/pod-resources.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
+import { buildWorkload } from '../engine/pod-template.ts';
 import { requestsAtLeast } from '../engine/quantities.ts';
 import { suggestRestart } from '../engine/suggest-restart.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { checkDeploymentPods, checkPods, listReadyPods } from '../engine/workload-pods.ts';
-
-const labels = { app: 'parade' };
 
 /**
  * The `parade` DaemonSet requests 5Gi of each node's 8Gi, so it would preempt learner Pods that
  * need more than the remaining 3Gi.
  */
 export const findConflict: GoalRules['findConflict'] = async (cluster) => {
-  const list = await cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
-  const pods = list?.items ?? [];
+  const pods = await cluster.listAt<Pod>('/api/v1/pods');
   const nodes = await cluster.list('nodes');
   if (nodes.length < 2)
     return t('the alarm and the parade need two nodes, but your cluster has only one.');
@@ -46,10 +44,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     resources: { requests: { memory: '5Gi' } },
   };
   const spec = { priorityClassName: 'system-cluster-critical', containers: [container] };
-  await cluster.create('daemonsets', {
-    metadata: { name: 'parade' },
-    spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
-  });
+  await cluster.create('daemonsets', buildWorkload('parade', spec));
   const isPreempted = await cluster.waitFor(async () => !(await isAlarmReady()));
   if (!isPreempted) throw new Error(t("the parade didn't preempt the alarm."));
 };

@@ -135,7 +135,6 @@ async function waitForRecovery(cluster: GoalCluster): Promise<string | undefined
   return t("The cluster didn't recover from the power cut: {reason}", { reason });
 }
 
-async function listAllPods(cluster: GoalCluster): Promise<Stored<Pod>[]> {
-  const url = '/api/v1/pods';
-  return (await cluster.request<{ items: Stored<Pod>[] }>({ method: 'GET', url }))?.items ?? [];
+function listAllPods(cluster: GoalCluster): Promise<Stored<Pod>[]> {
+  return cluster.listAt('/api/v1/pods');
 }

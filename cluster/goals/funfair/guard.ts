@@ -51,14 +51,13 @@ function configureWebhook(caBundle: string): Configuration {
 }
 
 /** Dry-runs a new Pod in the goal's namespace. Returns the apiserver's error, if there is one. */
-export function findRejection(cluster: GoalCluster, labels: object): Promise<string | undefined> {
-  const url = `/api/v1/namespaces/${cluster.namespace}/pods?dryRun=All`;
+export async function findRejection(
+  cluster: GoalCluster,
+  labels: object,
+): Promise<string | undefined> {
   const spec = { containers: [{ name: 'tickets', image: 'web:1' }] };
-  const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'course-trial', labels }, spec };
-  return cluster.request({ method: 'POST', url, body }).then(
-    () => undefined,
-    ({ message }: Error) => message,
-  );
+  const result = await cluster.dryRun('pods', { metadata: { name: 'course-trial', labels }, spec });
+  return typeof result === 'string' ? result : undefined;
 }
 
 /** Returns the errors for two Pods with the banned label, or undefined if either is admitted. */

@@ -1,10 +1,9 @@
+import { editContainer } from '../engine/testing/edit-pods.ts';
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-export const solution: GoalAttempt = (cluster) => {
-  const resources = { requests: { cpu: '100m', memory: '32Mi' } };
-  const containers = [{ name: 'seller', image: 'web:1', resources }];
-  return cluster.patch('deployments', 'kiosk', { spec: { template: { spec: { containers } } } });
-};
+export const solution: GoalAttempt = editContainer({
+  resources: { requests: { cpu: '100m', memory: '32Mi' } },
+});
 
 /** Adds Pods, but their number doesn't scale with the load. */
 export const nearMiss: GoalAttempt = (cluster) =>

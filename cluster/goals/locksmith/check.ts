@@ -1,4 +1,5 @@
 import { t } from '../../../text/messages.ts';
+import { listContainers } from '../../kubernetes/objects/pod-resources.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
@@ -11,10 +12,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkReplicas(cluster, 'locksmith', 2);
   if (problem) return problem;
   for (const { spec } of await listReadyPods(cluster, 'locksmith'))
-    for (const { name, securityContext } of [
-      ...(spec?.initContainers ?? []),
-      ...(spec?.containers ?? []),
-    ])
+    for (const { name, securityContext } of listContainers({ spec }))
       if (!(securityContext?.runAsNonRoot ?? spec?.securityContext?.runAsNonRoot))
         return t("The security setting `runAsNonRoot` isn't in effect for `{name}`.", { name });
   return undefined;

@@ -1,19 +1,8 @@
+import { editContainer } from '../engine/testing/edit-pods.ts';
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const setMemoryRequest =
-  (memory: string): GoalAttempt =>
-  (cluster) =>
-    cluster.patch('deployments', 'observatory', {
-      spec: {
-        template: {
-          spec: {
-            containers: [
-              { name: 'telescope', image: 'web:1', resources: { requests: { memory } } },
-            ],
-          },
-        },
-      },
-    });
+const setMemoryRequest = (memory: string): GoalAttempt =>
+  editContainer({ resources: { requests: { memory } } });
 
 export const solution = setMemoryRequest('64Mi');
 

@@ -1,4 +1,3 @@
-import type { Stored } from 'course/kit';
 import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -36,9 +35,8 @@ export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
 export const prepare: GoalRules['prepare'] = (cluster) => cleanUp(cluster);
 
 async function hasLearnerGreetings(cluster: GoalCluster): Promise<boolean> {
-  const url = '/apis/course.example/v1/greetings';
-  const list = await cluster.request<{ items: Stored[] }>({ method: 'GET', url });
-  return (list?.items ?? []).some(({ metadata }) => metadata.namespace !== cluster.namespace);
+  const greetings = await cluster.listAt('/apis/course.example/v1/greetings');
+  return greetings.some(({ metadata }) => metadata.namespace !== cluster.namespace);
 }
 
 /**

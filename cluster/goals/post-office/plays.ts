@@ -4,6 +4,7 @@ import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 type Greeting = Stored<Unstructured & { spec: { to: string } }>;
 
+const greetingsUrl = '/apis/course.example/v1/namespaces/post-office/greetings';
 const schema = {
   type: 'object',
   properties: { spec: { type: 'object', properties: { to: { type: 'string' } } } },
@@ -26,18 +27,13 @@ async function createCrd(cluster: GoalCluster): Promise<void> {
   await cluster.request({ method: 'POST', url, body });
 }
 
-async function listGreetings(cluster: GoalCluster): Promise<readonly Greeting[]> {
-  const url = '/apis/course.example/v1/namespaces/post-office/greetings';
-  return (await cluster.request<{ items: Greeting[] }>({ method: 'GET', url }))?.items ?? [];
-}
-
 /** Returns an attempt that creates the CRD and runs a controller in the background. */
 const runController =
   (handlesUpdates: boolean): GoalAttempt =>
   async (cluster, harness) => {
     await createCrd(cluster);
     harness.backgroundTask = async () => {
-      for (const { metadata, spec } of await listGreetings(cluster)) {
+      for (const { metadata, spec } of await cluster.listAt<Greeting>(greetingsUrl)) {
         const { name } = metadata;
         const data = { text: `Hello, ${spec.to}!` };
         if (!(await cluster.get('configmaps', name)))

@@ -39,7 +39,7 @@ async function sizeContainer(cluster: GoalCluster, { millis, bytes }: Size): Pro
  * Creates a Pod in dry-run mode. Returns the Pod after admission, or the error message if it's
  * rejected.
  */
-function dryRunPod(
+async function dryRunPod(
   cluster: GoalCluster,
   containerResources: readonly Resources[],
   activeDeadlineSeconds?: number,
@@ -49,17 +49,8 @@ function dryRunPod(
     image: 'web:1',
     resources,
   }));
-  const body = {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name: 'course-trial' },
-    spec: { containers, activeDeadlineSeconds },
-  };
-  const url = `/api/v1/namespaces/${cluster.namespace}/pods?dryRun=All`;
-  return cluster.request<Pod>({ method: 'POST', url, body }).then(
-    (pod) => pod ?? t('the namespace is gone'),
-    ({ message }: Error) => message,
-  );
+  const pod = { metadata: { name: 'course-trial' }, spec: { containers, activeDeadlineSeconds } };
+  return (await cluster.dryRun('pods', pod)) ?? t('the namespace is gone');
 }
 
 function checkDefaultValues(message: string, { spec }: Pod): string | undefined {

@@ -14,6 +14,7 @@ import {
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import { holdsFor, requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
+import { buildWorkload } from '../engine/pod-template.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
 import { checkNotExempt, checkSeparateFlows } from './flows.ts';
 
@@ -189,12 +190,8 @@ async function checkListed(cluster: GoalCluster, pod: Stored<Pod>): Promise<stri
 }
 
 function createSurveyor(cluster: GoalCluster, workers: string): Promise<void> {
-  const labels = { app: 'surveyor' };
   const env = [{ name: 'WORKERS', value: workers }];
   const containers = [{ name: 'surveyor', image: 'course-surveyor', env }];
-  const template = { metadata: { labels }, spec: { serviceAccountName: 'railway', containers } };
-  return cluster.create('daemonsets', {
-    metadata: { name: 'surveyor' },
-    spec: { selector: { matchLabels: labels }, template },
-  });
+  const spec = { serviceAccountName: 'railway', containers };
+  return cluster.create('daemonsets', buildWorkload('surveyor', spec));
 }

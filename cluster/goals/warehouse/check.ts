@@ -1,6 +1,5 @@
 import { apiResources, type ResourceName, type Webhook } from 'course/kit';
 import { t } from '../../../text/messages.ts';
-import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -71,17 +70,13 @@ export const check: GoalRules['check'] = async (cluster) => {
  * Dry-runs the creation of an object. Returns the apiserver's error message, or undefined if it's
  * accepted.
  */
-function findRejection(
+async function findRejection(
   cluster: GoalCluster,
   resource: ResourceName,
   spec?: object,
   labels?: object,
 ): Promise<string | undefined> {
-  const { apiVersion, kind } = apiResources[resource];
-  const url = `${resourceUrl(apiResources[resource], name)}?dryRun=All`;
-  const body = { apiVersion, kind, metadata: { generateName: 'sample-', labels }, spec };
-  return cluster.request({ method: 'POST', url, body }).then(
-    (created) => (created ? undefined : 'the namespace is missing'),
-    ({ message }: Error) => message,
-  );
+  const metadata = { generateName: 'sample-', labels };
+  const result = await cluster.dryRun(resource, { metadata, spec });
+  return typeof result === 'object' ? undefined : (result ?? 'the namespace is missing');
 }

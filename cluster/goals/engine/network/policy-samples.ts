@@ -66,8 +66,7 @@ export function describeConnection(caller: NetworkEndpoint, server: NetworkEndpo
 
 async function listRules(cluster: GoalCluster) {
   const url = '/apis/networking.k8s.io/v1/networkpolicies';
-  const list = await cluster.request<{ items: NetworkPolicy[] }>({ method: 'GET', url });
-  return (list?.items ?? []).flatMap(({ spec }) => [
+  return (await cluster.listAt<NetworkPolicy>(url)).flatMap(({ spec }) => [
     ...(spec?.ingress ?? []).map(({ from = [], ports = [] }) => ({ peers: from, ports })),
     ...(spec?.egress ?? []).map(({ to = [], ports = [] }) => ({ peers: to, ports })),
   ]);

@@ -1,9 +1,7 @@
 // Trials count polls instead of seconds, so that they give a busy computer more time.
 import { t } from '../../../../text/messages.ts';
-import type { GoalCluster } from '../goal-cluster.ts';
+import { type GoalCluster, pollsPerSecond } from '../goal-cluster.ts';
 
-/** A live cluster's pause lasts a quarter of a second. */
-const pausesPerSecond = 4;
 /** A step of the setup that takes longer than this has failed, even on a busy computer. */
 const maxSetupPolls = 480;
 
@@ -23,7 +21,7 @@ export async function watchFor(
   findProblem: () => Promise<string | undefined>,
 ): Promise<string | undefined> {
   for (let second = 0; second < seconds; second++) {
-    for (let pause = 0; pause < pausesPerSecond; pause++) await cluster.connection.pause();
+    for (let pause = 0; pause < pollsPerSecond; pause++) await cluster.connection.pause();
     const problem = await findProblem();
     if (problem) return problem;
   }

@@ -87,11 +87,7 @@ async function admit(
   cluster: GoalCluster,
   pod: Pod,
 ): Promise<{ readonly admitted: Pod; readonly rejection?: string }> {
-  const url = `/api/v1/namespaces/${cluster.namespace}/pods?dryRun=All`;
-  const body = { apiVersion: 'v1', kind: 'Pod', ...pod };
-  const result = await cluster
-    .request<Pod>({ method: 'POST', url, body })
-    .catch(({ message }: Error) => message);
+  const result = await cluster.dryRun('pods', pod);
   if (typeof result !== 'string') return { admitted: result ?? pod };
   if (!result.includes('exceeded quota')) return { admitted: pod, rejection: result };
   const limits = (await cluster.list('limitranges')).flatMap(({ spec }) => spec?.limits ?? []);

@@ -1,14 +1,13 @@
-import { type Container, isPodReady, type Pod, type Probe, type Stored } from 'course/kit';
-import type { GoalCluster } from '../goal-cluster.ts';
+import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
+import { type GoalCluster, pollsPerSecond } from '../goal-cluster.ts';
 import { cacheTrial } from './cache-trial.ts';
-import { withTrialPod } from './trial-pod.ts';
+import { hasFailedProbe, runEverySecond, withTrialPod } from './trial-pod.ts';
 
 export const probeKinds = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const;
 type ProbeKind = (typeof probeKinds)[number];
 
 /** How long a copy's running containers get to pass, on top of the probe's initial delay. */
 const startSeconds = 10;
-const pollsPerSecond = 4;
 
 /**
  * Returns whether a newly started copy of the Pod passes its probes of this kind, or undefined if
@@ -40,10 +39,6 @@ function copyContainer(container: Container, kind: ProbeKind): Container {
   return { ...rest, readinessProbe: probe && runEverySecond(probe) };
 }
 
-function runEverySecond({ exec, httpGet, tcpSocket, grpc, timeoutSeconds }: Probe): Probe {
-  return { exec, httpGet, tcpSocket, grpc, timeoutSeconds, periodSeconds: 1 };
-}
-
 async function waitForResult(
   cluster: GoalCluster,
   { metadata }: Stored<Pod>,
@@ -51,8 +46,5 @@ async function waitForResult(
 ): Promise<boolean | undefined> {
   const isReady = async () => isPodReady((await cluster.get('pods', metadata.name)) ?? {});
   if (await cluster.waitFor(isReady, seconds * pollsPerSecond)) return true;
-  const hasFailed = (await cluster.list('events')).some(
-    ({ reason, involvedObject }) => reason === 'Unhealthy' && involvedObject.uid === metadata.uid,
-  );
-  return hasFailed ? false : undefined;
+  return (await hasFailedProbe(cluster, metadata.uid)) ? false : undefined;
 }

@@ -144,15 +144,13 @@ export function probeFailsInIsolation(
   cluster: GoalCluster,
   pod: Stored<Pod>,
   container: Container,
-  { exec, httpGet, tcpSocket, grpc, timeoutSeconds }: Probe,
+  probe: Probe,
 ): Promise<boolean> {
-  const probe = { exec, httpGet, tcpSocket, grpc, timeoutSeconds, periodSeconds: 1 };
-  return withTrialPod(cluster, buildIsolatedSpec(pod, container, probe), async ({ metadata }) => {
+  const spec = buildIsolatedSpec(pod, container, runEverySecond(probe));
+  return withTrialPod(cluster, spec, async ({ metadata }) => {
     let hasFailed = false;
     const hasResult = async () => {
-      hasFailed = (await cluster.list('events')).some(
-        (event) => event.reason === 'Unhealthy' && event.involvedObject.uid === metadata.uid,
-      );
+      hasFailed = await hasFailedProbe(cluster, metadata.uid);
       return hasFailed || isPodReady((await cluster.get('pods', metadata.name)) ?? {});
     };
     if (await cluster.waitFor(hasResult)) return hasFailed;
@@ -160,6 +158,17 @@ export function probeFailsInIsolation(
       t("The check can't test the probe, because the kubelet isn't running it."),
     );
   });
+}
+
+/** Returns a probe that makes the same request, starting right away and repeating every second. */
+export function runEverySecond({ exec, httpGet, tcpSocket, grpc, timeoutSeconds }: Probe): Probe {
+  return { exec, httpGet, tcpSocket, grpc, timeoutSeconds, periodSeconds: 1 };
+}
+
+/** Returns whether the kubelet has reported a failed probe for the Pod with this UID. */
+export async function hasFailedProbe(cluster: GoalCluster, uid: string): Promise<boolean> {
+  const events = await cluster.list('events');
+  return events.some((event) => event.reason === 'Unhealthy' && event.involvedObject.uid === uid);
 }
 
 /**
