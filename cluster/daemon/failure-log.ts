@@ -1,16 +1,11 @@
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
-/** A component failure, formatted for display. */
-export interface FailureRecord {
-  readonly at: number;
-  readonly component: string;
+/** A component's most recent failure, and how many it has had. */
+interface FailureRecord {
   readonly message: string;
-  /** The request that the component was handling. */
-  readonly request?: string;
+  readonly count: number;
 }
-
-const maxRecords = 100;
 
 /**
  * Requests from add-ons are raw data that users can't read, so they're left out of the message.
@@ -19,16 +14,15 @@ const maxRecords = 100;
 const addonQueryPattern = /^a question: /;
 
 /**
- * Records the recent failures of a cluster's components, with the location in the learner's files
- * when it's known.
+ * Records the last failure of each of a cluster's components, with the location in the learner's
+ * files when it's known.
  */
 export class FailureLog {
-  #records: FailureRecord[] = [];
-  readonly #counts = new Map<string, number>();
+  readonly #records = new Map<string, FailureRecord>();
 
   /** Records a failure and returns its one-line message. */
   record(failure: ComponentFailure, core: CoreSupervisor | undefined): string {
-    const { at, component, error, request } = failure;
+    const { component, error, request } = failure;
     const location = core?.locate(error);
     // Strip our own error names, which mean nothing to a learner. Names of errors from their code
     // are kept.
@@ -40,25 +34,20 @@ export class FailureLog {
     ]
       .filter(Boolean)
       .join(' ');
-    this.#records = [
-      ...this.#records,
-      { at, component, message, ...(request && { request }) },
-    ].slice(-maxRecords);
-    this.#counts.set(component, this.countOf(component) + 1);
+    this.#records.set(component, { message, count: this.countOf(component) + 1 });
     return message;
   }
 
   /** Clears a component's failures after its code has been replaced. */
   clear(component: string): void {
-    this.#records = this.#records.filter((each) => each.component !== component);
-    this.#counts.delete(component);
+    this.#records.delete(component);
   }
 
   countOf(component: string): number {
-    return this.#counts.get(component) ?? 0;
+    return this.lastOf(component)?.count ?? 0;
   }
 
   lastOf(component: string): FailureRecord | undefined {
-    return this.#records.findLast((each) => each.component === component);
+    return this.#records.get(component);
   }
 }
