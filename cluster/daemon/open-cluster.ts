@@ -155,20 +155,13 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   );
   const startedCore = core;
   const admin = new AdminClient(startedCore, certificates.admin);
-  let isClosed = false;
-  void watchServices(
-    admin,
-    () => isClosed,
-    (services) => machines.setServices(services),
+  void watchServices(admin, (services) => machines.setServices(services));
+  void watchNetworkPolicies(admin, (hasPolicies) =>
+    machines.policies.onPoliciesChanged(hasPolicies),
   );
-  void watchNetworkPolicies(
-    admin,
-    () => isClosed,
-    (hasPolicies) => machines.policies.onPoliciesChanged(hasPolicies),
-  );
-  void reclaimVolumes(admin, () => isClosed, folder.disk);
-  void signRequests(admin, () => isClosed, certificates.signer, clusterNow);
-  void watchEvents(admin, () => isClosed, activity);
+  void reclaimVolumes(admin, folder.disk);
+  void signRequests(admin, certificates.signer, clusterNow);
+  void watchEvents(admin, activity);
   const { parts, partProblems } = followWorkspace({
     ...options,
     root: sourceRoot,
@@ -222,7 +215,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     debugServer,
     remarks: [...remarks, ...openedAddons.remarks],
     async close() {
-      isClosed = true;
+      admin.close();
       // This resumes any code that's paused at a breakpoint.
       debugServer?.close();
       clearInterval(metricsTimer);

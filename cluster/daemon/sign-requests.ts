@@ -13,12 +13,11 @@ const url = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
  */
 export async function signRequests(
   client: AdminClient,
-  isClosed: () => boolean,
   signer: KeyAndCertificate,
   now: () => number,
 ): Promise<void> {
-  for await (const { type, object } of client.watch<Request>(url, isClosed)) {
-    if (type !== 'ADDED' && type !== 'MODIFIED') continue;
+  for await (const { type, object } of client.watch<Request>(url)) {
+    if (type === 'DELETED') continue;
     const status = computeStatus(object, signer, now());
     // On a conflict, the watch delivers the newer version next.
     if (status) await client.put(`${url}/${object.metadata.name}/status`, { ...object, status });

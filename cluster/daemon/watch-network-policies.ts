@@ -10,13 +10,11 @@ const maxListedNames = 5;
 /** Watches NetworkPolicies and, after each change, reports whether there are any to enforce. */
 export async function watchNetworkPolicies(
   client: AdminClient,
-  isClosed: () => boolean,
   onChange: (hasPolicies: boolean) => void,
 ): Promise<void> {
   if (!enforcesNetworkPolicies()) return;
   const keys = new Set<string>();
-  for await (const { type, object } of client.watch<Stored<NetworkPolicy>>(url, isClosed)) {
-    if (type === 'BOOKMARK' || type === 'ERROR') continue;
+  for await (const { type, object } of client.watch<Stored<NetworkPolicy>>(url)) {
     if (type === 'DELETED') keys.delete(keyOf(object));
     else keys.add(keyOf(object));
     onChange(keys.size > 0);

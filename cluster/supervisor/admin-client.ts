@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WebRequest } from '../kubernetes/http/web-request.ts';
+import { toWebRequest } from '../client/backend.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { KeyAndCertificate } from '../servers/certificates/authority.ts';
 import type { CoreSupervisor } from './core-supervisor.ts';
 import type { NewRequest } from './request-queue.ts';
 
-/** One event of a watch. */
-export interface WatchLine<T> {
-  readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
+/** A change to a watched object. */
+interface WatchEvent<T> {
+  readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
   readonly object: T;
 }
 
@@ -20,6 +20,7 @@ const retryMs = 1000;
 export class AdminClient {
   readonly #core: CoreSupervisor;
   readonly #certificate: string;
+  #isClosed = false;
 
   constructor(core: CoreSupervisor, { certificate }: KeyAndCertificate) {
     this.#core = core;
@@ -34,7 +35,7 @@ export class AdminClient {
 
   /** Returns the response's JSON. Rejects with the apiserver's message on an error status. */
   async get<T>(url: string, accept = 'application/json'): Promise<T> {
-    const response = await this.#core.send({ web: this.#request(url, accept) });
+    const response = await this.send({ web: toWebRequest('GET', url, { accept }) });
     if (!('web' in response))
       throw new Error('failed' in response ? response.failed : 'no response');
     const body = JSON.parse(response.web.body) as T & { message?: string };
@@ -44,29 +45,26 @@ export class AdminClient {
 
   /** Updates an object. Resolves with the response even if it's an error. */
   put(url: string, object: object): Promise<CoreResponse> {
-    const { headers, ...request } = this.#request(url, 'application/json');
-    const web = {
-      ...request,
-      method: 'PUT',
-      headers: { ...headers, 'content-type': ['application/json'] },
-      body: JSON.stringify(object),
-    };
-    return this.#core.send({ web });
+    return this.send({ web: toWebRequest('PUT', url, { body: object }) });
   }
 
-  /** Yields watch events until `isClosed`, reopening the watch whenever it ends. */
-  async *watch<T>(url: string, isClosed: () => boolean): AsyncGenerator<WatchLine<T>> {
-    while (!isClosed()) {
-      const web = this.#request(`${url}?watch=true`, 'application/json');
+  /** Yields changes until the client is closed, reopening the watch whenever it ends. */
+  async *watch<T>(url: string): AsyncGenerator<WatchEvent<T>> {
+    const request = toWebRequest('GET', `${url}?watch=true`, {});
+    const web = { ...request, clientCertificate: this.#certificate };
+    while (!this.#isClosed) {
       const { pieces } = await this.#core.sendStreaming({ web });
       for await (const chunk of pieces)
-        for (const line of chunk.split('\n')) if (line) yield JSON.parse(line) as WatchLine<T>;
+        for (const line of chunk.split('\n').filter(Boolean)) {
+          const event = JSON.parse(line);
+          if (['ADDED', 'MODIFIED', 'DELETED'].includes(event.type)) yield event;
+        }
       await sleep(retryMs);
     }
   }
 
-  #request(url: string, accept: string): WebRequest {
-    const clientCertificate = this.#certificate;
-    return { method: 'GET', url, headers: { accept: [accept] }, body: '', clientCertificate };
+  /** Stops reopening watches. */
+  close(): void {
+    this.#isClosed = true;
   }
 }

@@ -4,14 +4,10 @@ import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { ActivityLog } from './activity-log.ts';
 
 /** Watches Kubernetes Events and adds new ones to the activity log. */
-export async function watchEvents(
-  client: AdminClient,
-  isClosed: () => boolean,
-  activity: ActivityLog,
-): Promise<void> {
+export async function watchEvents(client: AdminClient, activity: ActivityLog): Promise<void> {
   const startedAt = clusterNow();
-  for await (const { type, object } of client.watch<Stored<Event>>('/api/v1/events', isClosed)) {
-    if (type !== 'ADDED' && type !== 'MODIFIED') continue;
+  for await (const { type, object } of client.watch<Stored<Event>>('/api/v1/events')) {
+    if (type === 'DELETED') continue;
     const at = Date.parse(object.lastTimestamp ?? object.metadata.creationTimestamp);
     // A watch starts by replaying existing Events. Their timestamps are truncated to whole seconds.
     if (at < startedAt - 1000) continue;

@@ -5,15 +5,10 @@ import type { AdminClient } from '../../supervisor/admin-client.ts';
 /** Watches Services, and calls `onChange` with the full list after every change. */
 export async function watchServices(
   client: AdminClient,
-  isClosed: () => boolean,
   onChange: (services: readonly NetworkService[]) => void,
 ): Promise<void> {
   const services = new Map<string, NetworkService>();
-  for await (const { type, object } of client.watch<Stored<Service>>(
-    '/api/v1/services',
-    isClosed,
-  )) {
-    if (type === 'BOOKMARK' || type === 'ERROR') continue;
+  for await (const { type, object } of client.watch<Stored<Service>>('/api/v1/services')) {
     const { namespace = '', name, uid } = object.metadata;
     const { clusterIP = 'None', ports = [] } = object.spec ?? {};
     const portsWith = (wantedProtocol: string) =>
