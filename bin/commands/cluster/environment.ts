@@ -1,6 +1,7 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { needsEtcdctlApiVariable } from './etcdctl-version.ts';
+import { getNoProxyVariables } from './no-proxy.ts';
 
 /**
  * Returns the environment variables that kubectl, etcdctl and curl use to find the cluster and
@@ -19,6 +20,14 @@ export function getClusterEnvironment(cluster: RunningCluster): Record<string, s
     ETCDCTL_CACERT: etcdFiles.authority,
     ETCDCTL_CERT: etcdFiles.client.certificate,
     ETCDCTL_KEY: etcdFiles.client.key,
+  };
+}
+
+/** Returns the variables that connect a shell to the cluster, bypassing any proxy. */
+export async function getShellVariables(cluster: RunningCluster): Promise<Record<string, string>> {
+  return {
+    ...getClusterEnvironment(cluster),
+    ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   };
 }
 

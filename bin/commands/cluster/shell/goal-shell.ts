@@ -5,12 +5,13 @@ import { type Goal, getThrowawayCluster } from '../../../../cluster/index.ts';
 import { restoreEditor } from '../../../../learner/index.ts';
 import { isScreenReader, printColored } from '../../../terminal.ts';
 import { requireCluster } from '../current-cluster.ts';
+import { getShellVariables } from '../environment.ts';
 import { renderMarkdown } from '../goal/wording.ts';
 import { isInstalled } from '../installed-programs.ts';
 import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import type { GoalNotices } from './goal-notices.ts';
 import { prepareShell } from './prepare-shell.ts';
-import { getShellVariables, getUserShell, runShell } from './shell.ts';
+import { getUserShell, runShell } from './shell.ts';
 
 /** Runs a shell that shows `briefing` and `notices`, and where kubectl uses the goal's namespace. */
 export async function runGoalShell(

@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { RunningCluster } from '../../../../cluster/index.ts';
 import { formatColored, printText } from '../../../terminal.ts';
 import {
   type ClusterOptions,
@@ -11,10 +10,9 @@ import {
   findWorkspaceRoot,
   requireCluster,
 } from '../current-cluster.ts';
-import { getClusterEnvironment } from '../environment.ts';
+import { getShellVariables } from '../environment.ts';
 import { getKubectlInstallHint } from '../installed-programs.ts';
 import { listMissingTools } from '../lesson-tools.ts';
-import { getNoProxyVariables } from '../no-proxy.ts';
 import { formatShellGreeting } from '../wording.ts';
 import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import { followDrill } from './follow-drill.ts';
@@ -42,13 +40,6 @@ export async function shell(options: ClusterOptions & { readonly drill?: boolean
 
 export function getUserShell(): string {
   return process.env.SHELL || '/bin/sh';
-}
-
-export async function getShellVariables(cluster: RunningCluster): Promise<Record<string, string>> {
-  return {
-    ...getClusterEnvironment(cluster),
-    ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
-  };
 }
 
 /** Runs a shell until it exits. `prepare` writes its startup files to a temporary directory. */
