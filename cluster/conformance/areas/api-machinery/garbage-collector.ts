@@ -1,25 +1,20 @@
-import type {
-  KubernetesObject,
-  ObjectMeta,
-  OwnerReference,
-  PodSpec,
-  ResourceName,
-} from 'course/kit';
+import type { KubernetesObject, OwnerReference, ResourceName } from 'course/kit';
+import { nameOf } from '../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { pause } from '../../pods.ts';
 import {
   makeReplicationController,
+  makeTemplate,
+  makeWorkload,
   startReplicationController,
-} from '../../replication-controllers.ts';
+} from '../../workloads.ts';
 
 const suspect = 'controllers/garbage-collector';
 const replicas = 10;
 
-const pausePodSpec: PodSpec = {
-  terminationGracePeriodSeconds: 0,
-  containers: [{ name: 'main', image: pause }],
-};
+const container = { image: pause };
+const podSpec = { terminationGracePeriodSeconds: 0 };
 
 /** Upstream: test/e2e/apimachinery/garbage_collector.go. */
 export const garbageCollectorChecks: readonly ConformanceCheck[] = [
@@ -27,11 +22,9 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should delete pods created by rc when not orphaning',
     suspect,
     async run(cluster) {
-      await cluster.create(
-        'replicationcontrollers',
-        makeReplicationController('web', 2, pausePodSpec),
-      );
-      await cluster.eventually(async () => (await listMetadata(cluster, 'pods')).length > 0, true);
+      const controller = makeReplicationController('web', 2, container, podSpec);
+      await cluster.create('replicationcontrollers', controller);
+      await cluster.eventually(async () => (await cluster.list('pods')).length > 0, true);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Background');
       await waitForCount(cluster, 'replicationcontrollers', 0);
       await waitForCount(cluster, 'pods', 0);
@@ -41,10 +34,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should orphan pods created by rc if delete options say so',
     suspect,
     async run(cluster) {
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', replicas, pausePodSpec),
-      );
+      await startReplicationController(cluster, 'web', replicas, container, podSpec);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Orphan');
       await waitForCount(cluster, 'replicationcontrollers', 0);
       cluster.expect(await listOwners(cluster, 'pods'), Array(replicas).fill([]));
@@ -70,41 +60,32 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
       await deleteWithPolicy(cluster, 'deployments', 'Orphan');
       await waitForCount(cluster, 'deployments', 0);
       cluster.expect(await listOwners(cluster, 'replicasets'), [[]]);
-      cluster.expect((await listMetadata(cluster, 'pods')).length, 2);
+      cluster.expect((await cluster.list('pods')).length, 2);
     },
   },
   {
     name: 'Garbage collector should keep the rc around until all its pods are deleted if the deleteOptions says so',
     suspect,
     async run(cluster) {
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', replicas, pausePodSpec),
-      );
+      await startReplicationController(cluster, 'web', replicas, container, podSpec);
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
       await waitForCount(cluster, 'replicationcontrollers', 0);
-      cluster.expect((await listMetadata(cluster, 'pods')).length, 0);
+      cluster.expect((await cluster.list('pods')).length, 0);
     },
   },
   {
     name: "Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted",
     suspect,
     async run(cluster) {
-      const other = await startReplicationController(
-        cluster,
-        makeReplicationController('other', 0, pausePodSpec),
-      );
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', replicas, pausePodSpec),
-      );
-      const sharedPods = (await listMetadata(cluster, 'pods')).slice(0, replicas / 2);
-      for (const { name } of sharedPods) await addOwner(cluster, name!, toOwnerReference(other));
+      const other = await startReplicationController(cluster, 'other', 0, container, podSpec);
+      await startReplicationController(cluster, 'web', replicas, container, podSpec);
+      const sharedPods = (await cluster.list('pods')).slice(0, replicas / 2);
+      for (const pod of sharedPods) await addOwner(cluster, nameOf(pod), toOwnerReference(other));
       await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
       await waitForCount(cluster, 'replicationcontrollers', 1);
       cluster.expect(await listOwners(cluster, 'pods'), Array(sharedPods.length).fill(['other']));
-      const terminating = (await listMetadata(cluster, 'pods')).filter(
-        (each) => each.deletionTimestamp,
+      const terminating = (await cluster.list('pods')).filter(
+        ({ metadata }) => metadata.deletionTimestamp,
       );
       cluster.expect(terminating, []);
     },
@@ -114,9 +95,10 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     suspect,
     async run(cluster) {
       const names = ['web', 'second', 'third'];
+      const { spec } = makeTemplate('web', container, podSpec);
       const pods = [];
       for (const name of names)
-        pods.push(await cluster.create('pods', { metadata: { name }, spec: pausePodSpec }));
+        pods.push(await cluster.create('pods', { metadata: { name }, spec }));
       for (const [i, name] of names.entries()) {
         const owner = toOwnerReference(pods.at(i - 1));
         await addOwner(cluster, name, { ...owner, controller: true, blockOwnerDeletion: true });
@@ -128,9 +110,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
 ];
 
 async function startDeployment(cluster: ConformanceClient): Promise<void> {
-  const { metadata, spec } = makeReplicationController('web', 2, pausePodSpec);
-  const selector = { matchLabels: spec?.selector };
-  await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
+  await cluster.create('deployments', makeWorkload('web', { replicas: 2 }, container, podSpec));
   await waitForCount(cluster, 'replicasets', 1);
 }
 
@@ -145,17 +125,11 @@ async function deleteWithPolicy(
   await cluster.request('DELETE', url, { propagationPolicy, preconditions: { uid } });
 }
 
-async function listMetadata(
-  cluster: ConformanceClient,
-  resource: ResourceName,
-): Promise<ObjectMeta[]> {
-  const { items } = await cluster.get(cluster.url(resource));
-  return items.map(({ metadata }: { metadata: ObjectMeta }) => metadata);
-}
-
 async function listOwners(cluster: ConformanceClient, resource: ResourceName): Promise<string[][]> {
-  const objects = await listMetadata(cluster, resource);
-  return objects.map(({ ownerReferences = [] }) => ownerReferences.map(({ name }) => name));
+  const objects = await cluster.list(resource);
+  return objects.map(({ metadata: { ownerReferences = [] } }) =>
+    ownerReferences.map(({ name }) => name),
+  );
 }
 
 function waitForCount(
@@ -163,14 +137,13 @@ function waitForCount(
   resource: ResourceName,
   count: number,
 ): Promise<void> {
-  return cluster.eventually(async () => (await listMetadata(cluster, resource)).length, count);
+  return cluster.eventually(async () => (await cluster.list(resource)).length, count);
 }
 
 /** Adds an owner to a Pod. The strategic merge patch preserves the existing owners. */
 async function addOwner(cluster: ConformanceClient, pod: string, owner: OwnerReference) {
-  const contentType = 'application/strategic-merge-patch+json';
   const patch = { metadata: { ownerReferences: [owner] } };
-  await cluster.request('PATCH', cluster.url('pods', pod), patch, { contentType });
+  await cluster.strategicPatch(cluster.url('pods', pod), patch);
 }
 
 function toOwnerReference({ kind, metadata }: KubernetesObject): OwnerReference {

@@ -1,12 +1,7 @@
+import type { Deployment } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../pods.ts';
-import {
-  makeReplicationController,
-  startReplicationController,
-} from '../../replication-controllers.ts';
-
-const strategicMerge = { contentType: 'application/strategic-merge-patch+json' };
-const pausePodSpec = { containers: [{ name: 'main', image: pause }] };
+import { makeWorkload, startReplicationController } from '../../workloads.ts';
 
 /**
  * Checks for individual kubectl commands. They send the requests that kubectl would, instead of
@@ -45,13 +40,10 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
     suspect: 'controllers/replicaset',
     async run(cluster) {
-      const { metadata } = await startReplicationController(
-        cluster,
-        makeReplicationController('web', 1, pausePodSpec),
-      );
-      const [pod] = (await cluster.get(cluster.url('pods'))).items;
-      cluster.expect(pod.metadata.ownerReferences[0].uid, metadata!.uid);
-      const fields = `involvedObject.name=web,involvedObject.uid=${metadata!.uid}`;
+      const { metadata } = await startReplicationController(cluster, 'web', 1);
+      const [pod] = await cluster.list('pods');
+      cluster.expect(pod!.metadata.ownerReferences![0]!.uid, metadata.uid);
+      const fields = `involvedObject.name=web,involvedObject.uid=${metadata.uid}`;
       const eventsUrl = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
       const readReasons = async () =>
         (await cluster.get(eventsUrl)).items.map((event: { reason: string }) => event.reason);
@@ -62,20 +54,12 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      const { metadata, spec } = makeReplicationController('web', 1, pausePodSpec);
-      const selector = { matchLabels: spec!.selector };
-      await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
+      await cluster.create('deployments', makeWorkload('web', { replicas: 1 }));
       const containers = [{ name: 'main', image: busybox }];
       const patch = { spec: { template: { spec: { containers } } } };
       const url = cluster.url('deployments', 'web');
-      const imageOf = (deployment: { spec: { template: { spec: typeof pausePodSpec } } }) =>
-        deployment.spec.template.spec.containers[0]!.image;
-      const dryRunResult = await cluster.request(
-        'PATCH',
-        `${url}?dryRun=All`,
-        patch,
-        strategicMerge,
-      );
+      const imageOf = ({ spec }: Deployment) => spec!.template.spec!.containers[0]!.image;
+      const dryRunResult = await cluster.strategicPatch(`${url}?dryRun=All`, patch);
       cluster.expect([imageOf(dryRunResult), imageOf(await cluster.get(url))], [busybox, pause]);
     },
   },
@@ -84,12 +68,8 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     suspect: 'proxy/endpointslice-controller',
     async run(cluster) {
       const args = ['guestbook', '--http-port', '6379'];
-      const containers = [{ name: 'main', image: agnhost, args, ports: [{ containerPort: 6379 }] }];
-      await startReplicationController(
-        cluster,
-        makeReplicationController('web', 1, { containers }),
-      );
-      const { spec } = await cluster.get(cluster.url('replicationcontrollers', 'web'));
+      const container = { image: agnhost, args, ports: [{ containerPort: 6379 }] };
+      const { spec } = await startReplicationController(cluster, 'web', 1, container);
       for (const [name, port] of [
         ['rm2', 1234],
         ['rm3', 2345],
@@ -97,7 +77,7 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
         const ports = [{ port, targetPort: 6379, protocol: 'TCP' }];
         await cluster.create('services', {
           metadata: { name },
-          spec: { selector: spec.selector, ports },
+          spec: { selector: spec!.selector, ports },
         });
         const readPorts = async () => {
           const { subsets = [] } = (await cluster.send('GET', cluster.url('endpoints', name))).body;
@@ -117,10 +97,8 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
       const setLabel = (value: string | null) =>
         cluster.request('PATCH', url, { metadata: { labels: { 'testing-label': value } } });
       await setLabel('testing-label-value');
-      const countSelected = async () => {
-        const selector = 'labelSelector=testing-label%3Dtesting-label-value';
-        return (await cluster.get(`${cluster.url('pods')}?${selector}`)).items.length;
-      };
+      const countSelected = async () =>
+        (await cluster.list('pods', 'testing-label=testing-label-value')).length;
       cluster.expect(await countSelected(), 1);
       await setLabel(null);
       cluster.expect(await countSelected(), 0);
@@ -130,19 +108,14 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl patch should add annotations for pods in rc',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      await startReplicationController(cluster, makeReplicationController('web', 2, pausePodSpec));
-      const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
-      for (const { metadata } of items) {
+      await startReplicationController(cluster, 'web', 2);
+      const pods = await cluster.list('pods', 'name=web');
+      for (const { metadata } of pods) {
         const url = cluster.url('pods', metadata.name);
-        await cluster.request(
-          'PATCH',
-          url,
-          { metadata: { annotations: { x: 'y' } } },
-          strategicMerge,
-        );
+        await cluster.strategicPatch(url, { metadata: { annotations: { x: 'y' } } });
         cluster.expect((await cluster.get(url)).metadata.annotations?.x, 'y');
       }
-      cluster.expect(items.length, 2);
+      cluster.expect(pods.length, 2);
     },
   },
   {
@@ -151,13 +124,9 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await startPod(cluster, makePod('web', { image: 'httpd:2.4' }));
       const url = cluster.url('pods', 'web');
-      const replace = async () => {
-        const pod = await cluster.get(url);
-        pod.spec.containers[0].image = busybox;
-        return (await cluster.send('PUT', url, { body: pod })).status;
-      };
-      // Retry, because the kubelet may update the Pod between the read and the write.
-      await cluster.eventually(replace, 200);
+      await cluster.update(url, ({ spec }) => {
+        spec.containers[0].image = busybox;
+      });
       cluster.expect((await cluster.get(url)).spec.containers[0].image, busybox);
     },
   },
@@ -177,12 +146,7 @@ export const kubectlCommandChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
       const patch = { spec: { containers: [{ name: 'main', image: busybox }] } };
       const url = cluster.url('pods', 'web');
-      const dryRunResult = await cluster.request(
-        'PATCH',
-        `${url}?dryRun=All`,
-        patch,
-        strategicMerge,
-      );
+      const dryRunResult = await cluster.strategicPatch(`${url}?dryRun=All`, patch);
       cluster.expect(dryRunResult.spec.containers[0].image, busybox);
       cluster.expect((await cluster.get(url)).spec.containers[0].image, 'httpd:2.4');
     },

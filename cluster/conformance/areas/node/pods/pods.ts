@@ -3,9 +3,9 @@ import { isReady } from '../../../../diagnosis/objects.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, pause, runPod, shellCommand, startPod } from '../../../pods.ts';
+import { httpd } from '../../../workloads.ts';
 
 const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';
-const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 
 /** Upstream: test/e2e/common/node/pods.go and test/e2e/node/pods.go. */
 export const podChecks: readonly ConformanceCheck[] = [
@@ -146,8 +146,7 @@ async function verifyPodLifecycle(cluster: ConformanceClient): Promise<void> {
     metadata: { labels: { 'test-pod': 'patched' } },
     spec: { terminationGracePeriodSeconds: 1, containers: [{ name: 'main', image: httpd }] },
   };
-  const contentType = 'application/strategic-merge-patch+json';
-  await cluster.request('PATCH', url, patch, { contentType });
+  await cluster.strategicPatch(url, patch);
   const patched = await cluster.get(url);
   cluster.expect(patched.metadata.labels, { name: 'web', 'test-pod': 'patched' });
   cluster.expect(patched.spec.containers[0].image, httpd);
@@ -162,7 +161,7 @@ async function verifyPodLifecycle(cluster: ConformanceClient): Promise<void> {
   );
 
   await cluster.request('DELETE', selectorUrl, { gracePeriodSeconds: 1 });
-  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+  await cluster.waitForStatusCode(url, 404);
 }
 
 function getReadinessConditions({ status }: Pod): PodCondition[] {

@@ -1,7 +1,15 @@
-import type { Container, Pod, PodSpec, PodTemplateSpec, ResourceName, Stored } from 'course/kit';
-import { isReady } from '../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../conformance-client.ts';
-import { makePod, pause } from '../../pods.ts';
+import type {
+  Container,
+  Pod,
+  PodSpec,
+  PodTemplateSpec,
+  ReplicationController,
+  ResourceName,
+  Stored,
+} from 'course/kit';
+import { isReady } from '../diagnosis/objects.ts';
+import type { ConformanceClient } from './conformance-client.ts';
+import { makePod, pause } from './pods.ts';
 
 export const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 
@@ -15,20 +23,45 @@ export function makeTemplate(
   return { metadata: { labels: pod.metadata!.labels! }, spec: pod.spec! };
 }
 
-/** Builds an `apps` workload that selects the Pods labeled `name=<name>`. */
+/** Builds a workload, such as a Deployment, that selects the Pods labeled `name=<name>`. */
 export function makeWorkload(
   name: string,
   spec: object = {},
   container?: Partial<Container>,
+  podSpec?: Partial<PodSpec>,
 ): { metadata: { name: string; labels: Record<string, string> }; spec: object } {
   return {
     metadata: { name, labels: { name } },
     spec: {
       selector: { matchLabels: { name } },
-      template: makeTemplate(name, container),
+      template: makeTemplate(name, container, podSpec),
       ...spec,
     },
   };
+}
+
+/** Builds a ReplicationController, whose selector is a plain label map. */
+export function makeReplicationController(
+  name: string,
+  replicas: number,
+  container?: Partial<Container>,
+  podSpec?: Partial<PodSpec>,
+) {
+  return makeWorkload(name, { replicas, selector: { name } }, container, podSpec);
+}
+
+/**
+ * Creates a ReplicationController, waits until all its Pods exist (running or not), and returns it.
+ */
+export async function startReplicationController(
+  cluster: ConformanceClient,
+  ...args: Parameters<typeof makeReplicationController>
+): Promise<Stored<ReplicationController>> {
+  const [name, replicas] = args;
+  await cluster.create('replicationcontrollers', makeReplicationController(...args));
+  const url = cluster.url('replicationcontrollers', name);
+  await cluster.eventually(async () => (await cluster.get(url)).status?.replicas, replicas);
+  return cluster.get(url);
 }
 
 /** Builds a patch that changes a workload's image. */
@@ -38,8 +71,8 @@ export const withImage = (image: string): object => ({
 
 /** Lists the Pods labeled `name=<name>`, except terminating ones. */
 export async function listPods(cluster: ConformanceClient, name: string): Promise<Stored<Pod>[]> {
-  const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3D${name}`);
-  return items.filter(({ metadata }: Stored<Pod>) => !metadata.deletionTimestamp);
+  const pods = await cluster.list('pods', `name=${name}`);
+  return pods.filter(({ metadata }) => !metadata.deletionTimestamp);
 }
 
 /** Waits until exactly `count` Pods have this label and all are ready. Returns the Pods. */
@@ -54,27 +87,6 @@ export async function waitForReadyPods(
   };
   await cluster.eventually(getCounts, [count, count]);
   return listPods(cluster, name);
-}
-
-/**
- * Reads, edits and writes an object, retrying until there is no conflict. Returns the stored
- * object.
- */
-export async function updateWithRetry(
-  cluster: ConformanceClient,
-  url: string,
-  // biome-ignore lint/suspicious/noExplicitAny: objects of any kind.
-  edit: (object: any) => void,
-) {
-  let response: Awaited<ReturnType<ConformanceClient['send']>>;
-  const send = async () => {
-    const body = await cluster.get(url);
-    edit(body);
-    response = await cluster.send('PUT', url, { body });
-    return response.status;
-  };
-  await cluster.eventually(send, 200, 10);
-  return response!.body;
 }
 
 /**
@@ -99,9 +111,7 @@ export async function verifyScale(cluster: ConformanceClient, url: string): Prom
     spec: { replicas: 3 },
     status: { replicas: 0 },
   };
-  await cluster.request('PATCH', `${url}/scale`, patch, {
-    contentType: 'application/strategic-merge-patch+json',
-  });
+  await cluster.strategicPatch(`${url}/scale`, patch);
   cluster.expect(await getDesiredReplicas(), 3);
 }
 
@@ -117,7 +127,7 @@ export async function verifyStatusUpdates(cluster: ConformanceClient, url: strin
       object.status?.conditions?.some((each: { type: string }) => each.type === type),
     );
   const condition = { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'from a test' };
-  await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
+  await cluster.update(`${url}/status`, ({ status }) => {
     status.conditions = [...(status.conditions ?? []), condition];
   });
   await cluster.eventually(() => sawCondition('StatusUpdate'), true, 10);
