@@ -7,6 +7,7 @@ import { addClassCommands } from './program/class-commands.ts';
 import { addClusterCommands } from './program/cluster-commands.ts';
 import { activateLanguageFor } from './program/command-language.ts';
 import { helpGroups } from './program/help-groups.ts';
+import { createLazyAction } from './program/lazy-action.ts';
 import { collect, collectChoice, parseNonNegativeInt } from './program/option-parsers.ts';
 import { workspaceOption } from './program/options.ts';
 import { recoverWorkspace } from './session.ts';
@@ -37,6 +38,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     if (recoverWorkspace(action.opts().workspace)) activateLanguageFor(action);
   });
 
+  const run = createLazyAction(setExitCode);
   const command = (words: string, description: string, example: string) =>
     program
       .command(words)
@@ -46,9 +48,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
   command('launch', 'open the course in the terminal', 'npx course launch')
     .helpGroup(helpGroups.start)
     .addOption(workspaceOption())
-    .action(async (options) =>
-      setExitCode(await (await import('./commands/launch.ts')).launch(options)),
-    );
+    .action(run(async () => (await import('./commands/launch.ts')).launch));
 
   command(
     'init [dir]',
@@ -64,7 +64,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
       ).conflicts('restore'),
     )
     .option('--yes', 'with --restore or --fresh, answer yes to every question')
-    .action(async (dir, options) => (await import('./commands/init.ts')).init(dir, options));
+    .action(run(async () => (await import('./commands/init.ts')).init));
 
   command(
     'list',
@@ -75,11 +75,11 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .addOption(workspaceOption())
     .option('--all', "list the full course, even if you're on the core path")
     .option('--json', 'print JSON')
-    .action(async (options) => (await import('./commands/list.ts')).list(options));
+    .action(run(async () => (await import('./commands/list.ts')).list));
 
   command('read <lesson>', 'print a lesson', `npx course read etcd/revisions | ${pager}`)
     .helpGroup(helpGroups.learn)
-    .action(async (lesson) => (await import('./commands/read.ts')).read(lesson));
+    .action(run(async () => (await import('./commands/read.ts')).read));
 
   command(
     'brief <exercise>',
@@ -87,7 +87,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     `npx course brief etcd/mvcc-store | ${pager}`,
   )
     .helpGroup(helpGroups.learn)
-    .action(async (exercise) => (await import('./commands/brief.ts')).brief(exercise));
+    .action(run(async () => (await import('./commands/brief.ts')).brief));
 
   command(
     'guide <exercise>',
@@ -96,9 +96,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
   )
     .helpGroup(helpGroups.learn)
     .option('--answer', "include the answer to the guide's question")
-    .action(async (exercise, options) =>
-      (await import('./commands/guide.ts')).guide(exercise, options),
-    );
+    .action(run(async () => (await import('./commands/guide.ts')).guide));
 
   command(
     'types [type-or-exercise]',
@@ -108,7 +106,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.learn)
     .addOption(workspaceOption())
     .option('--json', 'print JSON')
-    .action(async (name, options) => (await import('./commands/types.ts')).types(name, options));
+    .action(run(async () => (await import('./commands/types.ts')).types));
 
   command(
     'quiz <lesson>',
@@ -118,7 +116,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.learn)
     .addOption(workspaceOption())
     .option('--answers', 'print the questions with their answers')
-    .action(async (lesson, options) => (await import('./commands/quiz.ts')).quiz(lesson, options));
+    .action(run(async () => (await import('./commands/quiz.ts')).quiz));
 
   command(
     'open <exercise>',
@@ -127,9 +125,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
   )
     .helpGroup(helpGroups.learn)
     .addOption(workspaceOption())
-    .action(async (exercise, options) =>
-      (await import('./commands/open.ts')).open(exercise, options),
-    );
+    .action(run(async () => (await import('./commands/open.ts')).open));
 
   command(
     'grade [exercises...]',
@@ -159,9 +155,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
         .choices(['auto', 'required', 'none'])
         .default('auto'),
     )
-    .action(async (exercises, options) =>
-      setExitCode(await (await import('./commands/grade.ts')).grade(exercises, options)),
-    );
+    .action(run(async () => (await import('./commands/grade.ts')).grade));
 
   command(
     'scene [scene]',
@@ -171,9 +165,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.watch)
     .addOption(workspaceOption())
     .option('--json', 'print JSON, one event per line')
-    .action(async (name, options) =>
-      setExitCode(await (await import('./commands/scene/scene.ts')).scene(name, options)),
-    );
+    .action(run(async () => (await import('./commands/scene/scene.ts')).scene));
 
   command(
     'simulate <exercise>',
@@ -198,9 +190,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .option('--do <step:choice>', 'make a choice after the given step; repeatable', collectChoice)
     .option('--pictures', 'draw every frame (a terminal always shows the last one)')
     .option('--json', 'print JSON')
-    .action(async (name, options) =>
-      setExitCode(await (await import('./commands/simulate.ts')).simulate(name, options)),
-    );
+    .action(run(async () => (await import('./commands/simulate.ts')).simulate));
 
   command(
     'story',
@@ -223,9 +213,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     )
     .option('--pictures', 'draw every frame (a terminal always shows the last one)')
     .option('--json', 'print JSON')
-    .action(async (options) =>
-      setExitCode(await (await import('./commands/story.ts')).story(options)),
-    );
+    .action(run(async () => (await import('./commands/story.ts')).story));
 
   command(
     'nftables',
@@ -236,9 +224,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .addOption(workspaceOption())
     .option('--references', 'use the reference solution instead of your file')
     .option('--json', 'print JSON')
-    .action(async (options) =>
-      setExitCode(await (await import('./commands/nftables/nftables.ts')).nftables(options)),
-    );
+    .action(run(async () => (await import('./commands/nftables/nftables.ts')).nftables));
 
   command(
     'trace <exercise>',
@@ -250,9 +236,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .option('--test <name>', 'part of a test name (default: the first failing test)')
     .option('--seed <n>', 'reuse the random input from an earlier run', parseNonNegativeInt)
     .option('--json', 'print JSON')
-    .action(async (exercise, options) =>
-      setExitCode(await (await import('./commands/trace.ts')).trace(exercise, options)),
-    );
+    .action(run(async () => (await import('./commands/trace.ts')).trace));
 
   command(
     'debug [exercise]',
@@ -270,9 +254,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
       exerciseDebugPort,
     )
     .addOption(new Option('--stay', 'wait for Enter before exiting').hideHelp())
-    .action(async (exercise, options) =>
-      setExitCode(await (await import('./commands/debug.ts')).debug(exercise, options)),
-    );
+    .action(run(async () => (await import('./commands/debug.ts')).debug));
 
   command(
     'built',
@@ -282,7 +264,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.watch)
     .addOption(workspaceOption())
     .option('--save', 'save it as what-i-built.md in your workspace; never overwrites')
-    .action(async (options) => (await import('./commands/built.ts')).built(options));
+    .action(run(async () => (await import('./commands/built.ts')).built));
 
   command(
     'hand-in',
@@ -300,9 +282,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
       '--out <file>',
       'output file or directory (default: ./hand-in-TITLE.zip, or ./hand-in.zip without an assignment)',
     )
-    .action(async (options) =>
-      setExitCode(await (await import('./commands/hand-in.ts')).handIn(options)),
-    );
+    .action(run(async () => (await import('./commands/hand-in.ts')).handIn));
 
   command(
     'hint <exercise> [n]',
@@ -312,9 +292,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.stuck)
     .addOption(workspaceOption())
     .option('--group <title>', 'show hints for a different test group')
-    .action(async (exercise, n, options) =>
-      (await import('./commands/hint.ts')).hint(exercise, n, options),
-    );
+    .action(run(async () => (await import('./commands/hint.ts')).hint));
 
   command(
     'diff <exercise>',
@@ -323,9 +301,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
   )
     .helpGroup(helpGroups.stuck)
     .addOption(workspaceOption())
-    .action(async (exercise, options) =>
-      (await import('./commands/diff.ts')).diff(exercise, options),
-    );
+    .action(run(async () => (await import('./commands/diff.ts')).diff));
 
   command(
     'solution <exercise>',
@@ -335,9 +311,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.stuck)
     .addOption(workspaceOption())
     .option('--unlock', 'for teachers: show it without passing first')
-    .action(async (exercise, options) =>
-      (await import('./commands/solution.ts')).solution(exercise, options),
-    );
+    .action(run(async () => (await import('./commands/solution.ts')).solution));
 
   command(
     'reset <exercise>',
@@ -356,18 +330,14 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
       '--to <version>',
       'restore the version with this id, your last "passing" or "graded" one, or go back this many graded versions',
     )
-    .action(async (exercise, options) =>
-      (await import('./commands/reset.ts')).reset(exercise, options),
-    );
+    .action(run(async () => (await import('./commands/reset.ts')).reset));
 
   command('undo', 'restore the file that the last reset or update replaced', 'npx course undo')
     .helpGroup(helpGroups.workspace)
     .addOption(workspaceOption())
     .option('--redo', 'reverse the last undo')
     .option('--yes', "go ahead even if that replaces work that you've done since")
-    .action(async (options) =>
-      setExitCode(await (await import('./commands/undo.ts')).undo(options)),
-    );
+    .action(run(async () => (await import('./commands/undo.ts')).undo));
 
   command(
     'update',
@@ -377,7 +347,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.workspace)
     .addOption(workspaceOption())
     .option('--dry-run', 'show what would change without changing anything')
-    .action(async (options) => (await import('./commands/update.ts')).update(options));
+    .action(run(async () => (await import('./commands/update.ts')).update));
 
   command(
     'language [tag]',
@@ -386,9 +356,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
   )
     .helpGroup(helpGroups.workspace)
     .addOption(workspaceOption())
-    .action(async (tag, options) =>
-      (await import('./commands/language.ts')).language(tag, options),
-    );
+    .action(run(async () => (await import('./commands/language.ts')).language));
 
   command(
     'completion [shell...]',
@@ -405,13 +373,13 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .helpGroup(helpGroups.workspace)
     .addOption(workspaceOption())
     .option('--json', 'print JSON')
-    .action(async (options) => (await import('./commands/doctor.ts')).doctor(options));
+    .action(run(async () => (await import('./commands/doctor.ts')).doctor));
 
   const isDefined = program.commands.some((each) => each.name() === commandName);
   // Completion needs to know every command.
   if (isDefined && commandName !== 'completion') return program;
-  addClusterCommands(program, setExitCode);
-  addClassCommands(program, setExitCode);
-  addAuthorCommands(program, setExitCode);
+  addClusterCommands(program, run);
+  addClassCommands(program, run);
+  addAuthorCommands(program, run);
   return program.commandsGroup(helpGroups.other).helpCommand(true);
 }

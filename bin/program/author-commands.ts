@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
-import type { SetExitCode } from '../exit-code.ts';
 import { helpGroups } from './help-groups.ts';
+import type { LazyAction } from './lazy-action.ts';
 
 /** Adds `course author`, for people who write lessons and exercises. */
-export function addAuthorCommands(program: Command, setExitCode: SetExitCode): void {
+export function addAuthorCommands(program: Command, run: LazyAction): void {
   const author = program
     .command('author')
     .helpGroup(helpGroups.other)
@@ -14,9 +14,7 @@ export function addAuthorCommands(program: Command, setExitCode: SetExitCode): v
     .requiredOption('--lesson <id>', 'the lesson that teaches it')
     .option('--title <title>', 'the exercise title')
     .addHelpText('after', '\nExample:\n  npx course author new etcd/counter --lesson etcd/watch')
-    .action(async (exercise, options) =>
-      (await import('../commands/author-new.ts')).authorNew(exercise, options),
-    );
+    .action(run(async () => (await import('../commands/author-new.ts')).authorNew));
   author
     .command('check [exercises...]')
     .description(
@@ -32,18 +30,12 @@ export function addAuthorCommands(program: Command, setExitCode: SetExitCode): v
       'after',
       '\nExamples:\n  npx course author check etcd/mvcc-store\n  npx course author check lessons\n  npx course author check exercises/etcd/watch/brief.zh-CN.md --record',
     )
-    .action(async (exercises, options) =>
-      setExitCode(
-        await (await import('../commands/author-check.ts')).authorCheck(exercises, options),
-      ),
-    );
+    .action(run(async () => (await import('../commands/author-check.ts')).authorCheck));
   author
     .command('messages <language>')
     .description("print the messages that a language doesn't translate yet, as JSON")
     .addHelpText('after', '\nExample:\n  npx course author messages zh-CN')
-    .action(async (language) =>
-      (await import('../commands/author-messages.ts')).authorMessages(language),
-    );
+    .action(run(async () => (await import('../commands/author-messages.ts')).authorMessages));
   author
     .command('mutate [exercises...]')
     .description(
@@ -57,9 +49,5 @@ export function addAuthorCommands(program: Command, setExitCode: SetExitCode): v
       'after',
       '\nExamples:\n  npx course author mutate etcd/mvcc-store\n  npx course author mutate --accepted etcd/mvcc-store',
     )
-    .action(async (exercises, options) =>
-      setExitCode(
-        await (await import('../commands/author-mutate.ts')).authorMutate(exercises, options),
-      ),
-    );
+    .action(run(async () => (await import('../commands/author-mutate.ts')).authorMutate));
 }

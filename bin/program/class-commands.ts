@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
 import { exportFormats } from '../../classroom/index.ts';
-import type { SetExitCode } from '../exit-code.ts';
 import { databaseOption, outOption, sandboxOption } from './class-options.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups, helpGroups } from './help-groups.ts';
+import type { LazyAction } from './lazy-action.ts';
 import { addMarkingCommands } from './marking-commands.ts';
 import {
   collect,
@@ -16,7 +16,7 @@ import { addTermCommand } from './term-command.ts';
 import { addUploadCommands } from './upload-commands.ts';
 
 /** Adds `course class`, for teachers. */
-export function addClassCommands(program: Command, setExitCode: SetExitCode): void {
+export function addClassCommands(program: Command, run: LazyAction): void {
   const classCommand = program
     .command('class')
     .helpGroup(helpGroups.school)
@@ -50,9 +50,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExample:\n  npx course class plan --start 2027-01-11 --skip 2027-02-15',
     )
-    .action(async (options) =>
-      (await import('../commands/class/class-plan.ts')).classPlan(options),
-    );
+    .action(run(async () => (await import('../commands/class/class-plan.ts')).classPlan));
   classCommand
     .command('grade [submissions]')
     .helpGroup(classGroups.start)
@@ -100,11 +98,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExamples:\n  npx course class grade download.zip --out results --roster roster.csv\n  npx course class grade --out results',
     )
-    .action(async (dir, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-grade.ts')).classGrade(dir, options),
-      ),
-    );
+    .action(run(async () => (await import('../commands/class/class-grade.ts')).classGrade));
   classCommand
     .command('mark')
     .helpGroup(classGroups.start)
@@ -113,9 +107,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     .option('--port <n>', 'local port to listen on; 0 picks a free one', parseNonNegativeInt, 0)
     .option('--no-browser', 'print the link without opening a browser')
     .addHelpText('after', '\nExample:\n  npx course class mark --out results')
-    .action(async (options) =>
-      (await import('../commands/class/class-mark.ts')).classMark(options),
-    );
+    .action(run(async () => (await import('../commands/class/class-mark.ts')).classMark));
   classCommand
     .command('extend <student> <time>')
     .helpGroup(classGroups.start)
@@ -123,9 +115,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     .addOption(outOption())
     .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
-    .action(async (learner, time, options) =>
-      (await import('../commands/class/class-extend.ts')).classExtend(learner, time, options),
-    );
+    .action(run(async () => (await import('../commands/class/class-extend.ts')).classExtend));
   const exportCommand = classCommand
     .command('export')
     .helpGroup(classGroups.start)
@@ -139,12 +129,10 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExamples:\n  npx course class export --out results --into grades.xlsx --to filled.xlsx\n  npx course class export --out results --format moodle-feedback --to back.zip',
     )
-    .action(async (options) =>
-      setExitCode(await (await import('../commands/class/class-export.ts')).classExport(options)),
-    );
-  addTermCommand(classCommand, setExitCode);
-  addUploadCommands(classCommand, setExitCode);
-  addMarkingCommands(classCommand, setExitCode);
+    .action(run(async () => (await import('../commands/class/class-export.ts')).classExport));
+  addTermCommand(classCommand, run);
+  addUploadCommands(classCommand, run);
+  addMarkingCommands(classCommand, run);
   classCommand
     .command('interview [student]')
     .helpGroup(classGroups.reports)
@@ -158,14 +146,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExamples:\n  npx course class interview ada --out results\n  npx course class interview --sample 3 --out results',
     )
-    .action(async (learner, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-interview.ts')).classInterview(
-          learner,
-          options,
-        ),
-      ),
-    );
+    .action(run(async () => (await import('../commands/class/class-interview.ts')).classInterview));
   classCommand
     .command('similar')
     .helpGroup(classGroups.reports)
@@ -173,18 +154,14 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     .addOption(outOption())
     .option('--least <percent>', 'list pairs that are at least this similar', parsePercent, 70)
     .addHelpText('after', '\nExample:\n  npx course class similar --out results --least 80')
-    .action(async (options) =>
-      (await import('../commands/class/class-similar.ts')).classSimilar(options),
-    );
+    .action(run(async () => (await import('../commands/class/class-similar.ts')).classSimilar));
   classCommand
     .command('report')
     .helpGroup(classGroups.reports)
     .description("regenerate the class report and each student's feedback")
     .addOption(outOption())
     .addHelpText('after', '\nExample:\n  npx course class report --out results')
-    .action(async (options) =>
-      (await import('../commands/class/class-report.ts')).classReport(options),
-    );
+    .action(run(async () => (await import('../commands/class/class-report.ts')).classReport));
   classCommand
     .command('assignment <json>')
     .helpGroup(classGroups.reports)
@@ -195,8 +172,8 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExample:\n  npx course class assignment week-1.json > for-students/assignment.json',
     )
-    .action(async (path) =>
-      (await import('../commands/class/class-assignment.ts')).classAssignment(path),
+    .action(
+      run(async () => (await import('../commands/class/class-assignment.ts')).classAssignment),
     );
   classCommand
     .command('work')
@@ -210,9 +187,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExample:\n  npx course class work --database postgres://teacher@db.example/school',
     )
-    .action(async (options) =>
-      setExitCode(await (await import('../commands/class/class-work.ts')).classWork(options)),
-    );
+    .action(run(async () => (await import('../commands/class/class-work.ts')).classWork));
   classCommand
     .command('status')
     .helpGroup(classGroups.database)
@@ -223,9 +198,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExample:\n  npx course class status --database postgres://teacher@db.example/school',
     )
-    .action(async (options) =>
-      (await import('../commands/class/class-status.ts')).classStatus(options),
-    );
+    .action(run(async () => (await import('../commands/class/class-status.ts')).classStatus));
   classCommand
     .command('remove <class>')
     .helpGroup(classGroups.database)
@@ -235,8 +208,6 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       'after',
       '\nExample:\n  npx course class remove week-1-3f2a --database postgres://teacher@db.example/school',
     )
-    .action(async (id, options) =>
-      (await import('../commands/class/class-remove.ts')).classRemove(id, options),
-    );
+    .action(run(async () => (await import('../commands/class/class-remove.ts')).classRemove));
   classCommand.commandsGroup(helpGroups.other).helpCommand(true);
 }

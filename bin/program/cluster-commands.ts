@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { clusterDebugPort } from '../../learner/index.ts';
-import type { SetExitCode } from '../exit-code.ts';
 import { clusterGroups, helpGroups } from './help-groups.ts';
+import type { LazyAction } from './lazy-action.ts';
 import {
   collect,
   parseGpuCount,
@@ -12,7 +12,7 @@ import {
 import { workspaceOption } from './options.ts';
 
 /** Adds `course cluster`, which manages the learner's live cluster. */
-export function addClusterCommands(program: Command, setExitCode: SetExitCode): void {
+export function addClusterCommands(program: Command, run: LazyAction): void {
   const cluster = program
     .command('cluster')
     .helpGroup(helpGroups.watch)
@@ -41,11 +41,11 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
       `let a debugger attach (default port: ${clusterDebugPort})`,
       parseNonNegativeInt,
     )
-    .action(async (options) => (await import('../commands/cluster/up.ts')).up(options));
+    .action(run(async () => (await import('../commands/cluster/up.ts')).up));
   command('down', 'stop the cluster but keep its objects', 'npx course cluster down')
     .helpGroup(clusterGroups.run)
     .option('--delete', 'also delete its objects, so the next `up` creates a new cluster')
-    .action(async (options) => (await import('../commands/cluster/down.ts')).down(options));
+    .action(run(async () => (await import('../commands/cluster/down.ts')).down));
   command(
     'status',
     "show the cluster's status and which components are yours",
@@ -53,7 +53,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
   )
     .helpGroup(clusterGroups.run)
     .option('--json', 'print JSON')
-    .action(async (options) => (await import('../commands/cluster/status.ts')).status(options));
+    .action(run(async () => (await import('../commands/cluster/status.ts')).status));
   for (const verb of ['stop', 'start'] as const)
     command(
       `${verb} [part...]`,
@@ -75,18 +75,14 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
   )
     .helpGroup(clusterGroups.run)
     .option('--yes', 'skip the confirmation prompt')
-    .action(async (file, options) =>
-      (await import('../commands/cluster/restore.ts')).restore(file, options),
-    );
+    .action(run(async () => (await import('../commands/cluster/restore.ts')).restore));
   command(
     'real-apiserver',
     "run the real kube-apiserver against the cluster's etcd",
     'npx course cluster real-apiserver',
   )
     .helpGroup(clusterGroups.use)
-    .action(async (options) =>
-      (await import('../commands/cluster/real-apiserver.ts')).realApiserver(options),
-    );
+    .action(run(async () => (await import('../commands/cluster/real-apiserver.ts')).realApiserver));
   command(
     'blame',
     'find which of your files makes the cluster misbehave',
@@ -98,9 +94,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
       'check your solutions to these exercises (default: those the cluster is running)',
     )
     .option('--json', 'print JSON')
-    .action(async (options) =>
-      setExitCode(await (await import('../commands/cluster/blame.ts')).blame(options)),
-    );
+    .action(run(async () => (await import('../commands/cluster/blame.ts')).blame));
   command(
     'check',
     'run our own checks, modeled on the Kubernetes conformance tests',
@@ -115,9 +109,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     )
     .option('--references', 'check a new cluster that uses only the reference solutions')
     .option('--json', 'print JSON')
-    .action(async (options) =>
-      setExitCode(await (await import('../commands/cluster/check.ts')).check(options)),
-    );
+    .action(run(async () => (await import('../commands/cluster/check.ts')).check));
   command(
     'shell',
     'open a shell with kubectl and etcdctl pointed at the cluster',
@@ -125,7 +117,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
   )
     .helpGroup(clusterGroups.use)
     .option('--drill', "follow a drill as it switches to a goal's throwaway cluster and back")
-    .action(async (options) => (await import('../commands/cluster/shell/shell.ts')).shell(options));
+    .action(run(async () => (await import('../commands/cluster/shell/shell.ts')).shell));
   command(
     'get <resources> [name]',
     'list objects like `kubectl get`, without needing kubectl',
@@ -136,9 +128,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .option('-A, --all-namespaces', 'list objects in all namespaces')
     .option('-l, --selector <labels>', 'filter by label, such as app=web')
     .addOption(new Option('-o, --output <form>', 'show extra columns').choices(['wide']))
-    .action(async (resources, name, options) =>
-      (await import('../commands/cluster/get.ts')).get(resources, name, options),
-    );
+    .action(run(async () => (await import('../commands/cluster/get.ts')).get));
   command(
     'logs',
     'search the logs of all containers, including those of deleted Pods',
@@ -155,7 +145,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .option('-f, --follow', 'keep streaming new lines')
     .option('--timestamps', 'show a timestamp on each line')
     .option('--json', 'print JSON, one object per log line')
-    .action(async (options) => (await import('../commands/cluster/logs.ts')).logs(options));
+    .action(run(async () => (await import('../commands/cluster/logs.ts')).logs));
   command(
     'install <chart>',
     'install or upgrade a Helm chart: a directory, or the built-in "shop" or "hello"',
@@ -173,9 +163,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .option('--set-string <settings>', 'like --set, but every value is a string', collect)
     .option('--reset-values', 'when upgrading, discard the previous values')
     .option('--dry-run', 'print the objects without installing them')
-    .action(async (chart, options) =>
-      (await import('../commands/cluster/install.ts')).install(chart, options),
-    );
+    .action(run(async () => (await import('../commands/cluster/install.ts')).install));
   command(
     'uninstall <name>',
     'remove a release created by `install`',
@@ -183,16 +171,14 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
   )
     .helpGroup(clusterGroups.use)
     .option('-n, --namespace <name>', "the release's namespace", 'default')
-    .action(async (name, options) =>
-      (await import('../commands/cluster/uninstall.ts')).uninstall(name, options),
-    );
+    .action(run(async () => (await import('../commands/cluster/uninstall.ts')).uninstall));
   command(
     'env',
     'print the settings that point your own shell at the cluster',
     'eval "$(npx course cluster env)"',
   )
     .helpGroup(clusterGroups.use)
-    .action(async (options) => (await import('../commands/cluster/env.ts')).env(options));
+    .action(run(async () => (await import('../commands/cluster/env.ts')).env));
   command(
     'join',
     'run your scheduler against a real cluster',
@@ -210,7 +196,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
       'use your solutions to these exercises (default: all that have passed)',
     )
     .option('--references', 'use only the reference solutions')
-    .action(async (options) => (await import('../commands/cluster/join.ts')).join(options));
+    .action(run(async () => (await import('../commands/cluster/join.ts')).join));
   command(
     'goal [goal]',
     'fix or build something with kubectl; with a topic such as outages or rbac, or nothing, list the goals',
@@ -224,9 +210,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .option('--references', 'set up an outage with only the reference solutions')
     .option('--leave', 'remove the goal from your cluster, keeping your own objects')
     .option('--domain <name>', 'list only one CKA or CKAD domain, such as storage')
-    .action(async (name, options) =>
-      setExitCode(await (await import('../commands/cluster/goal/goal.ts')).goal(name, options)),
-    );
+    .action(run(async () => (await import('../commands/cluster/goal/goal.ts')).goal));
   command(
     'drill',
     'practice several goals with a time limit and get a score by exam domain',
@@ -243,8 +227,6 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     )
     .option('--minutes <n>', 'total time limit (default: 6 minutes per goal)', parsePositiveInt)
     .option('--seed <n>', 'repeat the drill with this seed', parseNonNegativeInt)
-    .action(async (options) =>
-      setExitCode(await (await import('../commands/cluster/drill/drill.ts')).drill(options)),
-    );
+    .action(run(async () => (await import('../commands/cluster/drill/drill.ts')).drill));
   cluster.commandsGroup(helpGroups.other).helpCommand(true);
 }

@@ -1,10 +1,11 @@
 import type { Command } from 'commander';
-import type { SetExitCode } from '../exit-code.ts';
 import { outOption, sandboxOption } from './class-options.ts';
 import { classGroups } from './help-groups.ts';
+import type { LazyAction } from './lazy-action.ts';
+import { collect } from './option-parsers.ts';
 
 /** Adds the `course class` commands that mark work without the browser. */
-export function addMarkingCommands(classCommand: Command, setExitCode: SetExitCode): void {
+export function addMarkingCommands(classCommand: Command, run: LazyAction): void {
   classCommand
     .command('override <student> <exercise> <points>')
     .helpGroup(classGroups.manual)
@@ -21,14 +22,7 @@ export function addMarkingCommands(classCommand: Command, setExitCode: SetExitCo
       'after',
       '\nExample:\n  npx course class override ada etcd/mvcc-store 90% --out results --reason "typo in the brief"',
     )
-    .action(async (learner, exercise, points, options) =>
-      (await import('../commands/class/class-override.ts')).classOverride(
-        learner,
-        exercise,
-        points,
-        options,
-      ),
-    );
+    .action(run(async () => (await import('../commands/class/class-override.ts')).classOverride));
   classCommand
     .command('excuse <student>')
     .helpGroup(classGroups.manual)
@@ -37,9 +31,7 @@ export function addMarkingCommands(classCommand: Command, setExitCode: SetExitCo
     .option('--reason <text>', 'the reason, visible only to you', '')
     .option('--undo', 'restore the grade, even if the roster or assignment excuses the student')
     .addHelpText('after', '\nExample:\n  npx course class excuse ada --out results --reason "ill"')
-    .action(async (learner, options) =>
-      (await import('../commands/class/class-excuse.ts')).classExcuse(learner, options),
-    );
+    .action(run(async () => (await import('../commands/class/class-excuse.ts')).classExcuse));
   classCommand
     .command('comment <student> [exercise] [line] [text]')
     .usage('[options] <student> [<exercise> <line>] <text>')
@@ -65,22 +57,16 @@ export function addMarkingCommands(classCommand: Command, setExitCode: SetExitCo
     .option(
       '--keep <which>',
       "settle conflicts: mine, theirs, or one value's code (repeatable)",
-      (value: string, earlier: string[] = []) => [...earlier, value],
+      collect,
     )
     .addOption(sandboxOption())
     .addHelpText('after', '\nExample:\n  npx course class merge marked.zip --out results')
-    .action(async (copy, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-merge.ts')).classMerge(copy, options),
-      ),
-    );
+    .action(run(async () => (await import('../commands/class/class-merge.ts')).classMerge));
   classCommand
     .command('history [student]')
     .helpGroup(classGroups.manual)
     .description('list manual grade changes, who made them, and when')
     .addOption(outOption())
     .addHelpText('after', '\nExample:\n  npx course class history ada --out results')
-    .action(async (learner, options) =>
-      (await import('../commands/class/class-history.ts')).classHistory(learner, options),
-    );
+    .action(run(async () => (await import('../commands/class/class-history.ts')).classHistory));
 }

@@ -1,12 +1,12 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type TermRequest, termFormats } from '../../classroom/index.ts';
-import type { SetExitCode } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups } from './help-groups.ts';
+import type { LazyAction } from './lazy-action.ts';
 import { collectAnswer, parseNonNegativeInt, parsePercent } from './option-parsers.ts';
 
 /** Adds `course class term`, which combines several weeks into one gradebook. */
-export function addTermCommand(classCommand: Command, setExitCode: SetExitCode): void {
+export function addTermCommand(classCommand: Command, run: LazyAction): void {
   const term = classCommand
     .command('term <folders...>')
     .helpGroup(classGroups.start)
@@ -50,11 +50,7 @@ Examples:
   npx course class term results/week-* --drop 1 --out term
   npx course class term results/week-* exam.csv --weight exam.csv=12`,
     )
-    .action(async (folders, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-term.ts')).classTerm(folders, options),
-      ),
-    );
+    .action(run(async () => (await import('../commands/class/class-term.ts')).classTerm));
 }
 
 function collectWeight(

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import type { SetExitCode } from '../exit-code.ts';
 import { outOption, sandboxOption } from './class-options.ts';
 import { classGroups } from './help-groups.ts';
+import type { LazyAction } from './lazy-action.ts';
 
 /** Adds the `course class` commands that change a student's uploads. */
-export function addUploadCommands(classCommand: Command, setExitCode: SetExitCode): void {
+export function addUploadCommands(classCommand: Command, run: LazyAction): void {
   classCommand
     .command('add <student> <work...>')
     .helpGroup(classGroups.manual)
@@ -17,11 +17,7 @@ export function addUploadCommands(classCommand: Command, setExitCode: SetExitCod
       'after',
       '\nExample:\n  npx course class add ada fix.zip --submitted "2026-12-04 18:00" --out results',
     )
-    .action(async (learner, work, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-add.ts')).classAdd(learner, work, options),
-      ),
-    );
+    .action(run(async () => (await import('../commands/class/class-add.ts')).classAdd));
   classCommand
     .command('attempt <student> [number]')
     .helpGroup(classGroups.manual)
@@ -38,7 +34,5 @@ export function addUploadCommands(classCommand: Command, setExitCode: SetExitCod
       'after',
       '\nExamples:\n  npx course class attempt ada 1 --out results\n  npx course class attempt ada --submitted "2026-12-04 18:00" --out results',
     )
-    .action(async (learner, number, options) =>
-      (await import('../commands/class/class-attempt.ts')).classAttempt(learner, number, options),
-    );
+    .action(run(async () => (await import('../commands/class/class-attempt.ts')).classAttempt));
 }
