@@ -1,13 +1,13 @@
-import type { CheckpointQuestion, LostWorkspace } from '../../../learner/index.ts';
-import type { ResetTarget, SimulationEffect } from '../../../presenter/index.ts';
-import type { Goal, MachineAction, Place, Position } from '../ports.ts';
+import type { LostWorkspace } from '../../../learner/index.ts';
+import type { ProgressPort, ResetTarget, SimulationEffect } from '../../../presenter/index.ts';
+import type { Goal, MachineAction } from '../ports.ts';
 import type { EditTarget } from '../screens/exercise/edit-target.ts';
 import type { ResetRequest } from '../screens/exercise/exercise-state.ts';
 
-/**
- * A side effect that the pure state requests, such as writing to disk or starting a process. The
- * `save-…` effects save progress.
- */
+/** Saves one change to the learner's progress. */
+export type ProgressWrite = (progress: ProgressPort) => void;
+
+/** A side effect that the pure state requests, such as writing to disk or starting a process. */
 export type Effect =
   | SimulationEffect
   | { readonly effect: 'read-goals' }
@@ -37,39 +37,9 @@ export type Effect =
   | { readonly effect: 'diff-version'; readonly exercise: string; readonly version: string }
   | { readonly effect: 'review-reset'; readonly exercise: string; readonly request: ResetRequest }
   | { readonly effect: 'reset'; readonly exercise: string; readonly target: ResetTarget }
-  | {
-      readonly effect: 'save-brief-position';
-      readonly exercise: string;
-      readonly position: Position;
-    }
-  | {
-      readonly effect: 'save-hint';
-      readonly exercise: string;
-      readonly group: string;
-      readonly revealed: number;
-    }
-  | {
-      readonly effect: 'save-answer';
-      readonly lesson: string;
-      readonly question: string;
-      readonly choice: number;
-    }
-  | {
-      readonly effect: 'save-checkpoint-answer';
-      readonly id: string;
-      readonly question: CheckpointQuestion;
-      readonly choice: number;
-    }
-  | { readonly effect: 'save-checkpoint-skipped'; readonly id: string }
-  | {
-      readonly effect: 'save-lesson-position';
-      readonly lesson: string;
-      readonly position: Position;
-    }
-  | { readonly effect: 'save-lesson-read'; readonly lesson: string }
-  | { readonly effect: 'save-shows-all'; readonly showsAll: boolean }
-  | { readonly effect: 'save-ending-seen'; readonly end: string }
-  | { readonly effect: 'save-place'; readonly place: Place }
+  | { readonly effect: 'save-now'; readonly write: ProgressWrite }
+  /** Saves a reading position once scrolling has stopped. */
+  | { readonly effect: 'save-debounced'; readonly write: ProgressWrite }
   | { readonly effect: 'end-simulation' }
   /** Stops any other scene. If `paced` is set, there is a pause for reading after each event. */
   | { readonly effect: 'play-scene'; readonly scene: string; readonly paced: boolean }
@@ -97,7 +67,11 @@ export type Effect =
   | { readonly effect: 'leave-goal'; readonly goal: Goal }
   | { readonly effect: 'run-outage-trial' }
   | { readonly effect: 'open-shell'; readonly goal: Goal; readonly briefing: string }
-  | { readonly effect: 'save-goal-hint'; readonly goal: string; readonly hints: number }
   | { readonly effect: 'create-workspace'; readonly from?: LostWorkspace }
   | { readonly effect: 'suspend' }
   | { readonly effect: 'quit' };
+
+/** Returns the effect that saves a change to the learner's progress. */
+export function save(write: ProgressWrite): Effect {
+  return { effect: 'save-now', write };
+}

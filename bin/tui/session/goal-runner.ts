@@ -1,13 +1,10 @@
-import {
-  catchDiskErrors,
-  logAndDescribeError,
-  type ProgressPort,
-} from '../../../presenter/index.ts';
+import { catchDiskErrors, logAndDescribeError } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { Goal, GoalChecker, Ports } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
+import type { ProgressWrite } from './effect.ts';
 import type { ProgressSaver } from './progress-saver.ts';
 
 const pollIntervalMs = 500;
@@ -130,7 +127,7 @@ export class GoalRunner {
   }
 
   /** Saves progress. A disk error is reported, but doesn't end the goal. */
-  private save(write: (progress: ProgressPort) => void): void {
+  private save(write: ProgressWrite): void {
     catchDiskErrors(() => this.saver.save(write), this.dispatch);
   }
 

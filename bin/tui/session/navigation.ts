@@ -20,7 +20,7 @@ import type { ForegroundOptions } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { createSummaryState } from '../screens/summary/summary-state.ts';
 import { getScreen } from '../screens.ts';
-import type { Effect } from './effect.ts';
+import { type Effect, save } from './effect.ts';
 import type { CloseMode, Navigation } from './outcome.ts';
 import { nextItem, type ScreenContext } from './screen-context.ts';
 
@@ -185,7 +185,7 @@ export function savePlaceEffects(
   const place: Place | undefined = milestone
     ? { screen: 'home', id: milestone.id, inCheckpoint: true }
     : getForegroundOptions(screens.at(-1)!).place;
-  return place ? [{ effect: 'save-place', place }] : [];
+  return place ? [save((progress) => progress.savePlace(place))] : [];
 }
 
 /** Selects the open item on the home screen, so that it's selected when the learner returns. */

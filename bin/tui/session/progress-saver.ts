@@ -1,13 +1,13 @@
-import type { ProgressPort } from '../../../presenter/index.ts';
 import type { Ports } from '../ports.ts';
 import type { Action } from './action.ts';
+import type { ProgressWrite } from './effect.ts';
 
 /** The reading position is saved once scrolling has stopped for this long. */
 const debounceMs = 400;
 
 /** Writes progress to disk and dispatches the result to the screens. */
 export class ProgressSaver {
-  private pendingWrite: ((progress: ProgressPort) => void) | null = null;
+  private pendingWrite: ProgressWrite | null = null;
   private cancelTimer: () => void = () => {};
 
   constructor(
@@ -16,14 +16,14 @@ export class ProgressSaver {
   ) {}
 
   /** Saves immediately, after any debounced write. */
-  save(write: (progress: ProgressPort) => void): void {
+  save(write: ProgressWrite): void {
     this.flush();
     write(this.ports.progress);
     this.dispatch({ type: 'progress-changed', progress: this.ports.progress.read() });
   }
 
   /** Saves after a short delay, replacing any write that is still waiting. */
-  saveDebounced(write: (progress: ProgressPort) => void): void {
+  saveDebounced(write: ProgressWrite): void {
     this.cancelTimer();
     this.pendingWrite = write;
     this.cancelTimer = this.ports.clock.after(debounceMs, () => this.flush());

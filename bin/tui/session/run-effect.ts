@@ -17,9 +17,8 @@ import { getWorkspaceNotices } from './workspace-notices.ts';
 
 /**
  * Runs an effect, which is a side effect that a pure reducer has requested. Its handler calls a
- * port or a background runner, and reports back by dispatching actions. `keep-…` effects save
- * progress, and the `said` action shows a status message. Errors are shown to the learner and
- * written to the log.
+ * port or a background runner, and reports back by dispatching actions. Errors are shown to the
+ * learner and written to the log.
  */
 export function runEffect(effect: Effect, services: SessionServices): void {
   const handleError = (error: unknown) => reportEffectError(effect, error as Error, services);
@@ -87,25 +86,8 @@ const effectHandlers: EffectHandlers = {
   'diff-version': diffVersion,
   'review-reset': reviewReset,
   reset: resetFiles,
-  'save-brief-position': ({ exercise, position }, { saver }) =>
-    saver.saveDebounced((progress) => progress.saveBriefPosition(exercise, position)),
-  'save-hint': ({ exercise, group, revealed }, { saver }) =>
-    saver.save((progress) => progress.saveHint(exercise, group, revealed)),
-  'save-answer': ({ lesson, question, choice }, { saver }) =>
-    saver.save((progress) => progress.saveAnswer(lesson, question, choice)),
-  'save-checkpoint-answer': ({ id, question, choice }, { saver }) =>
-    saver.save((progress) => progress.saveCheckpointAnswer(id, question, choice)),
-  'save-checkpoint-skipped': ({ id }, { saver }) =>
-    saver.save((progress) => progress.saveCheckpointSkipped(id)),
-  'save-lesson-read': ({ lesson }, { saver }) =>
-    saver.save((progress) => progress.saveLessonRead(lesson)),
-  'save-shows-all': ({ showsAll }, { saver }) =>
-    saver.save((progress) => progress.saveShowsAll(showsAll)),
-  'save-ending-seen': ({ end }, { saver }) =>
-    saver.save((progress) => progress.saveEndingSeen(end)),
-  'save-place': ({ place }, { saver }) => saver.save((progress) => progress.savePlace(place)),
-  'save-lesson-position': ({ lesson, position }, { saver }) =>
-    saver.saveDebounced((progress) => progress.saveLessonPosition(lesson, position)),
+  'save-now': ({ write }, { saver }) => saver.save(write),
+  'save-debounced': ({ write }, { saver }) => saver.saveDebounced(write),
   play: (effect, { simulations }) => void simulations.play(effect),
   'send-inputs': ({ runId, inputs }, { simulations }) => void simulations.sendInputs(runId, inputs),
   'run-simulation': ({ everyMs }, { simulations }) => simulations.runEvery(everyMs),
@@ -131,8 +113,7 @@ const effectHandlers: EffectHandlers = {
   'run-outage-trial': (_, { goals }) => goals.runTrial(),
   'open-shell': ({ goal, briefing }, { ports, terminal }) =>
     terminal.handOver(() => ports.goals.runShell(goal, briefing)),
-  'save-goal-hint': ({ goal, hints }, { saver }) =>
-    saver.save((progress) => progress.saveGoalHint(goal, hints)),
+
   'create-workspace': async ({ from }, { ports, dispatch, openFirstScreen }) => {
     // A repeated key press can arrive while the workspace is being restored.
     if (ports.workspace.exists()) return;

@@ -5,6 +5,7 @@ import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { listKeys } from '../../input/move-keys.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, type Movement, moveTop } from '../../text/page.ts';
@@ -94,13 +95,14 @@ function submit(
   context: ScreenContext,
   choice: number,
 ): Outcome<CheckpointState> {
+  const { id } = state.milestone;
   const question = getQuestion(state)!;
   const quiz = submitFinalAnswer({ ...state.quiz, choice }, question);
   const page = checkpointPage({ ...state, quiz }, context);
   const top = clampTop(findChoiceLine(page.lines, getAnswer(question, quiz)!), page);
   return {
     state: { ...state, quiz, top, isJustOpened: false },
-    effects: [{ effect: 'save-checkpoint-answer', id: state.milestone.id, question, choice }],
+    effects: [save((progress) => progress.saveCheckpointAnswer(id, question, choice))],
   };
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../../../../learner/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
-import type { Effect } from '../../session/effect.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, type GoalState, goalItemStatus } from '../goal/goal-state.ts';
@@ -74,9 +74,9 @@ export function continueAfterCheckpoint<State extends ScreenState>(
   const milestone = findShownCheckpoint(state, context)!;
   const { id } = milestone;
   // The finale and the summaries save no place, so the next launch would come back here.
-  const effects: Effect[] = [{ effect: 'save-place', place: { screen: 'exercise', id } }];
+  const effects = [save((progress) => progress.savePlace({ screen: 'exercise', id }))];
   if (isCheckpointPending(milestone, context.progress))
-    effects.push({ effect: 'save-checkpoint-skipped', id });
+    effects.push(save((progress) => progress.saveCheckpointSkipped(id)));
   const item = nextItem(context.outline, context.progress);
   const outcome: Outcome<State> = openCompletionSummary(state, context) ?? {
     state,

@@ -5,19 +5,27 @@ import {
 } from '../../../../grader/index.ts';
 import { getFocusedStep } from '../../../../presenter/index.ts';
 import { plainText } from '../../../../text/index.ts';
+import type { ProgressWrite } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Movement, positionAt } from '../../text/page.ts';
-import { type SearchAction, scrollToPhrase } from '../../text/page-search.ts';
+import { type Movement, moveTop, positionAt, topLineAt } from '../../text/page.ts';
+import {
+  type ReadingState,
+  type SearchAction,
+  scrollToPhrase,
+  searchReducer,
+} from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';
-import { type ExerciseAction, type ExerciseState, exerciseReducer } from './exercise-state.ts';
+import type { ExerciseState } from './exercise-state.ts';
+import { moveSelection } from './verdict/fold-page.ts';
 
 export function searchBrief(
   state: ExerciseState,
   context: ScreenContext,
   search: SearchAction,
 ): Outcome<ExerciseState> {
-  return applyBriefAction(state, context, { type: 'search', search });
+  const { brief } = exercisePages(state, context);
+  return updateReading(state, searchReducer(state.reading, search, brief));
 }
 
 /** Moves in the overlay, or else in the focused pane. */
@@ -26,19 +34,25 @@ export function moveFocused(
   context: ScreenContext,
   to: Movement,
 ): Outcome<ExerciseState> {
-  return applyBriefAction(state, context, { type: 'move', to });
+  const pages = exercisePages(state, context);
+  const { overlay, overlayTop, pane, folds, reading } = state;
+  if (overlay) return { state: { ...state, overlayTop: moveTop(to, overlayTop, pages.overlay) } };
+  if (pane === 'verdict')
+    return { state: { ...state, folds: moveSelection(folds, to, pages.verdict) } };
+  const { brief } = pages;
+  const top = moveTop(to, topLineAt(reading.position, brief), brief);
+  return updateReading(state, { ...reading, position: positionAt(top, brief) });
 }
 
-/** Applies an action that may scroll the brief, and saves the reading position if it changed. */
-function applyBriefAction(
+/** Replaces the brief's scroll position and search, and saves the position if it changed. */
+export function updateReading(
   before: ExerciseState,
-  context: ScreenContext,
-  action: ExerciseAction,
+  reading: ReadingState,
 ): Outcome<ExerciseState> {
-  const state = exerciseReducer(before, action, exercisePages(before, context));
-  const { position } = state.reading;
-  if (position === before.reading.position) return { state };
-  return { state, effects: [{ effect: 'save-brief-position', exercise: state.id, position }] };
+  const state = { ...before, reading };
+  if (reading.position === before.reading.position) return { state };
+  const write: ProgressWrite = (progress) => progress.saveBriefPosition(state.id, reading.position);
+  return { state, effects: [{ effect: 'save-debounced', write }] };
 }
 
 /**

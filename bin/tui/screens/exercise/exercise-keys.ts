@@ -30,12 +30,13 @@ import { exercisePages } from './exercise-pages.ts';
 import {
   closeOverlay,
   type ExerciseState,
-  exerciseReducer,
   showGradingIndicator,
+  toggleFold,
 } from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';
 import { resetKeys } from './reset-keys.ts';
 import { showNextHint } from './show-next-hint.ts';
+import { scrollToSelected } from './verdict/fold-page.ts';
 import { versionListKeys, versionsKey } from './version-keys.ts';
 
 type ExerciseKey = KeyBinding<ExerciseState, ExerciseKeyContext>;
@@ -125,7 +126,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       label: isExpanded ? msg('key::hide') : msg('key::expand'),
     }),
     disabledReason: ({ canExpand }) => !canExpand && msg('Nothing to expand here.'),
-    press: toggleFold,
+    press: toggleSelected,
   },
   withRankWhenStuck(5, watchKey()),
   withRankWhenStuck(3, nextStepKey()),
@@ -249,10 +250,10 @@ function ifNoMoreHints({
   return overlay === 'hints' && !hasMoreHints && msg('That was the last hint for this group.');
 }
 
-function toggleFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
-  const toggled = exerciseReducer(state, { type: 'toggle-fold' }, exercisePages(state, context));
-  const pages = exercisePages(toggled, context);
-  return { state: exerciseReducer(toggled, { type: 'show-selected' }, pages) };
+function toggleSelected(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
+  const folds = toggleFold(state.folds);
+  const { verdict } = exercisePages({ ...state, folds }, context);
+  return { state: { ...state, folds: scrollToSelected(folds, verdict) } };
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, positionAt, topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
+import { updateReading } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { closeOverlay, type ExerciseState, openOverlay } from './exercise-state.ts';
 import { focusDiff, selectVersion } from './version-keys.ts';
@@ -42,8 +43,5 @@ function scroll(
     return { state: { ...state, folds: { ...folds, top } } };
   }
   const position = positionAt(topLineAt(reading.position, brief) + lines, brief);
-  return {
-    state: { ...state, reading: { ...reading, position } },
-    effects: [{ effect: 'save-brief-position', exercise: state.id, position }],
-  };
+  return updateReading(state, { ...reading, position });
 }

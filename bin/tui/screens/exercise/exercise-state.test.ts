@@ -6,15 +6,8 @@ import { fixtureSettings } from '../../fixture/session.ts';
 import type { Action } from '../../session/action.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
-import { createPage } from '../../text/page.ts';
-import { createExerciseState, type ExerciseState, exerciseReducer } from './exercise-state.ts';
-import { createFoldPage } from './verdict/fold-page.ts';
+import { createExerciseState, type ExerciseState, toggleFold } from './exercise-state.ts';
 
-const pages = {
-  brief: createPage([], 10),
-  verdict: createFoldPage([], 10),
-  overlay: createPage([], 10),
-};
 const exercise = 'etcd/mvcc-store';
 const context = createScreenContext(createFixturePorts(), {
   ...fixtureSettings,
@@ -47,7 +40,7 @@ it("has nothing to expand after a pass or a file that doesn't load", () => {
   expect(stateAfter(verdict(passedRecord)).folds.selected).toBeNull();
   expect(stateAfter(verdict(brokenRecord)).folds.selected).toBeNull();
   const passed = stateAfter(verdict(passedRecord));
-  expect(exerciseReducer(passed, { type: 'toggle-fold' }, pages).folds.expanded).toEqual([]);
+  expect(toggleFold(passed.folds).expanded).toEqual([]);
 });
 
 it('focuses the verdict after a save, but not after the initial grading', () => {

@@ -8,22 +8,10 @@ import {
   type VersionSummary,
 } from '../../../../presenter/index.ts';
 import type { Position, ResultRecord, SimulationMoment } from '../../ports.ts';
-import { type Movement, moveTop, type Page, positionAt, topLineAt } from '../../text/page.ts';
-import {
-  createReadingState,
-  type ReadingState,
-  type SearchAction,
-  searchReducer,
-} from '../../text/page-search.ts';
+import type { Page } from '../../text/page.ts';
+import { createReadingState, type ReadingState } from '../../text/page-search.ts';
 import type { FoldState } from './verdict/fold-page.ts';
-import {
-  type FoldPage,
-  firstWaitingGroup,
-  groupFoldId,
-  moveSelection,
-  outputId,
-  scrollToSelected,
-} from './verdict/fold-page.ts';
+import { type FoldPage, firstWaitingGroup, groupFoldId, outputId } from './verdict/fold-page.ts';
 
 /**
  * The state of the exercise screen, which has a brief pane (the task), a verdict pane (the test
@@ -119,12 +107,6 @@ export type Overlay =
   | { readonly kind: 'guide'; readonly id: string; readonly isAnswerShown: boolean }
   | ({ readonly kind: 'trace' } & TestTrace);
 
-export type ExerciseAction =
-  | { readonly type: 'move'; readonly to: Movement }
-  | { readonly type: 'search'; readonly search: SearchAction }
-  | { readonly type: 'toggle-fold' }
-  | { readonly type: 'show-selected' };
-
 /** The brief, the verdict and the overlay, laid out for the terminal's size. */
 export interface ExercisePages {
   readonly brief: Page;
@@ -159,24 +141,6 @@ export function createExerciseState(
   };
 }
 
-/** Applies an action. `pages` is laid out lazily, so only actions that scroll pay for it. */
-export function exerciseReducer(
-  state: ExerciseState,
-  action: ExerciseAction,
-  pages: ExercisePages,
-): ExerciseState {
-  switch (action.type) {
-    case 'move':
-      return moveInExercise(state, action.to, pages);
-    case 'search':
-      return { ...state, reading: searchReducer(state.reading, action.search, pages.brief) };
-    case 'toggle-fold':
-      return { ...state, folds: toggleFold(state.folds) };
-    case 'show-selected':
-      return { ...state, folds: scrollToSelected(state.folds, pages.verdict) };
-  }
-}
-
 export function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {
   return { ...state, overlay, overlayTop: 0 };
 }
@@ -195,16 +159,6 @@ export function showGradingIndicator(state: ExerciseState): ExerciseState {
   return state.grading === 'started' ? { ...state, grading: 'slow' } : state;
 }
 
-/** Applies a movement to the overlay if one is open, or else to the focused pane. */
-function moveInExercise(state: ExerciseState, to: Movement, pages: ExercisePages): ExerciseState {
-  if (state.overlay) return { ...state, overlayTop: moveTop(to, state.overlayTop, pages.overlay) };
-  if (state.pane === 'verdict')
-    return { ...state, folds: moveSelection(state.folds, to, pages.verdict) };
-  const { brief } = pages;
-  const top = moveTop(to, topLineAt(state.reading.position, brief), brief);
-  return { ...state, reading: { ...state.reading, position: positionAt(top, brief) } };
-}
-
 /**
  * Selects and expands the first failure and its group. If nothing fails, selects the next group to
  * implement and expands the printed output, since there is no failure to show it in.
@@ -217,7 +171,8 @@ export function initialFolds(record: ResultRecord | null): FoldState {
   return { selected: first.id, expanded: [groupFoldId(first.group), first.id], top: 0 };
 }
 
-function toggleFold(folds: FoldState): FoldState {
+/** Expands or collapses the selected entry. */
+export function toggleFold(folds: FoldState): FoldState {
   const { selected, expanded } = folds;
   if (selected === null) return folds;
   return expanded.includes(selected)

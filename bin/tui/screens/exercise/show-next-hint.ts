@@ -1,4 +1,5 @@
 import { getGroupHints, requestHint, suggestHintGroup } from '../../../../presenter/index.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { exerciseProgress } from '../../session/screen-context.ts';
@@ -20,7 +21,7 @@ export function showNextHint(state: ExerciseState, context: ScreenContext): Outc
   const overlay = { kind: 'hints', group, revealed } as const;
   const effects =
     revealed > alreadyRevealed
-      ? [{ effect: 'save-hint', exercise: state.id, group, revealed } as const]
+      ? [save((progress) => progress.saveHint(state.id, group, revealed))]
       : [];
   const page = exercisePages({ ...state, overlay }, context).overlay;
   const overlayTop = topLineAt({ block: revealed - 1, line: 0 }, page);

@@ -4,6 +4,7 @@ import { confirmKeymap } from '../../input/confirm-keymap.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, moveTop } from '../../text/page.ts';
@@ -182,6 +183,6 @@ function showHint(state: GoalState, context: ScreenContext): Outcome<GoalState> 
   const hints = revealedHints(state, context.progress).length + 1;
   return {
     state: { ...state, hints, top: goalPage(state, context).lines.length + 1 },
-    effects: [{ effect: 'save-goal-hint', goal: goal.name, hints }],
+    effects: [save((progress) => progress.saveGoalHint(goal.name, hints))],
   };
 }

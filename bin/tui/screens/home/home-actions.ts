@@ -1,5 +1,6 @@
 import { lookUpExercise } from '../../../../presenter/index.ts';
 import type { ExerciseItem } from '../../ports.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { isPassing, nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import { firstUnreachedIndex } from '../goal/goal-state.ts';
@@ -52,6 +53,6 @@ export function toggleFullCourse(state: HomeState, context: ScreenContext): Outc
   const showsAll = !isAllShown(state, context);
   return {
     state: revealSelection({ ...state, showsAll, search: null, top: 0 }, context),
-    effects: [{ effect: 'save-shows-all', showsAll }],
+    effects: [save((progress) => progress.saveShowsAll(showsAll))],
   };
 }

@@ -6,6 +6,8 @@ import {
   type LessonAction,
   type LessonState,
   lessonReducer,
+  saveAsRead,
+  savePosition,
 } from './lesson-state.ts';
 
 /** Applies an action, and saves the reading position if it changed. */
@@ -30,11 +32,7 @@ export function toggleMore(state: LessonState, context: ScreenContext): Outcome<
 
 /** Saves the reading position and navigates away. */
 export function leaveLesson(state: LessonState, navigation: Navigation): Outcome<LessonState> {
-  return {
-    state,
-    effects: [{ effect: 'save-lesson-position', lesson: state.id, position: state.position }],
-    navigation,
-  };
+  return { state, effects: [savePosition(state)], navigation };
 }
 
 /**
@@ -46,10 +44,6 @@ export function finishLesson(
   navigation: Navigation,
   context: ScreenContext,
 ): Outcome<LessonState> {
-  const leaving = leaveLesson(state, navigation);
-  if (isRead(context.progress, state.id)) return leaving;
-  return {
-    ...leaving,
-    effects: [...leaving.effects!, { effect: 'save-lesson-read', lesson: state.id }],
-  };
+  if (isRead(context.progress, state.id)) return leaveLesson(state, navigation);
+  return { state, effects: [savePosition(state), saveAsRead(state)], navigation };
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { line } from '../../../../text/line.ts';
+import { createFixturePorts } from '../../fixture/ports.ts';
 import { createPage, type Movement, topLineAt } from '../../text/page.ts';
 import {
   createLessonState,
@@ -64,18 +65,19 @@ it('stays in place when a search has no match', () => {
   expect(top(state)).toBe(4);
 });
 
+function listSaves(state: LessonState, wasRead: boolean): string[] {
+  const { progress, calls } = createFixturePorts();
+  for (const effect of getSaveEffects(state, page, wasRead))
+    if ('write' in effect) effect.write(progress);
+  return calls;
+}
+
 it('marks the lesson as read at the end of the text, but only once', () => {
   const end = stateAfter(move('bottom'), move('up'), move('up'));
-  expect(getSaveEffects(end, page, false).map(({ effect }) => effect)).toEqual([
-    'save-lesson-position',
-    'save-lesson-read',
-  ]);
-  expect(getSaveEffects(end, page, true).map(({ effect }) => effect)).toEqual([
-    'save-lesson-position',
-  ]);
-  expect(getSaveEffects(opened, page, false).map(({ effect }) => effect)).toEqual([
-    'save-lesson-position',
-  ]);
+  const position = expect.stringMatching(/^save position /);
+  expect(listSaves(end, false)).toEqual([position, 'save read etcd/revisions']);
+  expect(listSaves(end, true)).toEqual([position]);
+  expect(listSaves(opened, false)).toEqual([position]);
 });
 
 it('restores the saved quiz answers', () => {

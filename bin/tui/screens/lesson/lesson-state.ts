@@ -6,7 +6,7 @@ import {
   resumeQuiz,
 } from '../../../../presenter/index.ts';
 import type { Lesson, LessonProgress, Question } from '../../ports.ts';
-import type { Effect } from '../../session/effect.ts';
+import { type Effect, save } from '../../session/effect.ts';
 import {
   clampTop,
   type Movement,
@@ -113,10 +113,13 @@ export function getSaveEffects(
   page: Page & { readonly bodyEnd: number },
   wasRead: boolean,
 ): Effect[] {
-  return [
-    { effect: 'save-lesson-position', lesson: state.id, position: state.position },
-    ...(isAtEnd(state, page) && !wasRead
-      ? [{ effect: 'save-lesson-read', lesson: state.id } as const]
-      : []),
-  ];
+  return [savePosition(state), ...(isAtEnd(state, page) && !wasRead ? [saveAsRead(state)] : [])];
+}
+
+export function savePosition({ id, position }: LessonState): Effect {
+  return { effect: 'save-debounced', write: (port) => port.saveLessonPosition(id, position) };
+}
+
+export function saveAsRead({ id }: LessonState): Effect {
+  return save((progress) => progress.saveLessonRead(id));
 }

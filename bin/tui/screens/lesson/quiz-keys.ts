@@ -6,6 +6,7 @@ import { getAnswer, isAnsweredCorrectly, type QuizAction } from '../../../../pre
 import { msg, t } from '../../../../text/messages.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
@@ -195,7 +196,7 @@ function answerQuestion(state: LessonState, context: ScreenContext): Outcome<Les
   const { id } = getQuestions(state)[state.quiz.focused!]!;
   const choice = next.state.quiz.answers[id];
   if (choice === undefined) return next;
-  const saveAnswer = { effect: 'save-answer', lesson: state.id, question: id, choice } as const;
+  const saveAnswer = save((progress) => progress.saveAnswer(state.id, id, choice));
   return { ...next, effects: [...(next.effects ?? []), saveAnswer] };
 }
 

@@ -13,7 +13,7 @@ import { ifAllFinished } from '../../input/disabled-reasons.ts';
 import type { ContinueKeyContext, MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
-import type { Effect } from '../../session/effect.ts';
+import { type Effect, save } from '../../session/effect.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import { type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
 import { onCallKey } from '../goal/on-call-key.ts';
@@ -108,10 +108,7 @@ function initialEffects(
 ): Effect[] {
   if (component !== null) return [];
   const end = findEnding(outline, progress);
-  return [
-    { effect: 'measure-built' },
-    ...(end ? [{ effect: 'save-ending-seen', end } as const] : []),
-  ];
+  return [{ effect: 'measure-built' }, ...(end ? [save((port) => port.saveEndingSeen(end))] : [])];
 }
 
 /** Stops offering the final summary as the next step. */
