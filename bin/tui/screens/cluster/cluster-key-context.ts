@@ -1,4 +1,5 @@
 import { lookUpExercise } from '../../../../presenter/index.ts';
+import type { MoveKeyContext } from '../../input/key-context.ts';
 import type { MachineAction } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { isManualRefresh } from './cluster-screen-view.ts';
@@ -7,9 +8,7 @@ import { getPaneRows, getRowKeys } from './pane-rows.ts';
 import { listNamespaces, listResources } from './panes/object-rows.ts';
 
 /** The values that the cluster screen's key bindings depend on. */
-export interface ClusterKeyContext {
-  readonly atTop: boolean;
-  readonly atEnd: boolean;
+export interface ClusterKeyContext extends MoveKeyContext {
   readonly pane: Pane;
   readonly nextPane: Pane;
   readonly paused: boolean;

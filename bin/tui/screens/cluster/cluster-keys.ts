@@ -9,7 +9,7 @@ import type { Movement } from '../../text/page.ts';
 import type { ClusterKeyContext } from './cluster-key-context.ts';
 import { clusterLayout } from './cluster-layout.ts';
 import { isManualRefresh } from './cluster-screen-view.ts';
-import { type ClusterState, clusterReducer } from './cluster-state.ts';
+import { adjacentPane, type ClusterState, moveSelection, resumeUpdates } from './cluster-state.ts';
 import { getPaneRows, getRowKeys, selectedRow } from './pane-rows.ts';
 import { machineRows } from './panes/machine-rows.ts';
 import { listNamespaces, listResources } from './panes/object-rows.ts';
@@ -30,12 +30,12 @@ export const clusterKeys: readonly ClusterKey[] = [
     keys: ['tab', 'right', 'l'],
     description: msg('Next pane'),
     footer: ({ nextPane }) => ({ rank: 1, label: paneLabels[nextPane] }),
-    press: (state) => ({ state: clusterReducer(state, { type: 'go-to-pane', by: 1 }) }),
+    press: (state) => ({ state: { ...state, pane: adjacentPane(state.pane, 1) } }),
   },
   {
     keys: ['shift+tab', 'left', 'h'],
     description: msg('Previous pane'),
-    press: (state) => ({ state: clusterReducer(state, { type: 'go-to-pane', by: -1 }) }),
+    press: (state) => ({ state: { ...state, pane: adjacentPane(state.pane, -1) } }),
   },
   {
     keys: ['s'],
@@ -141,7 +141,7 @@ export const noClusterKeys: readonly ClusterKey[] = [
 function move(state: ClusterState, context: ScreenContext, to: Movement): ClusterOutcome {
   const rows = getRowKeys(getPaneRows(state, state.pane));
   const height = clusterLayout(context, state.pane).rows[state.pane]!;
-  return { state: clusterReducer(state, { type: 'move', to, rows, height }) };
+  return { state: moveSelection(state, to, rows, height) };
 }
 
 /** The bindings for confirming that a machine should be stopped or cut off. */
@@ -160,7 +160,7 @@ function toggleMachine(state: ClusterState, row: Row | undefined): ClusterOutcom
 /** Also resumes updates, so that the learner sees the effect. */
 function applyToggle(state: ClusterState, toggle: NonNullable<Row['toggle']>): ClusterOutcome {
   return {
-    state: clusterReducer(state, { type: 'resume' }),
+    state: resumeUpdates(state),
     effects: [{ effect: 'apply-machine-action', ...toggle }],
   };
 }
@@ -176,11 +176,8 @@ function stopLeader(state: ClusterState): ClusterOutcome {
 
 /** Pauses or resumes updates. If the screen only updates on request, refreshes it once instead. */
 function togglePause(state: ClusterState, context: ScreenContext): ClusterOutcome {
-  if (isManualRefresh(context)) {
-    const latest = clusterReducer(state, { type: 'resume' });
-    return { state: clusterReducer(latest, { type: 'pause' }) };
-  }
-  return { state: clusterReducer(state, { type: state.paused ? 'resume' : 'pause' }) };
+  if (isManualRefresh(context)) return { state: { ...resumeUpdates(state), paused: true } };
+  return { state: state.paused ? resumeUpdates(state) : { ...state, paused: true } };
 }
 
 function nextResource({ view, resource }: ClusterState): string {

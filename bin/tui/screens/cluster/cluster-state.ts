@@ -42,17 +42,6 @@ export interface ClusterState {
   readonly confirming?: Row['toggle'];
 }
 
-export type ClusterAction =
-  | {
-      readonly type: 'move';
-      readonly to: Movement;
-      /** The keys of all rows, and how many rows are visible. */
-      readonly rows: readonly string[];
-      readonly height: number;
-    }
-  | { readonly type: 'go-to-pane'; readonly by: 1 | -1 }
-  | { readonly type: 'pause' | 'resume' };
-
 export const initialClusterState: ClusterState = {
   kind: 'cluster',
   status: 'connecting',
@@ -69,18 +58,10 @@ export const initialClusterState: ClusterState = {
   note: null,
 };
 
-/** Applies an action. `go-on` resumes after a pause and jumps to the latest snapshot. */
-export function clusterReducer(state: ClusterState, action: ClusterAction): ClusterState {
-  switch (action.type) {
-    case 'move':
-      return move(state, action);
-    case 'go-to-pane':
-      return { ...state, pane: adjacentPane(state.pane, action.by) };
-    case 'pause':
-      return { ...state, paused: true };
-    case 'resume':
-      return { ...state, paused: false, view: state.latest, selected: clearLogSelection(state) };
-  }
+/** Resumes after a pause, and jumps to the latest snapshot and the end of the log. */
+export function resumeUpdates(state: ClusterState): ClusterState {
+  const { log: _, ...selected } = state.selected;
+  return { ...state, paused: false, view: state.latest, selected };
 }
 
 /** Stores a new snapshot and shows it, unless the screen is paused. */
@@ -108,15 +89,18 @@ export function getSelectedIndex(
 }
 
 /**
- * Moves the selection. Scrolling back in the log pauses updates, and reaching its end resumes them.
+ * Moves the selection through the rows with these keys, of which `height` are visible. Scrolling
+ * back in the log pauses updates, and reaching its end resumes them.
  */
-function move(
+export function moveSelection(
   state: ClusterState,
-  { to, rows, height }: Extract<ClusterAction, { type: 'move' }>,
+  to: Movement,
+  rows: readonly string[],
+  height: number,
 ): ClusterState {
   const next = moveIndex(to, getSelectedIndex(state, rows), { length: rows.length, height });
   if (state.pane === 'log' && next === rows.length - 1)
-    return clusterReducer({ ...state, note: null }, { type: 'resume' });
+    return resumeUpdates({ ...state, note: null });
   return selectRow(state, rows[next]);
 }
 
@@ -124,10 +108,4 @@ function move(
 export function selectRow(state: ClusterState, key: string | undefined): ClusterState {
   const selected = { ...state.selected, [state.pane]: key };
   return { ...state, note: null, selected, paused: state.paused || state.pane === 'log' };
-}
-
-function clearLogSelection({
-  selected: { log: _, ...others },
-}: ClusterState): ClusterState['selected'] {
-  return others;
 }
