@@ -15,7 +15,7 @@ import { t } from '../../../../text/messages.ts';
 import type { ExerciseItem, ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page } from '../../text/page.ts';
-import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';
+import { getWatchMode } from '../scene/watch-key.ts';
 import {
   cursorWidth,
   exerciseLayout,
@@ -41,10 +41,11 @@ export function exercisePages(state: ExerciseState, context: ScreenContext): Exe
       return briefPage(state, context);
     },
     get verdict() {
-      return verdictPage(state, context);
+      const { id, text, record, steps, folds, preview } = state;
+      return layOutVerdict(id, text, record, steps, folds, preview, context);
     },
     get overlay() {
-      return overlayPage(state, context);
+      return layOutOverlay(state.overlay, state.text, context);
     },
   };
 }
@@ -84,17 +85,6 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
   return text.wordings?.brief ? [[first], rest] : [[], blocks];
 }
 
-function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
-  const { id, text, record, steps, folds, preview } = state;
-  const { size, screenReader, outline, pathOf } = context;
-  return layOutVerdict(
-    ...([id, text, record, steps, folds, preview] as const),
-    ...([size, screenReader, outline, pathOf, getWatchMode(id, context)] as const),
-    announceMilestone(outline, context.progress, id),
-    offerPrimer(context),
-  );
-}
-
 /** Offers the TypeScript primer, until the learner has read it or built a component without it. */
 function offerPrimer({ outline, progress }: ScreenContext): string | undefined {
   if (isRead(progress, primerId) || summarizeBuilt(outline, progress).passed.length > 0)
@@ -109,7 +99,7 @@ const getRules = memoizeLast(
   },
 );
 
-/** Takes each input as a separate argument, so that the cache can compare them one by one. */
+/** Takes only the fields of the state that it needs, so that scrolling the brief keeps it cached. */
 const layOutVerdict = memoizeLast(
   (
     id: string,
@@ -118,15 +108,10 @@ const layOutVerdict = memoizeLast(
     steps: ExerciseState['steps'],
     folds: FoldState,
     preview: ExerciseState['preview'],
-    size: ScreenContext['size'],
-    screenReader: boolean,
-    outline: ScreenContext['outline'],
-    pathOf: ScreenContext['pathOf'],
-    watchMode: WatchMode,
-    milestone: string | undefined,
-    primerOffer: string | undefined,
+    context: ScreenContext,
   ): FoldPage => {
-    const layout = exerciseLayout({ size, screenReader });
+    const { outline, progress, screenReader, pathOf } = context;
+    const layout = exerciseLayout(context);
     const exercise = lookUpExercise(outline, id);
     if (!record) return createFoldPage([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
@@ -141,22 +126,18 @@ const layOutVerdict = memoizeLast(
       rules: text && exercise ? getRules(text, exercise) : [],
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,
-      milestone,
-      primerOffer,
+      milestone: announceMilestone(outline, progress, id),
+      primerOffer: offerPrimer(context),
       groupsWithHints: new Set(text?.hints.map(({ group }) => group)),
       steps,
       preview,
-      watchMode,
+      watchMode: getWatchMode(id, context),
       screenReader,
       pathOf,
     });
     return createFoldPage(parts, layout.height - 2, footer);
   },
 );
-
-function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): Page {
-  return layOutOverlay(overlay, text, context);
-}
 
 const layOutOverlay = memoizeLast(
   (overlay: Overlay | null, text: ExerciseText | null, context: ScreenContext) => {

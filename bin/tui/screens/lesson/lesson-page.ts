@@ -49,19 +49,7 @@ const unreachableEnd = Number.MAX_SAFE_INTEGER;
  * cached, because each key press calls this several times.
  */
 export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
-  const { size, highlight, showBackticks, screenReader, outline, cd } = context;
-  const { lesson, quiz } = state;
-  return layOutLesson(
-    lesson,
-    quiz,
-    showsMore(state),
-    size,
-    highlight,
-    showBackticks,
-    screenReader,
-    outline,
-    cd,
-  );
+  return layOutLesson(state.lesson, state.quiz, showsMore(state), context);
 }
 
 const layOutLesson = memoizeLast(
@@ -69,14 +57,9 @@ const layOutLesson = memoizeLast(
     lesson: Lesson | null,
     quiz: QuizState,
     isMoreExpanded: boolean,
-    size: ScreenContext['size'],
-    highlight: ScreenContext['highlight'],
-    showBackticks: boolean,
-    screenReader: boolean,
-    outline: ScreenContext['outline'],
-    cd: ScreenContext['cd'],
+    context: ScreenContext,
   ): LessonPage => {
-    const { textWidth, commandWidth, height } = lessonLayout({ size, screenReader });
+    const { textWidth, commandWidth, height } = lessonLayout(context);
     if (!lesson)
       return {
         ...createPage([], height),
@@ -85,18 +68,10 @@ const layOutLesson = memoizeLast(
         simulations: [],
         bodyEnd: unreachableEnd,
       };
-    const { body, collapsed, expanded } = partsOf(lesson, { outline });
+    const { body, collapsed, expanded } = partsOf(lesson, context);
     const parts = [...body, ...(isMoreExpanded ? expanded : collapsed)];
     const questions = listQuestions(lesson);
-    const typesetOptions = {
-      width: textWidth,
-      commandWidth,
-      highlight,
-      showBackticks,
-      screenReader,
-      cd,
-      wording: lesson.wording,
-    };
+    const typesetOptions = { ...context, width: textWidth, commandWidth, wording: lesson.wording };
     const blocks = parts.map((part) =>
       'block' in part
         ? typesetCached(part.block, typesetOptions)
