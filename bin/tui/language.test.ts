@@ -23,7 +23,7 @@ import { frontScreen } from './app-state.ts';
 import { createFixturePorts } from './fixture/ports.ts';
 import { fixtureSettings, fixtureTerminal } from './fixture/session.ts';
 import type { Ports, Progress } from './ports.ts';
-import { exercisePages } from './screens/exercise/exercise-pages.ts';
+import { briefPage } from './screens/exercise/exercise-pages.ts';
 import { findKeys } from './screens/find/find-keys.ts';
 import { initialFindState } from './screens/find/find-state.ts';
 import { lessonPage } from './screens/lesson/lesson-page.ts';
@@ -73,7 +73,7 @@ function open(item: ItemRef): void {
 
 function currentPage(): Page {
   const [screen, { context }] = [frontScreen(session.current()), session.current()];
-  if (screen.kind === 'exercise') return exercisePages(screen as never, context).brief;
+  if (screen.kind === 'exercise') return briefPage(screen as never, context);
   if (screen.kind === 'lesson') return lessonPage(screen as never, context);
   throw new Error(`Expected a lesson or an exercise, got ${screen.kind}`);
 }

@@ -7,7 +7,7 @@ import { fixtureSettings } from '../../fixture/session.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
 import { scrollToCurrentStep } from './brief-reading.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { briefPage } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
 const context = createScreenContext(createFixturePorts(), fixtureSettings);
@@ -29,7 +29,7 @@ const opened: ExerciseState = {
 
 /** Returns the first visible line of the brief. */
 function topLine(state: ExerciseState): string {
-  const page = exercisePages(state, context).brief;
+  const page = briefPage(state, context);
   return plainText(page.lines[topLineAt(state.reading.position, page)]!);
 }
 

@@ -15,7 +15,7 @@ import {
   scrollToPhrase,
   searchReducer,
 } from '../../text/page-search.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { briefPage, overlayPage, verdictPage } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { moveSelection } from './verdict/fold-page.ts';
 
@@ -24,7 +24,7 @@ export function searchBrief(
   context: ScreenContext,
   search: SearchAction,
 ): Outcome<ExerciseState> {
-  const { brief } = exercisePages(state, context);
+  const brief = briefPage(state, context);
   return updateReading(state, searchReducer(state.reading, search, brief));
 }
 
@@ -34,12 +34,14 @@ export function moveFocused(
   context: ScreenContext,
   to: Movement,
 ): Outcome<ExerciseState> {
-  const pages = exercisePages(state, context);
   const { overlay, overlayTop, pane, folds, reading } = state;
-  if (overlay) return { state: { ...state, overlayTop: moveTop(to, overlayTop, pages.overlay) } };
+  if (overlay)
+    return {
+      state: { ...state, overlayTop: moveTop(to, overlayTop, overlayPage(state, context)) },
+    };
   if (pane === 'verdict')
-    return { state: { ...state, folds: moveSelection(folds, to, pages.verdict) } };
-  const { brief } = pages;
+    return { state: { ...state, folds: moveSelection(folds, to, verdictPage(state, context)) } };
+  const brief = briefPage(state, context);
   const top = moveTop(to, topLineAt(reading.position, brief), brief);
   return updateReading(state, { ...reading, position: positionAt(top, brief) });
 }
@@ -66,7 +68,7 @@ export function scrollToCurrentStep(
 ): ExerciseState {
   const step = getFocusedStep(state);
   if (!state.text || !step || step.number === (previousStep?.number ?? 1)) return state;
-  const { brief } = exercisePages(state, context);
+  const brief = briefPage(state, context);
   const line = brief.lines.findIndex((row) => isStepHeading(plainText(row), step));
   if (line < 0) return state;
   return { ...state, reading: { ...state.reading, position: positionAt(line, brief) } };
@@ -85,10 +87,6 @@ function isStepHeading(text: string, { title, number }: EvaluatedStep): boolean 
  */
 export function applyPendingSearch(state: ExerciseState, context: ScreenContext): ExerciseState {
   if (!state.text || state.pendingSearch === null) return state;
-  const reading = scrollToPhrase(
-    state.reading,
-    state.pendingSearch,
-    exercisePages(state, context).brief,
-  );
+  const reading = scrollToPhrase(state.reading, state.pendingSearch, briefPage(state, context));
   return { ...state, reading, pane: 'brief', pendingSearch: null };
 }

@@ -16,13 +16,8 @@ import { hasPassed, type ScreenContext } from '../../session/screen-context.ts';
 import { scrollEdges, topLineAt } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
 import { getWatchMode, type WatchKeyContext } from '../scene/watch-key.ts';
-import { exercisePages } from './exercise-pages.ts';
-import {
-  type ExercisePages,
-  type ExerciseState,
-  getSelectedVersion,
-  type Overlay,
-} from './exercise-state.ts';
+import { briefPage, overlayPage, verdictPage } from './exercise-pages.ts';
+import { type ExerciseState, getSelectedVersion, type Overlay } from './exercise-state.ts';
 import { findGroupWithoutHints } from './show-next-hint.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
@@ -75,14 +70,14 @@ export function getExerciseKeyContext(
 ): ExerciseKeyContext {
   const { id, text, record, reading, folds, pane, overlay } = state;
   const exercise = lookUpExercise(context.outline, id);
-  const pages = exercisePages(state, context);
+
   const lesson = exercise && findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
   return {
-    ...getScrollEdges(state, pages),
+    ...getScrollEdges(state, context),
     ...getAdjacentSteps(state, context),
     done: record?.status === 'passed',
     matches: reading.search
-      ? findMatchingLines(pages.brief.lines, reading.search.query).length
+      ? findMatchingLines(briefPage(state, context).lines, reading.search.query).length
       : null,
     hasSimulation: exercise?.simulation != null,
     passed: hasPassed(context.progress, id),
@@ -112,20 +107,21 @@ export function getExerciseKeyContext(
 }
 
 /** Returns whether the visible text, or the selection in the verdict, is at its top or its end. */
-function getScrollEdges(
-  { overlay, overlayTop, pane, reading, folds, reset }: ExerciseState,
-  pages: ExercisePages,
-): MoveKeyContext {
+function getScrollEdges(state: ExerciseState, context: ScreenContext): MoveKeyContext {
+  const { overlay, overlayTop, pane, reading, folds, reset } = state;
   if (reset) return { atTop: true, atEnd: true };
   if (overlay?.kind === 'versions' && !overlay.isDiffFocused)
     return {
       atTop: overlay.selected === 0,
       atEnd: overlay.selected >= overlay.versions.length - 1,
     };
-  if (overlay) return scrollEdges(pages.overlay, overlayTop);
-  if (pane === 'brief') return scrollEdges(pages.brief, topLineAt(reading.position, pages.brief));
-  const canMove = (to: 'up' | 'down') =>
-    !areSameFolds(folds, moveSelection(folds, to, pages.verdict));
+  if (overlay) return scrollEdges(overlayPage(state, context), overlayTop);
+  if (pane === 'brief') {
+    const brief = briefPage(state, context);
+    return scrollEdges(brief, topLineAt(reading.position, brief));
+  }
+  const verdict = verdictPage(state, context);
+  const canMove = (to: 'up' | 'down') => !areSameFolds(folds, moveSelection(folds, to, verdict));
   return { atTop: !canMove('up'), atEnd: !canMove('down') };
 }
 

@@ -26,7 +26,7 @@ import { createTypesState } from '../types/types-state.ts';
 import { moveFocused, searchBrief } from './brief-reading.ts';
 import { editKeys } from './edit-keys.ts';
 import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { verdictPage } from './exercise-pages.ts';
 import {
   closeOverlay,
   type ExerciseState,
@@ -252,7 +252,7 @@ function ifNoMoreHints({
 
 function toggleSelected(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
   const folds = toggleFold(state.folds);
-  const { verdict } = exercisePages({ ...state, folds }, context);
+  const verdict = verdictPage({ ...state, folds }, context);
   return { state: { ...state, folds: scrollToSelected(folds, verdict) } };
 }
 

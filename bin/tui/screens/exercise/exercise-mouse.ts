@@ -3,7 +3,7 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, positionAt, topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { updateReading } from './brief-reading.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { briefPage, overlayPage, verdictPage } from './exercise-pages.ts';
 import { closeOverlay, type ExerciseState, openOverlay } from './exercise-state.ts';
 import { focusDiff, selectVersion } from './version-keys.ts';
 
@@ -32,16 +32,19 @@ function scroll(
   context: ScreenContext,
   lines: number,
 ): Outcome<ExerciseState> {
-  const { brief, verdict, overlay } = exercisePages(state, context);
   const { folds, reading, overlayTop } = state;
   if (state.overlay?.kind === 'versions' && !state.overlay.isDiffFocused)
     return selectVersion(state, state.overlay.selected + lines);
   if (state.overlay)
-    return { state: { ...state, overlayTop: clampTop(overlayTop + lines, overlay) } };
+    return {
+      state: { ...state, overlayTop: clampTop(overlayTop + lines, overlayPage(state, context)) },
+    };
   if (state.pane === 'verdict') {
+    const verdict = verdictPage(state, context);
     const top = clampTop(clampTop(folds.top, verdict) + lines, verdict);
     return { state: { ...state, folds: { ...folds, top } } };
   }
+  const brief = briefPage(state, context);
   const position = positionAt(topLineAt(reading.position, brief) + lines, brief);
   return updateReading(state, { ...reading, position });
 }

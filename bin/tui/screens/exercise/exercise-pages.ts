@@ -22,38 +22,21 @@ import {
   panelInnerWidth,
   versionListHeight,
 } from './exercise-layout.ts';
-import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import type { ExerciseState, Overlay } from './exercise-state.ts';
 import { overlayBlocks } from './overlay-blocks.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
 import { typeErrorNote } from './verdict/type-error-note.ts';
 import { verdictEntries } from './verdict/verdict-entries.ts';
 
-/**
- * Lays out the brief (the task), the verdict (the test results) and the overlay as scrollable pages
- * for the current terminal size. Each page is computed on first access and cached, because every
- * key press and frame asks for it again. A page is two rows shorter than its panel, to leave room
- * for the border.
- */
-export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {
-  return {
-    get brief() {
-      return briefPage(state, context);
-    },
-    get verdict() {
-      const { id, text, record, steps, folds, preview } = state;
-      return layOutVerdict(id, text, record, steps, folds, preview, context);
-    },
-    get overlay() {
-      return layOutOverlay(state.overlay, state.text, context);
-    },
-  };
-}
+// Lays out the brief (the task), the verdict (the test results) and the overlay as scrollable pages
+// for the current terminal size. Each page is cached, because every key press and frame asks for it
+// again. A page is two rows shorter than its panel, to leave room for the border.
 
 const parsedBriefs = new WeakMap<ExerciseText, readonly Block[]>();
 const typesetBriefs = new WeakMap<ExerciseText, { key: string; blocks: readonly Line[][] }>();
 
-function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
+export function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
   const layout = exerciseLayout(context);
   const height = layout.height - 2;
   if (!text) return createPage([], height);
@@ -83,6 +66,11 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
   if (first?.kind !== 'heading' || first.level !== 1) return [[], blocks];
   if (plainText(first.text) === title) return [[], rest];
   return text.wordings?.brief ? [[first], rest] : [[], blocks];
+}
+
+export function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
+  const { id, text, record, steps, folds, preview } = state;
+  return layOutVerdict(id, text, record, steps, folds, preview, context);
 }
 
 /** Offers the TypeScript primer, until the learner has read it or built a component without it. */
@@ -138,6 +126,10 @@ const layOutVerdict = memoizeLast(
     return createFoldPage(parts, layout.height - 2, footer);
   },
 );
+
+export function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): Page {
+  return layOutOverlay(overlay, text, context);
+}
 
 const layOutOverlay = memoizeLast(
   (overlay: Overlay | null, text: ExerciseText | null, context: ScreenContext) => {

@@ -4,7 +4,7 @@ import type { ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Reducers } from '../screen.ts';
 import { applyPendingSearch, scrollToCurrentStep } from './brief-reading.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { verdictPage } from './exercise-pages.ts';
 import {
   closeOverlay,
   createExerciseState,
@@ -124,7 +124,7 @@ function showVerdict(
   if (startsWithPreview(state.id)) return scrolled;
   return {
     ...scrolled,
-    folds: scrollToFailure(scrolled.folds, exercisePages(scrolled, context).verdict),
+    folds: scrollToFailure(scrolled.folds, verdictPage(scrolled, context)),
   };
 }
 

@@ -8,10 +8,9 @@ import {
   type VersionSummary,
 } from '../../../../presenter/index.ts';
 import type { Position, ResultRecord, SimulationMoment } from '../../ports.ts';
-import type { Page } from '../../text/page.ts';
 import { createReadingState, type ReadingState } from '../../text/page-search.ts';
 import type { FoldState } from './verdict/fold-page.ts';
-import { type FoldPage, firstWaitingGroup, groupFoldId, outputId } from './verdict/fold-page.ts';
+import { firstWaitingGroup, groupFoldId, outputId } from './verdict/fold-page.ts';
 
 /**
  * The state of the exercise screen, which has a brief pane (the task), a verdict pane (the test
@@ -106,13 +105,6 @@ export type Overlay =
   | { readonly kind: 'solution'; readonly text: string }
   | { readonly kind: 'guide'; readonly id: string; readonly isAnswerShown: boolean }
   | ({ readonly kind: 'trace' } & TestTrace);
-
-/** The brief, the verdict and the overlay, laid out for the terminal's size. */
-export interface ExercisePages {
-  readonly brief: Page;
-  readonly verdict: FoldPage;
-  readonly overlay: Page;
-}
 
 /** Creates the initial state. `record` is the exercise's last verdict. */
 export function createExerciseState(

@@ -49,13 +49,8 @@ import { checkpointNotice } from '../checkpoint/checkpoint-navigation.ts';
 import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
-import { exercisePages } from './exercise-pages.ts';
-import {
-  type ExercisePages,
-  type ExerciseState,
-  getSelectedVersion,
-  type Overlay,
-} from './exercise-state.ts';
+import { briefPage, overlayPage, verdictPage } from './exercise-pages.ts';
+import { type ExerciseState, getSelectedVersion, type Overlay } from './exercise-state.ts';
 import { toFileUrl } from './file-url.ts';
 import { countFailuresBelow, type FoldPage } from './verdict/fold-page.ts';
 import { versionListPanel } from './version-list.ts';
@@ -65,7 +60,7 @@ import { messages } from './wording.ts';
 /**
  * Renders the exercise screen: the brief (the task) and the verdict (the test results), side by
  * side if they fit, and any overlay on top. The verdict is a list of expandable entries called
- * folds. `context.spoken` is set for screen readers.
+ * folds.
  */
 export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,
@@ -119,7 +114,7 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
   if (search && (search.typing || state.record?.status !== 'passed'))
     return searchLine(
       search,
-      findMatchingLines(exercisePages(state, context).brief.lines, search.query).length,
+      findMatchingLines(briefPage(state, context).lines, search.query).length,
     );
   const next = getAdjacentItem(context, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
@@ -162,16 +157,16 @@ function unseenVerdictLine(record: ResultRecord, { outline }: ScreenContext): Li
 
 function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   const layout = exerciseLayout(context);
-  const pages = exercisePages(state, context);
-  const overlay = state.overlay ? overlayPanel(state, state.overlay, pages, context) : [];
+
+  const overlay = state.overlay ? overlayPanel(state, state.overlay, context) : [];
   if (state.overlay?.kind === 'versions' && state.overlay.versions.length > 0)
     return [
       ...inPane(versionListPanel(state.overlay, context), 'list'),
       ...inPane(overlay, 'diff'),
     ];
   if (overlay.length >= layout.height || (state.overlay && context.screenReader)) return overlay;
-  const brief = () => inPane(briefPanel(state, pages, context), 'brief');
-  const verdict = () => inPane(verdictPanel(state, pages, context), 'verdict');
+  const brief = () => inPane(briefPanel(state, context), 'brief');
+  const verdict = () => inPane(verdictPanel(state, context), 'verdict');
   const panels = layout.sideBySide
     ? joinHorizontally(brief(), fitBlock([], 1, layout.height), verdict())
     : state.pane === 'brief'
@@ -180,11 +175,8 @@ function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   return [...panels.slice(0, layout.height - overlay.length), ...overlay];
 }
 
-function briefPanel(
-  state: ExerciseState,
-  { brief }: ExercisePages,
-  context: ScreenContext,
-): Line[] {
+function briefPanel(state: ExerciseState, context: ScreenContext): Line[] {
+  const brief = briefPage(state, context);
   const layout = exerciseLayout(context);
   const top = topLineAt(state.reading.position, brief);
   const query = state.reading.search?.query ?? '';
@@ -199,11 +191,8 @@ function briefPanel(
   });
 }
 
-function verdictPanel(
-  state: ExerciseState,
-  { verdict }: ExercisePages,
-  context: ScreenContext,
-): Line[] {
+function verdictPanel(state: ExerciseState, context: ScreenContext): Line[] {
+  const verdict = verdictPage(state, context);
   const layout = exerciseLayout(context);
   return panel({
     screenReader: context.screenReader,
@@ -373,12 +362,8 @@ function verdictBorderLabels(
   };
 }
 
-function overlayPanel(
-  state: ExerciseState,
-  overlay: Overlay,
-  { overlay: page }: ExercisePages,
-  context: ScreenContext,
-): Line[] {
+function overlayPanel(state: ExerciseState, overlay: Overlay, context: ScreenContext): Line[] {
+  const page = overlayPage(state, context);
   const layout = exerciseLayout(context);
   return panel({
     screenReader: context.screenReader,

@@ -2,7 +2,7 @@ import { msg } from '../../../../text/messages.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { clampTop } from '../../text/page.ts';
 import type { ExerciseKeyContext } from './exercise-key-context.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { overlayPage } from './exercise-pages.ts';
 import { type ExerciseState, openOverlay } from './exercise-state.ts';
 
 /** Opens the guide, with the answer to its question hidden. */
@@ -30,10 +30,10 @@ export const answerKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
     return isAnswerShown && msg('The answer is at the end of the guide.');
   },
   press: (state, context) => {
-    const promptLine = exercisePages(state, context).overlay.lines.length - 1;
+    const promptLine = overlayPage(state, context).lines.length - 1;
     const next = openOverlay(state, { kind: 'guide', id: state.id, isAnswerShown: true });
     return {
-      state: { ...next, overlayTop: clampTop(promptLine, exercisePages(next, context).overlay) },
+      state: { ...next, overlayTop: clampTop(promptLine, overlayPage(next, context)) },
     };
   },
 };

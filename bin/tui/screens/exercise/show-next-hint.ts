@@ -4,7 +4,7 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { exerciseProgress } from '../../session/screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { overlayPage } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { groupFoldId, isSelected } from './verdict/fold-page.ts';
 
@@ -23,7 +23,7 @@ export function showNextHint(state: ExerciseState, context: ScreenContext): Outc
     revealed > alreadyRevealed
       ? [save((progress) => progress.saveHint(state.id, group, revealed))]
       : [];
-  const page = exercisePages({ ...state, overlay }, context).overlay;
+  const page = overlayPage({ ...state, overlay }, context);
   const overlayTop = topLineAt({ block: revealed - 1, line: 0 }, page);
   return { state: { ...state, overlay, overlayTop }, effects };
 }
