@@ -6,16 +6,17 @@
 import type { SimulationInput } from '../../grader/index.ts';
 import { t } from '../../text/messages.ts';
 import {
+  appendInput,
   countPending,
   firstRun,
   getCurrentMoment,
   getEndReason,
+  goToMoment,
   isAtEnd,
-  type SimulationAction,
+  restart,
   type SimulationState,
   selectChoiceById,
   selectedChoice,
-  simulationReducer,
   stepDelaysMs,
 } from './simulation-state.ts';
 
@@ -47,15 +48,15 @@ export interface SimulationOutcome {
 
 /** Moves to the next recorded moment, or requests a new step at the end. */
 export function stepForward(state: SimulationState): SimulationOutcome {
-  if (!isAtEnd(state))
-    return { state: simulationReducer(state, { type: 'go-to', position: state.position + 1 }) };
+  if (!isAtEnd(state)) return { state: goToMoment(state, state.position + 1) };
   const end = getEndReason(state);
-  if (end !== null) return { state: simulationReducer(state, { type: 'pause' }), message: end };
+  if (end !== null) return { state: { ...state, running: false }, message: end };
   return hasTooManyPending(state) ? { state } : sendInput(state, { do: 'step' });
 }
 
+/** Also pauses, so that the run doesn't move on while the learner reads. */
 export function stepBack(state: SimulationState): SimulationOutcome {
-  return pauseRun(state, { type: 'go-to', position: state.position - 1 });
+  return pauseRun(goToMoment(state, state.position - 1));
 }
 
 /** Steps at the learner's request. In a cluster picture, also animates the step's call. */
@@ -95,17 +96,20 @@ function hasTooManyPending(state: SimulationState): boolean {
 const maxPendingInputs = 4;
 
 /**
- * Records an input and sends it. After a rewind, the reducer forks a new run, which is replayed
- * from the start.
+ * Records an input and sends it. After a rewind, that forks a new run, which is replayed from the
+ * start.
  */
 function sendInput(state: SimulationState, input: SimulationInput): SimulationOutcome {
-  const next = simulationReducer(state, { type: 'add-input', input });
-  const { id, learnerParts, seed, runId, inputs } = next;
-  const effect: SimulationEffect =
-    runId === state.runId
-      ? { effect: 'send-inputs', runId, inputs: [input] }
-      : { effect: 'play', simulation: id, learnerParts, seed, runId, inputs };
-  return { state: next, effects: [effect] };
+  const next = appendInput(state, input);
+  const { runId } = next;
+  if (runId !== state.runId) return { state: next, effects: [playRun(next)] };
+  return { state: next, effects: [{ effect: 'send-inputs', runId, inputs: [input] }] };
+}
+
+/** Returns the effect that plays the state's run from its start. */
+export function playRun(state: SimulationState): SimulationEffect {
+  const { id, learnerParts, seed, runId, inputs } = state;
+  return { effect: 'play', simulation: id, learnerParts, seed, runId, inputs };
 }
 
 /** Sends the selected choice to the simulation. */
@@ -127,7 +131,7 @@ const stopClock: SimulationEffect = { effect: 'run-simulation', everyMs: null };
 
 /** Starts or stops automatic stepping. */
 export function toggleRunning(state: SimulationState): SimulationOutcome {
-  return state.running ? pauseRun(state) : startClock(simulationReducer(state, { type: 'run' }));
+  return state.running ? pauseRun(state) : startClock({ ...state, running: true });
 }
 
 function startClock(state: SimulationState): SimulationOutcome {
@@ -147,7 +151,7 @@ export function tickSimulation(state: SimulationState): SimulationOutcome {
 }
 
 export function changePace(state: SimulationState, by: number): SimulationOutcome {
-  const next = simulationReducer(state, { type: 'change-pace', by });
+  const next = { ...state, pace: Math.max(0, Math.min(state.pace + by, stepDelaysMs.length - 1)) };
   const ms = stepDelaysMs[next.pace]!;
   const message =
     ms < 1000
@@ -156,13 +160,8 @@ export function changePace(state: SimulationState, by: number): SimulationOutcom
   return next.running ? { ...startClock(next), message } : { state: next, message };
 }
 
-/**
- * Pauses and then applies an optional action. Looking back pauses first, so that the run doesn't
- * move on while the learner reads.
- */
-export function pauseRun(state: SimulationState, action?: SimulationAction): SimulationOutcome {
-  const paused = simulationReducer(clearCallAnimation(state), { type: 'pause' });
-  return { state: action ? simulationReducer(paused, action) : paused, effects: [stopClock] };
+export function pauseRun(state: SimulationState): SimulationOutcome {
+  return { state: { ...clearCallAnimation(state), running: false }, effects: [stopClock] };
 }
 
 /** Starts a new run. */
@@ -171,16 +170,8 @@ export function startRun(
   seed: number,
   learnerParts: readonly string[],
 ): SimulationOutcome {
-  const next = simulationReducer(clearCallAnimation(state), {
-    type: 'restart',
-    seed,
-    learnerParts,
-  });
-  const { id, runId, inputs } = next;
-  const effects: SimulationEffect[] = [
-    { effect: 'play', simulation: id, learnerParts, seed, runId, inputs },
-  ];
-  return { state: next, effects: next.running ? effects : [stopClock, ...effects] };
+  const next = restart(clearCallAnimation(state), seed, learnerParts);
+  return { state: next, effects: next.running ? [playRun(next)] : [stopClock, playRun(next)] };
 }
 
 /** Discards every input and returns to the start of the first run, which the lessons describe. */

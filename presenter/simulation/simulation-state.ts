@@ -68,14 +68,6 @@ export interface SimulationInfo {
   readonly intro: string;
 }
 
-export type SimulationAction =
-  | { readonly type: 'add-input'; readonly input: SimulationInput }
-  | { readonly type: 'restart'; readonly seed: number; readonly learnerParts: readonly string[] }
-  | { readonly type: 'go-to'; readonly position: number }
-  | { readonly type: 'run' | 'pause' }
-  | { readonly type: 'change-pace'; readonly by: number }
-  | { readonly type: 'select'; readonly by: number };
-
 /** The delay between automatic steps, from slowest to fastest. */
 export const stepDelaysMs = [2000, 1000, 400, 150] as const;
 
@@ -169,40 +161,16 @@ export function selectChoiceById(state: SimulationState, id: string | null): Sim
   return { ...state, selectedId: id, selectedIndex: Math.max(0, index) };
 }
 
-/** Applies an action. */
-export function simulationReducer(
-  state: SimulationState,
-  action: SimulationAction,
-): SimulationState {
-  switch (action.type) {
-    case 'add-input':
-      return appendInput(state, action.input);
-    case 'restart':
-      return restart(state, action.seed, action.learnerParts);
-    case 'go-to':
-      return {
-        ...state,
-        position: Math.max(0, Math.min(action.position, state.moments.length - 1)),
-      };
-    case 'run':
-      return { ...state, running: true };
-    case 'pause':
-      return { ...state, running: false };
-    case 'change-pace':
-      return {
-        ...state,
-        pace: Math.max(0, Math.min(state.pace + action.by, stepDelaysMs.length - 1)),
-      };
-    case 'select':
-      return moveChoiceSelection(state, action.by);
-  }
+/** Shows the moment at `position`, or the nearest one. */
+export function goToMoment(state: SimulationState, position: number): SimulationState {
+  return { ...state, position: Math.max(0, Math.min(position, state.moments.length - 1)) };
 }
 
 /**
  * Appends an input. If the learner has rewound, discards the later moments and forks a new run from
  * there.
  */
-function appendInput(state: SimulationState, input: SimulationInput): SimulationState {
+export function appendInput(state: SimulationState, input: SimulationInput): SimulationState {
   if (isAtEnd(state)) return { ...state, inputs: [...state.inputs, input] };
   return {
     ...state,
@@ -218,7 +186,7 @@ function appendInput(state: SimulationState, input: SimulationInput): Simulation
  * Restarts the run. A new seed starts over, while different parts replay the same inputs. The
  * current moment stays on screen until the new ones arrive.
  */
-function restart(
+export function restart(
   state: SimulationState,
   seed: number,
   learnerParts: readonly string[],
@@ -239,7 +207,7 @@ function restart(
   };
 }
 
-function moveChoiceSelection(state: SimulationState, by: number): SimulationState {
+export function moveChoiceSelection(state: SimulationState, by: number): SimulationState {
   const choices = getCurrentMoment(state)?.choices ?? [];
   const selectedId = selectedChoice(state)?.id;
   const current = choices.findIndex(({ id }) => id === selectedId);

@@ -1,10 +1,11 @@
 import {
   applyChoice,
   changePace,
+  goToMoment,
+  moveChoiceSelection,
   pauseRun,
   saveRun,
   selectedChoice,
-  simulationReducer,
   startExperiment,
   startRun,
   stepBack,
@@ -90,15 +91,13 @@ export const simulationKeys: readonly SimulationKey[] = [
     keys: ['g', 'home'],
     description: msg('Jump to the start'),
     disabledReason: ifAtStart,
-    press: (state) => pauseRun(state, { type: 'go-to', position: 0 }),
+    press: (state) => pauseRun(goToMoment(state, 0)),
   },
   {
     keys: ['G', 'end'],
     description: msg('Jump to the latest moment'),
     disabledReason: ifNotReady,
-    press: (state) => ({
-      state: simulationReducer(state, { type: 'go-to', position: state.moments.length - 1 }),
-    }),
+    press: (state) => ({ state: goToMoment(state, state.moments.length - 1) }),
   },
   {
     keys: ['n'],
@@ -159,7 +158,7 @@ function select(
   by: 1 | -1,
 ): Outcome<SimulationScreenState> {
   if (!areChoicesVisible(state, context)) return showChoices(state);
-  return { state: simulationReducer(state, { type: 'select', by }) };
+  return { state: moveChoiceSelection(state, by) };
 }
 
 function showChoices(state: SimulationScreenState): Outcome<SimulationScreenState> {

@@ -1,4 +1,4 @@
-import { type SimulationState, simulationReducer } from '../../../../presenter/index.ts';
+import { moveChoiceSelection, type SimulationState } from '../../../../presenter/index.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { areChoicesVisible } from './simulation-key-context.ts';
 
@@ -7,12 +7,10 @@ import { areChoicesVisible } from './simulation-key-context.ts';
  * one. The wheel moves through visible choices, but never opens them.
  */
 export const simulationMouse: MouseHandlers<SimulationState> = {
-  onClick: { choice: (state, _, distance) => ({ state: select(state, Number(distance)) }) },
+  onClick: {
+    choice: (state, _, distance) => ({ state: moveChoiceSelection(state, Number(distance)) }),
+  },
   scroll: (state, context, lines) => ({
-    state: areChoicesVisible(state, context) ? select(state, Math.sign(lines)) : state,
+    state: areChoicesVisible(state, context) ? moveChoiceSelection(state, Math.sign(lines)) : state,
   }),
 };
-
-function select(state: SimulationState, by: number): SimulationState {
-  return simulationReducer(state, { type: 'select', by });
-}

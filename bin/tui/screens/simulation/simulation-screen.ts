@@ -1,4 +1,4 @@
-import { simulationReducers, tickSimulation } from '../../../../presenter/index.ts';
+import { playRun, simulationReducers, tickSimulation } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import type { Screen } from '../screen.ts';
 import { experimentKeys } from './experiment-keys.ts';
@@ -17,9 +17,7 @@ export const simulationScreen: Screen<SimulationScreenState, SimulationKeyContex
   },
   mode: ({ guide }) => (guide ? 'experiment' : 'simulation'),
   keyContext: getSimulationKeyContext,
-  initialEffects: ({ id, learnerParts, seed, runId, inputs }) => [
-    { effect: 'play', simulation: id, learnerParts, seed, runId, inputs },
-  ],
+  initialEffects: (state) => [playRun(state)],
   tick: tickSimulation,
   // Ignore late responses from an earlier run.
   acceptsAction: ({ runId }, action) => 'runId' in action && action.runId === runId,

@@ -1,19 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import {
   applyChoice,
+  changePace,
   stepManually,
   tickSimulation,
+  toggleRunning,
 } from '../../../../presenter/simulation/playback.ts';
 import {
+  appendInput,
   countPending,
   createSimulationState,
   getCurrentMoment,
   getEndReason,
+  goToMoment,
   isAtEnd,
-  type SimulationAction,
+  moveChoiceSelection,
+  restart,
   type SimulationState,
   selectedChoice,
-  simulationReducer,
 } from '../../../../presenter/simulation/simulation-state.ts';
 import type { SimulationMoment } from '../../ports.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
@@ -35,13 +39,9 @@ const kill = { do: 'choose', id: 'kill' } as const;
 
 type Change = (state: SimulationState) => SimulationState;
 
-/** Applies the screen's own actions and dispatched ones, in order. */
-function apply(state: SimulationState, ...changes: (SimulationAction | Change)[]): SimulationState {
-  return changes.reduce<SimulationState>(
-    (current, change) =>
-      typeof change === 'function' ? change(current) : simulationReducer(current, change),
-    state,
-  );
+/** Applies the screen's own changes and dispatched actions, in order. */
+function apply(state: SimulationState, ...changes: Change[]): SimulationState {
+  return changes.reduce((current, change) => change(current), state);
 }
 const dispatch =
   (
@@ -59,7 +59,7 @@ const started = apply(createSimulationState('etcd/raft'), receiveRun(moment('It 
 /** The state after three steps. */
 const stepped = [1, 2, 3].reduce(
   (state, number) =>
-    apply(state, { type: 'add-input', input: step }, receiveMoments(moment(`Step ${number}.`))),
+    apply(state, (run) => appendInput(run, step), receiveMoments(moment(`Step ${number}.`))),
   started,
 );
 
@@ -82,18 +82,18 @@ describe('simulation state', () => {
   });
 
   it('keeps earlier moments for rewinding', () => {
-    const back = apply(stepped, { type: 'go-to', position: 1 });
+    const back = apply(stepped, (run) => goToMoment(run, 1));
     expect(getCurrentMoment(back)?.sentences).toEqual(['Step 1.']);
     expect(back.moments).toHaveLength(4);
-    expect(apply(back, { type: 'go-to', position: -5 }).position).toBe(0);
-    expect(apply(back, { type: 'go-to', position: 99 }).position).toBe(3);
+    expect(apply(back, (run) => goToMoment(run, -5)).position).toBe(0);
+    expect(apply(back, (run) => goToMoment(run, 99)).position).toBe(3);
   });
 
   it('forks a new run when an input is sent after rewinding', () => {
     const forked = apply(
       stepped,
-      { type: 'go-to', position: 1 },
-      { type: 'add-input', input: kill },
+      (run) => goToMoment(run, 1),
+      (run) => appendInput(run, kill),
     );
     expect(forked).toMatchObject({ inputs: [step, kill], position: 2, isStarting: true });
     expect(getCurrentMoment(forked)?.sentences).toEqual(['Step 1.']);
@@ -109,8 +109,8 @@ describe('simulation state', () => {
   it('queues inputs that are sent before the previous response arrives', () => {
     const queued = apply(
       started,
-      { type: 'add-input', input: step },
-      { type: 'add-input', input: kill },
+      (run) => appendInput(run, step),
+      (run) => appendInput(run, kill),
     );
     expect(countPending(queued)).toBe(2);
     const first = apply(queued, receiveMoments(moment('Step 1.')));
@@ -119,13 +119,9 @@ describe('simulation state', () => {
   });
 
   it('starts over with a new seed, but keeps the position when only the parts change', () => {
-    const reseeded = apply(stepped, { type: 'restart', seed: 2, learnerParts: [] });
+    const reseeded = apply(stepped, (run) => restart(run, 2, []));
     expect(reseeded).toMatchObject({ seed: 2, inputs: [], position: 0, runId: stepped.runId + 1 });
-    const withLearnerParts = apply(stepped, {
-      type: 'restart',
-      seed: 1,
-      learnerParts: ['etcd/raft'],
-    });
+    const withLearnerParts = apply(stepped, (run) => restart(run, 1, ['etcd/raft']));
     expect(withLearnerParts).toMatchObject({
       learnerParts: ['etcd/raft'],
       inputs: [step, step, step],
@@ -134,7 +130,11 @@ describe('simulation state', () => {
   });
 
   it('stops when the run ends, and drops the inputs after its end', () => {
-    const running = apply(stepped, { type: 'run' }, { type: 'add-input', input: step });
+    const running = apply(
+      stepped,
+      (run) => toggleRunning(run).state,
+      (run) => appendInput(run, step),
+    );
     const ended = apply(running, receiveMoments(moment('The end.', 'All dead.')));
     expect(ended.running).toBe(false);
     const cut = apply(
@@ -167,12 +167,18 @@ describe('simulation state', () => {
   });
 
   it('keeps the selected choice across moments', () => {
-    const selected = apply(started, { type: 'select', by: 1 });
+    const selected = apply(started, (run) => moveChoiceSelection(run, 1));
     expect(selectedChoice(selected)?.id).toBe('cut');
-    const later = apply(selected, { type: 'add-input', input: step }, receiveMoments(moment('x.')));
+    const later = apply(selected, (run) => appendInput(run, step), receiveMoments(moment('x.')));
     expect(selectedChoice(later)?.id).toBe('cut');
     expect(
-      selectedChoice(apply(later, { type: 'select', by: 1 }, { type: 'select', by: 1 }))?.id,
+      selectedChoice(
+        apply(
+          later,
+          (run) => moveChoiceSelection(run, 1),
+          (run) => moveChoiceSelection(run, 1),
+        ),
+      )?.id,
     ).toBe('heal');
   });
 
@@ -185,22 +191,25 @@ describe('simulation state', () => {
     const joined = cut.map((each) =>
       each.id === 'cut-1' ? { id: 'connect-1', label: 'connect 1 again' } : each,
     );
-    const open = apply(started, receiveMoments({ ...moment('x.'), choices: cut }), {
-      type: 'select',
-      by: 1,
-    });
+    const open = apply(started, receiveMoments({ ...moment('x.'), choices: cut }), (run) =>
+      moveChoiceSelection(run, 1),
+    );
     const { state } = applyChoice(open);
     const after = apply(state, receiveMoments({ ...moment('x.'), choices: joined }));
     expect(selectedChoice(after)?.id).toBe('connect-1');
-    expect(selectedChoice(apply(after, { type: 'select', by: 1 }))?.id).toBe('cut-2');
+    expect(selectedChoice(apply(after, (run) => moveChoiceSelection(run, 1)))?.id).toBe('cut-2');
     expect(selectedChoice(apply(after, receiveMoments(moment('x.'))))?.id).toBe('cut');
   });
 
   it('clamps the speed to the available paces', () => {
-    const faster: SimulationAction = { type: 'change-pace', by: 1 };
+    const faster: Change = (run) => changePace(run, 1).state;
     expect(apply(started, faster, faster, faster, faster, faster).pace).toBe(3);
     expect(
-      apply(started, { type: 'change-pace', by: -1 }, { type: 'change-pace', by: -1 }).pace,
+      apply(
+        started,
+        (run) => changePace(run, -1).state,
+        (run) => changePace(run, -1).state,
+      ).pace,
     ).toBe(0);
   });
 });
