@@ -52,11 +52,11 @@ export {
 } from './lesson/quiz-state.ts';
 export { moreHeading, referenceBlocks } from './lesson/reference-blocks.ts';
 export { memoizeLast } from './memoize-last.ts';
+export { systemClock } from './ports/clock-port.ts';
 export { createGraderPort } from './ports/grader-port.ts';
 export { LearnerContext } from './ports/learner-context.ts';
 export { hasPassingVersionToRestore } from './ports/plan-target.ts';
 export type {
-  ClockPort,
   EditorPosition,
   ExerciseText,
   GraderPort,

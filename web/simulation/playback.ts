@@ -5,6 +5,7 @@ import {
   SimulationRunner,
   type SimulationState,
   simulationReducers,
+  systemClock,
   tickSimulation,
 } from '../../presenter/index.ts';
 
@@ -25,7 +26,7 @@ export class Playback {
     this.#runner = new SimulationRunner(
       {
         simulator: { open, parts: () => [] },
-        clock: { after },
+        clock: systemClock,
         log: { path: 'console', write: console.warn },
       },
       (action) => this.run((state) => ({ state: reduce(state, action) })),
@@ -66,9 +67,4 @@ function reduce(state: SimulationState, action: RunnerAction): SimulationState {
     default:
       return state;
   }
-}
-
-function after(ms: number, callback: () => void): () => void {
-  const timer = setTimeout(callback, ms);
-  return () => clearTimeout(timer);
 }

@@ -10,6 +10,7 @@ import {
   createWorkspacePort,
   LearnerContext,
   type SharedPorts,
+  systemClock,
 } from '../../presenter/index.ts';
 import { element } from '../frame/element.ts';
 import { CrashMarker } from '../storage/crash-marker.ts';
@@ -55,11 +56,6 @@ export function createWorkbench(): Workbench {
     editor,
     notice: ports.workspace.notice() ?? updateNotice,
     log: { path: 'the browser console', write: console.warn },
-    clock: {
-      after(ms, callback) {
-        const timer = setTimeout(callback, ms);
-        return () => clearTimeout(timer);
-      },
-    },
+    clock: systemClock,
   };
 }

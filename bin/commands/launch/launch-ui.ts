@@ -1,12 +1,12 @@
 import { courseRoot } from '../../../grader/index.ts';
 import { nextItem, noProgress, readCourseOutline, restoreEditor } from '../../../learner/index.ts';
 import {
-  type ClockPort,
   createGraderPort,
   createProgressPort,
   createSimulatorPort,
   createWorkspacePort,
   LearnerContext,
+  systemClock,
 } from '../../../presenter/index.ts';
 import { activateLanguage, getActiveLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import type { ExitCode } from '../../exit-code.ts';
@@ -22,13 +22,6 @@ import { getClusterReminder, printExitSummary } from './exit-summary.ts';
 import { createGoalPort } from './goal-port.ts';
 import { createLanguagePort } from './language-port.ts';
 import { createLogPort } from './log-port.ts';
-
-const clock: ClockPort = {
-  after: (ms, callback) => {
-    const timer = setTimeout(callback, ms);
-    return () => clearTimeout(timer);
-  },
-};
 
 /** Runs the terminal UI, and prints the last verdict to the normal screen when it exits. */
 export async function launchUi(flag: string | undefined): Promise<ExitCode> {
@@ -54,7 +47,7 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
   // If a lesson was open, the first frame needs it. Otherwise the lesson parser loads after the
   // first frame.
   if (ports.progress.read().place.screen === 'lesson') await content.prepare();
-  const exited = runTerminalUi({ ...ports, grader, clock, log });
+  const exited = runTerminalUi({ ...ports, grader, clock: systemClock, log });
   await content.prepare();
   preloadNextLesson(content, context);
   const summary = await exited;
