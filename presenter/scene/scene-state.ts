@@ -24,18 +24,9 @@ export const initialPlayback = { events: [], index: 0, beats: 0, paused: false }
 
 export function createSceneState(
   id: string,
-  {
-    screenReader,
-    reducedMotion,
-  }: { readonly screenReader: boolean; readonly reducedMotion: boolean },
+  { reducedMotion }: Pick<SceneState, 'reducedMotion'>,
 ): SceneState {
-  return {
-    kind: 'scene',
-    id,
-    ...initialPlayback,
-    showsCommands: false,
-    reducedMotion: screenReader || reducedMotion,
-  };
+  return { kind: 'scene', id, ...initialPlayback, showsCommands: false, reducedMotion };
 }
 
 /** Returns the events up to and including the current one. */

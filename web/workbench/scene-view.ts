@@ -57,7 +57,7 @@ export function mountScene(
   ];
   const view = new PictureView(stage);
   // With reduced motion the terminal skips to the end. Here, the scene waits at its start instead.
-  const initial = createSceneState(id, { screenReader: false, reducedMotion: false });
+  const initial = createSceneState(id, { reducedMotion: false });
   let state = initial;
   let verdict: ResultRecord | undefined;
 

@@ -47,7 +47,7 @@ export interface SessionSettings {
   readonly showBackticks: boolean;
   /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */
   readonly screenReader: boolean;
-  /** Whether animation and autoplay are disabled. */
+  /** Whether animation, autoplay and live updates are off. A screen reader implies it. */
   readonly reducedMotion: boolean;
   /** Whether the terminal reports mouse events. */
   readonly mouse?: boolean;

@@ -62,7 +62,7 @@ export function renderApp(
     size,
     showBackticks: screenReader,
     screenReader,
-    reducedMotion: env.REDUCED_MOTION === '1',
+    reducedMotion: screenReader || env.REDUCED_MOTION === '1',
   });
   const frameBuffer = createRecordingFrameBuffer(size);
   const keyboard = fakeKeyboard();

@@ -2,7 +2,6 @@ import { lookUpExercise } from '../../../../presenter/index.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import type { MachineAction } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { isManualRefresh } from './cluster-screen-view.ts';
 import { adjacentPane, type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';
 import { getPaneRows, getRowKeys } from './pane-rows.ts';
 import { listNamespaces, listResources } from './panes/object-rows.ts';
@@ -47,7 +46,7 @@ export function getClusterKeyContext(
     nextPane: adjacentPane(pane, 1),
     paused,
     onlyMine: state.onlyMine,
-    manualRefresh: isManualRefresh(context),
+    manualRefresh: context.reducedMotion,
     hasExercise: Boolean(row?.exercise && lookUpExercise(context.outline, row.exercise)),
     hasLocation: row?.errorLocation !== undefined,
     hasEditor: row?.errorLocation !== undefined && context.editor() !== null,

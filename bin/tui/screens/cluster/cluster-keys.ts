@@ -8,7 +8,6 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Movement } from '../../text/page.ts';
 import type { ClusterKeyContext } from './cluster-key-context.ts';
 import { clusterLayout } from './cluster-layout.ts';
-import { isManualRefresh } from './cluster-screen-view.ts';
 import { adjacentPane, type ClusterState, moveSelection, resumeUpdates } from './cluster-state.ts';
 import { getPaneRows, getRowKeys, selectedRow } from './pane-rows.ts';
 import { machineRows } from './panes/machine-rows.ts';
@@ -176,7 +175,7 @@ function stopLeader(state: ClusterState): ClusterOutcome {
 
 /** Pauses or resumes updates. If the screen only updates on request, refreshes it once instead. */
 function togglePause(state: ClusterState, context: ScreenContext): ClusterOutcome {
-  if (isManualRefresh(context)) return { state: { ...resumeUpdates(state), paused: true } };
+  if (context.reducedMotion) return { state: { ...resumeUpdates(state), paused: true } };
   return { state: state.paused ? resumeUpdates(state) : { ...state, paused: true } };
 }
 

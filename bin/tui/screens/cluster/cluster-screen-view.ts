@@ -31,7 +31,7 @@ import { disruptionQuestion, messages } from './wording.ts';
  * Renders the live cluster screen: a picture of the cluster, four panes, and a description of the
  * selected row. The panes list API objects, machines (nodes and etcd members), parts (which code
  * each exercise contributes) and the activity log. They form two columns in a wide terminal and are
- * stacked in a narrow one. A screen reader (`spoken`) gets only the focused pane.
+ * stacked in a narrow one. A screen reader gets only the focused pane.
  */
 export const clusterScreenView: ScreenView<ClusterState> = {
   header: ({ view, status, goal }) => [
@@ -44,22 +44,11 @@ export const clusterScreenView: ScreenView<ClusterState> = {
   status: ({ paused, status, confirming }, context) => {
     if (status !== 'live') return [];
     if (confirming) return [span(disruptionQuestion(confirming.action)!, 'warning')];
-    if (isManualRefresh(context)) return [span(t(messages.manualRefresh), 'muted')];
+    if (context.reducedMotion) return [span(t(messages.manualRefresh), 'muted')];
     return paused ? [span(t(messages.paused), 'warning')] : [];
   },
   body: drawBody,
 };
-
-/**
- * Returns whether the screen only updates on request, which is the case with a screen reader or
- * reduced motion.
- */
-export function isManualRefresh({
-  screenReader,
-  reducedMotion,
-}: Pick<ScreenContext, 'screenReader' | 'reducedMotion'>): boolean {
-  return screenReader || reducedMotion;
-}
 
 /** Summarizes how many nodes and etcd members are healthy. */
 function healthSummary({ nodes, members }: ClusterView): Line {

@@ -2,7 +2,7 @@ import { msg } from '../../../../text/messages.ts';
 import type { Screen } from '../screen.ts';
 import { type ClusterKeyContext, getClusterKeyContext } from './cluster-key-context.ts';
 import { clusterKeys, confirmDisruptionKeymap, noClusterKeys } from './cluster-keys.ts';
-import { clusterScreenView, isManualRefresh } from './cluster-screen-view.ts';
+import { clusterScreenView } from './cluster-screen-view.ts';
 import { type ClusterState, type Pane, receiveSnapshot, selectRow } from './cluster-state.ts';
 
 type ClusterMode = 'cluster' | 'no-cluster' | 'confirm';
@@ -26,7 +26,8 @@ export const clusterScreen: Screen<ClusterState, ClusterKeyContext, ClusterMode>
   reducers: {
     'cluster-updated': (state, { view }, context) => {
       const updated = receiveSnapshot(state, view);
-      return isManualRefresh(context) ? { ...updated, paused: true } : updated;
+      // Without motion, the screen only updates on request.
+      return context.reducedMotion ? { ...updated, paused: true } : updated;
     },
     // While a cluster is starting, it's expected to be absent.
     'cluster-absent': (state, { error }) =>

@@ -20,7 +20,7 @@ import { t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page, visibleLines } from '../../text/page.ts';
-import { isManualRefresh, ruleLine } from '../cluster/cluster-screen-view.ts';
+import { ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
 import { type GoalState, goalAfter, revealedHints } from './goal-state.ts';
 import { messages } from './wording.ts';
@@ -132,7 +132,7 @@ function podLines(
   context: ScreenContext,
   maxRows: number,
 ): Line[] | null {
-  if (status !== 'playing' || !view || maxRows < 1 || isManualRefresh(context)) return null;
+  if (status !== 'playing' || !view || maxRows < 1 || context.reducedMotion) return null;
   const { columns } = context.size;
   const objects = view.objects.toSorted((a, b) => Number(a.isWell) - Number(b.isWell));
   const rows = objectRows({ ...view, objects }, { resource: 'pods', namespace: goal.name });

@@ -44,8 +44,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: msg('Step forward'),
     footer: { rank: 1, label: msg('simulation::step') },
     disabledReason: ifOver,
-    press: (state, { reducedMotion, screenReader }) =>
-      stepManually(hideChoices(state), reducedMotion || screenReader),
+    press: (state, { reducedMotion }) => stepManually(hideChoices(state), reducedMotion),
   },
   {
     keys: ['left', 'h'],
