@@ -1,17 +1,22 @@
 import { type ClusterPicture, drawCluster, narrateCluster, padText } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { breakCommand } from '../../content/index.ts';
-import { indentLines, type Line, line, span, widthOf, wrapLine } from '../../text/index.ts';
+import {
+  indentLines,
+  type Line,
+  line,
+  lineWidth,
+  span,
+  widthOf,
+  wrapLine,
+} from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { renderPicture } from './render-picture.ts';
 
 /** Renders the text of one scene event, for both the plain command and the terminal UI. */
 export function renderSceneEvent(event: SceneEvent, columns: number): Line[] {
-  const hangingIndent = (head: Line, text: Line): Line[] => {
-    const width = head.reduce((sum, each) => sum + widthOf(each.text), 0);
-    const [first = [], ...others] = wrapLine(text, columns - width);
-    return [[...head, ...first], ...indentLines(others, ' '.repeat(width))];
-  };
+  const hangingIndent = (head: Line, text: Line): Line[] =>
+    indentLines(wrapLine(text, columns - lineWidth(head)), head);
   switch (event.kind) {
     case 'preparing':
       return wrapLine(line(event.text, 'muted'), columns);

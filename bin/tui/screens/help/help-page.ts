@@ -32,7 +32,8 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
   const keyContext = screen.keyContext(state, context);
   const width = context.size.columns - panelBorder.columns;
   const isDisabled = (key: AnyBinding) => getDisabledReason(key, keyContext) !== null;
-  const others = keys.filter((key) => !isMove(key));
+  // Learners discover movement keys on their own, so they're listed last.
+  const others = keys.filter((key) => !key.isMovement);
   const draw = (key: AnyBinding) => keyLines(key, width);
   const blocks = [
     section(t(title), others.filter((key) => !isDisabled(key)).flatMap(draw)),
@@ -42,7 +43,7 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
         .filter(isDisabled)
         .flatMap((key) => keyLines(key, width, getDisabledReason(key, keyContext)!)),
     ),
-    section(t('Navigation'), keys.filter(isMove).flatMap(draw)),
+    section(t('Navigation'), keys.filter((key) => key.isMovement).flatMap(draw)),
     section(
       t('Mouse'),
       context.mouse
@@ -67,11 +68,6 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
     bodyRows(context.size) - panelBorder.rows,
   );
 });
-
-/** Learners discover movement keys on their own, so they're listed last. */
-function isMove({ isMovement }: AnyBinding): boolean {
-  return isMovement === true;
-}
 
 function section(title: string, lines: readonly Line[]): Line[] {
   return lines.length > 0 ? [[span(title, 'heading')], ...lines] : [];

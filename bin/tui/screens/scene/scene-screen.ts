@@ -124,7 +124,7 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
 
 /**
  * Plays a scene: an animated picture of a cluster, captioned with each call to the learner's code
- * and its result. Events arrive through `scene-told` and collect in `state.events`, and `index` is
+ * and its result. Events arrive through `scene-event` and collect in `state.events`, and `index` is
  * the one on screen. Clock ticks (`scene-beat`) drive playback, and the arrow keys move between
  * "stops", the events at which it can pause. A scene belongs to one exercise, except for the
  * finale.
