@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseGlossary } from '../../content/glossary.ts';
 import { readBlocks } from '../../content/markdown/read-blocks.ts';
+import { nextItem } from '../../learner/index.ts';
 import { nextFromLastScreen } from '../../learner/outline/active-path.ts';
 import { titleOf } from '../../learner/outline/outline.ts';
 import { markLessonRead, noProgress, setPlace } from '../../learner/progress/progress-state.ts';
@@ -9,7 +10,6 @@ import { createFixtureContent } from './fixture/course.ts';
 import { fixtureOutline } from './fixture/outline.ts';
 import { partialProgress } from './fixture/ports.ts';
 import { passedRecord } from './fixture/records.ts';
-import { nextItem } from './session/screen-context.ts';
 import { renderApp, type TestApp } from './testing/render-app.tsx';
 
 let app: TestApp;

@@ -1,4 +1,17 @@
+import type { ConformanceScore, Goal, LiveCluster } from '../../cluster/index.ts';
+import type { Lesson } from '../../content/index.ts';
+import type { Outline } from '../../learner/index.ts';
 import type {
+  EditorPosition,
+  ExerciseText,
+  KitTypes,
+  ScenePort,
+  SearchDocument,
+  SharedPorts,
+} from '../../presenter/index.ts';
+
+// Types that the screens share with the rest of the course.
+export type {
   ActivityEntry,
   ClusterView,
   ComponentView,
@@ -10,16 +23,16 @@ import type {
   ObjectView,
   SceneEvent,
 } from '../../cluster/index.ts';
-import type { Lesson, LessonBlock, Question } from '../../content/index.ts';
-import type {
+export type { Lesson, LessonBlock, Question } from '../../content/index.ts';
+export type {
   Difference,
   ResultRecord,
-  SimulationInput,
   SimulationFrame as SimulationMoment,
+  SimulationInput,
   SourceLocation,
   TestResult,
 } from '../../grader/index.ts';
-import type {
+export type {
   ExerciseItem,
   LessonProgress,
   Outline,
@@ -28,44 +41,6 @@ import type {
   Position,
   Progress,
 } from '../../learner/index.ts';
-import type {
-  EditorPosition,
-  ExerciseText,
-  KitTypes,
-  ScenePort,
-  SearchDocument,
-  SharedPorts,
-} from '../../presenter/index.ts';
-
-/** Types that the screens share with the rest of the course. */
-export type {
-  ActivityEntry,
-  ClusterView,
-  ComponentView,
-  ConformanceScore,
-  Difference,
-  ExerciseItem,
-  Goal,
-  Lesson,
-  LessonBlock,
-  LessonProgress,
-  LiveCluster,
-  MemberView,
-  NodeView,
-  ObjectView,
-  Outline,
-  OutlineItem,
-  Place,
-  Position,
-  Progress,
-  Question,
-  ResultRecord,
-  SceneEvent,
-  SimulationInput,
-  SimulationMoment,
-  SourceLocation,
-  TestResult,
-};
 
 /** Provides validated lessons and exercises. Throws if one doesn't exist. */
 export interface ContentPort {

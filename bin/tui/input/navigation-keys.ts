@@ -1,5 +1,6 @@
 import { warmUpId } from '../../../content/index.ts';
 import { storyId } from '../../../exercises/index.ts';
+import { hasPassed } from '../../../learner/index.ts';
 import { type ItemRef, lookUpExercise } from '../../../presenter/index.ts';
 import { msg, t } from '../../../text/messages.ts';
 import { openDueCheckpoint } from '../screens/checkpoint/checkpoint-navigation.ts';
@@ -8,7 +9,7 @@ import { initialFindState } from '../screens/find/find-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import { openCompletionSummary } from '../screens/summary/completion.ts';
 import type { Navigation, Outcome } from '../session/outcome.ts';
-import { getAdjacentItem, hasPassed, type ScreenContext } from '../session/screen-context.ts';
+import { getAdjacentItem, type ScreenContext } from '../session/screen-context.ts';
 import { ifFirstStep, ifLastStep, ifNoSimulation } from './disabled-reasons.ts';
 import type { KeyBinding, SharedKeyBinding } from './key-binding.ts';
 import type { PlayKeyContext, StepKeyContext } from './key-context.ts';

@@ -7,6 +7,7 @@ import {
   findInterruptedCheckpoint,
   isJustFinished,
   isNewLearner,
+  nextItem,
 } from '../../../learner/index.ts';
 import { findItem, type ItemRef } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
@@ -22,7 +23,7 @@ import { createSummaryState } from '../screens/summary/summary-state.ts';
 import { getScreen } from '../screens.ts';
 import { type Effect, save } from './effect.ts';
 import type { CloseMode, Navigation } from './outcome.ts';
-import { nextItem, type ScreenContext } from './screen-context.ts';
+import type { ScreenContext } from './screen-context.ts';
 
 /** The new screen stack, bottom first, and the effects to run. */
 export interface NavigationResult {

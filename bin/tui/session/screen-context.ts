@@ -4,22 +4,15 @@ import { storyId } from '../../../exercises/index.ts';
 import { getExerciseSteps } from '../../../grader/index.ts';
 import type { EarlierWork, VerdictLookup } from '../../../learner/index.ts';
 import {
-  clusterItems,
   exerciseProgress,
   formatEarnedPoints,
-  formatMinutes,
   getRecommendedOrder,
-  hasPassed,
   isDone,
   isPassing,
-  isRead,
   itemAfter,
   itemsOf,
-  lessonProgress,
   listPassingSteps,
   maxPoints,
-  minutesLeft,
-  nextItem,
 } from '../../../learner/index.ts';
 import { sum } from '../../../platform/index.ts';
 import type { ItemRef, KitTypes, SavedRun, SearchDocument } from '../../../presenter/index.ts';
@@ -183,19 +176,3 @@ export function formatExerciseProgress(
     worth: maxPoints(exercise),
   });
 }
-
-/** Progress and ordering queries, re-exported for the screens. */
-export {
-  clusterItems,
-  exerciseProgress,
-  formatMinutes,
-  hasPassed,
-  isDone,
-  isPassing,
-  isRead,
-  itemsOf,
-  lessonProgress,
-  maxPoints,
-  minutesLeft,
-  nextItem,
-};

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
+import { hasPassed } from '../../../learner/index.ts';
 import { noProgress } from '../../../learner/progress/progress-state.ts';
 import { frontScreen } from '../app-state.ts';
 import { createFixturePorts, type FixtureOptions, partialProgress } from '../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../fixture/records.ts';
 import { fixtureSettings } from '../fixture/session.ts';
-import { hasPassed } from './screen-context.ts';
 import { Session } from './session.ts';
 
 function open(options: FixtureOptions = {}) {

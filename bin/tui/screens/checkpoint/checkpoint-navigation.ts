@@ -4,12 +4,13 @@ import {
   isCheckpointPending,
   listMilestones,
   type Milestone,
+  nextItem,
 } from '../../../../learner/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, type GoalState, goalItemStatus } from '../goal/goal-state.ts';
 import type { ScreenState } from '../screen-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';

@@ -1,4 +1,5 @@
 import { listFailures } from '../../../../grader/index.ts';
+import { hasPassed } from '../../../../learner/index.ts';
 import {
   findItem,
   getGroupHints,
@@ -12,7 +13,7 @@ import type {
   StepKeyContext,
 } from '../../input/key-context.ts';
 import { getAdjacentSteps } from '../../input/navigation-keys.ts';
-import { hasPassed, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { scrollEdges, topLineAt } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
 import { getWatchMode, type WatchKeyContext } from '../scene/watch-key.ts';

@@ -1,6 +1,6 @@
+import { exerciseProgress } from '../../../../learner/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
-import { exerciseProgress } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import { applyPendingSearch, searchBrief } from './brief-reading.ts';
 import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-key-context.ts';

@@ -1,6 +1,7 @@
 import { translateStepTitle } from '../../../../grader/index.ts';
 import {
   assignmentMessages as assignmentWords,
+  exerciseProgress,
   findAssignmentOf,
   formatEarnedPoints,
   getAssignedPath,
@@ -37,12 +38,7 @@ import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts'
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import { searchLine } from '../../components/search-line.ts';
 import type { ExerciseItem, ResultRecord } from '../../ports.ts';
-import {
-  componentOf,
-  exerciseProgress,
-  getAdjacentItem,
-  type ScreenContext,
-} from '../../session/screen-context.ts';
+import { componentOf, getAdjacentItem, type ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, topLineAt, visibleLines } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
 import { checkpointNotice } from '../checkpoint/checkpoint-navigation.ts';

@@ -1,8 +1,8 @@
+import { exerciseProgress } from '../../../../learner/index.ts';
 import { getGroupHints, requestHint, suggestHintGroup } from '../../../../presenter/index.ts';
 import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { exerciseProgress } from '../../session/screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
 import { overlayPage } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';

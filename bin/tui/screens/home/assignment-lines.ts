@@ -4,13 +4,14 @@ import {
   formatDeadline,
   isReadyToHandIn,
   listUnfinished,
+  minutesLeft,
   type Scores,
   scoreAssignment,
 } from '../../../../learner/index.ts';
 import { memoizeLast } from '../../../../presenter/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
 import { joinSentences, t } from '../../../../text/messages.ts';
-import { minutesLeft, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 
 // Results are read from files, so they're only reread when the progress changes.
 const memoizedScores = memoizeLast(

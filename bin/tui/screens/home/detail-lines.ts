@@ -2,9 +2,14 @@ import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/in
 import { translateStepTitle } from '../../../../grader/index.ts';
 import {
   checkpointMinutes,
+  exerciseProgress,
   findDueCheckpoint,
   formatCheckpointTitle,
   formatEarnedPoints,
+  formatMinutes,
+  isPassing,
+  minutesLeft,
+  nextItem,
   titleOf,
 } from '../../../../learner/index.ts';
 import { builtWords, checkpointWords, findEnding, findItem } from '../../../../presenter/index.ts';
@@ -23,14 +28,9 @@ import { difficultyLabel } from '../../components/item-labels.ts';
 import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';
 import {
   componentOf,
-  exerciseProgress,
   formatExerciseProgress,
-  formatMinutes,
   getTotals,
   isClusterPart,
-  isPassing,
-  minutesLeft,
-  nextItem,
   type ScreenContext,
 } from '../../session/screen-context.ts';
 import { formatGoalSummary } from '../goal/goal-state.ts';

@@ -1,8 +1,9 @@
+import { isPassing, nextItem } from '../../../../learner/index.ts';
 import { lookUpExercise } from '../../../../presenter/index.ts';
 import type { ExerciseItem } from '../../ports.ts';
 import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { isPassing, nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { firstUnreachedIndex } from '../goal/goal-state.ts';
 import { homeList } from './home-list.ts';
 import { isAllShown } from './home-sections.ts';

@@ -1,3 +1,4 @@
+import { nextItem } from '../../../../learner/index.ts';
 import { createSceneState } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
@@ -12,7 +13,7 @@ import { listKeys } from '../../input/move-keys.ts';
 import { clusterKey, findKey, storyKey } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { openDueCheckpoint, resumeCheckpoint } from '../checkpoint/checkpoint-navigation.ts';
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';

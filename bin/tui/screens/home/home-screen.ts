@@ -1,8 +1,8 @@
-import { isOnFocusedPath } from '../../../../learner/index.ts';
+import { isOnFocusedPath, nextItem } from '../../../../learner/index.ts';
 import { findEnding } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
-import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { ForegroundOptions, Screen } from '../screen.ts';
 import { applyHomeAction, findOfferedScene, revealSelection } from './home-actions.ts';
 import { type HomeKeyContext, homeKeys } from './home-keys.ts';

@@ -1,5 +1,6 @@
 import {
   formatEarnedPoints,
+  formatMinutes,
   isDone,
   isReadyToHandIn,
   listMilestones,
@@ -21,7 +22,7 @@ import { isWide } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import { corePathSymbol, statusLegend } from '../../components/symbols.ts';
-import { formatMinutes, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { itemsOf } from '../../../../learner/index.ts';
 import { recordGrading } from '../../../../learner/progress/exercise-progress.ts';
 import {
   markLessonRead,
@@ -7,7 +8,6 @@ import {
 } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline, fullOutline } from '../../fixture/outline.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
-import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 

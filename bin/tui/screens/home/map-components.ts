@@ -1,10 +1,10 @@
+import { itemsOf } from '../../../../learner/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
   getItemStatus,
   getTotals,
   type ItemStatus,
-  itemsOf,
   type ScreenContext,
 } from '../../session/screen-context.ts';
 

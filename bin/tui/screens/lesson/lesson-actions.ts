@@ -1,5 +1,6 @@
+import { isRead } from '../../../../learner/index.ts';
 import type { Navigation, Outcome } from '../../session/outcome.ts';
-import { isRead, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { lessonPage } from './lesson-page.ts';
 import {
   getSaveEffects,

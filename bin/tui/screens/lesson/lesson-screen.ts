@@ -1,6 +1,7 @@
+import { lessonProgress } from '../../../../learner/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
-import { lessonProgress, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { scrollToPhrase } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
 import { applyLessonAction } from './lesson-actions.ts';

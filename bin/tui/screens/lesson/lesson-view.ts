@@ -1,4 +1,10 @@
-import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
+import {
+  exerciseProgress,
+  formatEarnedPoints,
+  isRead,
+  maxPoints,
+  titleOf,
+} from '../../../../learner/index.ts';
 import { countCorrectAnswers, highlightLines } from '../../../../presenter/index.ts';
 import {
   clickable,
@@ -15,11 +21,8 @@ import { joinHorizontally, panel } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import {
   componentOf,
-  exerciseProgress,
   exercisesOf,
   getAdjacentItem,
-  isRead,
-  maxPoints,
   type ScreenContext,
 } from '../../session/screen-context.ts';
 import { scrollPercent, topLineAt, visibleLines } from '../../text/page.ts';

@@ -1,4 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
+import { isPassing } from '../../../../learner/index.ts';
 import {
   advanceBeat,
   getEndEvent,
@@ -17,7 +18,7 @@ import type { KeyBinding } from '../../input/key-binding.ts';
 import { getAdjacentSteps, nextStepKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { isPassing, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';
 import { createSummaryState } from '../summary/summary-state.ts';

@@ -1,15 +1,12 @@
 import { warmUpId } from '../../../../content/index.ts';
+import { exerciseProgress } from '../../../../learner/index.ts';
 import { createSceneState, lookUpExercise } from '../../../../presenter/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import {
-  exerciseProgress,
-  isClusterPart,
-  type ScreenContext,
-} from '../../session/screen-context.ts';
+import { isClusterPart, type ScreenContext } from '../../session/screen-context.ts';
 import { initialClusterState } from '../cluster/cluster-state.ts';
 import { messages } from './wording.ts';
 

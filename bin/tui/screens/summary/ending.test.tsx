@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { firstOutageId } from '../../../../exercises/index.ts';
+import { itemsOf } from '../../../../learner/index.ts';
 import { markGoalReached, markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { createFixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { corePathIds, createPassedProgress } from '../../fixture/passed-progress.ts';
 import type { FixtureOptions } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
-import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 

@@ -1,7 +1,7 @@
-import { titleOf } from '../../../../learner/index.ts';
+import { nextItem, titleOf } from '../../../../learner/index.ts';
 import { findEnding } from '../../../../presenter/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
-import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 
 /** Something to do after finishing the core path or the course. */
 export interface Suggestion {

@@ -1,6 +1,14 @@
 import { warmUpId } from '../../../../content/index.ts';
 import { storyId } from '../../../../exercises/index.ts';
-import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
+import {
+  clusterItems,
+  exerciseProgress,
+  formatEarnedPoints,
+  isDone,
+  maxPoints,
+  nextItem,
+  titleOf,
+} from '../../../../learner/index.ts';
 import { sum } from '../../../../platform/index.ts';
 import {
   areAllExercisesPassed,
@@ -23,14 +31,9 @@ import { bodyRows } from '../../components/layout.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type { ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
-  clusterItems,
-  exerciseProgress,
   getItemStatus,
   getTotals,
   isClusterPart,
-  isDone,
-  maxPoints,
-  nextItem,
   type ScreenContext,
 } from '../../session/screen-context.ts';
 import { createPage, type Page } from '../../text/page.ts';

@@ -1,4 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
+import { nextItem } from '../../../../learner/index.ts';
 import {
   builtWords,
   createSceneState,
@@ -14,7 +15,7 @@ import type { ContinueKeyContext, MoveKeyContext } from '../../input/key-context
 import { pagerKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
 import { type Effect, save } from '../../session/effect.ts';
-import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
 import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
+import { itemsOf } from '../../../../learner/index.ts';
 import { recordGrading } from '../../../../learner/progress/exercise-progress.ts';
 import { noProgress } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { partialProgress } from '../../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Progress } from '../../ports.ts';
-import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { renderApp, sizes, small, type TestApp } from '../../testing/render-app.tsx';
 
