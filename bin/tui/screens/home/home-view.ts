@@ -28,7 +28,7 @@ import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignme
 import { drawMap } from './cluster-map.ts';
 import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from './detail-lines.ts';
 import { findOfferedScene } from './home-actions.ts';
-import { homeLayout } from './home-layout.ts';
+import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
 import { entryComponent, isAllShown, narrowToListed } from './home-sections.ts';
 import { findListMatches, type HomeState } from './home-state.ts';
@@ -148,10 +148,22 @@ function drawBody(state: HomeState, context: ScreenContext): Line[] {
   const component = (item && entryComponent(item, context.outline)) ?? null;
   const small = layout.shape === 'small';
   const width = layout.details.width - (small ? 2 : 4);
-  const visibleContext = narrowToListed(state, context);
-  const details = item ? (small ? shortDetailLines : detailLines)(item, visibleContext, width) : [];
+  const details = item
+    ? (small ? shortDetailLines : detailLines)(item, narrowToListed(state, context), width)
+    : [];
+  return arrangePanels(state, context, layout, component, details);
+}
+
+function arrangePanels(
+  state: HomeState,
+  context: ScreenContext,
+  layout: HomeLayout,
+  component: string | null,
+  details: readonly Line[],
+): Line[] {
   const { map, list } = layout;
-  if (small)
+  const visibleContext = narrowToListed(state, context);
+  if (layout.shape === 'small')
     return [
       ...fitBlock(drawSmallMap(visibleContext, component), map.width, map.height),
       ...fitBlock(
