@@ -113,7 +113,6 @@ const effectHandlers: EffectHandlers = {
   'run-outage-trial': (_, { goals }) => goals.runTrial(),
   'open-shell': ({ goal, briefing }, { ports, terminal }) =>
     terminal.handOver(() => ports.goals.runShell(goal, briefing)),
-
   'create-workspace': async ({ from }, { ports, dispatch, openFirstScreen }) => {
     // A repeated key press can arrive while the workspace is being restored.
     if (ports.workspace.exists()) return;

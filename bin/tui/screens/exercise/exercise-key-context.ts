@@ -71,7 +71,6 @@ export function getExerciseKeyContext(
 ): ExerciseKeyContext {
   const { id, text, record, reading, folds, pane, overlay } = state;
   const exercise = lookUpExercise(context.outline, id);
-
   const lesson = exercise && findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
   return {
     ...getScrollEdges(state, context),

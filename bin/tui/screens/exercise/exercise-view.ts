@@ -153,7 +153,6 @@ function unseenVerdictLine(record: ResultRecord, { outline }: ScreenContext): Li
 
 function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   const layout = exerciseLayout(context);
-
   const overlay = state.overlay ? overlayPanel(state, state.overlay, context) : [];
   if (state.overlay?.kind === 'versions' && state.overlay.versions.length > 0)
     return [
