@@ -52,11 +52,11 @@ export {
 } from './lesson/quiz-state.ts';
 export { moreHeading, referenceBlocks } from './lesson/reference-blocks.ts';
 export { memoizeLast } from './memoize-last.ts';
+export { systemClock } from './ports/clock-port.ts';
 export { createGraderPort } from './ports/grader-port.ts';
 export { LearnerContext } from './ports/learner-context.ts';
 export { hasPassingVersionToRestore } from './ports/plan-target.ts';
 export type {
-  ClockPort,
   EditorPosition,
   ExerciseText,
   GraderPort,
@@ -117,6 +117,7 @@ export {
   applyChoice,
   changePace,
   pauseRun,
+  playRun,
   resetRun,
   type SimulationEffect,
   type SimulationOutcome,
@@ -136,11 +137,12 @@ export {
   getChosenLabel,
   getCurrentMoment,
   getEndReason,
+  goToMoment,
   isAtEnd,
+  moveChoiceSelection,
   type SavedRun,
   type SimulationState,
   saveRun,
   selectChoiceById,
   selectedChoice,
-  simulationReducer,
 } from './simulation/simulation-state.ts';

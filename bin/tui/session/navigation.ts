@@ -7,6 +7,7 @@ import {
   findInterruptedCheckpoint,
   isJustFinished,
   isNewLearner,
+  nextItem,
 } from '../../../learner/index.ts';
 import { findItem, type ItemRef } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
@@ -20,9 +21,9 @@ import type { ForegroundOptions } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { createSummaryState } from '../screens/summary/summary-state.ts';
 import { getScreen } from '../screens.ts';
-import type { Effect } from './effect.ts';
+import { type Effect, save } from './effect.ts';
 import type { CloseMode, Navigation } from './outcome.ts';
-import { nextItem, type ScreenContext } from './screen-context.ts';
+import type { ScreenContext } from './screen-context.ts';
 
 /** The new screen stack, bottom first, and the effects to run. */
 export interface NavigationResult {
@@ -185,7 +186,7 @@ export function savePlaceEffects(
   const place: Place | undefined = milestone
     ? { screen: 'home', id: milestone.id, inCheckpoint: true }
     : getForegroundOptions(screens.at(-1)!).place;
-  return place ? [{ effect: 'save-place', place }] : [];
+  return place ? [save((progress) => progress.savePlace(place))] : [];
 }
 
 /** Selects the open item on the home screen, so that it's selected when the learner returns. */

@@ -4,22 +4,15 @@ import { storyId } from '../../../exercises/index.ts';
 import { getExerciseSteps } from '../../../grader/index.ts';
 import type { EarlierWork, VerdictLookup } from '../../../learner/index.ts';
 import {
-  clusterItems,
   exerciseProgress,
   formatEarnedPoints,
-  formatMinutes,
   getRecommendedOrder,
-  hasPassed,
   isDone,
   isPassing,
-  isRead,
   itemAfter,
   itemsOf,
-  lessonProgress,
   listPassingSteps,
   maxPoints,
-  minutesLeft,
-  nextItem,
 } from '../../../learner/index.ts';
 import { sum } from '../../../platform/index.ts';
 import type { ItemRef, KitTypes, SavedRun, SearchDocument } from '../../../presenter/index.ts';
@@ -47,7 +40,7 @@ export interface SessionSettings {
   readonly showBackticks: boolean;
   /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */
   readonly screenReader: boolean;
-  /** Whether animation and autoplay are disabled. */
+  /** Whether animation, autoplay and live updates are off. A screen reader implies it. */
   readonly reducedMotion: boolean;
   /** Whether the terminal reports mouse events. */
   readonly mouse?: boolean;
@@ -183,19 +176,3 @@ export function formatExerciseProgress(
     worth: maxPoints(exercise),
   });
 }
-
-/** Progress and ordering queries, re-exported for the screens. */
-export {
-  clusterItems,
-  exerciseProgress,
-  formatMinutes,
-  hasPassed,
-  isDone,
-  isPassing,
-  isRead,
-  itemsOf,
-  lessonProgress,
-  maxPoints,
-  minutesLeft,
-  nextItem,
-};

@@ -1,15 +1,13 @@
 import { lookUpExercise } from '../../../../presenter/index.ts';
+import type { MoveKeyContext } from '../../input/key-context.ts';
 import type { MachineAction } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { isManualRefresh } from './cluster-screen-view.ts';
 import { adjacentPane, type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';
 import { getPaneRows, getRowKeys } from './pane-rows.ts';
 import { listNamespaces, listResources } from './panes/object-rows.ts';
 
 /** The values that the cluster screen's key bindings depend on. */
-export interface ClusterKeyContext {
-  readonly atTop: boolean;
-  readonly atEnd: boolean;
+export interface ClusterKeyContext extends MoveKeyContext {
   readonly pane: Pane;
   readonly nextPane: Pane;
   readonly paused: boolean;
@@ -48,7 +46,7 @@ export function getClusterKeyContext(
     nextPane: adjacentPane(pane, 1),
     paused,
     onlyMine: state.onlyMine,
-    manualRefresh: isManualRefresh(context),
+    manualRefresh: context.reducedMotion,
     hasExercise: Boolean(row?.exercise && lookUpExercise(context.outline, row.exercise)),
     hasLocation: row?.errorLocation !== undefined,
     hasEditor: row?.errorLocation !== undefined && context.editor() !== null,

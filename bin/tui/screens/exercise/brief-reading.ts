@@ -5,19 +5,27 @@ import {
 } from '../../../../grader/index.ts';
 import { getFocusedStep } from '../../../../presenter/index.ts';
 import { plainText } from '../../../../text/index.ts';
+import type { ProgressWrite } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Movement, positionAt } from '../../text/page.ts';
-import { type SearchAction, scrollToPhrase } from '../../text/page-search.ts';
-import { exercisePages } from './exercise-pages.ts';
-import { type ExerciseAction, type ExerciseState, exerciseReducer } from './exercise-state.ts';
+import { type Movement, moveTop, positionAt, topLineAt } from '../../text/page.ts';
+import {
+  type ReadingState,
+  type SearchAction,
+  scrollToPhrase,
+  searchReducer,
+} from '../../text/page-search.ts';
+import { briefPage, overlayPage, verdictPage } from './exercise-pages.ts';
+import type { ExerciseState } from './exercise-state.ts';
+import { moveSelection } from './verdict/fold-page.ts';
 
 export function searchBrief(
   state: ExerciseState,
   context: ScreenContext,
   search: SearchAction,
 ): Outcome<ExerciseState> {
-  return applyBriefAction(state, context, { type: 'search', search });
+  const brief = briefPage(state, context);
+  return updateReading(state, searchReducer(state.reading, search, brief));
 }
 
 /** Moves in the overlay, or else in the focused pane. */
@@ -26,19 +34,27 @@ export function moveFocused(
   context: ScreenContext,
   to: Movement,
 ): Outcome<ExerciseState> {
-  return applyBriefAction(state, context, { type: 'move', to });
+  const { overlay, overlayTop, pane, folds, reading } = state;
+  if (overlay)
+    return {
+      state: { ...state, overlayTop: moveTop(to, overlayTop, overlayPage(state, context)) },
+    };
+  if (pane === 'verdict')
+    return { state: { ...state, folds: moveSelection(folds, to, verdictPage(state, context)) } };
+  const brief = briefPage(state, context);
+  const top = moveTop(to, topLineAt(reading.position, brief), brief);
+  return updateReading(state, { ...reading, position: positionAt(top, brief) });
 }
 
-/** Applies an action that may scroll the brief, and saves the reading position if it changed. */
-function applyBriefAction(
+/** Replaces the brief's scroll position and search, and saves the position if it changed. */
+export function updateReading(
   before: ExerciseState,
-  context: ScreenContext,
-  action: ExerciseAction,
+  reading: ReadingState,
 ): Outcome<ExerciseState> {
-  const state = exerciseReducer(before, action, exercisePages(before, context));
-  const { position } = state.reading;
-  if (position === before.reading.position) return { state };
-  return { state, effects: [{ effect: 'save-brief-position', exercise: state.id, position }] };
+  const state = { ...before, reading };
+  if (reading.position === before.reading.position) return { state };
+  const write: ProgressWrite = (progress) => progress.saveBriefPosition(state.id, reading.position);
+  return { state, effects: [{ effect: 'save-debounced', write }] };
 }
 
 /**
@@ -52,7 +68,7 @@ export function scrollToCurrentStep(
 ): ExerciseState {
   const step = getFocusedStep(state);
   if (!state.text || !step || step.number === (previousStep?.number ?? 1)) return state;
-  const { brief } = exercisePages(state, context);
+  const brief = briefPage(state, context);
   const line = brief.lines.findIndex((row) => isStepHeading(plainText(row), step));
   if (line < 0) return state;
   return { ...state, reading: { ...state.reading, position: positionAt(line, brief) } };
@@ -71,10 +87,6 @@ function isStepHeading(text: string, { title, number }: EvaluatedStep): boolean 
  */
 export function applyPendingSearch(state: ExerciseState, context: ScreenContext): ExerciseState {
   if (!state.text || state.pendingSearch === null) return state;
-  const reading = scrollToPhrase(
-    state.reading,
-    state.pendingSearch,
-    exercisePages(state, context).brief,
-  );
+  const reading = scrollToPhrase(state.reading, state.pendingSearch, briefPage(state, context));
   return { ...state, reading, pane: 'brief', pendingSearch: null };
 }

@@ -15,44 +15,28 @@ import { t } from '../../../../text/messages.ts';
 import type { ExerciseItem, ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page } from '../../text/page.ts';
-import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';
+import { getWatchMode } from '../scene/watch-key.ts';
 import {
   cursorWidth,
   exerciseLayout,
   panelInnerWidth,
   versionListHeight,
 } from './exercise-layout.ts';
-import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import type { ExerciseState, Overlay } from './exercise-state.ts';
 import { overlayBlocks } from './overlay-blocks.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
 import { typeErrorNote } from './verdict/type-error-note.ts';
 import { verdictEntries } from './verdict/verdict-entries.ts';
 
-/**
- * Lays out the brief (the task), the verdict (the test results) and the overlay as scrollable pages
- * for the current terminal size. Each page is computed on first access and cached, because every
- * key press and frame asks for it again. A page is two rows shorter than its panel, to leave room
- * for the border.
- */
-export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {
-  return {
-    get brief() {
-      return briefPage(state, context);
-    },
-    get verdict() {
-      return verdictPage(state, context);
-    },
-    get overlay() {
-      return overlayPage(state, context);
-    },
-  };
-}
+// Lays out the brief (the task), the verdict (the test results) and the overlay as scrollable pages
+// for the current terminal size. Each page is cached, because every key press and frame asks for it
+// again. A page is two rows shorter than its panel, to leave room for the border.
 
 const parsedBriefs = new WeakMap<ExerciseText, readonly Block[]>();
 const typesetBriefs = new WeakMap<ExerciseText, { key: string; blocks: readonly Line[][] }>();
 
-function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
+export function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
   const layout = exerciseLayout(context);
   const height = layout.height - 2;
   if (!text) return createPage([], height);
@@ -84,15 +68,9 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
   return text.wordings?.brief ? [[first], rest] : [[], blocks];
 }
 
-function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
+export function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   const { id, text, record, steps, folds, preview } = state;
-  const { size, screenReader, outline, pathOf } = context;
-  return layOutVerdict(
-    ...([id, text, record, steps, folds, preview] as const),
-    ...([size, screenReader, outline, pathOf, getWatchMode(id, context)] as const),
-    announceMilestone(outline, context.progress, id),
-    offerPrimer(context),
-  );
+  return layOutVerdict(id, text, record, steps, folds, preview, context);
 }
 
 /** Offers the TypeScript primer, until the learner has read it or built a component without it. */
@@ -109,7 +87,7 @@ const getRules = memoizeLast(
   },
 );
 
-/** Takes each input as a separate argument, so that the cache can compare them one by one. */
+/** Takes only the fields of the state that it needs, so that scrolling the brief keeps it cached. */
 const layOutVerdict = memoizeLast(
   (
     id: string,
@@ -118,15 +96,10 @@ const layOutVerdict = memoizeLast(
     steps: ExerciseState['steps'],
     folds: FoldState,
     preview: ExerciseState['preview'],
-    size: ScreenContext['size'],
-    screenReader: boolean,
-    outline: ScreenContext['outline'],
-    pathOf: ScreenContext['pathOf'],
-    watchMode: WatchMode,
-    milestone: string | undefined,
-    primerOffer: string | undefined,
+    context: ScreenContext,
   ): FoldPage => {
-    const layout = exerciseLayout({ size, screenReader });
+    const { outline, progress, screenReader, pathOf } = context;
+    const layout = exerciseLayout(context);
     const exercise = lookUpExercise(outline, id);
     if (!record) return createFoldPage([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
@@ -141,12 +114,12 @@ const layOutVerdict = memoizeLast(
       rules: text && exercise ? getRules(text, exercise) : [],
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,
-      milestone,
-      primerOffer,
+      milestone: announceMilestone(outline, progress, id),
+      primerOffer: offerPrimer(context),
       groupsWithHints: new Set(text?.hints.map(({ group }) => group)),
       steps,
       preview,
-      watchMode,
+      watchMode: getWatchMode(id, context),
       screenReader,
       pathOf,
     });
@@ -154,7 +127,7 @@ const layOutVerdict = memoizeLast(
   },
 );
 
-function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): Page {
+export function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): Page {
   return layOutOverlay(overlay, text, context);
 }
 

@@ -1,9 +1,10 @@
+import { exerciseProgress } from '../../../../learner/index.ts';
 import { getGroupHints, requestHint, suggestHintGroup } from '../../../../presenter/index.ts';
+import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { exerciseProgress } from '../../session/screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
-import { exercisePages } from './exercise-pages.ts';
+import { overlayPage } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { groupFoldId, isSelected } from './verdict/fold-page.ts';
 
@@ -20,9 +21,9 @@ export function showNextHint(state: ExerciseState, context: ScreenContext): Outc
   const overlay = { kind: 'hints', group, revealed } as const;
   const effects =
     revealed > alreadyRevealed
-      ? [{ effect: 'save-hint', exercise: state.id, group, revealed } as const]
+      ? [save((progress) => progress.saveHint(state.id, group, revealed))]
       : [];
-  const page = exercisePages({ ...state, overlay }, context).overlay;
+  const page = overlayPage({ ...state, overlay }, context);
   const overlayTop = topLineAt({ block: revealed - 1, line: 0 }, page);
   return { state: { ...state, overlay, overlayTop }, effects };
 }

@@ -1,4 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
+import { isPassing } from '../../../../learner/index.ts';
 import {
   advanceBeat,
   getEndEvent,
@@ -17,7 +18,7 @@ import type { KeyBinding } from '../../input/key-binding.ts';
 import { getAdjacentSteps, nextStepKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { isPassing, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
@@ -124,7 +125,7 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
 
 /**
  * Plays a scene: an animated picture of a cluster, captioned with each call to the learner's code
- * and its result. Events arrive through `scene-told` and collect in `state.events`, and `index` is
+ * and its result. Events arrive through `scene-event` and collect in `state.events`, and `index` is
  * the one on screen. Clock ticks (`scene-beat`) drive playback, and the arrow keys move between
  * "stops", the events at which it can pause. A scene belongs to one exercise, except for the
  * finale.
