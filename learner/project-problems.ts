@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeComments } from '../text/index.ts';
 import { t } from '../text/messages.ts';
 import { readIfExists } from './disk/try-read.ts';
 import { kitFile, launcherFile } from './launcher-script.ts';
@@ -75,11 +76,9 @@ function describeMissing(file: string, fix: string): ProjectProblem {
 /** Matches the options that change a file's behavior under vitest. The grader ignores them. */
 const behaviorOptionPattern =
   /"(?:verbatimModuleSyntax|experimentalDecorators)"\s*:\s*true|"useDefineForClassFields"\s*:\s*false/;
-const stringOrCommentPattern = /("(?:[^"\\]|\\.)*")|\/\/.*|\/\*[\s\S]*?\*\//g;
 
 function checkTsconfig(dir: string): ProjectProblem | null {
-  const text =
-    readIfExists(join(dir, 'tsconfig.json'))?.replace(stringOrCommentPattern, '$1') ?? '';
+  const text = removeComments(readIfExists(join(dir, 'tsconfig.json')) ?? '');
   const option = behaviorOptionPattern.exec(text)?.[0];
   // An older target turns off useDefineForClassFields.
   const target =

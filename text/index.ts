@@ -1,16 +1,7 @@
-// The public API for text layout, escaping and HTML.
+// The public API for text layout, escaping, HTML and TypeScript tokens.
 
 export { symbolsToAscii, toAscii } from './ascii.ts';
 export { closestId, listMatchingIds } from './closest-id.ts';
-export {
-  type CodeToken,
-  isSameCode,
-  isSameIgnoringComments,
-  listCodeTokens,
-  listNormalizedTokens,
-  removeComments,
-  removeSourceLinks,
-} from './code-tokens.ts';
 export { decodeText } from './decode-text.ts';
 export {
   escapeControlChars,
@@ -49,6 +40,14 @@ export {
 export { Markup, markup } from './markup.ts';
 export { numberLines } from './number-lines.ts';
 export { type PrintOptions, renderLines } from './render-lines.ts';
+export {
+  type CodeToken,
+  isSameCode,
+  listCodeTokens,
+  removeSourceLinks,
+  scanComparedTokens,
+} from './same-code.ts';
+export { removeComments, scanTokens } from './scan-tokens.ts';
 export type { TextStyle } from './text-style.ts';
 export { hasWideChar, padToWidth, sliceToWidth, splitGraphemes, widthOf } from './width.ts';
 export { splitAtNewlines, wrapLine } from './wrap.ts';

@@ -43,7 +43,8 @@ async function listCellCaveats(
   const isComment = row.table === 'comments';
   const markedJob = isComment ? row.job : (their?.job ?? null);
   const isOtherWork =
-    my.job !== markedJob && (await hashCode(mine, my.job)) !== (await hashCode(theirs, markedJob));
+    my.job !== markedJob &&
+    (await readSubmissionHash(mine, my.job)) !== (await readSubmissionHash(theirs, markedJob));
   const isGone = isComment && (await placeComment(row, mine, theirs.course)) === null;
   const isHidden = !isComment && row.group && my.override && !their?.override;
   const isRescaled = !isComment && !row.group && their && their.of !== my.of;
@@ -111,6 +112,9 @@ export async function askAboutRenamed({
 }
 
 /** Jobs also differ between versions of the course, so only the code tells whether work differs. */
-async function hashCode({ course }: ClassSnapshot, job: string | null): Promise<string | null> {
+async function readSubmissionHash(
+  { course }: ClassSnapshot,
+  job: string | null,
+): Promise<string | null> {
   return job && (await course.readGradedJob(job)).submission;
 }

@@ -22,6 +22,9 @@ export interface Copies {
  */
 type Fingerprints = Record<string, Fingerprint>;
 
+/** Increase the number when the same file gets another fingerprint, so that old ones aren't reused. */
+const cacheKey = `${courseVersion} 2`;
+
 /** Finds graded files that match a course solution or the file of a student outside the team. */
 export async function findCopies(course: OpenedClass, grades: Gradebook): Promise<Copies[]> {
   const fingerprints = await updateFingerprints(course);
@@ -56,7 +59,7 @@ export function countTeams(learners: readonly Pick<StoredLearner, 'id' | 'group'
 /** Returns the fingerprints of all attempts, reading only the files of new jobs. */
 export async function updateFingerprints(course: OpenedClass): Promise<Fingerprints> {
   const { data, isReadOnly } = course.store;
-  const cached = (await data.facts.get('fingerprints'))[courseVersion] ?? {};
+  const cached = (await data.facts.get('fingerprints'))[cacheKey] ?? {};
   const current: Fingerprints = {};
   const fingerprinters: Record<string, (text: string) => Fingerprint> = {};
   for (const { id, exercise } of await data.jobs())
@@ -68,7 +71,7 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
       if (text !== null) current[id] = fingerprinters[exercise](text);
     }
   if (!isReadOnly && !isDeepStrictEqual(current, cached))
-    await data.facts.set('fingerprints', { [courseVersion]: current });
+    await data.facts.set('fingerprints', { [cacheKey]: current });
   return current;
 }
 

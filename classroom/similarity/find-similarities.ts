@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, secretFiles } from '../../exercises/index.ts';
 import { addToGroup } from '../../platform/index.ts';
-import { listNormalizedTokens } from '../../text/index.ts';
+import { isSameCode } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
@@ -57,7 +57,9 @@ export async function findSimilarities(
   for (const { id } of course.rules().exercises) {
     const { stub, reference } = readProvidedFiles(course, id);
     const all = await listDistinctFiles(course, grades, id);
-    const copies = all.filter(({ text }) => reference !== '' && isSameCode(text, reference));
+    const copies = all.filter(
+      ({ text }) => reference !== '' && isSameCode(text, reference, { loose: true }),
+    );
     if (copies.length > 0)
       references.push({ exercise: id, learners: copies.flatMap(({ learners }) => learners) });
     const candidates = all.filter((each) => each.text !== stub && !copies.includes(each));
@@ -99,11 +101,6 @@ function readProvidedFiles(course: OpenedClass, id: string): { stub: string; ref
     stub: read(join(dir, publicFiles.stub)),
     reference: read(join(answerKey, secretFiles.reference)),
   };
-}
-
-/** Checks whether two files differ only in comments and formatting. */
-function isSameCode(a: string, b: string): boolean {
-  return listNormalizedTokens(a).join(' ') === listNormalizedTokens(b).join(' ');
 }
 
 async function listDistinctFiles(

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
 import { hashText, readBuilt, writeBuilt } from '../../grader/hosting.ts';
-import { listNormalizedTokens } from '../../text/index.ts';
+import { scanComparedTokens } from '../../text/index.ts';
 
 /**
  * A hash of a file's tokens. Null if the file adds too little to the stub for a match to mean
@@ -16,11 +16,11 @@ const builtPath = join('dist', 'answer-keys', 'fingerprints.json.gz');
 
 /** Creates a function that fingerprints submissions for one exercise. */
 export function createFingerprinter({ dir }: Pick<Exercise, 'dir'>): (text: string) => Fingerprint {
-  const stub = listNormalizedTokens(readFileSync(join(dir, publicFiles.stub), 'utf8'));
+  const stub = listTokens(readFileSync(join(dir, publicFiles.stub), 'utf8'));
   const stubTrigrams = new Set(stub.map((_, index) => trigramAt(stub, index)));
   const placeholderCount = countPlaceholders(stub);
   return (text) => {
-    const tokens = listNormalizedTokens(text);
+    const tokens = listTokens(text);
     // A stub from another version of the course may differ a lot from ours, but it still has all
     // its `NotImplemented` placeholders.
     if (placeholderCount > 0 && countPlaceholders(tokens) >= placeholderCount) return null;
@@ -52,6 +52,10 @@ function fingerprintSolutions(exercise: Exercise): Fingerprint[] {
     .filter((path) => path.endsWith('.ts') && existsSync(path))
     .map((path) => readFileSync(path, 'utf8'))
     .map(createFingerprinter(exercise));
+}
+
+function listTokens(code: string): string[] {
+  return [...scanComparedTokens(code, { loose: true })];
 }
 
 function hasEnoughNewCode(stubTrigrams: ReadonlySet<string>, tokens: readonly string[]): boolean {

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { addToGroup } from '../../platform/index.ts';
-import { decodeText } from '../../text/index.ts';
+import { decodeText, scanTokens } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type {
   ClassSubmissions,
@@ -113,8 +113,10 @@ function listComments(
     exercises.flatMap(({ exercise }) => {
       const file = matches.files.get(exercise.id);
       const text = file ? decodeText(readFileSync(join(trees, contents.tree, file))) : '';
-      const comments = text.match(/\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g) ?? [];
-      const lines = comments.flatMap((comment) => comment.split('\n')).map((line) => line.trim());
+      const comments = [...scanTokens(text)].filter(({ kind }) => kind === 'comment');
+      const lines = comments
+        .flatMap((comment) => comment.text.split('\n'))
+        .map((line) => line.trim());
       return lines.filter((line) => !getStub(exercise).text.includes(line));
     }),
   );

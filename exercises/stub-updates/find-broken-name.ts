@@ -1,4 +1,4 @@
-import { listCodeTokens, removeComments } from '../../text/index.ts';
+import { removeComments, scanTokens } from '../../text/index.ts';
 
 /**
  * Finds a top-level name that a merge broke although no lines conflict. The new stub may drop an
@@ -6,7 +6,7 @@ import { listCodeTokens, removeComments } from '../../text/index.ts';
  */
 export function findBrokenName(before: string, merged: string): string | undefined {
   const [namesBefore, namesAfter] = [listDeclaredNames(before), listDeclaredNames(merged)];
-  const used = new Set(listCodeTokens(merged).map(({ text }) => text));
+  const used = new Set(Array.from(scanTokens(merged), ({ text }) => text));
   return namesBefore.find((name) => {
     const count = (names: readonly string[]): number => names.filter((n) => n === name).length;
     return namesAfter.includes(name) ? count(namesAfter) > count(namesBefore) : used.has(name);

@@ -1,7 +1,9 @@
-import { isSameIgnoringComments } from '../../text/index.ts';
+import { isSameCode } from '../../text/index.ts';
 import { findBrokenName } from './find-broken-name.ts';
 import { applyChanges, computeLineChanges, type LineChange, splitLines } from './line-changes.ts';
 import { type MergeResult, mergeThreeWay } from './three-way-merge.ts';
+
+const codeOnly = { ignoreComments: true };
 
 /**
  * Merges a new stub into the learner's file. Only changes to the stub's code can conflict. A reworded comment is
@@ -21,12 +23,12 @@ export function mergeStub(base: string, ours: string, theirs: string): MergeResu
 
 /** Returns `theirs`, but with the comments of `base` wherever nothing else changed. */
 function withoutCommentChanges(base: string, theirs: string): string {
-  if (isSameIgnoringComments(base, theirs)) return base;
+  if (isSameCode(base, theirs, codeOnly)) return base;
   const lines = splitLines(base);
   const apply = (changes: readonly LineChange[]) => applyChanges(lines, changes).join('\n');
-  const changesCode = (change: LineChange) => !isSameIgnoringComments(base, apply([change]));
+  const changesCode = (change: LineChange) => !isSameCode(base, apply([change]), codeOnly);
   const text = apply(computeLineChanges(lines, splitLines(theirs)).filter(changesCode));
-  return isSameIgnoringComments(text, theirs) ? text : theirs;
+  return isSameCode(text, theirs, codeOnly) ? text : theirs;
 }
 
 function applyCommentChanges(base: string, ours: string, theirs: string): string {
@@ -38,5 +40,5 @@ function applyCommentChanges(base: string, ours: string, theirs: string): string
   const changes = [...edits, ...comments].sort((a, b) => a.start - b.start || a.end - b.end);
   const text = applyChanges(lines, changes).join(ours.includes('\r\n') ? '\r\n' : '\n');
   // Skipping half of a reworded block comment could leave it open, or close it early.
-  return isSameIgnoringComments(text, ours) ? text : ours;
+  return isSameCode(text, ours, codeOnly) ? text : ours;
 }

@@ -1,5 +1,4 @@
 import { diffArrays } from 'diff';
-import { isSameCode } from '../../text/index.ts';
 import { alignLines } from './align-lines.ts';
 import { splitLines } from './line-changes.ts';
 
@@ -25,12 +24,8 @@ export function findStudentLines(stub: readonly string[], code: readonly string[
 export function countStudentLines(stub: string, code: string): number {
   const [before, after] = [splitLines(stub), splitLines(code)];
   const isOwn = findStudentLines(before, after);
-  const cuts = alignLines(before, after);
-  for (const [index, [stubEnd, end]] of cuts.slice(1).entries()) {
-    const [stubStart, start] = cuts[index]!;
-    if (isSameCode(before.slice(stubStart, stubEnd).join('\n'), after.slice(start, end).join('\n')))
-      isOwn.fill(false, start, end);
-  }
+  for (const { newStart, newEnd, isSame } of alignLines(before, after))
+    if (isSame) isOwn.fill(false, newStart, newEnd);
   return after.filter((line, index) => isOwn[index] && line.trim() !== '').length;
 }
 

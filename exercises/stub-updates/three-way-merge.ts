@@ -47,23 +47,23 @@ export function mergeThreeWay(base: string, mine: string, theirs: string): Merge
 
 /** Computes finer-grained changes, separating real edits from the reformatted lines around them. */
 function splitChanges(before: readonly string[], after: readonly string[]): LineChange[] {
-  const cuts = alignLines(before, after);
-  return cuts.slice(1).flatMap(([end, to], index): LineChange[] => {
-    const [start, from] = cuts[index]!;
-    const [oldLines, lines] = [before.slice(start, end), after.slice(from, to)];
-    if (
-      oldLines.length === lines.length &&
-      oldLines.every((line, offset) => line === lines[offset])
-    )
-      return [];
-    if (oldLines.join('').trim() !== '' && isSameCode(oldLines.join('\n'), lines.join('\n')))
-      return [{ start, end, lines, isFormatting: true }];
-    return computeLineChanges(oldLines, lines).map((change) => ({
-      ...change,
-      start: start + change.start,
-      end: start + change.end,
-    }));
-  });
+  return alignLines(before, after).flatMap(
+    ({ start, end, newStart, newEnd, isSame }): LineChange[] => {
+      const [oldLines, lines] = [before.slice(start, end), after.slice(newStart, newEnd)];
+      if (
+        oldLines.length === lines.length &&
+        oldLines.every((line, offset) => line === lines[offset])
+      )
+        return [];
+      if (isSame && oldLines.join('').trim() !== '')
+        return [{ start, end, lines, isFormatting: true }];
+      return computeLineChanges(oldLines, lines).map((change) => ({
+        ...change,
+        start: start + change.start,
+        end: start + change.end,
+      }));
+    },
+  );
 }
 
 function isEdit({ isFormatting }: LineChange): boolean {

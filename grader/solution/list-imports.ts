@@ -1,4 +1,4 @@
-import { scanTokens } from '../syntax/scan-tokens.ts';
+import { scanTokens } from '../../text/index.ts';
 
 /** An import of one of the learner's own files. */
 export interface RelativeImport {
@@ -18,7 +18,9 @@ export function isRelativeSpecifier(specifier: string): boolean {
  */
 export function listRelativeImports(code: string): RelativeImport[] {
   if (!/['"`]\.\.?[/'"`]/.test(code)) return [];
-  const { tokens } = scanTokens(code);
+  const tokens = [...scanTokens(code)]
+    .filter(({ kind }) => kind !== 'comment')
+    .map(({ text }) => text);
   const imports: RelativeImport[] = [];
   let isTypeClause = false;
   for (const [index, token] of tokens.entries()) {
@@ -26,7 +28,8 @@ export function listRelativeImports(code: string): RelativeImport[] {
     if (token === 'import' || token === 'export')
       isTypeClause = at(1) === 'type' && at(2) !== ',' && at(2) !== 'from';
     if (!/^(['"`]).*\1$/.test(token)) continue;
-    const isCall = /^(?:import|require)\([),]$/.test(at(-2) + at(-1) + at(1)) && at(-3) !== '.';
+    const isCall =
+      /^(?:import|require)\([),]$/.test(at(-2) + at(-1) + at(1)) && !/^\??\.$/.test(at(-3));
     if (!isCall && at(-1) !== 'from' && at(-1) !== 'import') continue;
     const specifier = unquote(token);
     if (isRelativeSpecifier(specifier))

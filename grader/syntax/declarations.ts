@@ -1,9 +1,8 @@
-import { listNormalizedTokens } from '../../text/index.ts';
+import { isSameCode, scanTokens } from '../../text/index.ts';
 
 /** A top-level function, class or variable. */
 export interface Declaration {
-  /** Its code, without comments or anything that a formatter would change. */
-  readonly tokens: readonly string[];
+  readonly text: string;
   /** The numbers in its `TODO step` comments. */
   readonly steps: readonly number[];
 }
@@ -24,20 +23,31 @@ export function parseDeclarations(source: string): Declarations {
   for (const text of source.split(declarationStart)) {
     const name = declarationName.exec(text)?.[1];
     const steps = (text.match(/(?<=TODO step )\d+/g) ?? []).map(Number);
-    if (name) declarations.set(name, { tokens: listNormalizedTokens(text), steps });
+    if (name) declarations.set(name, { text, steps });
   }
   return declarations;
 }
 
 /** Returns whether the learner has changed or removed one of the stub's declarations. */
 export function isEdited(name: string, stub: Declarations, file: Declarations): boolean {
-  return stub.get(name)?.tokens.join(' ') !== file.get(name)?.tokens.join(' ');
+  const [before = '', after = ''] = [stub.get(name)?.text, file.get(name)?.text];
+  return !isSameCode(before, after, { ignoreComments: true });
 }
 
 /** Lists the other declarations that this one uses, directly or not. */
 export function listDependencies(name: string, file: Declarations): string[] {
   const reached = new Set([name]);
   for (const each of reached)
-    for (const token of file.get(each)?.tokens ?? []) if (file.has(token)) reached.add(token);
+    for (const token of listTokens(file.get(each))) if (file.has(token)) reached.add(token);
   return [...reached].slice(1);
+}
+
+/** Returns whether a declaration has a class and mentions this member. */
+export function isClassWith(member: string, declaration: Declaration): boolean {
+  const tokens = listTokens(declaration);
+  return tokens.includes('class') && tokens.includes(member);
+}
+
+function listTokens(declaration: Declaration | undefined): string[] {
+  return Array.from(scanTokens(declaration?.text ?? ''), ({ text }) => text);
 }

@@ -11,7 +11,7 @@ import {
   stubHistoryFile,
 } from '../../exercises/stub-updates/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { isSameCode, removeComments } from '../../text/code-tokens.ts';
+import { isSameCode, removeComments } from '../../text/index.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { countOwnLines, isUntouched, readSavedStub } from '../saved-stub.ts';
 import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';

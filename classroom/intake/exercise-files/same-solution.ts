@@ -1,5 +1,5 @@
-// Decides whether a change to a solution is new work. It compares syntax trees, because the tokens
-// that find copied files are too coarse for a grade: they equate `a * (b + c)` with `a * b + c`.
+// Decides whether a change to a solution is new work. It compares syntax trees, because `isSameCode`
+// can't tell types from code, or see where a line break ends a statement.
 import { join } from 'node:path';
 import { type AnyNode, parse } from 'acorn';
 import type { Exercise } from '../../../exercises/index.ts';
@@ -12,7 +12,7 @@ import {
 } from '../../../exercises/stub-updates/index.ts';
 import { stripTypes } from '../../../grader/hosting.ts';
 import { courseRoot, MachineFault, maxFileBytes, type SourceTree } from '../../../grader/index.ts';
-import { decodeText, isSameIgnoringComments } from '../../../text/index.ts';
+import { decodeText, isSameCode } from '../../../text/index.ts';
 import { hashBytes } from '../hash-tree.ts';
 
 type Solution = ReturnType<SourceTree['readSolution']>;
@@ -29,10 +29,11 @@ export async function isSameSolution(
   const [before, after] = [listTexts(older), listTexts(newer)];
   if (!before || !after || describeImports(older) !== describeImports(newer)) return false;
   for (let index = 1; index < before.length; index += 1)
-    if ((await hashCode(before[index]!)) !== (await hashCode(after[index]!))) return false;
-  const hash = await hashCode(after[0]!);
+    if ((await hashSyntaxTree(before[index]!)) !== (await hashSyntaxTree(after[index]!)))
+      return false;
+  const hash = await hashSyntaxTree(after[0]!);
   for (const text of listUpdatedTexts(before[0]!, exercise))
-    if ((await hashCode(text)) === hash) return true;
+    if ((await hashSyntaxTree(text)) === hash) return true;
   return false;
 }
 
@@ -65,7 +66,7 @@ function* listUpdatedTexts(text: string, { file }: Exercise): Generator<string> 
   );
   const origin = findOrigin(text, stubs.length > 0 ? stubs : [text]);
   for (const stub of stubs.slice(0, Math.max(0, stubs.indexOf(origin)))) {
-    if (isSameIgnoringComments(origin, stub)) continue;
+    if (isSameCode(origin, stub, { ignoreComments: true })) continue;
     const merge = mergeStub(origin, text, stub);
     if (merge.kind === 'merged') yield merge.text;
   }
@@ -73,7 +74,7 @@ function* listUpdatedTexts(text: string, { file }: Exercise): Generator<string> 
 
 const hashes = new Map<string, string>();
 
-async function hashCode(text: string): Promise<string> {
+async function hashSyntaxTree(text: string): Promise<string> {
   const key = hashBytes(text);
   if (!hashes.has(key)) hashes.set(key, hashBytes(await normalizeCode(text)));
   return hashes.get(key)!;

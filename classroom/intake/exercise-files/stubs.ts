@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
-import { isSameIgnoringComments } from '../../../text/index.ts';
+import { isSameCode } from '../../../text/index.ts';
 import { getExportedNames } from './exported-names.ts';
 
 /** The starter file that students get for an exercise. */
@@ -27,7 +27,7 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
  * an older version.
  */
 export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
-  return isSameIgnoringComments(text, getStub(exercise).text);
+  return isSameCode(text, getStub(exercise).text, { ignoreComments: true });
 }
 
 /** Normalizes what editors change: line endings, the byte-order mark and surrounding whitespace. */

@@ -1,6 +1,7 @@
 import { findFailingCall } from '../../report/choose-calls.ts';
 import {
   type Declarations,
+  isClassWith,
   isEdited,
   listDependencies,
   parseDeclarations,
@@ -48,8 +49,6 @@ function getCallee({ did }: RawTest): string {
 function findDeclaration(callee: string, stub: Declarations): string {
   const method = callee.split('.')[1];
   if (method === undefined) return callee;
-  const owners = [...stub].filter(
-    ([, { tokens }]) => tokens.includes('class') && tokens.includes(method),
-  );
+  const owners = [...stub].filter(([, declaration]) => isClassWith(method, declaration));
   return owners.length === 1 ? owners[0]![0] : '';
 }

@@ -25,3 +25,7 @@ it('truncates a very long call, and returns nothing for a missing line', () => {
   expect(quoteCall(`f(\n${'  1,\n'.repeat(50)})`, 1, 1).split('\n')).toHaveLength(6);
   expect(quoteCall('a', 7, 1)).toBe('');
 });
+
+it('ignores the brackets in a regular expression', () => {
+  expect(quoteCall('split(/[(]/);\nnext();', 1, 1)).toBe('split(/[(]/);');
+});

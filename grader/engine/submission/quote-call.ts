@@ -1,3 +1,5 @@
+import { scanTokens } from '../../../text/index.ts';
+
 /** A longer call is cut off after this many lines. */
 const maxLines = 6;
 
@@ -30,19 +32,14 @@ export function quoteCall(text: string, line: number, column: number): string {
 function countLines(lines: readonly string[], from: number): number {
   const open: string[] = [];
   for (const [i, line] of lines.entries()) {
-    for (const char of stripStringsAndComments(i === 0 ? line.slice(from) : line)) {
-      const closer = closingBrackets.get(char);
+    for (const { text } of scanTokens(i === 0 ? line.slice(from) : line)) {
+      const closer = closingBrackets.get(text);
       if (closer) open.push(closer);
-      else if (char === open.at(-1)) open.pop();
+      else if (text === open.at(-1)) open.pop();
       // The enclosing expression ends here.
-      else if (open.length === 0 && closers.has(char)) return i + 1;
+      else if (open.length === 0 && closers.has(text)) return i + 1;
     }
     if (open.length === 0) return i + 1;
   }
   return lines.length;
-}
-
-/** Removes strings and comments, so that brackets inside them don't count. */
-function stripStringsAndComments(line: string): string {
-  return line.replace(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`(?:[^`\\]|\\.)*`|\/\/.*/g, '');
 }
