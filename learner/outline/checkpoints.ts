@@ -66,7 +66,7 @@ export function answerCheckpoint(
   const before = exerciseProgress(progress, milestone);
   const answered = new Set(before.checkpointQuestions).add(getQuestionKey(question));
   const reviewed = reviewQuestion(progress, question.lesson, question.id, choice, now);
-  return withExercise(reviewed, milestone, { ...before, checkpointQuestions: [...answered] });
+  return withExercise(reviewed, milestone, { checkpointQuestions: [...answered] });
 }
 
 function getQuestionKey({ lesson, id }: CheckpointQuestion): string {

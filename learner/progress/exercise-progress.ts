@@ -96,7 +96,6 @@ export function recordStatus(progress: Progress, verdict: Verdict, now: number):
   const { exercise, status, points, maxPoints, hash, steps = [] } = verdict;
   const before = exerciseProgress(progress, exercise);
   return withExercise(progress, exercise, {
-    ...before,
     status,
     points,
     maxPoints,
@@ -111,14 +110,8 @@ export function recordStatus(progress: Progress, verdict: Verdict, now: number):
 
 /** Marks an exercise as not started. Its history stays. */
 export function clearStatus(progress: Progress, exercise: string): Progress {
-  const before = exerciseProgress(progress, exercise);
-  if (before.status === 'none') return progress;
-  return withExercise(progress, exercise, {
-    ...before,
-    status: 'none',
-    points: 0,
-    passingSteps: [],
-  });
+  if (exerciseProgress(progress, exercise).status === 'none') return progress;
+  return withExercise(progress, exercise, { status: 'none', points: 0, passingSteps: [] });
 }
 
 /** Records that a group's first `levels` hint levels were revealed. The count never decreases. */
@@ -130,28 +123,23 @@ export function revealHint(
 ): Progress {
   const before = exerciseProgress(progress, exercise);
   const hints = { ...before.hints, [group]: Math.max(getOwn(before.hints, group) ?? 0, levels) };
-  return withExercise(progress, exercise, { ...before, hints });
+  return withExercise(progress, exercise, { hints });
 }
 
 /** Saves the scroll position in an exercise's brief. */
 export function setBriefPosition(progress: Progress, exercise: string, brief: Position): Progress {
-  const before = exerciseProgress(progress, exercise);
-  return withExercise(progress, exercise, { ...before, brief });
+  return withExercise(progress, exercise, { brief });
 }
 
 /** Records that the learner viewed the reference solution. */
 export function markSolutionSeen(progress: Progress, exercise: string): Progress {
-  const before = exerciseProgress(progress, exercise);
-  return withExercise(progress, exercise, { ...before, solutionSeen: true });
+  return withExercise(progress, exercise, { solutionSeen: true });
 }
 
 /** Records that the learner skipped the checkpoint after an exercise. A finished one stays finished. */
 export function skipCheckpoint(progress: Progress, exercise: string): Progress {
-  const before = exerciseProgress(progress, exercise);
-  return withExercise(progress, exercise, {
-    ...before,
-    checkpoint: before.checkpoint ?? 'skipped',
-  });
+  const { checkpoint = 'skipped' } = exerciseProgress(progress, exercise);
+  return withExercise(progress, exercise, { checkpoint });
 }
 
 const initialExerciseProgress: ExerciseProgress = {
@@ -165,6 +153,12 @@ const initialExerciseProgress: ExerciseProgress = {
   solutionSeen: false,
 };
 
-export function withExercise(progress: Progress, id: string, exercise: ExerciseProgress): Progress {
+/** Changes some fields of an exercise's progress. */
+export function withExercise(
+  progress: Progress,
+  id: string,
+  changes: Partial<ExerciseProgress>,
+): Progress {
+  const exercise = { ...exerciseProgress(progress, id), ...changes };
   return { ...progress, exercises: { ...progress.exercises, [id]: exercise } };
 }

@@ -1,7 +1,13 @@
 // Of two computers' answers to a question, the earlier `first` and the later `last` win. Ties go by
 // the choice's index, so that both computers end up with the same answer.
 import { isDeepStrictEqual } from 'node:util';
-import { type Answer, getOwn, lessonProgress, type Progress } from './progress-state.ts';
+import {
+  type Answer,
+  getOwn,
+  lessonProgress,
+  type Progress,
+  withLesson,
+} from './progress-state.ts';
 
 export function mergeAnswer(a: Answer, b: Answer): Answer {
   const earlier = ((a.firstAt ?? 0) - (b.firstAt ?? 0) || a.first - b.first) <= 0 ? a : b;
@@ -13,18 +19,15 @@ export function mergeAnswer(a: Answer, b: Answer): Answer {
 
 /** Dates the answers that differ from `before`. They're later than those, even if the clock is wrong. */
 export function dateAnswers(before: Progress, after: Progress, now: number): Progress {
-  let { lessons } = after;
-  for (const [id, { answers }] of Object.entries(after.lessons))
-    for (const [question, answer] of Object.entries(answers)) {
+  let progress = after;
+  for (const [id, lesson] of Object.entries(after.lessons))
+    for (const [question, answer] of Object.entries(lesson.answers)) {
       const dated = dateAnswer(getOwn(lessonProgress(before, id).answers, question), answer, now);
       if (dated === answer) continue;
-      const lesson = lessons[id]!;
-      lessons = {
-        ...lessons,
-        [id]: { ...lesson, answers: { ...lesson.answers, [question]: dated } },
-      };
+      const answers = { ...lessonProgress(progress, id).answers, [question]: dated };
+      progress = withLesson(progress, id, { answers });
     }
-  return lessons === after.lessons ? after : { ...after, lessons };
+  return progress;
 }
 
 function dateAnswer(before: Answer | undefined, after: Answer, now: number): Answer {

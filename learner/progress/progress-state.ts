@@ -137,16 +137,15 @@ export function isRead(progress: Progress, lesson: string): boolean {
  * has an effect.
  */
 export function markLessonRead(progress: Progress, lesson: string, now: number): Progress {
-  const before = lessonProgress(progress, lesson);
-  if (before.readAt !== undefined) return progress;
+  if (isRead(progress, lesson)) return progress;
   const current =
     lesson === primerId ? progress.current : ({ kind: 'lesson', id: lesson } as const);
-  return withLesson(setCurrent(progress, current), lesson, { ...before, readAt: now });
+  return withLesson(setCurrent(progress, current), lesson, { readAt: now });
 }
 
 /** Saves the scroll position in a lesson. */
 export function setPosition(progress: Progress, lesson: string, position: Position): Progress {
-  return withLesson(progress, lesson, { ...lessonProgress(progress, lesson), position });
+  return withLesson(progress, lesson, { position });
 }
 
 /** Records the answer to a quiz question. `choice` is 0-based. */
@@ -182,14 +181,12 @@ export function isReached({ name }: { readonly name: string }, progress: Progres
 
 /** Marks a goal as reached. Only the first call has an effect. */
 export function markGoalReached(progress: Progress, name: string, now: number): Progress {
-  const before = goalProgress(progress, name);
-  if (before.reachedAt !== undefined) return progress;
-  return withGoal(progress, name, { ...before, reachedAt: now });
+  return isReached({ name }, progress) ? progress : withGoal(progress, name, { reachedAt: now });
 }
 
 /** Sets the number of hints revealed for a goal. */
 export function revealGoalHint(progress: Progress, name: string, hints: number): Progress {
-  return withGoal(progress, name, { ...goalProgress(progress, name), hints });
+  return withGoal(progress, name, { hints });
 }
 
 /** Sets the lesson or exercise that the learner is working on. */
@@ -228,7 +225,13 @@ export function isNewLearner({ place, current }: Progress): boolean {
   return place.id === null && current === null;
 }
 
-function withLesson(progress: Progress, id: string, lesson: LessonProgress): Progress {
+/** Changes some fields of a lesson's progress. */
+export function withLesson(
+  progress: Progress,
+  id: string,
+  changes: Partial<LessonProgress>,
+): Progress {
+  const lesson = { ...lessonProgress(progress, id), ...changes };
   return { ...progress, lessons: { ...progress.lessons, [id]: lesson } };
 }
 
@@ -238,15 +241,13 @@ function withAnswer(
   question: string,
   update: Omit<Answer, 'first'>,
 ): Progress {
-  const before = lessonProgress(progress, lesson);
-  const answer = { first: update.last, ...getOwn(before.answers, question), ...update };
-  return withLesson(progress, lesson, {
-    ...before,
-    answers: { ...before.answers, [question]: answer },
-  });
+  const { answers } = lessonProgress(progress, lesson);
+  const answer = { first: update.last, ...getOwn(answers, question), ...update };
+  return withLesson(progress, lesson, { answers: { ...answers, [question]: answer } });
 }
 
-function withGoal(progress: Progress, name: string, goal: GoalProgress): Progress {
+function withGoal(progress: Progress, name: string, changes: Partial<GoalProgress>): Progress {
+  const goal = { ...goalProgress(progress, name), ...changes };
   return { ...progress, goals: { ...progress.goals, [name]: goal } };
 }
 
