@@ -21,19 +21,13 @@ export function createFile(path: string, data: string | Uint8Array, tempDir: str
   const tempPath = join(tempDir, randomUUID());
   try {
     writeFlushed(tempPath, data);
-    return linkOrCopy(tempPath, path, data);
-  } finally {
-    rmSync(tempPath, { force: true });
-  }
-}
-
-function linkOrCopy(tempPath: string, path: string, data: string | Uint8Array): boolean {
-  try {
-    linkSync(tempPath, path);
+    linkOrCopy(tempPath, path, data);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    return createWithoutLink(path, data, error);
+    throw error;
+  } finally {
+    rmSync(tempPath, { force: true });
   }
 }
 
@@ -41,15 +35,13 @@ function linkOrCopy(tempPath: string, path: string, data: string | Uint8Array): 
  * Writes the file directly on file systems without hard links (exFAT, some network shares). There,
  * a crash can leave a partial file.
  */
-function createWithoutLink(path: string, data: string | Uint8Array, linkError: unknown): boolean {
-  const { code = '' } = linkError as NodeJS.ErrnoException;
-  if (!['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'].includes(code)) throw linkError;
+function linkOrCopy(tempPath: string, path: string, data: string | Uint8Array): void {
   try {
-    writeFlushed(path, data);
-    return true;
+    linkSync(tempPath, path);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw error;
+    const { code = '' } = error as NodeJS.ErrnoException;
+    if (!['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'].includes(code)) throw error;
+    writeFlushed(path, data);
   }
 }
 

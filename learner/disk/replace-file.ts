@@ -1,7 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
-import { getOwnerForNewFile } from './owner.ts';
+import { ensureOwnedDir, getOwnerForNewFile } from './owner.ts';
 
 /**
  * Atomically replaces a file that the course manages, and removes temporary files left by killed
@@ -12,9 +12,13 @@ export function replaceManagedFile(path: string, text: string): void {
   replaceFile(path, text);
 }
 
-/** Atomically writes a file. It leaves `<file>.<number>` alone, which may be a learner's backup. */
-export function replaceFile(path: string, text: string | Uint8Array): void {
-  writeFileAtomic.sync(path, text, { chown: getOwnerForNewFile(path) });
+/**
+ * Atomically writes a file, creating its directory if necessary. It leaves `<file>.<number>` alone,
+ * which may be a learner's backup.
+ */
+export function replaceFile(path: string, text: string | Uint8Array, { fsync = true } = {}): void {
+  ensureOwnedDir(dirname(path));
+  writeFileAtomic.sync(path, text, { fsync, chown: getOwnerForNewFile(path) });
 }
 
 /** write-file-atomic names its temporary files `<file>.<number>`. */

@@ -1,7 +1,5 @@
 import { createHash } from 'node:crypto';
 import { accessSync, existsSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import writeFileAtomic from 'write-file-atomic';
 import type { Exercise } from '../../exercises/index.ts';
 import {
   courseVersion,
@@ -12,7 +10,7 @@ import {
   type Sources,
 } from '../../grader/index.ts';
 import { withDiskErrors } from '../disk/disk-errors.ts';
-import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
+import { replaceFile } from '../disk/replace-file.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
 /** A result record that knows what it judged. */
@@ -34,8 +32,7 @@ export function saveVerdict(workspace: Workspace, record: WorkspaceRecord): void
   const path = verdictPath(workspace, record.exercise);
   withDiskErrors(workspace.dir, () => {
     accessSync(statePath(workspace.dir));
-    ensureOwnedDir(dirname(path));
-    writeFileAtomic.sync(path, `${JSON.stringify(record)}\n`, { chown: getOwnerForNewFile(path) });
+    replaceFile(path, `${JSON.stringify(record)}\n`);
   });
 }
 

@@ -3,7 +3,6 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ensureOwnedDir } from '../disk/owner.ts';
 import { replaceFile } from '../disk/replace-file.ts';
 import { withStateLock } from '../disk/state-lock.ts';
 import { tryList, tryRead } from '../disk/try-read.ts';
@@ -67,11 +66,9 @@ export function mirrorAssignments(dir: string, names: readonly string[]): void {
     if (!isAttached(dir, mirror)) return;
     const folder = join(mirror, 'assignments');
     for (const path of tryList(folder)) if (!names.includes(basename(path))) rmSync(path);
-    for (const name of names) {
-      if (tryRead(join(dir, name)) === tryRead(join(folder, name))) continue;
-      ensureOwnedDir(folder);
-      replaceFile(join(folder, name), readFileSync(join(dir, name)));
-    }
+    for (const name of names)
+      if (tryRead(join(dir, name)) !== tryRead(join(folder, name)))
+        replaceFile(join(folder, name), readFileSync(join(dir, name)));
   });
 }
 

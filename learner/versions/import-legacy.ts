@@ -2,11 +2,10 @@
 // `backups/` (course/backups/v1). Those stay where they are, because another computer or checkout may
 // still run such a release. Importing the same files again produces the same objects.
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Sources } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
-import { ensureOwnedDir } from '../disk/owner.ts';
 import { replaceFile } from '../disk/replace-file.ts';
 import { tryList, tryParseJson, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
@@ -72,7 +71,6 @@ export function importLegacy(root: string, dir: string): boolean {
   const journal = tryParseJson(JournalSchema, tryRead(join(backups, 'journal.json')));
   importBackups(backups, journal?.replacements ?? [], dir);
   importJournal(backups, journal?.replacements ?? [], dir);
-  ensureOwnedDir(dirname(marker));
   replaceFile(marker, '');
   return countContents(dir) > before;
 }

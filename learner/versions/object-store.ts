@@ -6,10 +6,9 @@
 // JSON. Names have no extension, so that formatters leave the files alone.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import writeFileAtomic from 'write-file-atomic';
+import { join } from 'node:path';
 import { unlessMissing } from '../disk/disk-errors.ts';
-import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
+import { replaceFile } from '../disk/replace-file.ts';
 
 export const storeFolder = 'versions';
 export const journalFolder = 'journal';
@@ -62,7 +61,7 @@ export class ObjectStore {
   /** Returns the object's name. `fsync` is slow, so it's only for what must survive a power cut. */
   add(content: Buffer, { label, fsync }: { label?: string; fsync: boolean }): string {
     const name = label ? `${label}.${hashContent(content)}` : hashContent(content);
-    if (!this.read(name)) this.write(name, content, fsync);
+    if (!this.read(name)) replaceFile(this.pathOf(name), content, { fsync });
     return name;
   }
 
@@ -75,7 +74,7 @@ export class ObjectStore {
     for (const name of missing.sort((a, b) => Number(isEntry(a)) - Number(isEntry(b)))) {
       const content = source.read(name);
       if (!content) continue;
-      this.write(name, content, false);
+      replaceFile(this.pathOf(name), content, { fsync: false });
       count += 1;
     }
     return count;
@@ -83,11 +82,5 @@ export class ObjectStore {
 
   remove(names: readonly string[]): void {
     for (const name of names) rmSync(this.pathOf(name), { force: true });
-  }
-
-  private write(name: string, content: Buffer, fsync: boolean): void {
-    const path = this.pathOf(name);
-    ensureOwnedDir(dirname(path));
-    writeFileAtomic.sync(path, content, { fsync, chown: getOwnerForNewFile(path) });
   }
 }

@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { readSources, type Sources } from '../../grader/index.ts';
 import { unlessMissing } from '../disk/disk-errors.ts';
-import { ensureOwnedDir } from '../disk/owner.ts';
 import { replaceFile } from '../disk/replace-file.ts';
 import { withStateLock } from '../disk/state-lock.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
@@ -72,7 +70,7 @@ export function replaceFiles(workspace: Workspace, replacement: Replacement): Re
     // After a crash between the journal and the files, `undo` must still find what it's meant to
     // restore. So it's recorded last, and everything else first.
     if (reason !== 'undo' && (before.size > 0 || reason === 'redo')) record();
-    for (const [file, content] of after) writeLearnerFile(workspace, file, content);
+    for (const [file, content] of after) replaceFile(learnerFile(workspace, { file }), content);
     if (reason === 'undo') record();
     saveCurrent(workspace, exercise, 'restored');
     syncMirror(workspace.dir, { logs: [journal.name] });
@@ -109,10 +107,4 @@ function saveCurrent(
 ): void {
   if (isStarted(workspace, exercise))
     saveVersion(workspace, exercise, readSources(workspace.dir, exercise.file), { event });
-}
-
-function writeLearnerFile(workspace: Workspace, file: string, content: Buffer): void {
-  const path = learnerFile(workspace, { file });
-  ensureOwnedDir(dirname(path));
-  replaceFile(path, content);
 }
