@@ -33,7 +33,7 @@ const editors: Readonly<Record<string, KnownEditor>> = {
   mcedit: terminalEditor('mcedit', plusLineArgs),
   emacs: terminalEditor('Emacs', plusLineColumnArgs),
   emacsclient: terminalEditor('Emacs', plusLineColumnArgs),
-  micro: terminalEditor('micro', (path, { line, column }) => [`+${line}:${column}`, path]),
+  micro: terminalEditor('micro', plusLineColumnArgs),
   hx: terminalEditor('Helix', pathSuffixArgs),
   helix: terminalEditor('Helix', pathSuffixArgs),
   kak: terminalEditor('Kakoune', plusLineColumnArgs),

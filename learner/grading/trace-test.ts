@@ -8,6 +8,7 @@ import {
   type TestResult,
   translateCall,
 } from '../../grader/index.ts';
+import { chooseTest } from './choose-test.ts';
 
 /** The result of replaying a failing test, with the steps that it took. */
 export interface Trace {
@@ -39,7 +40,7 @@ export async function traceTest(
   const failed = record.tests.filter(({ trace }) => trace !== undefined);
   const steps = evaluateSteps(getExerciseSteps(request.exercise), record.tests);
   const [leading = failed[0]] = findFailures(steps, failed);
-  const test = query === undefined ? leading : findTest(failed, query);
+  const test = query === undefined ? leading : chooseTest({ tests: failed }, query);
   if (!test) return record;
   return {
     exercise: record.exercise,
@@ -47,12 +48,4 @@ export async function traceTest(
     test,
     steps: (test.trace ?? []).map(translateCall),
   };
-}
-
-function findTest(failed: readonly TestResult[], query: string): TestResult | undefined {
-  const text = query.toLowerCase();
-  return (
-    failed.find(({ id }) => id === query) ??
-    failed.find(({ id }) => id.toLowerCase().includes(text))
-  );
 }

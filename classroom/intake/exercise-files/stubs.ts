@@ -17,7 +17,7 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
   const cached = stubsByDir.get(dir);
   if (cached) return cached;
   const text = readFileSync(join(dir, publicFiles.stub), 'utf8');
-  const stub = { text: normalizeText(text), exports: getExportedNames(text) };
+  const stub = { text, exports: getExportedNames(text) };
   stubsByDir.set(dir, stub);
   return stub;
 }
@@ -28,12 +28,4 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
  */
 export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
   return isSameCode(text, getStub(exercise).text, { ignoreComments: true });
-}
-
-/** Normalizes what editors change: line endings, the byte-order mark and surrounding whitespace. */
-function normalizeText(text: string): string {
-  return text
-    .replace(/^\uFEFF/, '')
-    .replace(/\r\n?/g, '\n')
-    .trim();
 }
