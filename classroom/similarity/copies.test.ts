@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { measureEffort } from '../../grader/author/effort.ts';
-import { courseRoot } from '../../grader/course-root.ts';
+import { courseRoot, courseVersion } from '../../grader/course-root.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
@@ -82,6 +82,15 @@ it('lists copies on the class page with escaped names, without rereading files',
   expect(readSpy).not.toHaveBeenCalled();
   expect(read(await course.report(0))).toMatch(/each other<\/td><td class="text"><a [^>]+>&\S+ada/);
   expect(await course.gradebook()).toEqual(before);
+});
+
+it("doesn't reuse the fingerprints that an earlier tokenizer stored", async () => {
+  const { data } = course.store;
+  const grades = await course.gradebook();
+  const expected = await findCopies(course, grades);
+  const stored = Object.fromEntries((await data.jobs()).map(({ id }) => [id, 'outdated']));
+  await data.facts.set('fingerprints', { [courseVersion]: stored });
+  expect(await findCopies(course, grades)).toEqual(expected);
 });
 
 it('fingerprints every reference solution except tiny ones, which everyone writes the same way', () => {
