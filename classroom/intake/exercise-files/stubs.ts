@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
-import { isSameIgnoringComments } from '../../../text/index.ts';
+import { isSameCode } from '../../../text/index.ts';
 import { getExportedNames } from './exported-names.ts';
 
 /** The starter file that students get for an exercise. */
@@ -17,7 +17,7 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
   const cached = stubsByDir.get(dir);
   if (cached) return cached;
   const text = readFileSync(join(dir, publicFiles.stub), 'utf8');
-  const stub = { text: normalizeText(text), exports: getExportedNames(text) };
+  const stub = { text, exports: getExportedNames(text) };
   stubsByDir.set(dir, stub);
   return stub;
 }
@@ -27,13 +27,5 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
  * an older version.
  */
 export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
-  return isSameIgnoringComments(text, getStub(exercise).text);
-}
-
-/** Normalizes what editors change: line endings, the byte-order mark and surrounding whitespace. */
-function normalizeText(text: string): string {
-  return text
-    .replace(/^\uFEFF/, '')
-    .replace(/\r\n?/g, '\n')
-    .trim();
+  return isSameCode(text, getStub(exercise).text, { ignoreComments: true });
 }
