@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { checkFeedback, formatFirstFailure, recordFeedback } from './feedback.ts';
-import { failsOnlyWithRandomInput } from './find-survivors.ts';
+import { checkFeedback, recordFeedback } from './feedback.ts';
+import { failsForEverySeed } from './find-survivors.ts';
 import type { Mutant } from './mutant.ts';
 import { readMutants } from './read-mutants.ts';
 import type { VariantGrader } from './variant-grader.ts';
@@ -11,10 +11,9 @@ import type { VariantGrader } from './variant-grader.ts';
 const minMutants = 8;
 
 /**
- * Grades every mutant in mutants.ts. Each must fail the tests that it lists, and its first failure
- * must match the recorded feedback. The remaining tests are skipped, because they would take up
- * nearly all of the check's time. With `record`, writes the feedback file instead of comparing
- * against it.
+ * Grades every mutant in mutants.ts as a learner's file. Each must fail the tests that it lists, and
+ * its points and first failure must match the recorded feedback. With `record`, writes the feedback
+ * file instead of comparing against it.
  */
 export async function checkMutants(
   exercise: Exercise,
@@ -25,7 +24,7 @@ export async function checkMutants(
   const reference = readFileSync(join(exercise.answerKey, secretFiles.reference), 'utf8');
   const mutants = await readMutants(path);
   const findings = checkMutantCount(path, mutants);
-  const feedback = new Map<string, string>();
+  const results = new Map<string, ResultRecord>();
   for (const mutant of mutants) {
     const createFinding = (problem: string, fix: string) =>
       new AuthorError(path, `"${mutant.name}"`, problem, fix);
@@ -35,20 +34,16 @@ export async function checkMutants(
       findings.push(createFinding(problem, 'make it occur exactly once'));
       continue;
     }
-    const text = reference.replace(mutant.find, () => mutant.replace);
-    const result = await (mutant.equivalent
-      ? grader.grade(text)
-      : grader.gradeUntilFailed(text, mutant.fails));
+    const result = await grader.grade(reference.replace(mutant.find, () => mutant.replace));
     findings.push(...checkMutantVerdict(mutant, result, createFinding));
-    if (result.status !== 'passed' && (await failsOnlyWithRandomInput(grader, text, result)))
+    if (result.status !== 'passed' && !failsForEverySeed(result))
       findings.push(
         createFinding('fails only tests with random input', 'add a test with a fixed input'),
       );
-    const failure = formatFirstFailure(result, exercise);
-    if (failure !== null) feedback.set(mutant.name, failure);
+    results.set(mutant.name, result);
   }
-  if (record) recordFeedback(exercise, feedback);
-  else if (findings.length === 0) findings.push(...checkFeedback(exercise, feedback));
+  if (record) recordFeedback(exercise, results);
+  else if (findings.length === 0) findings.push(...checkFeedback(exercise, results));
   return findings;
 }
 

@@ -135,8 +135,9 @@ async function checkConstantReturns(
   const text = readFileSync(path, 'utf8');
   const findings: Finding[] = [];
   for (const constant of ['undefined', 'true', '0', "''", '[]']) {
-    const points = await variantGrader.countPoints(
+    const { points } = await variantGrader.grade(
       text.replace(/throw new NotImplemented\([^;]*\);/g, `return ${constant} as never;`),
+      { pointsOnly: true },
     );
     if (points > maxPointsForConstants)
       findings.push(

@@ -29,7 +29,7 @@ it.each([
   const reference = readFileSync(join(exercise.answerKey, 'reference.ts'), 'utf8');
   const grader = new VariantGrader(exercise);
   onTestFinished(() => grader.close());
-  const { tests } = await grader.gradeUntilFailed(reference.replace(find, () => replace));
+  const { tests } = await grader.grade(reference.replace(find, () => replace));
   await expect(`${formatFailure(listFailures(tests)[0]!)}\n`).toMatchFileSnapshot(
     `../report/golden/${name}.txt`,
   );

@@ -1,72 +1,96 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AuthorError, type Exercise, readTextFile, secretFiles } from '../../exercises/index.ts';
+import {
+  AuthorError,
+  type Exercise,
+  readTextFile,
+  StaleError,
+  secretFiles,
+} from '../../exercises/index.ts';
+import { sum } from '../../platform/index.ts';
 import { parseRules } from '../report/brief-rules.ts';
 import { formatFailure } from '../report/format-failure.ts';
 import type { ResultRecord } from '../verdict/record.ts';
+import { scoreGroups } from '../verdict/rules/scoring.ts';
 import { getExerciseSteps } from '../verdict/rules/steps.ts';
 import { listFailures } from '../verdict/rules/test-state.ts';
 
-/**
- * The first failure that a learner would see for each mutant, keyed by mutant name, in the order of
- * mutants.ts.
- */
-export type Feedback = ReadonlyMap<string, string>;
+/** The result of grading each mutant, keyed by its name, in the order of mutants.ts. */
+export type MutantResults = ReadonlyMap<string, ResultRecord>;
 
-/**
- * Formats the first screen of the leading failure, or returns null if no test failed. It leaves out
- * blank lines and the rules' text, so that rewording a brief rarely changes the recording. The
- * other tests don't reorder the rules here, because most of them are skipped.
- */
-export function formatFirstFailure({ tests }: ResultRecord, exercise: Exercise): string | null {
-  const [first] = listFailures(tests);
-  if (!first) return null;
-  const rules = parseRules(readTextFile(exercise, 'brief').text, getExerciseSteps(exercise)).map(
-    (rule) => ({ ...rule, translation: '…' }),
-  );
-  return formatFailure(first, { fold: true, rules }).replaceAll('\n\n', '\n');
-}
+const pointsHeader = `The points for each mistake in ${secretFiles.mutants}, with each test group's in parentheses.\n`;
+const failuresHeader = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
 
 /** Writes the golden file that `checkFeedback` compares against. */
-export function recordFeedback({ answerKey }: Exercise, feedback: Feedback): void {
-  writeFileSync(join(answerKey, secretFiles.feedback), formatFeedbackFile(feedback));
+export function recordFeedback(exercise: Exercise, results: MutantResults): void {
+  writeFileSync(join(exercise.answerKey, secretFiles.feedback), formatFile(exercise, results));
 }
 
-/** Checks that the feedback exactly matches the recorded file. */
-export function checkFeedback({ id, answerKey }: Exercise, feedback: Feedback): AuthorError[] {
-  const path = join(answerKey, secretFiles.feedback);
-  const fix = `record it with "npx course author check ${id} --record" and review the diff`;
+/** Checks that the mutants' points and first failures exactly match the recorded file. */
+export function checkFeedback(exercise: Exercise, results: MutantResults): AuthorError[] {
+  const path = join(exercise.answerKey, secretFiles.feedback);
+  const fix = `record it with "npx course author check ${exercise.id} --record" and review the diff`;
   const createFinding = (field: string, problem: string) =>
     new AuthorError(path, field, problem, fix);
   if (!existsSync(path)) return [createFinding('', 'is missing')];
   const recorded = readFileSync(path, 'utf8');
-  if (recorded === formatFeedbackFile(feedback)) return [];
-  const changed = [...formatSections(feedback)].filter(([, text]) => !recorded.includes(text));
-  return changed.length > 0
-    ? changed.map(([name]) => createFinding(`"${name}"`, 'is out of date'))
-    : [createFinding('', 'has extra entries, or lists the mutants in a different order')];
+  const current = formatFile(exercise, results);
+  if (recorded === current) return [];
+  // Earlier versions recorded only the failures, and such an answer key must keep passing.
+  if (recorded === current.slice(current.indexOf(failuresHeader)))
+    return [new StaleError(path, '', "doesn't list the mutants' points", fix)];
+  const sections = formatSections(exercise, results);
+  const findings = [...results].flatMap(([name, result]) => {
+    const points = formatPoints(exercise, result);
+    const before = new RegExp(`^${name}: (.*)`, 'm').exec(recorded)?.[1];
+    if (before !== undefined && before !== points)
+      return createFinding(`"${name}"`, `now earns ${points}; the recorded points are ${before}`);
+    const isCurrent = recorded.includes(sections.get(name) ?? '');
+    return isCurrent ? [] : createFinding(`"${name}"`, 'is out of date');
+  });
+  return findings.length > 0
+    ? findings
+    : [createFinding('', 'has extra entries, lacks some, or lists them in a different order')];
 }
 
-function formatFeedbackFile(feedback: Feedback): string {
-  const header = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
-  return [header, ...formatSections(feedback).values()].join('\n');
+function formatFile(exercise: Exercise, results: MutantResults): string {
+  const rows = [...results].map(([name, result]) => `${name}: ${formatPoints(exercise, result)}\n`);
+  const sections = formatSections(exercise, results).values();
+  return [pointsHeader, rows.join(''), failuresHeader, ...sections].join('\n');
+}
+
+/** Formats `70 (40 + 15 + 15), or 55 by steps`. The last number is for a class that scores steps. */
+function formatPoints(exercise: Exercise, result: ResultRecord): string {
+  const [byTests, bySteps] = (['tests', 'steps'] as const).map((mode) =>
+    scoreGroups(mode, exercise, result).map(({ earned }) => earned),
+  );
+  return `${result.points} (${byTests!.join(' + ')}), or ${sum(bySteps!)} by steps`;
 }
 
 /**
- * Formats each mutant's section, whose first line is the only one that can start with `#`. Mutants
- * that fail the same test get nearly the same screen, so only the first of them shows it in full.
+ * Formats the first screen of each mutant's leading failure, as a section whose first line is the
+ * only one that can start with `#`. Mutants that fail the same test get nearly the same screen, so
+ * only the first of them shows it in full.
+ *
+ * Blank lines and the rules' text are left out, and the other tests don't reorder the rules, so
+ * that rewording a brief or adding a test rarely changes the recording.
  */
-function formatSections(feedback: Feedback): Map<string, string> {
-  const firstByTitle = new Map<string, string>();
+function formatSections(exercise: Exercise, results: MutantResults): Map<string, string> {
+  const rules = parseRules(readTextFile(exercise, 'brief').text, getExerciseSteps(exercise)).map(
+    (rule) => ({ ...rule, translation: '…' }),
+  );
+  const firstByTitle = new Map<string, { name: string; failure: string }>();
   const sections = new Map<string, string>();
-  for (const [name, failure] of feedback) {
+  for (const [name, { tests }] of results) {
+    const [test] = listFailures(tests);
+    if (!test) continue;
+    const failure = formatFailure(test, { fold: true, rules }).replaceAll('\n\n', '\n');
     const title = failure.split('\n')[0]!;
     const first = firstByTitle.get(title);
-    if (first === undefined) firstByTitle.set(title, name);
-    const lines =
-      first === undefined
-        ? [`# ${name}`, failure]
-        : [`# ${name} (compared with ${first})`, ...listNewLines(failure, feedback.get(first)!)];
+    if (!first) firstByTitle.set(title, { name, failure });
+    const lines = first
+      ? [`# ${name} (compared with ${first.name})`, ...listNewLines(failure, first.failure)]
+      : [`# ${name}`, failure];
     sections.set(name, `${lines.join('\n')}\n`);
   }
   return sections;

@@ -24,11 +24,11 @@ export async function findSurvivors(
       const grader = new VariantGrader({ ...exercise, timeLimitMs: mutantTimeLimitMs });
       for (let mutant = queue.shift(); mutant; mutant = queue.shift()) {
         const record = await gradeMutant(grader, mutant.text);
-        if (
-          record.status === 'passed' ||
-          (await failsOnlyWithRandomInput(grader, mutant.text, record))
-        )
-          survived.add(mutant);
+        // After a failure with random input, a later test may still catch it with a fixed one.
+        const isCaught =
+          failsForEverySeed(record) ||
+          (record.status !== 'passed' && failsForEverySeed(await grader.grade(mutant.text)));
+        if (!isCaught) survived.add(mutant);
         onProgress(mutants.length - queue.length, mutants.length);
       }
       await grader.close();
@@ -37,34 +37,22 @@ export async function findSurvivors(
   return mutants.filter((mutant) => survived.has(mutant));
 }
 
-/**
- * Returns whether a solution fails only tests with random input, so that another seed could let it
- * pass. `partialResult` is its result up to the first failure. The remaining tests run only if that
- * result is inconclusive.
- */
-export async function failsOnlyWithRandomInput(
-  grader: Pick<VariantGrader, 'grade'>,
-  text: string,
-  partialResult: ResultRecord,
-): Promise<boolean> {
-  return !failsForEverySeed(partialResult) && !failsForEverySeed(await grader.grade(text));
-}
-
-function failsForEverySeed({ problem, tests }: ResultRecord): boolean {
+/** Returns whether a solution fails without random input, so that no seed could let it pass. */
+export function failsForEverySeed({ problem, tests }: ResultRecord): boolean {
   const failed = tests.filter(({ status }) => status === 'failed' || status === 'timed-out');
   return problem !== null || failed.some(({ seed }) => seed === null);
 }
 
 /**
- * Grades a mutant. Retries a few times if the machine was too busy, since such a result says
- * nothing about the mutant.
+ * Grades a mutant up to its first failure, since there are hundreds and many of them loop. Retries
+ * a few times if the machine was too busy, because such a result says nothing about the mutant.
  */
 export async function gradeMutant(
-  grader: Pick<VariantGrader, 'gradeUntilFailed'>,
+  grader: Pick<VariantGrader, 'grade'>,
   text: string,
 ): Promise<ResultRecord> {
   for (let attempt = 1; ; attempt++) {
-    const record = await grader.gradeUntilFailed(text);
+    const record = await grader.grade(text, { bail: true, pointsOnly: true });
     if (record.status !== 'error' && record.status !== 'not-gradable') return record;
     if (attempt === maxAttempts)
       throw new Error(`a mutant couldn't be graded: ${record.problem?.message}`);

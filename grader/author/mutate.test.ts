@@ -30,7 +30,7 @@ it('records no score if the reference fails, since every mutant would count as k
 it('retries a mutant when the machine is too busy, and gives up after five attempts', async () => {
   const busy = { status: 'error', problem: { message: 'too busy' } } as ResultRecord;
   const records = [busy, busy, { status: 'failed' } as ResultRecord];
-  const grader = { gradeUntilFailed: async () => records.shift() ?? busy };
+  const grader = { grade: async () => records.shift() ?? busy };
   expect((await gradeMutant(grader, '')).status).toBe('failed');
   await expect(gradeMutant(grader, '')).rejects.toThrow("a mutant couldn't be graded: too busy");
 });

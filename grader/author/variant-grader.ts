@@ -30,7 +30,7 @@ export class VariantGrader {
 
   grade(
     text: string,
-    options: Pick<GradeRequest, 'untilFailed' | 'pointsOnly'> = {},
+    options: Pick<GradeRequest, 'bail' | 'pointsOnly'> = {},
   ): Promise<ResultRecord> {
     const { exercise, folder: root } = this;
     this.write(exercise.file, text);
@@ -41,19 +41,6 @@ export class VariantGrader {
       owner: root,
       ...options,
     });
-  }
-
-  /**
-   * Like `grade`, but stops once at least one test and all the tests in `ids` have failed. Most
-   * wrong solutions fail early.
-   */
-  gradeUntilFailed(text: string, ids: readonly string[] = []): Promise<ResultRecord> {
-    return this.grade(text, { untilFailed: ids });
-  }
-
-  /** Returns the points that a solution earns. */
-  async countPoints(text: string): Promise<number> {
-    return (await this.grade(text, { pointsOnly: true })).points;
   }
 
   /** Returns the first type error of each source as `line N: message`, or null if it has none. */

@@ -71,7 +71,6 @@ async function runTest(
     seed,
     timeLimitMs,
     trace: false,
-    untilFailed: undefined,
     only: { id, replay },
     reuseSandbox: false,
   };

@@ -75,9 +75,9 @@ describe('Grader.grade', () => {
     }
   });
 
-  it('stops at the first failed test if untilFailed is empty', async () => {
+  it('stops at the first failed test if bail is set', async () => {
     workspace.write(notebook.file, referenceWith('this.rev += 1;', 'this.rev += 2;'));
-    const request = { exercise: notebook, root: workspace.root, untilFailed: [] };
+    const request = { exercise: notebook, root: workspace.root, bail: true };
     const record = await grader.grade(request);
     const testStatuses = record.tests.map(({ status }) => status);
     const first = testStatuses.indexOf('failed');

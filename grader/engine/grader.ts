@@ -29,12 +29,12 @@ export interface GradeRequest {
   readonly seed?: number;
   /** Adds a step-by-step `trace` to each failed test in the record. */
   readonly trace?: boolean;
+  /** Stops at the first failed test, which is enough to know whether all pass. */
+  readonly bail?: boolean | undefined;
   /**
-   * Stops grading early. An empty array stops at the first failed test, which is enough to know
-   * whether all pass. Otherwise grading continues until the tests with these ids have failed too.
+   * Skips what can't change the points: the rest of a group whose basic case has failed, and the
+   * diagnosis of a failure.
    */
-  readonly untilFailed?: readonly string[] | undefined;
-  /** Skips tests that can't change the points: the rest of a group whose basic case has failed. */
   readonly pointsOnly?: boolean | undefined;
   /** Runs only the test with this id. */
   readonly only?: string | undefined;
@@ -171,7 +171,7 @@ export class Grader {
     request: GradeRequest & { signal: AbortSignal },
     { suite, seed, file, inBatch, reportEarly }: RunContext,
   ): Promise<GradingOutcome | 'cancelled'> {
-    const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
+    const { root, exercise, trace = false, bail, pointsOnly, owner, signal } = request;
     try {
       const submission = new Submission(root, file, { providedLines: readProvidedLines(exercise) });
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
@@ -179,7 +179,7 @@ export class Grader {
       const texts = readExerciseTexts(exercise);
       const only = request.only && { only: { id: request.only, replay: null } };
       const { slow, timeLimitMs } = exercise;
-      const scope = { untilFailed, pointsOnly, slow, timeLimitMs, ...only };
+      const scope = { bail, pointsOnly, slow, timeLimitMs, ...only };
       const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
         wallClockFactor: request.wallClockFactor,
@@ -208,7 +208,7 @@ export class Grader {
         source: submission.getText(file),
       };
       const run = { ...outcome.run, tests: markRootCause(outcome.run.tests, solution) };
-      if (!needsDiagnosis(request)) return { run, submission };
+      if (pointsOnly || trace) return { run, submission };
       const rerun = this.createRerunner(command, submission, options, signal);
       return { run: await explainFailure(run, exercise, submission, rerun), submission };
     } catch (error) {
@@ -257,11 +257,4 @@ interface RunContext {
   readonly file: string;
   readonly inBatch: boolean;
   readonly reportEarly: (outcome: GradingOutcome) => void;
-}
-
-/**
- * Returns whether anyone will read the first failure's message, which makes it worth diagnosing.
- */
-function needsDiagnosis({ pointsOnly, untilFailed, trace }: GradeRequest): boolean {
-  return !pointsOnly && !trace && untilFailed?.length !== 0;
 }

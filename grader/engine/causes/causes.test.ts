@@ -63,9 +63,8 @@ const sharedErrors: Mistake = [
  * Grades only up to the first failure. Shared state grows with each test, so on a slow machine a
  * later test could time out, and then no diagnosis would run.
  */
-async function stopAtFailure(id: string, mistake: Mistake) {
-  const first = await findFailure(id, mistake, { untilFailed: [] });
-  return findFailure(id, mistake, { untilFailed: [first.id] });
+function stopAtFailure(id: string, mistake: Mistake) {
+  return findFailure(id, mistake, { bail: true });
 }
 
 describe('state left over from an earlier call', () => {

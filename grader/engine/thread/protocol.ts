@@ -32,7 +32,7 @@ export interface GradeCommand {
   /** Record a step-by-step trace for each failed test. */
   readonly trace: boolean;
   /** See GradeRequest. */
-  readonly untilFailed: readonly string[] | undefined;
+  readonly bail?: boolean | undefined;
   /** See GradeRequest. */
   readonly pointsOnly?: boolean | undefined;
   /** Report early on the first failure, not just on the first timeout or crash. */

@@ -56,7 +56,6 @@ async function run(source: string, options: Partial<SuiteRunOptions> = {}) {
     session,
     timeLimitMs,
     trace: false,
-    untilFailed: undefined,
     onTestStart: () => {},
     getUsedMs: () => usedMs,
     require: await createSuiteRequire({ failToStart, ...learner }, suite, 1),
@@ -108,10 +107,10 @@ describe('beforeAll and afterAll hooks', () => {
   });
 });
 
-it('stops once all tests in untilFailed have failed', async () => {
-  const suite = `for (const name of ['a', 'b', 'c']) it(name, () => expect(1).toBe(2));`;
-  expect((await run(suite, { untilFailed: ['b'] })).statuses).toEqual({
-    a: 'failed',
+it('stops at the first failure when bail is set', async () => {
+  const suite = `for (const name of ['a', 'b', 'c']) it(name, () => expect(name).toBe('a'));`;
+  expect((await run(suite, { bail: true })).statuses).toEqual({
+    a: 'passed',
     b: 'failed',
     c: 'not-run',
   });

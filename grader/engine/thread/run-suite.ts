@@ -16,7 +16,7 @@ const groupLimitFactor = 5;
 /**
  * Runs a compiled test suite against the learner's code, which `options.session` reaches in a
  * sandbox. It loads the file, collects the tests and runs them in order. It stops early if the file
- * doesn't load or all the tests in `untilFailed` have failed. Throws if the suite itself is broken.
+ * doesn't load, or at the first failure if `bail` is set. Throws if the suite itself is broken.
  */
 export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
   const run = new SuiteRun(options);
@@ -33,11 +33,9 @@ class SuiteRun implements RunListener {
   private hasReportedEarly = false;
   private recordedMs = 0;
   private readonly results: Map<string, RawTest>;
-  private readonly awaitedFailures: Set<string> | undefined;
 
   constructor(private readonly options: SuiteRunOptions) {
     this.results = new Map(options.finished?.map((result) => [result.id, result]));
-    this.awaitedFailures = options.untilFailed && new Set(options.untilFailed);
   }
 
   /** Loads the learner's file once, before any test. If it fails to load, no test runs. */
@@ -132,11 +130,8 @@ class SuiteRun implements RunListener {
     }
     const failure = describeFailure(error, tests[0]?.name ?? '', this.options);
     const lostSandbox = this.options.session.lost !== undefined;
-    for (const test of tests) {
-      this.record({ ...describeNotRun(test), ...failure, lostSandbox });
-      this.awaitedFailures?.delete(test.id);
-    }
-    this.stopped ||= this.awaitedFailures?.size === 0;
+    for (const test of tests) this.record({ ...describeNotRun(test), ...failure, lostSandbox });
+    if (this.options.bail) this.stopped = true;
     const isUrgent = lostSandbox || (this.options.slow && isFailure(failure));
     if (!isUrgent || this.hasReportedEarly) return;
     this.hasReportedEarly = true;

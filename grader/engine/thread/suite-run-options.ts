@@ -24,7 +24,7 @@ export interface SuiteRunOptions
   extends SuiteHost,
     Pick<
       GradeCommand,
-      'suite' | 'timeLimitMs' | 'trace' | 'untilFailed' | 'pointsOnly' | 'slow' | 'only'
+      'suite' | 'timeLimitMs' | 'trace' | 'bail' | 'pointsOnly' | 'slow' | 'only'
     > {
   readonly session: Session;
   /** Resolves the suite's imports. */
