@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { Agent, type IncomingMessage, request } from 'node:http';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { json } from 'node:stream/consumers';
 
 /**
  * A real etcd server for tests. It listens on free loopback ports, and its data directory is
@@ -25,23 +25,9 @@ export interface RealEtcd {
   stop(): Promise<void>;
 }
 
-/**
- * Starts a server and resolves once it's ready for clients. Retries if another process grabs one of
- * the free ports first.
- */
-export async function startRealEtcd(attempts = 3): Promise<RealEtcd> {
-  try {
-    return await start();
-  } catch (error) {
-    if (attempts > 1 && String(error).includes('address already in use'))
-      return startRealEtcd(attempts - 1);
-    throw error;
-  }
-}
-
-async function start(): Promise<RealEtcd> {
+/** Starts a server on two free ports, and resolves once it's ready for clients. */
+export async function startRealEtcd([clientPort, peerPort]: readonly number[]): Promise<RealEtcd> {
   const dir = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'course-etcd-'));
-  const [clientPort, peerPort] = await findFreePorts();
   const child = spawn(
     'etcd',
     buildFlags(dir, `http://127.0.0.1:${clientPort}`, `http://127.0.0.1:${peerPort}`),
@@ -77,7 +63,7 @@ async function start(): Promise<RealEtcd> {
       messages.map((each) => JSON.stringify(each)).join('\n'),
     );
   return {
-    post: async (path, body) => JSON.parse(await readBody(await send(path, [body]))),
+    post: async (path, body) => json(await send(path, [body])),
     stream: (path, ...messages) => readJsonLines(send(path, messages)),
     stop,
   };
@@ -114,21 +100,6 @@ async function waitUntilServing(child: ChildProcess, exited: Promise<void>): Pro
     );
 }
 
-/** Returns two ports that were free a moment ago. */
-async function findFreePorts(): Promise<number[]> {
-  const servers = [createServer(), createServer()];
-  const ports = await Promise.all(
-    servers.map(
-      (server) =>
-        new Promise<number>((resolve) => {
-          server.listen(0, '127.0.0.1', () => resolve((server.address() as { port: number }).port));
-        }),
-    ),
-  );
-  await Promise.all(servers.map((server) => new Promise((closed) => server.close(closed))));
-  return ports;
-}
-
 function postJson(
   agent: Agent,
   port: number,
@@ -144,12 +115,6 @@ function postJson(
       .on('error', reject)
       .end(text);
   });
-}
-
-async function readBody(response: IncomingMessage): Promise<string> {
-  let text = '';
-  for await (const chunk of response.setEncoding('utf8')) text += chunk;
-  return text;
 }
 
 async function* readJsonLines(response: Promise<IncomingMessage>): AsyncGenerator<unknown> {

@@ -3,13 +3,14 @@
 // ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run grader/answer-keys/etcd/watch/etcd.test.ts
 import { type MultiVersionStore, type RequestOp, runOperation } from 'course/kit';
 import { onTestFinished } from 'vitest';
+import { findFreePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';
 import { type RealEtcd, startRealEtcd } from '../../grader/author/real-etcd.ts';
 
 export const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
 
 /** Starts a real etcd that stops when the current test finishes. */
 export async function startEtcd(): Promise<RealEtcd> {
-  const etcd = await startRealEtcd();
+  const etcd = await startRealEtcd(await findFreePorts(2));
   onTestFinished(() => etcd.stop());
   return etcd;
 }
