@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import stringWidth from 'string-width';
 import {
   AuthorError,
   type Exercise,
@@ -8,6 +7,8 @@ import {
   type SimulationOwner,
 } from '../../exercises/index.ts';
 import { type Choice, type Frame, pictureSize } from '../../exercises/simulation/index.ts';
+import { sum } from '../../platform/index.ts';
+import { widthOf } from '../../text/index.ts';
 import { type AnySimulation, loadSimulation, loadTrusted } from '../simulation/load-simulation.ts';
 import { loadReferenceCode } from '../simulation/reference-code.ts';
 import { loadSimulationCode } from '../simulation/simulation-code.ts';
@@ -112,30 +113,17 @@ function applyInput(run: Run, input: string | null): Frame {
   return run.frame();
 }
 
-/**
- * Caches text widths. Frames repeat the same spans, and measuring a non-ASCII span takes as long as
- * a simulation step.
- */
-const widthCache = new Map<string, number>();
-
-function measureWidth(text: string): number {
-  if (!widthCache.has(text)) widthCache.set(text, stringWidth(text));
-  return widthCache.get(text)!;
-}
-
 function checkFrame(
   run: Run,
   { sentences, picture, over }: Frame,
   createFinding: CreateFinding,
   where: string,
 ) {
-  const columns = picture.map((line) =>
-    line.reduce((sum, { text }) => sum + measureWidth(text), 0),
-  );
+  const columns = picture.map((line) => sum(line.map(({ text }) => widthOf(text))));
   const widest = Math.max(0, ...columns);
   const fragment = sentences.find((sentence) => !/^\S.*[.!?]["”)]?$/.test(sentence));
   const ids = run.choices().map(({ id }) => id);
-  const longLabel = run.choices().find(({ label }) => measureWidth(label) > maxLabelColumns)?.label;
+  const longLabel = run.choices().find(({ label }) => widthOf(label) > maxLabelColumns)?.label;
   const invalidId = ids.find((id, index) => !/^[a-z0-9-]+$/.test(id) || ids.indexOf(id) !== index);
   const findings: AuthorError[] = [];
   if (sentences.length === 0 && over === undefined)
