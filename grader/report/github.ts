@@ -1,4 +1,4 @@
-import type { ResultRecord, TestResult } from '../verdict/record.ts';
+import type { ResultRecord } from '../verdict/record.ts';
 import { getAwaitedStep, listFailures } from '../verdict/rules/test-state.ts';
 import { escapeMarkdown } from './escape-markdown.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
@@ -36,7 +36,7 @@ export function formatGithubAnnotations(graded: readonly GradedExercise[], root 
       ...getFailureAnnotations(record),
     ]),
   );
-  const notices = interleave(graded.map(({ record }) => getStepAnnotations(record).slice(0, 1)));
+  const notices = graded.flatMap(({ record }) => getStepAnnotations(record));
   const shown = [errors, notices].flatMap((annotations) =>
     annotations.slice(0, maxAnnotationsPerLevel),
   );
@@ -85,20 +85,13 @@ function getFailureAnnotations(record: ResultRecord): Annotation[] {
   }));
 }
 
-/** Returns one notice per unimplemented step, however many tests need it. */
+/** Returns a notice for the first unimplemented step, if any. */
 function getStepAnnotations({ tests, submission, exercise }: ResultRecord): Annotation[] {
-  const steps = new Map<string, TestResult>();
-  for (const test of tests) {
-    const step = getAwaitedStep(test);
-    if (step !== null && !steps.has(step)) steps.set(step, test);
-  }
-  return [...steps].map(([step, { at }]) => ({
-    level: 'notice',
-    file: at?.file ?? submission.file,
-    line: at?.line ?? 1,
-    title: exercise,
-    message: wording.notImplemented(step),
-  }));
+  const test = tests.find(getAwaitedStep);
+  if (!test) return [];
+  const { file, line } = test.at ?? { file: submission.file, line: 1 };
+  const message = wording.notImplemented(getAwaitedStep(test)!);
+  return [{ level: 'notice', file, line, title: exercise, message }];
 }
 
 /** Escapes a message the way the Actions runner decodes it, so that it fits on one line. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../platform/index.ts';
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { withReadablePath } from './readable-path.ts';
 
@@ -33,14 +34,9 @@ function inlineIfShort(value: string | null): string | null {
  * their paths.
  */
 function mergeDifferences(differences: readonly Difference[]): Difference[] {
-  const byValues = new Map<string, Difference>();
-  for (const difference of differences) {
-    const values = JSON.stringify([difference.expected, difference.received]);
-    const existing = byValues.get(values);
-    byValues.set(
-      values,
-      existing ? { ...existing, at: `${existing.at}, ${difference.at}` } : difference,
-    );
-  }
-  return [...byValues.values()];
+  const byValues = groupBy(differences, (each) => JSON.stringify([each.expected, each.received]));
+  return Array.from(byValues.values(), (same) => ({
+    ...same[0]!,
+    at: same.map(({ at }) => at).join(', '),
+  }));
 }
