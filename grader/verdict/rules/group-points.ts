@@ -1,5 +1,6 @@
 import { resolveGroupKeys } from '../../../exercises/index.ts';
 import { legacyPoints } from './legacy-points.ts';
+import { haveAllPassed } from './test-state.ts';
 
 /** The points that a test group earned, out of its maximum (`worth`). */
 export interface GroupPoints {
@@ -52,11 +53,7 @@ export function listGroupPoints(
   return (hasCurrentGroups ? Object.keys(points) : tested).map((group) => {
     const groupTests = tests.filter((test) => test.group === group);
     const worth = maxByGroup[group] ?? 0;
-    return {
-      group,
-      earned: groupTests.length > 0 && groupTests.every(isPassed) ? worth : 0,
-      worth,
-    };
+    return { group, earned: haveAllPassed(groupTests) ? worth : 0, worth };
   });
 }
 

@@ -1,7 +1,7 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
-import { isGroupPassed } from '../group-passed.ts';
 import { computeGroupPoints, type GroupPoints, listGroupPoints } from './group-points.ts';
 import { getExerciseSteps } from './steps.ts';
+import { haveAllPassed } from './test-state.ts';
 
 /**
  * The unit that earns points in an assignment: each test, each step whose tests all pass, or each
@@ -58,9 +58,10 @@ export function scoreGroups(
     ? listGroupPoints(record, exercise.points)
     : computeGroupPoints(exercise.points, []);
   const isStopped = mode === 'exercises' && Boolean(record?.problem);
+  const getTests = (group: string) => record?.tests.filter((test) => test.group === group) ?? [];
   const incomplete = groups
     .filter(({ group, worth }) => (manualByGroup.get(group) ?? -1) < worth)
-    .filter(({ group }) => isStopped || !isGroupPassed(record?.tests ?? [], group))
+    .filter(({ group }) => isStopped || !haveAllPassed(getTests(group)))
     .map(({ group }) => group);
   return groups.map(({ group, earned, worth }) => {
     const isBlocked = incomplete.some((other) => areScoredTogether(mode, exercise, group, other));

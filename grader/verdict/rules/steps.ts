@@ -1,5 +1,5 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
-import { isFailure, listFailures, type TestOutcome } from './test-state.ts';
+import { haveAllPassed, isFailure, listFailures, type TestOutcome } from './test-state.ts';
 
 /**
  * One step of an exercise, about ten minutes of work. Its test groups pass once it is implemented.
@@ -45,8 +45,7 @@ export function evaluateSteps(
   let isNext = true;
   return steps.map((step) => {
     const stepTests = tests.filter(({ group }) => step.groups.includes(group));
-    if (stepTests.length > 0 && stepTests.every(({ status }) => status === 'passed'))
-      return { ...step, state: 'works' };
+    if (haveAllPassed(stepTests)) return { ...step, state: 'works' };
     // Restoring the stub isn't a regression: those tests are waiting, not failing.
     if (passedBefore.includes(step.title) && stepTests.some(isFailure))
       return { ...step, state: 'broken' };

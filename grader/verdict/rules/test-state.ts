@@ -46,9 +46,14 @@ export function listFailures<Test extends TestOutcome>(tests: readonly Test[]): 
   return tests.filter(isFailure).sort((a, b) => rank(a) - rank(b));
 }
 
+/** Returns whether there are tests and all of them passed. */
+export function haveAllPassed(tests: readonly { readonly status: string }[]): boolean {
+  return tests.length > 0 && tests.every(({ status }) => status === 'passed');
+}
+
 /** Returns the combined state of some tests, such as one group or the whole suite. */
 export function getTestsState(tests: readonly TestOutcome[]): TestsState {
-  if (tests.length > 0 && tests.every(({ status }) => status === 'passed')) return 'passed';
+  if (haveAllPassed(tests)) return 'passed';
   return tests.some(isFailure) || !tests.some(getAwaitedStep) ? 'wrong' : 'waiting';
 }
 
