@@ -203,7 +203,7 @@ describe('explaining an error', () => {
   });
 
   it("prints a property's smallest input only if the calls don't show it", () => {
-    const failure = new PropertyFailure({ key: 'a' }, new RangeError('no'), 3);
+    const failure = new PropertyFailure({ key: 'a' }, new RangeError('no'));
     expect(describeRandomInput(failure, false)).toBe(
       'Found with random input. The smallest failing input: { key: "a" }',
     );

@@ -1,9 +1,10 @@
 import { formatAsSentence, SandboxLostError } from '../boundary/loss-errors.ts';
 import { isMissingMemberError } from '../boundary/missing-member.ts';
 import { NonError } from '../boundary/non-error.ts';
-import { describeDifferences, type PrintedDifference } from './difference/describe-differences.ts';
+import { describeDifferences } from './difference/describe-differences.ts';
 import { describeMatcher } from './matchers.ts';
 import { printValue } from './print-value.ts';
+import type { Difference } from './record.ts';
 import { type CallResult, describeUnusableResult } from './unusable-result.ts';
 
 /** The learner-facing explanation of a failed test. */
@@ -13,7 +14,7 @@ export interface Explanation {
   readonly expected: string | null;
   readonly received: string | null;
   /** Where the two values differ. Absent if they weren't compared field by field. */
-  readonly differences?: readonly PrintedDifference[];
+  readonly differences?: readonly Difference[];
   readonly message: string;
   readonly timedOut: boolean;
 }
@@ -27,7 +28,6 @@ export class PropertyFailure extends Error {
   constructor(
     readonly counterexample: unknown,
     override readonly cause: unknown,
-    readonly runs: number,
   ) {
     super("a property doesn't hold");
   }

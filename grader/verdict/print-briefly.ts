@@ -3,7 +3,7 @@
 // objects are flattened under a title such as `Pod shop/web`.
 import { isDeepStrictEqual } from 'node:util';
 import { findDistinctItems } from './find-distinct-items.ts';
-import { formatKey, printScalar, printSpecialObject } from './print-value.ts';
+import { formatKey, printScalar, printSpecialObject, tryParseJson } from './print-value.ts';
 import { type Field, flattenApiObject, isPlainObject } from './short-form/api-object.ts';
 import { compactItems } from './short-form/compact-items.ts';
 import { type Doc, printInline, withLabel } from './short-form/doc.ts';
@@ -117,7 +117,7 @@ class Abbreviator {
    * can be abbreviated.
    */
   private printString(text: string, depth: number): Doc {
-    const object = text.length > maxStringChars && tryParseJson(text);
+    const object = text.length > maxStringChars && /^\S/.test(text) && tryParseJson(text);
     if (object) return { open: 'JSON.stringify(', parts: [this.print(object, depth)], close: ')' };
     if (this.options.truncateEncoded && encodedPattern.test(text))
       return this.consume(`${JSON.stringify(text.slice(0, encodedPrefixChars))} ...`);
@@ -233,13 +233,4 @@ class Abbreviator {
 
 function formatItemCount(count: number): string {
   return count === 1 ? '1 item' : `${count} items`;
-}
-
-function tryParseJson(text: string): object | null {
-  if (!/^[[{]/.test(text)) return null;
-  try {
-    return JSON.parse(text) as object;
-  } catch {
-    return null;
-  }
 }

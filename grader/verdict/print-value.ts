@@ -188,3 +188,13 @@ function printMatcher(value: object): string | null {
   const described = (value as { toAsymmetricMatcher?: () => string }).toAsymmetricMatcher?.();
   return described ?? String(value);
 }
+
+/** Parses a JSON object or array. Returns undefined for any other string. */
+export function tryParseJson(text: string): object | undefined {
+  if (!/^\s*[[{]/.test(text)) return undefined;
+  try {
+    return JSON.parse(text) as object;
+  } catch {
+    return undefined;
+  }
+}

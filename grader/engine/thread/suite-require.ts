@@ -81,7 +81,7 @@ function configureFastCheck(fc: typeof fastCheck, seed: number): void {
       if (!inputs)
         throw new Error(fc.defaultReportMessage(run) ?? 'a property could not be checked');
       const input = inputs.length === 1 ? inputs[0] : inputs;
-      throw new PropertyFailure(input, run.errorInstance, run.numRuns);
+      throw new PropertyFailure(input, run.errorInstance);
     },
   });
 }

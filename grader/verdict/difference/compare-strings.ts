@@ -1,3 +1,4 @@
+import { tryParseJson } from '../print-value.ts';
 import { type Compare, type Difference, Excerpt } from './difference.ts';
 
 /** Strings up to this length are shown in full. */
@@ -25,16 +26,6 @@ export function* compareStrings(
   else if (Math.max(expected.length, received.length) <= maxShortChars)
     yield { at, expected, received };
   else yield compareCharacters(at, expected, received);
-}
-
-/** Parses a JSON object or array. Returns undefined for any other string. */
-function tryParseJson(text: string): object | undefined {
-  if (!/^\s*[[{]/.test(text)) return undefined;
-  try {
-    return JSON.parse(text) as object;
-  } catch {
-    return undefined;
-  }
 }
 
 function* compareLines(

@@ -1,16 +1,8 @@
 import { printBriefly } from '../print-briefly.ts';
 import { printValue } from '../print-value.ts';
+import type { Difference as PrintedDifference } from '../record.ts';
 import { compareValues } from './compare-values.ts';
 import { type Difference, Excerpt, missing } from './difference.ts';
-
-/**
- * A difference as stored in a record. Null means that the field or item is absent, or should be.
- */
-export interface PrintedDifference {
-  readonly at: string;
-  readonly expected: string | null;
-  readonly received: string | null;
-}
 
 /** The full values show any further differences. */
 const maxDifferences = 6;
