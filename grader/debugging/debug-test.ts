@@ -2,7 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { builtFile } from '../bundle/built-file.ts';
 import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { readExerciseTexts } from '../engine/exercise-texts.ts';
-import { GradingRun, type RunOutcome } from '../engine/grading-run.ts';
+import { GradingRun } from '../engine/grading-run.ts';
 import { Submission } from '../engine/submission/submission.ts';
 import { loadSuiteCode } from '../engine/suite/suite-code.ts';
 import { SuiteThread } from '../engine/suite-thread.ts';
@@ -79,13 +79,10 @@ async function runTest(
     prestartNextSandbox: false,
   });
   try {
-    return findTest(await run.start(command, signal), id);
+    const outcome = await run.start(command, signal);
+    if (typeof outcome === 'string' || 'internalError' in outcome) return undefined;
+    return outcome.run.tests.find((test) => test.id === id);
   } finally {
     run.close();
   }
-}
-
-function findTest(outcome: RunOutcome, id: string): RawTest | undefined {
-  if (typeof outcome === 'string' || 'internalError' in outcome) return undefined;
-  return outcome.run.tests.find((test) => test.id === id);
 }

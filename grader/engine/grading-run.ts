@@ -18,11 +18,7 @@ import { Watchdog } from './time/watchdog.ts';
  * How the suite thread's work on one submission ended. `tainted` means that a reused sandbox was
  * lost, possibly because of an earlier file, so the result is meaningless.
  */
-export type RunOutcome =
-  | { readonly run: RawRun }
-  | { readonly internalError: string }
-  | 'cancelled'
-  | 'tainted';
+export type RunOutcome = FinishedRun | 'cancelled' | 'tainted';
 
 type FinishedRun = { readonly run: RawRun } | { readonly internalError: string };
 

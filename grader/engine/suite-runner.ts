@@ -64,15 +64,10 @@ export class SuiteRunner {
     const run = new GradingRun(this.thread, this.pool, submission, options);
     const outcome = await run.start(command, signal);
     this.gradingCount += 1;
-    if (this.shouldReplaceThread(outcome)) await this.dropThread();
+    const hasCrashed = typeof outcome === 'object' && 'internalError' in outcome;
+    if (hasCrashed || this.gradingCount >= maxGradingsPerThread) await this.dropThread();
     run.close();
     return outcome;
-  }
-
-  /** Returns whether to replace the thread: it has crashed or has reached its limit of gradings. */
-  private shouldReplaceThread(outcome: RunOutcome): boolean {
-    const crashed = typeof outcome === 'object' && 'internalError' in outcome;
-    return crashed || this.gradingCount >= maxGradingsPerThread;
   }
 
   private async dropThread(): Promise<void> {
