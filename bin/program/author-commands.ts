@@ -26,7 +26,7 @@ export function addAuthorCommands(program: Command, setExitCode: SetExitCode): v
     .addOption(new Option('--daily', 'has no effect').hideHelp())
     .option(
       '--record',
-      'update feedback.txt (what learners see for each mutant) instead of comparing against it, and stamp the translated files that you name as up to date; review the diff before you commit',
+      "update feedback.txt (each mutant's points and first failure) instead of comparing against it, and stamp the translated files that you name as up to date; review the diff before you commit",
     )
     .addHelpText(
       'after',

@@ -31,10 +31,12 @@ beforeEach(async () => {
   const all = await readMutants(secretPath('mutants.ts'));
   const sample = all.filter(({ equivalent }) => !equivalent).slice(0, 8);
   writeFileSync(secretPath('mutants.ts'), `export const mutants = ${JSON.stringify(sample)};\n`);
+  const isInSample = (name: string) => sample.some((mutant) => mutant.name === name);
   edit(secretPath('feedback.txt'), (text) =>
     text
+      .replace(/^(\S+): \d+ \(.*\n/gm, (row, name) => (isInSample(name) ? row : ''))
       .split(/^(?=# )/m)
-      .filter((section, i) => i === 0 || sample.some(({ name }) => section.split(/\s/)[1] === name))
+      .filter((section, i) => i === 0 || isInSample(section.split(/\s/)[1]!))
       .join('')
       .replace(/\n+$/, '\n'),
   );

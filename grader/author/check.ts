@@ -24,7 +24,7 @@ export type Finding = AuthorError;
 
 export interface CheckOptions {
   /**
-   * Records the feedback that learners see for each mutant instead of comparing it. Review the diff
+   * Records each mutant's points and first failure instead of comparing them. Review the diff
    * before you commit it.
    */
   readonly record?: boolean;
@@ -45,7 +45,7 @@ export interface CheckOptions {
  * - The stub compiles and earns no points.
  * - The reference solution and every accepted (alternative) solution pass.
  * - Every mutant (the reference with a deliberate bug) fails the tests that it lists,
- *   with the recorded feedback.
+ *   with the recorded points and feedback.
  * - The mutation score is up to date and high enough. An open exercise, which leaves the
  *   design to the learner, needs several accepted solutions instead.
  * - The exercise fits in one sitting, and its stated minutes match the estimate.

@@ -17,6 +17,13 @@ it.each(catalog)('labels the values in the feedback of $id', ({ answerKey }) => 
   expect(withValues.filter((entry) => !/^ {2}compared /m.test(entry))).toEqual([]);
 });
 
+// `author check` accepts a file without points, for the sake of schools' own answer keys.
+it.each(catalog)("records the points of $id's mutants", ({ answerKey }) => {
+  const text = readFileSync(join(answerKey, 'feedback.txt'), 'utf8');
+  const names = text.match(/(?<=^# )\S+/gm)!;
+  expect(names.filter((name) => !text.includes(`\n${name}: `))).toEqual([]);
+});
+
 // feedback.txt only has first screens, so these cover the full values and call logs.
 it.each([
   ['scheduler/node-resources-fit', 'counts-limits'],
@@ -29,7 +36,13 @@ it.each([
   const reference = readFileSync(join(exercise.answerKey, 'reference.ts'), 'utf8');
   const grader = new VariantGrader(exercise);
   onTestFinished(() => grader.close());
-  const { tests } = await grader.grade(reference.replace(find, () => replace));
+  const { tests } = await grader.grade(
+    reference.replace(find, () => replace),
+    {
+      bail: true,
+      pointsOnly: true,
+    },
+  );
   await expect(`${formatFailure(listFailures(tests)[0]!)}\n`).toMatchFileSnapshot(
     `../report/golden/${name}.txt`,
   );

@@ -36,21 +36,30 @@ export function checkFeedback(exercise: Exercise, results: MutantResults): Autho
   const recorded = readFileSync(path, 'utf8');
   const current = formatFile(exercise, results);
   if (recorded === current) return [];
-  // Earlier versions recorded only the failures, and such an answer key must keep passing.
-  if (recorded === current.slice(current.indexOf(failuresHeader)))
+  const hasPoints = !recorded.startsWith(failuresHeader);
+  // An answer key that was recorded before the points were must keep passing.
+  if (!hasPoints && (current.endsWith(recorded) || [...results.values()].some(needsFullGrading)))
     return [new StaleError(path, '', "doesn't list the mutants' points", fix)];
   const sections = formatSections(exercise, results);
   const findings = [...results].flatMap(([name, result]) => {
     const points = formatPoints(exercise, result);
     const before = new RegExp(`^${name}: (.*)`, 'm').exec(recorded)?.[1];
     if (before !== undefined && before !== points)
-      return createFinding(`"${name}"`, `now earns ${points}; the recorded points are ${before}`);
-    const isCurrent = recorded.includes(sections.get(name) ?? '');
+      return createFinding(`"${name}"`, `now earns ${points}, but the file has ${before}`);
+    const isCurrent = (before || !hasPoints) && recorded.includes(sections.get(name) ?? '');
     return isCurrent ? [] : createFinding(`"${name}"`, 'is out of date');
   });
   return findings.length > 0
     ? findings
-    : [createFinding('', 'has extra entries, lacks some, or lists them in a different order')];
+    : [createFinding('', 'has extra entries, or lists the mutants in a different order')];
+}
+
+/**
+ * Returns whether later tests can change a result's first failure, by revealing its root cause or by
+ * preventing its diagnosis. Files without points come from gradings that skipped those tests.
+ */
+function needsFullGrading({ status, boxesEnded, tests }: ResultRecord): boolean {
+  return status === 'timed-out' || boxesEnded > 0 || tests.some(({ isRootCause }) => isRootCause);
 }
 
 function formatFile(exercise: Exercise, results: MutantResults): string {
