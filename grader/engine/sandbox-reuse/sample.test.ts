@@ -5,7 +5,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
 import { notebook, readReferenceSource } from '../testing/exercises.ts';
-import { expectSameVerdicts, listShuffledSolutions, openGraders } from '../testing/sandbox-reuse.ts';
+import {
+  expectSameVerdicts,
+  listShuffledSolutions,
+  openGraders,
+} from '../testing/sandbox-reuse.ts';
 
 const catalog = readCatalog(courseRoot);
 const gradeSolution = openGraders();
