@@ -23,6 +23,7 @@ export const rules = [
       'grader/author/score.test.ts',
       'grader/engine/declared/',
       'grader/traps/correct-solutions.test.ts',
+      'learner/update/stub-history.test.ts',
       'test/e2e/cluster/scenes.test.ts',
       'test/e2e/site/points.test.ts',
       'test/e2e/site/simulations.test.ts',

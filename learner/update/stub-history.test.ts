@@ -11,6 +11,7 @@ import {
   stubHistoryFile,
 } from '../../exercises/stub-updates/index.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { nightlyUnless } from '../../test/support/nightly.ts';
 import { isSameCode, removeComments } from '../../text/index.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { countOwnLines, isUntouched, readSavedStub } from '../saved-stub.ts';
@@ -21,8 +22,8 @@ import { planUpdate } from './update-workspace.ts';
 const path = join(courseRoot, 'exercises', stubHistoryFile);
 const exercises = readCatalog(courseRoot);
 
-function createFreshWorkspace() {
-  const contents = { ...createTestCourse(createTempDir()), exercises };
+function createFreshWorkspace(selected = exercises) {
+  const contents = { ...createTestCourse(createTempDir()), exercises: selected };
   return { contents, workspace: createWorkspace(createTempDir(), contents).workspace };
 }
 
@@ -32,18 +33,22 @@ it('returns each version exactly, newest first', () => {
   expect(listStubVersions(history, 'a.ts')).toEqual([...versions].reverse());
 });
 
-it('lets a workspace recognize earlier stubs that it has never seen, even after an edit', () => {
-  const { workspace } = createFreshWorkspace();
-  for (const exercise of exercises)
-    for (const stub of listStubVersions(readStubHistory(path), exercise.file)) {
-      write(learnerFile(workspace, exercise), stub);
-      expect(isUntouched(workspace, exercise), exercise.id).toBe(true);
-      write(learnerFile(workspace, exercise), `${stub}const mine = 1;\n`);
-      expect(isUntouched(workspace, exercise), exercise.id).toBe(false);
-      expect(isSameCode(`${readSavedStub(workspace, exercise)}`, stub), exercise.id).toBe(true);
-      expect(countOwnLines(workspace, exercise), exercise.id).toBe(1);
-    }
-});
+for (const exercise of exercises)
+  it(
+    `recognizes every earlier stub of ${exercise.id} in a new workspace, even after an edit`,
+    nightlyUnless(exercise.heart),
+    () => {
+      const { workspace } = createFreshWorkspace([exercise]);
+      for (const stub of listStubVersions(readStubHistory(path), exercise.file)) {
+        write(learnerFile(workspace, exercise), stub);
+        expect(isUntouched(workspace, exercise), exercise.id).toBe(true);
+        write(learnerFile(workspace, exercise), `${stub}const mine = 1;\n`);
+        expect(isUntouched(workspace, exercise), exercise.id).toBe(false);
+        expect(isSameCode(`${readSavedStub(workspace, exercise)}`, stub), exercise.id).toBe(true);
+        expect(countOwnLines(workspace, exercise), exercise.id).toBe(1);
+      }
+    },
+  );
 
 it("doesn't mistake a solution without comments for an earlier stub", () => {
   const { workspace, contents } = createFreshWorkspace();
