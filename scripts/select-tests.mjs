@@ -50,6 +50,7 @@ export const rules = [
   },
   { paths: /^cluster\/kubernetes\//, tests: ['test/oracle/responses.test.ts'] },
   { paths: /^grader\/(?:boundary|engine|sandbox)\//, tests: ['grader/boundary/threats.test.ts'] },
+  { paths: /^web\/(?:grading|worker)\//, tests: ['test/e2e/site/points.test.ts'] },
   // Any exercise's points may depend on these.
   {
     paths: /^(?:grader\/(?:boundary|engine|verdict)|libraries)\//,

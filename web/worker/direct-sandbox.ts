@@ -73,7 +73,7 @@ class DirectSandbox implements SessionChannel {
     this.checkTime();
     const serialized = stringify(query);
     try {
-      const text = charge(undefined, () =>
+      const text = charge(null, () =>
         withBuiltinMethods(() => handleQuery(parse(serialized), serialized, this.host!)),
       );
       return { frame: parse(text), isPlain: !text.includes(escapedTagMarker) };

@@ -9,7 +9,8 @@ const heartbeatIntervalMs = 200;
 const iterationsPerCheck = 16;
 const spinStepMs = 100;
 
-let charged: LearnerTime | undefined;
+/** Null if the running code is charged to no one, and undefined between calls of `charge`. */
+let charged: LearnerTime | null | undefined;
 let lastCheckedAt = 0;
 let lastHeartbeatAt = 0;
 let iterations = 0;
@@ -40,8 +41,8 @@ export class LearnerTime {
   }
 }
 
-/** Runs `work` and charges its time to `time`, or to no one if that's undefined. */
-export function charge<T>(time: LearnerTime | undefined, work: () => T): T {
+/** Runs `work` and charges its time to `time`, or to no one if that's null. */
+export function charge<T>(time: LearnerTime | null, work: () => T): T {
   const previous = charged;
   checkClock();
   charged = time;
@@ -65,7 +66,7 @@ export function charge<T>(time: LearnerTime | undefined, work: () => T): T {
 export function guardLoop(): void {
   iterations += 1;
   if (iterations % iterationsPerCheck === 0) checkClock();
-  if (!charged || charged.loss) throw new Error('out of time');
+  if (charged === undefined || charged?.loss) throw new Error('out of time');
 }
 
 /** Keeps this worker busy until it has done `workMs` of work. */

@@ -7,7 +7,7 @@ import {
   SimulationRunner,
 } from '../../grader/browser.ts';
 import { createDirectSandboxProvider } from './direct-sandbox.ts';
-import { LearnerTime } from './learner-time.ts';
+import { charge, LearnerTime } from './learner-time.ts';
 import type { PartSpec, WorkerResult } from './protocol.ts';
 import { asNodeStack } from './stack.ts';
 
@@ -15,7 +15,8 @@ const runner = new SimulationRunner(createPart);
 
 /** Starts or continues a simulation run. */
 export function play(command: PlayCommand<PartSpec>): WorkerResult {
-  const event = runner.execute(command);
+  // The reference solutions have loop guards too, but no time limit.
+  const event = charge(null, () => runner.execute(command));
   if (event.type === 'error' || !event.stack) return event;
   return { ...event, stack: { ...event.stack, text: asNodeStack(event.stack.text) } };
 }

@@ -43,8 +43,16 @@ const findExercise = (id: string) => catalog.find((each) => each.id === id)!;
 const story = getStoryOwner(courseRoot);
 const warmUp = findExercise('start/warm-up');
 const needsInstall = findExercise('apiserver/authentication');
-/** These exercises are tested in every run, and they're the only ones in Firefox and WebKit. */
-const smokeTestIds = [warmUp.id, 'etcd/mvcc-store', 'controllers/replicaset'];
+/**
+ * These exercises are tested in every run, and they're the only ones in Firefox and WebKit. The last
+ * one's simulation starts with a loop in its reference solution.
+ */
+const smokeTestIds = [
+  warmUp.id,
+  'etcd/mvcc-store',
+  'controllers/replicaset',
+  'proxy/network-policy',
+];
 const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
 /** Short, but well above what the browser grader charges for a single pause on a busy machine. */
 const shortLimitMs = 1200;
