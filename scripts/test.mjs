@@ -126,7 +126,7 @@ async function chooseChangedSteps([base = 'main']) {
   });
   const paths = [...tracked, ...(await git('ls-files', '-z', '--others', '--exclude-standard'))];
   const { whole, partial, names, checked } = selectTests(paths, listExercisesOfShard());
-  console.log(`Changed since ${base}: ${paths.length} files`);
+  console.log(`Files changed since ${base}: ${paths.length}`);
   if (names.length > 0) console.log(`Running the cases of ${names.join(', ')}`);
   const pattern = `\\b(${names.join('|')})(?![\\w-])`;
   const options = [inShard, '--passWithNoTests'];
