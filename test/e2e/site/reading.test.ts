@@ -5,6 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { readLessonHeads } from '../../../content/lesson-heads.ts';
 import { nightly } from '../../support/nightly.ts';
+import { storeFiles } from './browser-storage.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { pollOptions, type Visitor } from './visitor.ts';
 
@@ -125,15 +126,7 @@ describeInBrowsers((context) => {
       },
     });
     await waitUntil(visitor, "document.querySelector('dl')");
-    await visitor.tab.evaluate(`new Promise((resolve) => {
-      const request = indexedDB.open('course /released/', 1);
-      request.onupgradeneeded = () => request.result.createObjectStore('files');
-      request.onsuccess = () => {
-        const write = request.result.transaction('files', 'readwrite');
-        write.objectStore('files').put(${JSON.stringify(progress)}, '.course/progress.json');
-        write.oncomplete = () => resolve(null);
-      };
-    })`);
+    await storeFiles(visitor, { '.course/progress.json': progress });
     await waitForDoneMark(await openLesson('released', '1 of 4 correct'), 'etcd/revisions');
   });
 

@@ -9,6 +9,7 @@ import { readCatalog } from '../../../exercises/catalog.ts';
 import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
+import { storeFiles } from './browser-storage.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { type Visitor, warmUpSolution } from './visitor.ts';
 
@@ -36,18 +37,6 @@ function finishCorePath(): [string, string][] {
     .filter((path) => !/^(\.course\/types|\.course-bin\/kit\.mjs|node_modules)/.test(path))
     .filter((path) => statSync(join(workspace, path)).isFile())
     .map((path) => [path, readFileSync(join(workspace, path), 'utf8')]);
-}
-
-async function storeWorkspace(visitor: Visitor, files: [string, string][]): Promise<void> {
-  await visitor.openWarmUp();
-  await visitor.tab.evaluate(`indexedDB.databases().then(([{ name }]) => new Promise((resolve) => {
-    indexedDB.open(name).onsuccess = ({ target }) => {
-      const transaction = target.result.transaction('files', 'readwrite');
-      for (const [path, text] of ${JSON.stringify(files)}) transaction.objectStore('files').put(text, path);
-      transaction.oncomplete = () => resolve(null);
-    };
-  }))`);
-  await visitor.reload();
 }
 
 describeInBrowsers((context) => {
@@ -122,8 +111,11 @@ describeInBrowsers((context) => {
     'the core path ends with the finale scene, followed by its summary page',
     nightly,
     async () => {
+      const earlier = await context.visit('finale', 'search/');
+      await earlier.waitFor('Search');
+      await storeFiles(earlier, Object.fromEntries(finishCorePath()));
+      await earlier.close();
       const visitor = await context.visit('finale', 'workbench.html');
-      await storeWorkspace(visitor, finishCorePath());
       await visitor.waitFor('Next: ');
       await visitor.tab.evaluate("void (location.hash = 'finale')");
       await visitor.skipScene();

@@ -11,6 +11,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import type { Progress } from '../../../learner/index.ts';
 import { nightly } from '../../support/nightly.ts';
+import { readStoredFile, storeFiles } from './browser-storage.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import secondRelease from './stored-by-f53757c9.json';
 import firstReleaseFiles from './stored-by-fab300bd.json';
@@ -165,10 +166,7 @@ describeInBrowsers((context) => {
     await earlier.tab.evaluate(
       `void Object.assign(localStorage, ${JSON.stringify(secondRelease.localStorage)})`,
     );
-    await queryStore(
-      earlier,
-      `Object.entries(${JSON.stringify(secondRelease.files)}).map(([path, text]) => store.put(text, path))[0]`,
-    );
+    await storeFiles(earlier, secondRelease.files);
     await earlier.close();
 
     const visitor = await openWarmUp('f53757c9');
@@ -201,18 +199,5 @@ async function clickAndReload(visitor: Visitor, selector: string): Promise<void>
 }
 
 async function readProgress(visitor: Visitor): Promise<Progress> {
-  return JSON.parse(String(await queryStore(visitor, "store.get('.course/progress.json')")));
-}
-
-/** Evaluates an IndexedDB request on the site's `store`, and returns its result. */
-function queryStore(visitor: Visitor, request: string): Promise<unknown> {
-  return visitor.tab.evaluate(`new Promise((resolve) => {
-    const opening = indexedDB.open('course /' + location.pathname.split('/')[1] + '/', 1);
-    opening.onupgradeneeded = () => opening.result.createObjectStore('files');
-    opening.onsuccess = () => {
-      const store = opening.result.transaction('files', 'readwrite').objectStore('files');
-      const request = ${request};
-      store.transaction.oncomplete = () => resolve(request.result);
-    };
-  })`);
+  return JSON.parse(await readStoredFile(visitor, '.course/progress.json'));
 }

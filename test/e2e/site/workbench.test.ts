@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
+import { storeFiles } from './browser-storage.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { type Visitor, warmUpSolution } from './visitor.ts';
 
@@ -146,15 +147,7 @@ describeInBrowsers((context) => {
     context.host.transform = () => '<link rel="icon" href="data:,">An empty page';
     const earlier = await visit('stored', '');
     await earlier.waitFor('An empty page');
-    await earlier.tab.evaluate(`new Promise((resolve) => {
-      const request = indexedDB.open('course /stored/', 1);
-      request.onupgradeneeded = () => request.result.createObjectStore('files');
-      request.onsuccess = () => {
-        const writing = request.result.transaction('files', 'readwrite');
-        for (const [path, text] of Object.entries(${files})) writing.objectStore('files').put(text, path);
-        writing.oncomplete = () => resolve(null);
-      };
-    })`);
+    await storeFiles(earlier, JSON.parse(files));
     await earlier.close();
     context.host.transform = (content) => content;
     const visitor = await visit('stored', '');
