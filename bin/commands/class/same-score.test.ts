@@ -4,9 +4,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { CourseClass } from '../../../classroom/class.ts';
 import { getWorkView } from '../../../classroom/marking/marking-view.ts';
+import { OpenedClass } from '../../../classroom/opened-class.ts';
 import {
   createRepository,
   type Files,
@@ -142,6 +143,17 @@ it.each([
   for (const text of [output, exported.err]) expect(findWarning(text, name)).toMatch(reason);
   expect(findStudent(name).total ?? 0).toBe(0);
   expect(readFileSync(join(root, 'out/index.html'), 'utf8')).toMatch(reason);
+});
+
+it("doesn't blame the version if an earlier release both packed and graded the archive", async () => {
+  const { readGradedJob } = OpenedClass.prototype;
+  const spy = vi.spyOn(OpenedClass.prototype, 'readGradedJob');
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(async function (this: OpenedClass, job) {
+    return { ...(await readGradedJob.call(this, job)), version: '0.1.0' };
+  });
+  const { err } = await runClass('export', '--format', 'json');
+  expect(findWarning(err, 'behind')).toContain('The code and the tests are the same');
 });
 
 it('tells the teacher which version of the course packed an attempt, if its archive says so', async () => {
