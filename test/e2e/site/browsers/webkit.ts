@@ -46,7 +46,13 @@ async function startDriver(
   await once(xvfb, 'spawn');
   const [display] = await once(xvfb.stdout, 'data');
   const [port] = await findFreePorts(1);
-  const env = { ...createProfile(options), PATH: process.env.PATH, DISPLAY: `:${Number(display)}` };
+  const env = {
+    ...createProfile(options),
+    PATH: process.env.PATH,
+    DISPLAY: `:${Number(display)}`,
+    // Xvfb has no GPU, and emulating one is slower than drawing without it.
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+  };
   const driver = spawn(binary, [`--port=${port}`], { env, stdio: ['ignore', 'ignore', 'pipe'] });
   driver.stderr.resume();
   // The browser's processes share this pipe, and write to the profile until it closes.
