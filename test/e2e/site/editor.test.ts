@@ -9,8 +9,9 @@ async function pressKeys({ tab }: Visitor, ...keys: string[]): Promise<void> {
 }
 
 describeInBrowsers((context) => {
-  async function open(path: string): Promise<Visitor> {
+  async function open(path: string, brokenFile?: string): Promise<Visitor> {
     context.enableTypeChecker();
+    if (brokenFile) context.host.replacements.set(brokenFile, '<p>Gone');
     const visitor = await context.visit(path, 'workbench.html');
     await visitor.openWarmUp();
     return visitor;
@@ -70,16 +71,12 @@ describeInBrowsers((context) => {
     await expect.poll(isInEditor).toBe(false);
   });
 
-  for (const [file, start] of [
-    ['program', '"use strict";(()=>{'],
-    ['declarations', '{"/library/'],
+  for (const [part, file] of [
+    ['program', 'types.js'],
+    ['declarations', 'declarations.json'],
   ] as const)
-    it(`a file passes even if the type checker's ${file} can't be loaded`, nightly, async () => {
-      const isTypeCheckerAsset = (text: string) =>
-        text.startsWith(start) && text.includes('/library');
-      context.host.transform = (content) =>
-        isTypeCheckerAsset(`${content}`) ? '<p>Gone' : content;
-      const visitor = await open(file);
+    it(`a file passes even if the type checker's ${part} can't be loaded`, nightly, async () => {
+      const visitor = await open(part, file);
       await visitor.waitFor('Type checking is off');
       await visitor.writeBeforeReturn(warmUpSolution);
       await visitor.waitFor('100 of 100');

@@ -68,6 +68,7 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
       afterEach(async () => {
         for (const visitor of visitors.splice(0)) await visitor.close();
         host.transform = (content) => content;
+        host.replacements.clear();
         host.loaded.clear();
         expect(host.unexpectedRequests.splice(0)).toEqual([]);
       });

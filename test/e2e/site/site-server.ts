@@ -37,7 +37,7 @@ export class SiteServer {
   readonly unexpectedRequests: string[] = [];
   /** The files served so far, keyed by their path in the site. */
   readonly loaded = new Map<string, Buffer>();
-  /** Scripts to serve in place of the site's own, keyed by file name. */
+  /** Files to serve in place of the site's own, keyed by file name. */
   readonly replacements = new Map<string, string>();
   /** Transforms a file before it's served, for example to simulate a newer version of the site. */
   transform: (content: Buffer) => Buffer | string = (content) => content;
