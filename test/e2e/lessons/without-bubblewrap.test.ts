@@ -3,7 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { getClusterEnvironment } from '../../../bin/commands/cluster/environment.ts';
+import type { AttemptHarness } from '../../../cluster/goals/engine/testing/goal-attempt.ts';
 import {
   canIsolatePods,
   findCluster,
@@ -124,14 +127,29 @@ function testSolution(goal: Goal, getCluster: () => LessonCluster): void {
   );
 }
 
+/** `env` points kubectl at the cluster. */
+function createLiveHarness(env: NodeJS.ProcessEnv): AttemptHarness {
+  return {
+    advanceSeconds: (seconds) => sleep(seconds * 1000),
+    backgroundTask: async () => {},
+    async replayWatch(url) {
+      const args = ['get', '--raw', `${url}&timeoutSeconds=2`];
+      const { stdout } = await execa(kubectl, args, { env, lines: true });
+      return stdout.map((line) => JSON.parse(line));
+    },
+    restore: () => expect.unreachable('Only a throwaway goal restores a snapshot.'),
+  };
+}
+
 async function runSolution(goal: Goal, lessonCluster: LessonCluster): Promise<void> {
-  const { request, accessContainer } = (await findCluster(lessonCluster.workspace))!;
-  const player = { backgroundTask: async () => {} };
-  const pause = () => sleep(250).then(() => player.backgroundTask());
+  const running = (await findCluster(lessonCluster.workspace))!;
+  const { request, accessContainer } = running;
+  const harness = createLiveHarness(getClusterEnvironment(running));
+  const pause = () => sleep(250).then(() => harness.backgroundTask());
   const rules = await loadRules(goal.name);
   const cluster = await setUpGoal(goal, rules, { request, accessContainer, pause });
   const { solution } = await import(`../../../cluster/goals/${goal.name}/plays.ts`);
-  await solution(cluster, player);
+  await solution(cluster, harness);
   const isReached = async () => (await rules.check(cluster)) === undefined;
   expect(await cluster.waitFor(isReached, 600), await rules.check(cluster)).toBe(true);
 }
