@@ -1,5 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Pod, Stored } from 'course/kit';
+import { expect } from 'vitest';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import {
   GoalCluster,
@@ -61,7 +62,21 @@ export class RealConnection implements GoalConnection {
     // A new namespace takes a moment to get its ServiceAccount.
     if (code === 403 && body.includes('error looking up service account'))
       return setTimeout(250).then(() => this.#send(web));
+    if (code === 201 && web.url.includes('/resourcequotas')) await this.#waitForQuotas();
     return { status: code, body };
+  }
+
+  /**
+   * The real apiserver ignores a quota until it has a status, and Pods that are created before then
+   * may go uncounted for minutes. Ours counts them again for every request.
+   */
+  async #waitForQuotas() {
+    const cluster = new GoalCluster(this.namespace, this);
+    await expect
+      .poll(async () => (await cluster.list('resourcequotas')).every(({ status }) => status?.hard))
+      .toBe(true);
+    // Admission reads the status from a cache, whose progress no request reveals.
+    await setTimeout(1000);
   }
 
   #callEtcd(etcd: EtcdCall) {
