@@ -32,7 +32,7 @@ const [isolatedUnit, integration, isolatedIntegration] = [
  * directory that a school can replace.
  */
 const answerKeyEtcdTests = 'grader/answer-keys/*/*/etcd.test.ts';
-const siteTests = 'test/e2e/{site/*,differential/differential}.test.ts';
+const siteTests = 'test/e2e/{site/**/*,differential/differential}.test.ts';
 const alwaysExcluded = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
 /**

@@ -26,7 +26,7 @@ export const rules = [
       'learner/update/stub-history.test.ts',
       'test/e2e/cluster/scenes.test.ts',
       'test/e2e/site/points.test.ts',
-      'test/e2e/site/simulations.test.ts',
+      'test/e2e/site/simulations/',
       'web/types/type-service.test.ts',
     ],
   },
@@ -42,7 +42,7 @@ export const rules = [
   {
     paths: /^lessons\/([^/]+\/)\d+-([^/]+)\//,
     check: 'lessons',
-    tests: ['test/e2e/lessons/try', 'test/e2e/site/simulations.test.ts'],
+    tests: ['test/e2e/lessons/try', 'test/e2e/site/simulations/'],
   },
   {
     paths: /^cluster\/(?:conformance\/areas\/([^/]+)\/|(?:conformance|kubernetes|runtime)\/)/,

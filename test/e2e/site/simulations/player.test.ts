@@ -1,124 +1,25 @@
-// Tests the simulations and diagrams on lesson pages, at the size of a phone.
+// Tests the simulation player and the diagrams on lesson pages.
 import { expect, it } from 'vitest';
-import { readCourse } from '../../../web/reading/course.ts';
-import { createReferenceRunner } from '../../../web/simulation/worker/reference-runner.ts';
-import { nightly } from '../../support/nightly.ts';
-import { describeInBrowsers } from './in-browsers.ts';
-import type { Visitor } from './visitor.ts';
+import { describeInBrowsers } from '../in-browsers.ts';
+import {
+  click,
+  course,
+  narrate,
+  openLesson,
+  openSimulation,
+  poll,
+  query,
+  read,
+  readNarration,
+  scrollToButtons,
+  waitForStatus,
+} from './drive-player.ts';
 
-const course = await readCourse();
-const lessons = course.lessons.flatMap(({ id, blocks }) =>
-  blocks.flatMap((block) => (block.type === 'simulation' ? [{ id, simulation: block.name }] : [])),
-);
 const [revisions, store] = ['lessons/etcd/revisions/', 'etcd/mvcc-store'];
-/** One lesson for each kind of picture: panels, the Raft ring and a cluster. The rest run nightly. */
-const sampleLessonIds = ['etcd/revisions', 'etcd/raft-elections', 'controllers/replicasets'];
-/** More than any lesson asks for. Only the story ends by itself, before the length limit. */
-const lessonSteps = 40;
-const maxSteps = 2000;
-
-const query = (selector: string): string => `document.querySelector('${selector}')`;
-const poll = ({ tab }: Visitor, expression: string) =>
-  expect.poll(() => tab.evaluate(expression), { timeout: 60_000 });
-const waitForStatus = (visitor: Visitor, status = 'ready') =>
-  poll(visitor, `${query('.simulation')}?.dataset.status`).toBe(status);
-const waitForPage = (visitor: Visitor) =>
-  poll(visitor, `${query('article')} && document.readyState`).toBe('complete');
-const read = ({ tab }: Visitor, part: string) =>
-  tab.evaluate(`${query(`.simulation-${part}`)}.textContent`) as Promise<string>;
-const readNarration = ({ tab }: Visitor) =>
-  tab.evaluate("[...document.querySelectorAll('.simulation-entry p')].map((p) => p.textContent)");
-const scrollToButtons = ({ tab }: Visitor) =>
-  tab.evaluate(
-    `void ${query('.simulation-buttons, .simulation-moves')}.scrollIntoView({ block: 'end' })`,
-  );
-
-async function click(visitor: Visitor, ...labels: string[]): Promise<void> {
-  for (const label of labels) {
-    await visitor.click('.simulation-controls button', label);
-    await waitForStatus(visitor);
-  }
-}
-
-/** Returns the narration of a run in Node. */
-function narrate(id: string, steps: number, seed = 1): string[] {
-  const { code, parts } = course.simulations.get(id)!.asset;
-  const result = createReferenceRunner().execute({
-    begin: { simulation: code, parts, seed },
-    inputs: Array(steps).fill({ do: 'step' }),
-  });
-  if (result.type === 'error') throw new Error(result.message);
-  return result.frames.map(({ sentences }) => sentences.join(' '));
-}
-
-/** Clicks Step until it's disabled, at most `steps` times, and checks the layout after each. */
-async function stepThrough({ tab }: Visitor, steps: number): Promise<void> {
-  const batch = `(async () => {
-    const [player, button] = [${query('.simulation')}, ${query('[name=step]')}];
-    const { top } = button.getBoundingClientRect();
-    for (let step = 0; step < ${lessonSteps} && button.ariaDisabled === 'false'; step++) {
-      button.click();
-      await new Promise((resolve) => new MutationObserver((_, observer) => resolve(observer.disconnect()))
-        .observe(player, { attributeFilter: ['data-status'] }));
-      if (Math.abs(button.getBoundingClientRect().top - top) > 2) return 'Step moved';
-      if (document.documentElement.scrollWidth > innerWidth) return 'the page overflows';
-    }
-    return player.dataset.status;
-  })()`;
-  for (let done = 0; done < steps; done += lessonSteps)
-    expect(await tab.evaluate(batch)).toBe('ready');
-}
-
-// Reaching the length limit is slow in a browser, so only one simulation does it there.
-for (const id of course.simulations.keys())
-  it(`${id} runs to its end in Node`, nightly, () => {
-    expect(narrate(id, maxSteps)).not.toContain('');
-  });
 
 describeInBrowsers((context) => {
-  async function openLesson(address: string): Promise<Visitor> {
-    const visitor = await context.visit('simulations', address);
-    await visitor.tab.resize(390, 780);
-    await waitForPage(visitor);
-    await visitor.tab.evaluate(`${query('.more')}.open = true`);
-    return visitor;
-  }
-
-  async function openSimulation(address: string, status?: string): Promise<Visitor> {
-    const visitor = await openLesson(address);
-    await scrollToButtons(visitor);
-    await waitForStatus(visitor, status);
-    if (status) return visitor;
-    if (await visitor.tab.evaluate(`${query('[name=freePlay]')} !== null`))
-      await click(visitor, 'Free play', 'Reset');
-    await scrollToButtons(visitor);
-    return visitor;
-  }
-
-  for (const { id, simulation } of lessons) {
-    const tier = sampleLessonIds.includes(id) ? {} : nightly;
-    it(`${id} plays ${simulation} as Node does`, tier, async () => {
-      const visitor = await openSimulation(`lessons/${id}/`);
-      await stepThrough(visitor, lessonSteps);
-      expect(await readNarration(visitor)).toEqual(narrate(simulation, lessonSteps));
-    });
-  }
-
-  for (const [id, simulation, options] of [
-    ['course/the-whole', 'course/story', nightly],
-    ['apiserver/requests', 'apiserver/request-info', { ...nightly, timeout: 1_200_000 }],
-  ] as const) {
-    it(`steps ${simulation} to its end`, options, async () => {
-      const visitor = await openSimulation(`lessons/${id}/`);
-      await stepThrough(visitor, maxSteps);
-      expect(await read(visitor, 'now')).toContain('reset to start over');
-      await click(visitor, 'Reset', 'Step');
-      expect(await readNarration(visitor)).toEqual(narrate(simulation, 1));
-    });
-  }
-
   it('goes back, branches off with a choice, starts a new run and resets', async () => {
-    const visitor = await openSimulation(revisions);
+    const visitor = await openSimulation(context, revisions);
     await click(visitor, 'Step', 'Step', 'Step', 'Back', 'Back');
     expect(await readNarration(visitor)).toEqual(narrate(store, 1));
     await click(visitor, 'disconnect watcher 2');
@@ -130,7 +31,7 @@ describeInBrowsers((context) => {
   });
 
   it('says why a choice is unavailable, in Chinese too, and passes axe', async () => {
-    const visitor = await openSimulation('zh-CN/lessons/apiserver/overview/');
+    const visitor = await openSimulation(context, 'zh-CN/lessons/apiserver/overview/');
     await click(visitor, '单步', '不指定版本');
     expect(await read(visitor, 'note')).toMatch(/^这个操作现在不可用。 .+。$/);
     expect(await readNarration(visitor)).toHaveLength(2);
@@ -142,7 +43,7 @@ describeInBrowsers((context) => {
   });
 
   it('plays until it is paused or scrolled off screen', async () => {
-    const visitor = await openSimulation(revisions);
+    const visitor = await openSimulation(context, revisions);
     await click(visitor, 'Play');
     await poll(visitor, `${query('.simulation-history')}.childElementCount`).toBeGreaterThan(1);
     await click(visitor, 'Pause', 'Play');
@@ -152,7 +53,7 @@ describeInBrowsers((context) => {
   });
 
   it('works by keyboard, and keeps the focus on a button that changes', async () => {
-    const visitor = await openSimulation(revisions);
+    const visitor = await openSimulation(context, revisions);
     const press = async (...keys: string[]): Promise<unknown> => {
       for (const key of keys) await visitor.tab.press(key);
       await waitForStatus(visitor);
@@ -167,7 +68,7 @@ describeInBrowsers((context) => {
   });
 
   it("offers an item's choices in the picture, by mouse and by keyboard", async () => {
-    const visitor = await openSimulation('lessons/etcd/raft-elections/');
+    const visitor = await openSimulation(context, 'lessons/etcd/raft-elections/');
     const menu = '.simulation-menu:popover-open';
     const press = async (...keys: string[]): Promise<unknown> => {
       for (const key of keys) await visitor.tab.press(key);
@@ -197,7 +98,7 @@ describeInBrowsers((context) => {
       [...context.host.loaded.keys()]
         .flatMap((path) => /[^/]+\.js(?:on)?$/.exec(path) ?? [])
         .sort();
-    const visitor = await openLesson('lessons/apiserver/requests/');
+    const visitor = await openLesson(context, 'lessons/apiserver/requests/');
     expect(listAssets()).toEqual(['reading.js']);
     await scrollToButtons(visitor);
     await waitForStatus(visitor);
@@ -211,7 +112,7 @@ describeInBrowsers((context) => {
       [...host.loaded].some(([path, file]) => path.endsWith(name) && file === content)
         ? '{'
         : content;
-    const visitor = await openSimulation('lessons/scheduler/overview/', 'failed');
+    const visitor = await openSimulation(context, 'lessons/scheduler/overview/', 'failed');
     expect(await read(visitor, 'error')).toContain('Couldn’t load the simulation.');
     host.transform = (content) => content;
     await click(visitor, 'Try again');
@@ -221,7 +122,7 @@ describeInBrowsers((context) => {
   });
 
   it.runIf(context.name === 'Chromium')('animates nothing with reduced motion', async () => {
-    const visitor = await openSimulation('lessons/scheduler/overview/');
+    const visitor = await openSimulation(context, 'lessons/scheduler/overview/');
     await visitor.tab.emulateMedia!({ 'prefers-reduced-motion': 'reduce' });
     await poll(visitor, 'document.getAnimations().length').toBe(0);
     await click(visitor, 'Step', 'Step');
@@ -231,7 +132,7 @@ describeInBrowsers((context) => {
   it.runIf(context.name === 'Chromium')(
     'shows just the first frame without JavaScript',
     async () => {
-      const visitor = await openLesson(revisions);
+      const visitor = await openLesson(context, revisions);
       await visitor.tab.disableJavaScript!();
       await visitor.reload();
       await visitor.waitFor('Turn on JavaScript to play it.');
@@ -245,7 +146,7 @@ describeInBrowsers((context) => {
   );
 
   it.each(['', 'zh-CN/'])('shows every diagram in /%slessons whole and legible', async (prefix) => {
-    const visitor = await openLesson(prefix + revisions);
+    const visitor = await openLesson(context, prefix + revisions);
     // Moving the diagrams to one page is much faster than opening every lesson.
     const illegible = await visitor.tab.evaluate(`(async () => {
       for (const id of ${JSON.stringify(course.lessons.map(({ id }) => id))}) {
