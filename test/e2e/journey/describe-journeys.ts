@@ -28,15 +28,25 @@ const localProfile = {
   has: () => true,
   alwaysRuns: true,
 } as Partial<HostProfile> as HostProfile;
-const tarballDir = mkdtempSync(join(tmpdir(), 'course-journey-'));
 let tarball: string;
 
-beforeAll(() => {
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', tarballDir];
-  const [{ filename }] = parseNpmPackOutput(execFileSync('npm', pack, { cwd: root }).toString());
-  tarball = join(tarballDir, filename);
-});
-afterAll(() => rmSync(tarballDir, { recursive: true, force: true }));
+/** Declares the journey on each host that has this sandbox, or else once on this machine. */
+export function describeJourneys(sandbox: HostProfile['sandbox']): void {
+  beforeAll(() => {
+    const dir = mkdtempSync(join(tmpdir(), 'course-journey-'));
+    const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', dir];
+    const [{ filename }] = parseNpmPackOutput(execFileSync('npm', pack, { cwd: root }).toString());
+    tarball = join(dir, filename);
+    return () => rmSync(dir, { recursive: true, force: true });
+  });
+  const profiles = hostProfiles.filter((profile) => profile.sandbox === sandbox);
+  // This machine takes the place of the host that always runs.
+  const canRun = runsLocally ? profiles.some(({ alwaysRuns }) => alwaysRuns) : canEmulate();
+  describe.runIf(hasTmux() && canRun).each(runsLocally ? [localProfile] : profiles)(
+    'on $name',
+    defineSteps,
+  );
+}
 
 function canEmulate(): boolean {
   const probe = 'ip link set lo up && bwrap --unshare-user --ro-bind / / true';
@@ -73,9 +83,7 @@ function readFirstExample(): string[] {
     .map((line) => line.replace(/\s+#.*/, ''));
 }
 
-describe
-  .runIf(hasTmux() && (runsLocally || canEmulate()))
-  .each(runsLocally ? [localProfile] : hostProfiles)('on $name', (profile) => {
+function defineSteps(profile: HostProfile): void {
   let folder: string;
   let host: RunningHost | undefined;
   /** The terminal that runs the cluster shell. */
@@ -227,4 +235,4 @@ describe
     const flags = profile.sandbox === 'bubblewrap' ? '' : ' --sandbox auto';
     expect(await runCommand(terminal, grade + flags)).toContain('passed 1,');
   });
-});
+}
