@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the programs that the end-to-end tests need, on Debian or Ubuntu. Needs root.
-# With --nightly, also installs the rest, so that no test is skipped.
+# With --nightly, also installs the rest, so that no test is skipped if the system has git 2.45 or later.
 # If a program can't be installed, its tests report that: see test/support/report-skipped.ts.
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
