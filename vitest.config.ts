@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import type { ProvidedContext } from 'vitest';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { launcherFile } from './learner/launcher-script.ts';
 import { layerNames } from './test/import-rules.ts';
@@ -33,6 +34,8 @@ const [isolatedUnit, integration, isolatedIntegration] = [
  */
 const answerKeyEtcdTests = 'grader/answer-keys/*/*/etcd.test.ts';
 const siteTests = 'test/e2e/{site/**/*,differential/differential}.test.ts';
+/** These use no browser, or always Chromium. */
+const singleRunSiteTests = 'test/e2e/**/{differential,in-node,links}.test.ts';
 const alwaysExcluded = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
 /**
@@ -51,12 +54,24 @@ const skipCacheForDynamicImports: Plugin = {
 function defineProject(
   name: string,
   include: string[],
-  { exclude = [] as string[], isolate = true, globalSetup = [] as string[] } = {},
+  { exclude = [], ...options }: TestProjectInlineConfiguration['test'] = {},
 ): TestProjectInlineConfiguration {
   return {
     extends: true,
-    test: { name, include, exclude: [...alwaysExcluded, ...exclude], isolate, globalSetup },
+    test: { name, include, exclude: [...alwaysExcluded, ...exclude], ...options },
   };
+}
+
+/** Each browser is a project, so that one file's browsers can run in parallel or in different shards. */
+function defineSiteProject(
+  name: string,
+  browser: ProvidedContext['browser'],
+): TestProjectInlineConfiguration {
+  return defineProject(name, [siteTests], {
+    exclude: browser === 'chromium' ? [] : [singleRunSiteTests],
+    globalSetup: ['test/e2e/site/build-site.ts'],
+    provide: { browser },
+  });
 }
 
 // The project's own tests. See CONTRIBUTING.md for the tiers, and vitest.suites.config.ts for the
@@ -106,7 +121,9 @@ const courseConfig = defineConfig({
       defineProject('integration', integration, { isolate: false }),
       defineProject('integration-isolated', isolatedIntegration),
       defineProject('e2e', ['test/e2e/**/*.test.ts', answerKeyEtcdTests], { exclude: [siteTests] }),
-      defineProject('e2e-site', [siteTests], { globalSetup: ['test/e2e/site/build-site.ts'] }),
+      defineSiteProject('e2e-site', 'chromium'),
+      defineSiteProject('browser-firefox', 'firefox'),
+      defineSiteProject('browser-webkit', 'webkit'),
       defineProject('soak', ['test/soak/*.test.ts']),
     ],
   },

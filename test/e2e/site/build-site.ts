@@ -11,11 +11,12 @@ declare module 'vitest' {
   }
 }
 
-/** Builds the site once for all the tests that need it. */
-export default function buildSite(project: TestProject): () => void {
+/** Builds the site once for all the projects that need it. */
+export default function buildSite(project: TestProject): (() => void) | undefined {
+  if (project.getProvidedContext().site) return undefined;
   const site = mkdtempSync(join(tmpdir(), 'course-site-'));
   for (const args of [['scripts/build-when-old.mjs'], ['scripts/site.mjs', site]])
     execFileSync(process.execPath, args, { cwd: project.config.root });
-  project.provide('site', site);
+  project.vitest.provide('site', site);
   return () => rmSync(site, { recursive: true, force: true });
 }

@@ -1,12 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject } from 'vitest';
-import { nightly } from '../../support/nightly.ts';
-import { type Browser, findBrowserBinary } from './browsers/browser.ts';
-import { chromium } from './browsers/chromium.ts';
-import { firefox } from './browsers/firefox.ts';
-import { webkit } from './browsers/webkit.ts';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, inject } from 'vitest';
+import type { Browser } from './browsers/browser.ts';
+import { describeBrowser } from './browsers/describe-browser.ts';
 import { SiteServer } from './site-server.ts';
 import { Visitor } from './visitor.ts';
 
@@ -42,54 +39,47 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
   const site = inject('site');
   afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-  for (const [kind, options] of [
-    [chromium, {}],
-    [firefox, nightly],
-    [webkit, nightly],
-  ] as const) {
-    const binary = findBrowserBinary(kind);
-    describe.runIf(binary)(`in ${kind.name}`, options, () => {
-      const folder = join(scratch, kind.name);
-      const visitors: Visitor[] = [];
-      let host: SiteServer;
-      let browser: Browser;
+  describeBrowser((kind, binary) => {
+    const folder = join(scratch, kind.name);
+    const visitors: Visitor[] = [];
+    let host: SiteServer;
+    let browser: Browser;
 
-      beforeAll(async () => {
-        host = await SiteServer.start(site);
-        browser = await kind.start(binary!, {
-          folder,
-          proxyPort: host.port,
-          isDark: !!process.env.DARK,
-        });
-      });
-      beforeEach(() => {
-        host.replacements.set('types.js', idleTypeChecker);
-      });
-      afterEach(async () => {
-        for (const visitor of visitors.splice(0)) await visitor.close();
-        host.transform = (content) => content;
-        host.replacements.clear();
-        host.loaded.clear();
-        expect(host.unexpectedRequests.splice(0)).toEqual([]);
-      });
-      afterAll(async () => {
-        await browser?.close();
-        host?.close();
-      });
-
-      declare({
-        name: kind.name,
-        site,
+    beforeAll(async () => {
+      host = await SiteServer.start(site);
+      browser = await kind.start(binary, {
         folder,
-        get host() {
-          return host;
-        },
-        enableTypeChecker: () => void host.replacements.delete('types.js'),
-        async visit(path, address = '') {
-          visitors.push(await Visitor.open(browser, host.urlOf(path) + address));
-          return visitors.at(-1)!;
-        },
+        proxyPort: host.port,
+        isDark: !!process.env.DARK,
       });
     });
-  }
+    beforeEach(() => {
+      host.replacements.set('types.js', idleTypeChecker);
+    });
+    afterEach(async () => {
+      for (const visitor of visitors.splice(0)) await visitor.close();
+      host.transform = (content) => content;
+      host.replacements.clear();
+      host.loaded.clear();
+      expect(host.unexpectedRequests.splice(0)).toEqual([]);
+    });
+    afterAll(async () => {
+      await browser?.close();
+      host?.close();
+    });
+
+    declare({
+      name: kind.name,
+      site,
+      folder,
+      get host() {
+        return host;
+      },
+      enableTypeChecker: () => void host.replacements.delete('types.js'),
+      async visit(path, address = '') {
+        visitors.push(await Visitor.open(browser, host.urlOf(path) + address));
+        return visitors.at(-1)!;
+      },
+    });
+  });
 }
