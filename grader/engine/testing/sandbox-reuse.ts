@@ -59,8 +59,9 @@ export function openGraders(): GradeSolution {
       wallClockFactor: 200,
     });
     // Where an infinite loop gets interrupted depends on timing.
+    const nowhere = { did: [], at: null, calledFrom: undefined, code: undefined };
     const tests = record.tests.map((test) =>
-      test.status === 'timed-out' ? { ...test, did: [], at: null, code: undefined } : test,
+      test.status === 'timed-out' ? { ...test, ...nowhere } : test,
     );
     return { ...record, tests };
   };
