@@ -83,8 +83,7 @@ describeInBrowsers((context) => {
   });
 
   it('shows an error if the cluster fails to start', async () => {
-    context.host.transform = (content) =>
-      content.includes('Nothing has noticed yet') ? 'throw new Error()' : content;
+    context.host.replacements.set('playground.js', 'throw new Error()');
     await (await context.visit('broken')).waitFor('The cluster failed to start');
   });
 

@@ -131,8 +131,8 @@ describeInBrowsers((context) => {
   });
 
   it("without storage, the quiz works and the page warns that progress isn't saved", async () => {
-    context.host.transform = (content) =>
-      content.includes('.neighbors .later')
+    context.host.transform = (content, name) =>
+      name === 'reading.js'
         ? `for (const name of ['localStorage', 'indexedDB']) Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError') } });${content}`
         : content;
     const visitor = await openLesson('forbidden');

@@ -40,7 +40,7 @@ export class SiteServer {
   /** Files to serve in place of the site's own, keyed by file name. */
   readonly replacements = new Map<string, string>();
   /** Transforms a file before it's served, for example to simulate a newer version of the site. */
-  transform: (content: Buffer) => Buffer | string = (content) => content;
+  transform: (content: Buffer, name: string) => Buffer | string = (content) => content;
   readonly #server = createServer((request, response) => this.#handleRequest(request, response));
 
   private constructor(private readonly folder: string) {}
@@ -93,7 +93,7 @@ export class SiteServer {
     this.loaded.set(name, content);
     response.setHeader('content-type', contentTypes[extname(name)] ?? 'application/octet-stream');
     response.setHeader('content-security-policy-report-only', contentSecurityPolicy);
-    response.write(this.transform(content));
+    response.write(this.transform(content, basename(name)));
     response.end(extname(name) === '.css' ? stillStyle : '');
   }
 }

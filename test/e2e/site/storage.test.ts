@@ -107,8 +107,7 @@ describeInBrowsers((context) => {
   });
 
   it('loads and downloads a workspace even if the course fails to start', nightly, async () => {
-    context.host.transform = (content) =>
-      `${content}`.startsWith('{"package.json"') ? '' : content;
+    context.host.replacements.set('course.en.json', '{');
     const visitor = await context.visit('broken', 'workbench.html');
     await visitor.waitFor('could not start');
     await choose(visitor, writeZip(secondRelease.files));

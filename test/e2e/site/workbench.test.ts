@@ -160,7 +160,7 @@ describeInBrowsers((context) => {
   });
 
   it('reports a script that fails to run', async () => {
-    context.host.transform = (content) => (content.includes('verdict-held') ? 'let let' : content);
+    context.host.replacements.set('workbench.js', 'let let');
     const visitor = await visit('broken', '');
     await visitor.waitFor(/could not run its script.*SyntaxError.*read the lessons/s);
     expect(await visitor.readText()).not.toContain('Loading the course');

@@ -108,10 +108,7 @@ describeInBrowsers((context) => {
 
   it.each(['simulation.js', '.reference.json'])('can retry if %s fails to load', async (name) => {
     const { host } = context;
-    host.transform = (content) =>
-      [...host.loaded].some(([path, file]) => path.endsWith(name) && file === content)
-        ? '{'
-        : content;
+    host.transform = (content, file) => (file.endsWith(name) ? '{' : content);
     const visitor = await openSimulation(context, 'lessons/scheduler/overview/', 'failed');
     expect(await read(visitor, 'error')).toContain('Couldn’t load the simulation.');
     host.transform = (content) => content;
