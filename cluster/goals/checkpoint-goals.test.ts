@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
@@ -17,34 +17,18 @@ import { GoalHarness } from './engine/testing/goal-harness.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const goals = readGoals(root);
-const milestones = readCatalog(root).flatMap((exercise) =>
+const catalog = readCatalog(root);
+const milestones = catalog.flatMap((exercise) =>
   exercise.milestone ? [{ exercise, goal: exercise.milestone.goal }] : [],
 );
 
-/** The calls that each goal shows after its model solution, with their results. */
-const expectedCalls: Record<string, RegExp[]> = {
-  observatory: [
-    /requests 64Gi, node-\d\) → Unschedulable\w*: Insufficient memory$/,
-    /64Mi.* → Success$/,
-  ],
-  'ski-lift': [/releases lift-b, creates lift-\w{5}$/, /adopts spare, deletes lift-\w{5}$/],
-  glassworks: [
-    /1\.36\.1.* → kill: \[gauge \(SpecChanged\)\], start: \[gauge\], createSandbox: false$/,
-  ],
-  ferry: [/:8080 to [\d.]+:8080, [\d.]+:8080$/, /:8080 to [\d.]+:3000, [\d.]+:3000$/],
-  'box-office': [
-    /price=10 sold=141/,
-    /price=12 sold=141", resourceVersion: "\d+" }\) → resourceVersion \d+$/,
-    /price=12 sold=142/,
-  ],
-  chocolatier: [/^range\("\/registry\/configmaps\/chocolatier\/.* → recipe: {"amounts":"cocoa/],
-  hotel: [/^drain\(watcher \d+\) → \d+: DELETE room-3\d\d, \d+: PUT room-2.*PUT room-5\d\d$/],
-  'car-wash': [
-    /error: 403 Forbidden/,
-    /onUpdate\(ReplicaSet washer\)/,
-    /{ key: "car-wash\/washer" }$/,
-  ],
-};
+/** The other kinds of goal need real containers, so they're tested on a live cluster. */
+const repairs = [];
+for (const { name } of goals.filter(({ kind }) => kind === 'repair')) {
+  const { decisions } = await loadRules(name);
+  const exercise = catalog.find(({ id }) => id === decisions?.exercise);
+  if (exercise) repairs.push({ exercise, goal: name });
+}
 
 /** Sets a goal up on a simulated cluster that runs these modules as the learner's files. */
 async function start(name: string, files = {}) {
@@ -71,11 +55,11 @@ it('gives each checkpoint its own goal, which needs only kubectl and the own clu
   for (const { task } of offered) expect(task).toContain('```sh\nkubectl ');
 });
 
-describe.each(milestones)('$goal', ({ exercise, goal }) => {
+describe.each(repairs)('$goal', ({ exercise, goal }) => {
   const key = join(root, 'grader', 'answer-keys', exercise.id);
-  const others = ['accepted', 'released'].flatMap((folder) =>
-    readdirSync(join(key, folder)).map((file) => `${folder}/${file}`),
-  );
+  const others = ['accepted', 'released']
+    .filter((folder) => existsSync(join(key, folder)))
+    .flatMap((folder) => readdirSync(join(key, folder)).map((file) => `${folder}/${file}`));
 
   for (const file of ['reference.ts', ...others])
     it(
@@ -84,10 +68,10 @@ describe.each(milestones)('$goal', ({ exercise, goal }) => {
       async () => {
         // Load the module the same way as the cluster does.
         const part = narrowExports(await import(join(key, file)), declaredTypes(exercise));
-        const { harness, solve } = await start(goal, { [exercise.id]: part });
+        const { harness, plays, solve } = await start(goal, { [exercise.id]: part });
         await harness.advanceSeconds(1);
         expect(await solve()).toEqual(
-          expectedCalls[goal]!.map((call) => expect.stringMatching(call)),
+          plays.expectedCalls.map((call) => expect.stringMatching(call)),
         );
       },
     );

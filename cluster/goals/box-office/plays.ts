@@ -14,3 +14,10 @@ export const nearMiss: GoalAttempt = async (cluster, harness) => {
   const tickets = data!.tickets!.replace('price=10', 'price=12');
   await cluster.patch('configmaps', 'show', { data: { tickets } });
 };
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /price=10 sold=141/,
+  /price=12 sold=141", resourceVersion: "\d+" }\) → resourceVersion \d+$/,
+  /price=12 sold=142/,
+];

@@ -9,3 +9,10 @@ export const solution: GoalAttempt = async (cluster, harness) => {
   await harness.advanceSeconds(2);
   await cluster.patch('replicasets', 'washer', { metadata: { annotations: { retry: 'now' } } });
 };
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /error: 403 Forbidden/,
+  /onUpdate\(ReplicaSet washer\)/,
+  /{ key: "car-wash\/washer" }$/,
+];

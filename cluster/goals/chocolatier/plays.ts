@@ -14,3 +14,8 @@ export const solution = restoreAt('lock', 0);
 
 /** The last version before the tombstone already has the wrong amounts. */
 export const nearMiss = restoreAt('report', -2);
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /^range\("\/registry\/configmaps\/chocolatier\/.* → recipe: {"amounts":"cocoa/,
+];

@@ -6,8 +6,10 @@ import type { GoalCluster } from './goal-cluster.ts';
 /** Which calls a goal records, and how it describes them. */
 export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
   readonly exercise: string;
-  /** The functions and methods to record. Only calls that mention the goal's name are kept. */
+  /** The functions and methods to record. */
   readonly listens: readonly string[];
+  /** Only calls that mention this text are kept. Defaults to the goal's name. */
+  readonly about?: string;
   /**
    * Describes the calls that mattered. `calls` is oldest first, and lacks any from before the
    * cluster last restarted, so an entry of the result may be undefined.
@@ -21,9 +23,9 @@ export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
 /** Starts or continues the recording. */
 export async function recordCalls(
   { connection, namespace }: GoalCluster,
-  { exercise, listens }: Decisions,
+  { exercise, listens, about = namespace }: Decisions,
 ): Promise<void> {
-  await connection.request({ goalTap: { calls: { [exercise]: listens }, about: namespace } });
+  await connection.request({ goalTap: { calls: { [exercise]: listens }, about } });
 }
 
 /** Stops the recording and summarizes it. A reference solution's calls are never recorded. */

@@ -9,3 +9,9 @@ export const solution = setPorts(8080, 3000);
 
 /** The Service reaches the Pods, but no longer exposes the port that `passenger` calls. */
 export const nearMiss = setPorts(3000, 3000);
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /:8080 to [\d.]+:8080, [\d.]+:8080$/,
+  /:8080 to [\d.]+:3000, [\d.]+:3000$/,
+];

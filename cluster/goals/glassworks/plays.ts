@@ -13,3 +13,8 @@ export const solution = upgrade('gauge');
 
 /** Replacing the image everywhere restarts both containers. */
 export const nearMiss = upgrade('firing', 'gauge');
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /1\.36\.1.* → kill: \[gauge \(SpecChanged\)\], start: \[gauge\], createSandbox: false$/,
+];

@@ -16,3 +16,8 @@ export const solution = resumeFrom(-1);
 
 /** A watch from the list's version repeats the checkout that was already billed. */
 export const nearMiss = resumeFrom(0);
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /^drain\(watcher \d+\) → \d+: DELETE room-3\d\d, \d+: PUT room-2.*PUT room-5\d\d$/,
+];

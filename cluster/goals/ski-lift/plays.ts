@@ -14,3 +14,9 @@ export const nearMiss: GoalAttempt = async (cluster, harness) => {
   await harness.advanceSeconds(2);
   await cluster.patch('pods', 'lift-b', onDuty('debug'));
 };
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [
+  /releases lift-b, creates lift-\w{5}$/,
+  /adopts spare, deletes lift-\w{5}$/,
+];
