@@ -46,6 +46,7 @@ export {
   exams,
   isInDomain,
 } from './goals/engine/domains.ts';
+export { findIsolation } from './runtime/isolation/find-isolation.ts';
 
 import { requireUnix } from './daemon/require-unix.ts';
 
@@ -226,11 +227,6 @@ export async function setUpGoal(
 ): Promise<GoalCluster> {
   const { setUpGoal } = await import('./goals/engine/set-up-goal.ts');
   return setUpGoal(goal, rules, connection, signal, own);
-}
-
-/** Checks whether Pods get their own network and file system on this machine. */
-export async function canIsolatePods(): Promise<boolean> {
-  return (await import('./runtime/isolation/find-isolation.ts')).findIsolation().isAvailable;
 }
 
 /**

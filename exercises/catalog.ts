@@ -1,9 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { coursePath } from './course-path.ts';
 import { type ExerciseMetadata, parseExerciseMetadata } from './exercise-metadata.ts';
 
 /** An exercise: its metadata from exercise.json and the locations of its files. */
 export interface Exercise extends ExerciseMetadata {
+  /** Whether it's on the core path. */
+  readonly heart: boolean;
   /** Absolute path of the directory with the public files. */
   readonly dir: string;
   /**
@@ -95,7 +98,8 @@ function readExercise(root: string, id: string): Exercise {
   const simulation = existsSync(join(dir, publicFiles.simulation)) ? id : metadata.simulation;
   const answerKey = join(root, 'grader', 'answer-keys', id);
   const hasScene = existsSync(join(dir, publicFiles.scene));
-  return { ...metadata, dir, answerKey, file: `${id}.ts`, simulation, hasScene };
+  const heart = metadata.heart || coursePath.core.some(({ exercises }) => exercises.includes(id));
+  return { ...metadata, heart, dir, answerKey, file: `${id}.ts`, simulation, hasScene };
 }
 
 function listSubdirectories(dir: string): string[] {

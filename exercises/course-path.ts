@@ -24,7 +24,7 @@ export interface CoursePath {
   readonly later: readonly MilestoneDefinition[];
 }
 
-/** Whatever isn't listed here, such as the closing lessons or a custom exercise, comes last. */
+/** The lessons that aren't listed here come last, as the epilogue. */
 export const coursePath: CoursePath = {
   core: [
     {

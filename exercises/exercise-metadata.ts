@@ -40,13 +40,13 @@ const ExerciseMetadataSchema = v.strictObject({
   difficulty: v.picklist(['easy', 'medium', 'hard']),
   minutes: positiveInteger,
   /**
-   * Whether the exercise, and with it its lesson, is on the core path, which leads to a small
-   * working cluster.
+   * Adds a custom exercise, and with it its lesson, to the core path. The course's own exercises
+   * are listed in `course-path.ts` instead, and use neither this field nor the next two.
    */
   heart: v.optional(v.boolean(), false),
-  /** Position on the core path, lowest first. Exercises without one come last, in course order. */
+  /** Its position on the core path, whose own exercises are at 10, 20 and so on. By default, last. */
   heartOrder: v.optional(positiveInteger),
-  /** The core path milestone that this exercise completes. */
+  /** An additional milestone that ends with this exercise. */
   milestone: v.optional(MilestoneSchema),
   /**
    * True if the brief only describes the end result. The reference is then one design among many,

@@ -9,6 +9,7 @@ export {
   secretFiles,
 } from './catalog.ts';
 export { firstOutageId, primerId, storyId } from './course-ids.ts';
+export { type CoursePath, coursePath, type MilestoneDefinition } from './course-path.ts';
 export type { ExerciseMetadata } from './exercise-metadata.ts';
 export { type Guide, guideSections, listExercisesWithGuide, readGuide } from './guide.ts';
 export { type HintLadder, parseHints, readHints } from './hints.ts';

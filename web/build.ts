@@ -97,10 +97,8 @@ function writeLanguageAssets(course: Course, metafiles: readonly Metafile[], out
     `search.${language}.json`,
     JSON.stringify(withMessages(catalog, () => listPassages(course))),
   );
-  write(
-    `checkpoints.${language}.json`,
-    JSON.stringify(withMessages(catalog, () => typesetCheckpoints(course))),
-  );
+  for (const [name, texts] of withMessages(catalog, () => typesetCheckpoints(course)))
+    write(name, JSON.stringify(texts));
   for (const [name, html] of typesetExercises(course)) write(name, JSON.stringify(html));
   if (catalog) for (const asset of listMessageAssets(catalog, metafiles)) write(...asset);
 }

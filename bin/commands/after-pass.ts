@@ -5,12 +5,15 @@ import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
   assignmentMessages,
+  canChooseMilestone,
   findMilestoneReachedBy,
   formatAssignmentLines,
   formatEarnedPoints,
+  getCheckpointMinutes,
   isCheckpointPending,
   isReadyToHandIn,
   nextItem,
+  nextStep,
   readVerdict,
   scoreAssignment,
 } from '../../learner/index.ts';
@@ -70,6 +73,7 @@ function formatSuggestions(
     ...suggestWatching(exercise),
     ...suggestGuide(exercise),
     ...announceEnding(session),
+    ...suggestNextStep(session),
     ...(obstacle && !session.outline.assignment ? [`\n${obstacle}`] : []),
   ];
   return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';
@@ -114,7 +118,24 @@ function suggestCheckpoint(
   const milestone = findMilestoneReachedBy(outline, progress, id);
   if (!milestone || !isCheckpointPending(milestone, progress)) return [];
   const { number } = milestone;
-  return [t('Take its ten-minute checkpoint: npx course quiz checkpoint-{number}', { number })];
+  return [
+    t('Take its {minutes}-minute checkpoint: npx course quiz checkpoint-{number}', {
+      number,
+      minutes: getCheckpointMinutes(milestone),
+    }),
+  ];
+}
+
+/** After the core path, says how the milestone continues, or how to choose another. */
+function suggestNextStep({ outline, progress: file }: LearnerSession): string[] {
+  const progress = file.read();
+  const step = canChooseMilestone(outline, progress) && nextStep(outline, progress);
+  if (!step) return [];
+  return [
+    'milestone' in step
+      ? t('Choose your next milestone: npx course list')
+      : assignmentMessages.next(step),
+  ];
 }
 
 function suggestWatching({ id, hasScene }: Exercise): string[] {

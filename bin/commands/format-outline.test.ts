@@ -2,7 +2,7 @@
 // `fixtureOutline` has 24 exercises, 5 of them on the core path (marked ★).
 import { expect, it } from 'vitest';
 import { courseRoot, plainPaint } from '../../grader/index.ts';
-import { listMilestones, readCourseOutline, skipCheckpoint } from '../../learner/index.ts';
+import { readCourseOutline, skipCheckpoint } from '../../learner/index.ts';
 import {
   markGoalReached,
   markLessonRead,
@@ -22,7 +22,7 @@ it('the short list shows only the core path and says how to see the rest', () =>
 
 it('tells finished, skipped and open checkpoints apart', async () => {
   const { outline } = await readCourseOutline(courseRoot);
-  const [first, second] = listMilestones(outline);
+  const [first, second] = outline.milestones;
   const progress = skipCheckpoint(markGoalReached(noProgress, first!.goal, 1), second!.id);
   const rows = formatOutline(outline, progress, false, plainPaint).match(/.*Checkpoint [1-3].*/g);
   expect(rows).toEqual([

@@ -1,34 +1,47 @@
 import type { Paint } from '../../grader/index.ts';
 import {
   assignmentMessages,
+  canChooseMilestone,
   exerciseProgress,
   formatAssignmentLines,
   formatCheckpointTitle,
   formatEarnedPoints,
+  formatMilestoneTitle,
+  formatMinutes,
   formatPathProgress,
   getCheckpointStatus,
-  getCorePath,
+  getEpilogue,
   isDone,
-  listMilestones,
+  listCoreMilestones,
+  listLaterMilestones,
   type Milestone,
   maxPoints,
+  milestoneMinutesLeft,
   nextItem,
+  nextMilestone,
   type Outline,
   type OutlineItem,
   type Progress,
+  recommendMilestone,
   scoreAssignment,
   type VerdictLookup,
 } from '../../learner/index.ts';
 import { builtWords, checkpointWords, findDueEnding } from '../../presenter/index.ts';
-import { escapeControlChars, plainText, span, truncateLine, widthOf } from '../../text/index.ts';
+import {
+  escapeControlChars,
+  padToWidth,
+  plainText,
+  span,
+  truncateLine,
+  widthOf,
+} from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { difficultyLabel, paddedKindLabel } from '../tui/components/item-labels.ts';
 
 /**
  * Formats the output of `course list`: what's done, what's next and the estimated time left. With
  * `showAll`, it lists the whole course by component. Otherwise it lists the teacher's assignment if
- * one is active, or else the core path, which is the subset of the course (`item.heart`) that
- * builds a cluster's main components.
+ * one is active, or else the learner's part of the path.
  */
 export function formatOutline(
   outline: Outline,
@@ -48,7 +61,10 @@ export function formatOutline(
     ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
     : isAssignmentActive
       ? []
-      : formatCorePath(outline, progress, mark, paint);
+      : formatPath(outline, progress, mark, paint);
+  const choices = canChooseMilestone(outline, progress)
+    ? formatChoices(outline, progress, paint)
+    : [];
   const footer = [
     showAll
       ? t("✓ done  > next  ★ the core path, which builds a cluster's main components")
@@ -65,39 +81,64 @@ export function formatOutline(
       ? t('More practice: npx course cluster goal')
       : t('The full course: npx course list --all'),
   ];
-  return `${[...sections, assigned, footer]
+  return `${[...(showAll ? [...sections, choices] : [choices, ...sections]), assigned, footer]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
 }
 
-/** Formats the core path, with a heading for each milestone. */
-function formatCorePath(
+/** Formats the core path or, past its end, the next milestone and finally the epilogue. */
+function formatPath(
   outline: Outline,
   progress: Progress,
   mark: (item: OutlineItem) => string,
   paint: Paint,
 ): string[][] {
-  const path = getCorePath(outline);
+  const milestones = canChooseMilestone(outline, progress)
+    ? [nextMilestone(outline, progress) ?? recommendMilestone(outline, progress) ?? []].flat()
+    : listCoreMilestones(outline);
+  if (milestones.length === 0)
+    return [[paint('strong', t('Epilogue')), ...formatCompactRows(getEpilogue(outline), mark)]];
+  const path = milestones.flatMap(({ items }) => items);
   const lines = formatCompactRows(path, mark);
-  const blocks = listMilestones(outline).map(({ id, goal, number, title, items }) => [
-    paint('strong', t('Milestone {number}: {title}', { number, title })),
-    ...items.map((item) => lines[path.indexOf(item)]!),
-    formatCheckpointRow({ id, goal, number }, progress, paint),
+  return milestones.map((milestone) => [
+    paint('strong', formatMilestoneTitle(milestone)),
+    ...milestone.items.map((item) => lines[path.indexOf(item)]!),
+    formatCheckpointRow(milestone, progress, paint),
   ]);
-  return blocks.length > 0 ? blocks : [[paint('strong', t('The core path')), ...lines]];
 }
 
-function formatCheckpointRow(
-  milestone: Pick<Milestone, 'id' | 'goal' | 'number'>,
-  progress: Progress,
-  paint: Paint,
-): string {
+/** Formats a row for each later milestone, with the exercise or the checkpoint that it has left. */
+function formatChoices(outline: Outline, progress: Progress, paint: Paint): string[] {
+  const milestones = listLaterMilestones(outline);
+  const titleWidth = Math.max(...milestones.map(({ title }) => widthOf(title)));
+  const rows = milestones.map((milestone) => {
+    const title = padToWidth(milestone.title, titleWidth);
+    const exercise = milestone.items.find(
+      (item) => item.kind === 'exercise' && !isDone(item, progress),
+    );
+    if (!exercise)
+      return `${paint('good', '✓')} ${title}  ${formatQuizCommand(milestone, progress, paint)}`.trimEnd();
+    const time = formatMinutes(milestoneMinutesLeft(milestone, progress));
+    return `· ${title}  ${padToWidth(time, 12)}  ${paint('quiet', exercise.id)}`;
+  });
+  return [
+    paint('strong', t('Choose a milestone by opening its exercise: npx course open <exercise>')),
+    ...rows,
+  ];
+}
+
+function formatCheckpointRow(milestone: Milestone, progress: Progress, paint: Paint): string {
   const title = formatCheckpointTitle(milestone);
   const status = getCheckpointStatus(milestone, progress);
   if (status === 'finished') return `${paint('good', '✓')} ${title}`;
-  const row = `· ${title}  ${paint('quiet', `npx course quiz checkpoint-${milestone.number}`)}`;
+  const row = `· ${title}  ${formatQuizCommand(milestone, progress, paint)}`;
   return status === 'skipped' ? `${row}  (${checkpointWords.skipped()})` : row;
+}
+
+function formatQuizCommand(milestone: Milestone, progress: Progress, paint: Paint): string {
+  if (getCheckpointStatus(milestone, progress) === 'finished') return '';
+  return paint('quiet', `npx course quiz checkpoint-${milestone.number}`);
 }
 
 /**

@@ -3,8 +3,13 @@ import {
   describeEarlierWork,
   findEarlierWork,
   followAssignment,
+  formatMilestoneTitle,
   getCorePath,
+  getEpilogue,
+  getFullPath,
   isDone,
+  itemsOf,
+  listLaterMilestones,
   type Outline,
   type OutlineItem,
   type Progress,
@@ -63,15 +68,19 @@ function formatPlainOutline(
   progress: Progress,
   hasWorkspace: boolean,
 ): string {
-  const rest = outline.components
-    .map(({ title, items }) => ({ title, items: items.filter(({ heart }) => !heart) }))
-    .filter(({ items }) => items.length > 0);
+  const later = listLaterMilestones(outline).map((each) => ({
+    ...each,
+    title: formatMilestoneTitle(each),
+  }));
+  const path = getFullPath(outline);
   const { assignment } = outline;
   const assigned = assignment?.isActive ? [assignment] : [];
   const sections = [
     ...assigned,
     { title: t('The core path'), items: getCorePath(outline) },
-    ...rest,
+    ...later,
+    { title: t('Epilogue'), items: getEpilogue(outline) },
+    { title: t('Optional'), items: itemsOf(outline).filter((item) => !path.includes(item)) },
   ].map(({ title, items }) =>
     [
       title,

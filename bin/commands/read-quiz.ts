@@ -13,7 +13,6 @@ import {
   answerCheckpoint,
   answerQuestion,
   listCheckpointLessons,
-  listMilestones,
   type Milestone,
   noProgress,
   type Outline,
@@ -28,12 +27,11 @@ import { UsageError } from '../../platform/index.ts';
 import {
   checkpointWords,
   listReviewQuestions,
-  lookUpExercise,
   type ReviewQuestion,
 } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
+import { describeObstacle } from './cluster/goal/prerequisites.ts';
 import { formatShellBlock } from './cluster/goal/wording.ts';
-import { describeGoalObstacle } from './cluster/installed-programs.ts';
 import { addWorkspaceFlag } from './workspace-flag.ts';
 
 /** Questions to ask, and where their answers go. */
@@ -102,12 +100,11 @@ async function readCheckpointQuiz(
     record: (before, question, choice) =>
       answerCheckpoint(before, milestone.id, question, choice, Date.now()),
     revealsAnswers: true,
-    closing: addWorkspaceFlag(formatGoalOffer(outline, milestone, language), { workspace }),
+    closing: addWorkspaceFlag(formatGoalOffer(milestone, language), { workspace }),
   };
 }
 
-function findMilestone(outline: Outline, id: string): Milestone {
-  const milestones = listMilestones(outline);
+function findMilestone({ milestones }: Outline, id: string): Milestone {
   const milestone = milestones.find(({ number }) => id === `checkpoint-${number}`);
   if (milestone) return milestone;
   throw new UsageError(
@@ -116,13 +113,15 @@ function findMilestone(outline: Outline, id: string): Milestone {
   );
 }
 
-function formatGoalOffer(outline: Outline, milestone: Milestone, language: string): string {
-  const { title } = readGoals(courseRoot, language).find(({ name }) => name === milestone.goal)!;
+function formatGoalOffer(milestone: Milestone, language: string): string {
+  const goal = readGoals(courseRoot, language).find(({ name }) => name === milestone.goal)!;
   return [
     `## ${checkpointWords.goalHeading()}`,
-    checkpointWords.goal(title, lookUpExercise(outline, milestone.id)!.file),
-    describeGoalObstacle() ?? [],
-    formatShellBlock(`npx course cluster up\nnpx course cluster goal ${milestone.goal}`),
+    checkpointWords.goal(goal.title, milestone),
+    describeObstacle(goal) ?? [],
+    formatShellBlock(
+      `${goal.throwaway ? '' : 'npx course cluster up\n'}npx course cluster goal ${milestone.goal}`,
+    ),
   ]
     .flat()
     .join('\n\n');

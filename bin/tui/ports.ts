@@ -109,8 +109,8 @@ export interface GoalPort {
    * goal's checks find meanwhile. Resolves when the shell exits.
    */
   runShell(goal: Goal, briefing: string): Promise<void>;
-  /** Says what this computer lacks for playing goals, such as kubectl, or returns null. */
-  describeObstacle(): string | null;
+  /** Says what this computer lacks for any goal, such as kubectl, or for this one, if anything. */
+  describeObstacle(goal?: Goal): string | null;
   /** Whether the course is running inside tmux. */
   readonly hasPanes: boolean;
 }

@@ -1,44 +1,47 @@
 // Works out which path a learner is following and how far along it they are: a teacher's
-// assignment, the core path, or the whole course. The core path is the short route through the
-// essential exercises, whose items have `heart` set.
+// assignment, the core path, a later milestone, or the whole course.
 import { warmUpId } from '../../content/index.ts';
 import { primerId } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { exerciseProgress } from '../progress/exercise-progress.ts';
-import { lessonProgress, type Progress } from '../progress/progress-state.ts';
-import { checkpointMinutes, isCheckpointPending } from './checkpoints.ts';
-import { listMilestones, type Milestone, nextMilestone } from './milestones.ts';
+import type { Progress } from '../progress/progress-state.ts';
+import { getCheckpointMinutes, isCheckpointPending } from './checkpoints.ts';
+import { canChooseMilestone } from './milestones.ts';
+import { isOnCorePath, nextItem, nextMilestone } from './next-item.ts';
 import {
   getAssignedPath,
   getCorePath,
+  getDoneAt,
   getFullPath,
   getRecommendedOrder,
+  type ItemRef,
   isDone,
-  isOnCorePath,
-  itemsOf,
+  isSameItem,
+  type Milestone,
   maxPoints,
-  nextItem,
   type Outline,
   type OutlineItem,
 } from './outline.ts';
 
-type ItemRef = Pick<OutlineItem, 'kind' | 'id'>;
-
 /**
- * Returns whether the course map and list show everything, rather than only an assignment or the
- * core path.
+ * Returns whether the course map and list show everything by component, rather than an assignment
+ * or the milestones.
  */
 export function showsAll(outline: Outline, progress: Progress): boolean {
   return progress.showsAll === true || !isOnFocusedPath(outline, progress);
 }
 
 /**
- * Returns whether the learner is following an assignment or the core path, rather than the whole
- * course.
+ * Returns whether the learner is following an assignment or the milestones, rather than browsing
+ * the whole course.
  */
 export function isOnFocusedPath(outline: Outline, progress: Progress): boolean {
-  return getAssignedPath(outline).length > 0 || isOnCorePath(outline, progress);
+  return (
+    getAssignedPath(outline).length > 0 ||
+    isOnCorePath(outline, progress) ||
+    canChooseMilestone(outline, progress)
+  );
 }
 
 /**
@@ -50,10 +53,7 @@ export function measuresCorePath(outline: Outline, progress: Progress): boolean 
 }
 
 function isAtCorePathEnd(outline: Outline, progress: Progress): boolean {
-  const doneAt = ({ kind, id }: OutlineItem): number | undefined =>
-    kind === 'lesson'
-      ? lessonProgress(progress, id).readAt
-      : exerciseProgress(progress, id).firstPassedAt;
+  const doneAt = (item: OutlineItem): number | undefined => getDoneAt(item, progress);
   const exercises = getCorePath(outline).filter(({ kind }) => kind === 'exercise');
   const finishedAt = Math.max(...exercises.map((item) => doneAt(item) ?? Infinity));
   const others = getFullPath(outline).filter(({ heart }) => !heart);
@@ -75,14 +75,16 @@ export function measurePathProgress(outline: Outline, progress: Progress, corePa
   );
   const built = parts.filter((item) => isDone(item, progress)).length;
   const isFinished = corePathOnly ? built === parts.length : minutesLeft(items, progress) === 0;
-  const checkpoints = listMilestones(outline).filter((each) => isCheckpointPending(each, progress));
-  const minutes = minutesLeft(items, progress) + checkpoints.length * checkpointMinutes;
+  const checkpoints = outline.milestones.filter(
+    (each) => (each.heart || !corePathOnly) && isCheckpointPending(each, progress),
+  );
+  const minutes = minutesLeft(items, progress) + sum(checkpoints.map(getCheckpointMinutes));
   return { built, parts: parts.length, minutes: isFinished ? 0 : minutes };
 }
 
 /** Estimates the minutes needed to finish a milestone, including its checkpoint. */
 export function milestoneMinutesLeft(milestone: Milestone, progress: Progress): number {
-  const checkpoint = isCheckpointPending(milestone, progress) ? checkpointMinutes : 0;
+  const checkpoint = isCheckpointPending(milestone, progress) ? getCheckpointMinutes(milestone) : 0;
   return minutesLeft(milestone.items, progress) + checkpoint;
 }
 
@@ -100,7 +102,8 @@ export function formatPathProgress(outline: Outline, progress: Progress): string
     minutes > 0
       ? t('{path}: {built} of {parts} built, about {time} left.', values)
       : t('{path}: {built} of {parts} built.', values);
-  const milestone = corePathOnly && nextMilestone(outline, progress);
+  const milestone =
+    (corePathOnly || canChooseMilestone(outline, progress)) && nextMilestone(outline, progress);
   if (!milestone) return total;
   const time = formatMinutes(milestoneMinutesLeft(milestone, progress));
   const next = t('Next milestone: {title}, about {time} to go.', { title: milestone.title, time });
@@ -131,21 +134,6 @@ export function itemAfter(
     isJustFinished(order[index]!, progress) ||
     (leavesAssignment && isDone(order[index]!, progress));
   return (useRecommended && nextItem(outline, progress)) || order[index + 1];
-}
-
-/**
- * Returns what follows the screen that was last open, or undefined if its lesson or exercise isn't
- * done.
- */
-export function nextFromLastScreen(outline: Outline, progress: Progress): OutlineItem | undefined {
-  const { screen, id } = progress.place;
-  const open = itemsOf(outline).find((item) => item.kind === screen && item.id === id);
-  if (!open) return nextItem(outline, progress);
-  return isDone(open, progress) ? itemAfter(outline, progress, open) : undefined;
-}
-
-function isSameItem(item: ItemRef, other: ItemRef | null): boolean {
-  return item.kind === other?.kind && item.id === other.id;
 }
 
 /**

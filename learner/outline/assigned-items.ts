@@ -1,7 +1,7 @@
 import { warmUpId } from '../../content/index.ts';
 import { itemsOf, type Outline, type OutlineItem } from './outline.ts';
 
-/** The lesson and exercise ids listed by an assignment or a week of the plan. */
+/** The lesson and exercise ids listed by an assignment, a milestone or a week of the plan. */
 export interface AssignedIds {
   readonly lessons: readonly string[];
   readonly exercises: readonly string[];
@@ -11,7 +11,10 @@ export interface AssignedIds {
  * Lists the assigned items in working order: the warm-up, then each lesson followed by its
  * exercises. An exercise's lesson is included automatically. Unknown ids are ignored.
  */
-export function listAssignedItems(outline: Outline, ids: AssignedIds): OutlineItem[] {
+export function listAssignedItems(
+  outline: Pick<Outline, 'components'>,
+  ids: AssignedIds,
+): OutlineItem[] {
   const items = itemsOf(outline);
   const exercises = items
     .filter((item) => item.kind === 'exercise')

@@ -27,10 +27,9 @@ import {
   pickRemainingQuestions,
 } from './checkpoints.ts';
 import { readCourseOutline } from './course-outline.ts';
-import { listMilestones } from './milestones.ts';
 
 const { outline } = await readCourseOutline(courseRoot);
-const milestones = listMilestones(outline);
+const milestones = outline.milestones;
 const fit = 'scheduler/node-resources-fit';
 
 const pass = (...ids: string[]): Progress =>

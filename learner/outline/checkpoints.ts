@@ -10,17 +10,22 @@ import {
   type Progress,
   reviewQuestion,
 } from '../progress/progress-state.ts';
+import { findLastPassed, findMilestoneOf, isMilestoneReached } from './milestones.ts';
 import {
-  findLastPassed,
-  findMilestoneReachedBy,
-  isMilestoneReached,
-  listMilestones,
+  getAssignedPath,
+  getCorePath,
+  type ItemRef,
+  isDone,
+  isExercise,
+  isSameItem,
   type Milestone,
-} from './milestones.ts';
-import { getAssignedPath, getCorePath, type Outline } from './outline.ts';
+  type Outline,
+} from './outline.ts';
 
-/** About three minutes for the questions, and seven for the goal. */
-export const checkpointMinutes = 10;
+/** About three minutes for the questions, and the rest for the goal. */
+export function getCheckpointMinutes({ heart }: Pick<Milestone, 'heart'>): number {
+  return heart ? 10 : 20;
+}
 
 export const questionCount = 3;
 
@@ -79,23 +84,58 @@ export function findInterruptedCheckpoint(
   progress: Progress,
 ): Milestone | undefined {
   const { id, inCheckpoint } = progress.place;
-  const milestone = listMilestones(outline).find((each) => each.id === id);
+  const milestone = outline.milestones.find((each) => each.id === id);
   if (!inCheckpoint || !milestone) return undefined;
   const hasQuestions = countQuestionsLeft(milestone, progress) > 0;
   return hasQuestions || !isReached({ name: milestone.goal }, progress) ? milestone : undefined;
 }
 
 /**
- * Returns the milestone whose checkpoint comes next. That's only the case right after the pass that
- * reached it, so nobody is sent back to earlier ones. An assignment sets its own order.
+ * Returns the milestone whose checkpoint comes next. That's only the case right after the learner
+ * has finished it, so nobody is sent back to earlier ones. An assignment sets its own order.
  */
 export function findDueCheckpoint(outline: Outline, progress: Progress): Milestone | undefined {
   const { current, seenEnd } = progress;
-  if (current?.kind !== 'exercise' || seenEnd || getAssignedPath(outline).length > 0)
-    return undefined;
-  if (findLastPassed(getCorePath(outline), progress) !== current.id) return undefined;
-  const milestone = findMilestoneReachedBy(outline, progress, current.id);
+  const milestone = findPendingCheckpoint(outline, progress);
+  if (!milestone || !isMilestoneReached(milestone, progress)) return undefined;
+  const isDue = milestone.heart
+    ? !seenEnd &&
+      current?.kind === 'exercise' &&
+      findLastPassed(getCorePath(outline), progress) === current.id
+    : isDone(milestone.items.at(-1)!, progress);
+  return isDue ? milestone : undefined;
+}
+
+/**
+ * Returns the milestone whose checkpoint "Next" opens from this item. A learner who moves on from a
+ * milestone's last item gets it even if they're stuck, provided that they've tried every exercise.
+ */
+export function findCheckpointAfter(
+  outline: Outline,
+  progress: Progress,
+  from: ItemRef,
+): Milestone | undefined {
+  const milestone = findPendingCheckpoint(outline, progress);
+  const hasTried = ({ id }: ItemRef): boolean => exerciseProgress(progress, id).status !== 'none';
+  if (
+    milestone &&
+    isSameItem(from, milestone.items.at(-1)) &&
+    milestone.items.filter(isExercise).every(hasTried)
+  )
+    return milestone;
+  return isSameItem(from, progress.current) ? findDueCheckpoint(outline, progress) : undefined;
+}
+
+/** Returns the current item's milestone, if its checkpoint is still to come. */
+function findPendingCheckpoint(outline: Outline, progress: Progress): Milestone | undefined {
+  if (getAssignedPath(outline).length > 0) return undefined;
+  const milestone = findMilestoneOf(outline, progress.current);
   return milestone && isCheckpointPending(milestone, progress) ? milestone : undefined;
+}
+
+/** Returns the milestones that a checkpoint can ask about. Only the core path has a fixed order. */
+export function listReviewedMilestones({ milestones }: Outline, milestone: Milestone): Milestone[] {
+  return milestone.heart ? milestones.slice(0, milestone.number) : [milestone];
 }
 
 /**
@@ -105,16 +145,14 @@ export function findDueCheckpoint(outline: Outline, progress: Progress): Milesto
 export function listCheckpointLessons(
   outline: Outline,
   progress: Progress,
-  { number }: Milestone,
+  own: Milestone,
 ): string[] {
-  return listMilestones(outline)
-    .slice(0, number)
-    .flatMap((milestone) => {
-      const isBehind = milestone.number === number || isMilestoneReached(milestone, progress);
-      return milestone.items
-        .filter(({ kind, id }) => kind === 'lesson' && (isBehind || isRead(progress, id)))
-        .map(({ id }) => id);
-    });
+  return listReviewedMilestones(outline, own).flatMap((milestone) => {
+    const isBehind = milestone.id === own.id || isMilestoneReached(milestone, progress);
+    return milestone.items
+      .filter(({ kind, id }) => kind === 'lesson' && (isBehind || isRead(progress, id)))
+      .map(({ id }) => id);
+  });
 }
 
 /** Picks the questions that a milestone's checkpoint has yet to ask. */

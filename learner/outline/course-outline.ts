@@ -8,7 +8,8 @@ import {
 import { type Exercise, readCatalog, readTextFile } from '../../exercises/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { getMessages, t, withMessages } from '../../text/messages.ts';
-import { buildOutline, type Outline } from './outline.ts';
+import { buildOutline } from './build-outline.ts';
+import type { Outline } from './outline.ts';
 
 /** The course's exercise catalog, and its lessons and exercises in teaching order. */
 export interface CourseOutline {
@@ -34,7 +35,7 @@ export async function readCourseOutline(
   return withMessages(messages, () => {
     const outline = buildOutline(
       heads,
-      catalog.map((exercise) => translateTitles(exercise, wording)),
+      catalog.map((exercise) => translateTitle(exercise, wording)),
     );
     const components = outline.components.map((component) => ({
       ...component,
@@ -44,16 +45,12 @@ export async function readCourseOutline(
   });
 }
 
-/** Takes an exercise's title from its translated brief, and its milestone's from the messages. */
-function translateTitles(exercise: Exercise, wording: Wording): Exercise {
+/** Takes an exercise's title from its translated brief. */
+function translateTitle(exercise: Exercise, wording: Wording): Exercise {
   const brief = readTextFile(exercise, 'brief', wording.language);
   const heading = brief.language === wording.language ? /^# (.+)/.exec(brief.text) : null;
   return {
     ...exercise,
     title: heading?.[1]?.replaceAll('`', '') ?? exercise.title,
-    milestone: exercise.milestone && {
-      ...exercise.milestone,
-      title: t(`milestone::${exercise.milestone.title}`),
-    },
   };
 }

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { clearStatus, recordGrading } from '../progress/exercise-progress.ts';
 import { markLessonRead, noProgress } from '../progress/progress-state.ts';
-import { formatPathProgress, minutesLeft } from './active-path.ts';
-import { checkpointMinutes } from './checkpoints.ts';
+import { formatPathProgress, milestoneMinutesLeft, minutesLeft } from './active-path.ts';
 import { readCourseOutline } from './course-outline.ts';
-import { announceMilestone, listMilestones, nextMilestone } from './milestones.ts';
-import { getCorePath, nextItem } from './outline.ts';
+import { announceMilestone } from './milestones.ts';
+import { nextItem, nextMilestone } from './next-item.ts';
+import { getCorePath, listCoreMilestones } from './outline.ts';
 
 const { outline } = await readCourseOutline(courseRoot);
-const milestones = listMilestones(outline);
+const milestones = listCoreMilestones(outline);
 const fit = 'scheduler/node-resources-fit';
 
 const pass = (...ids: string[]) =>
@@ -27,8 +27,8 @@ it('keeps the first milestone short enough for one evening', () => {
   expect(minutesLeft(milestones[0]!.items, noProgress)).toBeLessThanOrEqual(75);
 });
 
-it.each(milestones)('fits milestone $number and its checkpoint into two hours', ({ items }) => {
-  expect(minutesLeft(items, noProgress) + checkpointMinutes).toBeLessThanOrEqual(120);
+it.each(milestones)('fits milestone $number and its checkpoint into two hours', (milestone) => {
+  expect(milestoneMinutesLeft(milestone, noProgress)).toBeLessThanOrEqual(120);
 });
 
 it('moves on once the exercises have passed, even if a lesson was skipped', () => {

@@ -1,31 +1,32 @@
-import type { Exercise } from '../../exercises/index.ts';
 import { t } from '../../text/messages.ts';
 import { exerciseProgress, hasPassed } from '../progress/exercise-progress.ts';
 import type { Progress } from '../progress/progress-state.ts';
-import { getCorePath, nextItem, type Outline, type OutlineItem } from './outline.ts';
+import {
+  getAssignedPath,
+  getCorePath,
+  getDoneAt,
+  getFullPath,
+  type ItemRef,
+  isDone,
+  isExercise,
+  isSameItem,
+  listCoreMilestones,
+  listLaterMilestones,
+  type Milestone,
+  type Outline,
+  type OutlineItem,
+} from './outline.ts';
 
-/** A section of the core path that ends with something working. */
-export interface Milestone extends NonNullable<Exercise['milestone']> {
-  /** 1-based. */
-  readonly number: number;
-  /** The id of its last exercise, which also identifies its checkpoint. */
-  readonly id: string;
-  readonly items: readonly OutlineItem[];
+export function formatMilestoneTitle({ number, title }: Milestone): string {
+  return t('Milestone {number}: {title}', { number, title });
 }
 
-/** Splits the core path after each exercise that names a milestone. The last milestone takes whatever is left. */
-export function listMilestones(outline: Outline): Milestone[] {
-  const path = getCorePath(outline);
-  const ends = path.flatMap((item, index) =>
-    item.kind === 'exercise' && item.exercise.milestone
-      ? [{ ...item.exercise.milestone, id: item.id, end: index + 1 }]
-      : [],
-  );
-  return ends.map(({ end, ...milestone }, index) => ({
-    ...milestone,
-    number: index + 1,
-    items: path.slice(ends[index - 1]?.end ?? 0, index + 1 < ends.length ? end : undefined),
-  }));
+/** Returns the milestone that a lesson or exercise belongs to, if any. */
+export function findMilestoneOf(
+  { milestones }: Outline,
+  item: ItemRef | null | undefined,
+): Milestone | undefined {
+  return milestones.find(({ items }) => items.some((each) => isSameItem(each, item)));
 }
 
 /**
@@ -39,11 +40,55 @@ export function isMilestoneReached(
   return items.every((item) => item.kind === 'lesson' || hasPassed(progress, item.id));
 }
 
-/** Returns the milestone that the learner is working toward, or undefined once all are reached. */
-export function nextMilestone(outline: Outline, progress: Progress): Milestone | undefined {
-  const unreached = listMilestones(outline).filter((each) => !isMilestoneReached(each, progress));
-  const next = nextItem(outline, progress);
-  return unreached.find(({ items }) => next && items.includes(next)) ?? unreached[0];
+/** Returns whether an exercise or the closing lesson is left. Lessons that were skipped don't count. */
+export function hasWorkLeft({ items }: Milestone, progress: Progress): boolean {
+  return [...items.filter(isExercise), items.at(-1)!].some((item) => !isDone(item, progress));
+}
+
+/** Returns whether the learner has passed the core path, or has moved on through its ending. */
+export function isPastCorePath(outline: Outline, progress: Progress): boolean {
+  return (
+    progress.seenEnd !== undefined || isMilestoneReached({ items: getCorePath(outline) }, progress)
+  );
+}
+
+/** Returns whether the later milestones are on offer, which they aren't during an assignment. */
+export function canChooseMilestone(outline: Outline, progress: Progress): boolean {
+  return (
+    listLaterMilestones(outline).length > 0 &&
+    getAssignedPath(outline).length === 0 &&
+    isPastCorePath(outline, progress)
+  );
+}
+
+/**
+ * Returns the later milestone that the learner is in the middle of. That's the current item's, or
+ * else that of what they finished last, so that revisiting an old file doesn't lose their place.
+ */
+export function findChosenMilestone(outline: Outline, progress: Progress): Milestone | undefined {
+  const doneAt = (item: OutlineItem): number => getDoneAt(item, progress) ?? -1;
+  const latest = getFullPath(outline)
+    .sort((a, b) => doneAt(a) - doneAt(b))
+    .at(-1);
+  return [progress.current, latest]
+    .map((item) => findMilestoneOf(outline, item))
+    .find((milestone) => milestone?.heart === false && hasWorkLeft(milestone, progress));
+}
+
+/** Returns the milestone to recommend if it's time for the learner to choose one. */
+export function recommendMilestone(outline: Outline, progress: Progress): Milestone | undefined {
+  if (!canChooseMilestone(outline, progress) || findChosenMilestone(outline, progress))
+    return undefined;
+  return listLaterMilestones(outline).find((each) => hasWorkLeft(each, progress));
+}
+
+/** Returns the item at which to start or resume a milestone, or undefined if no work is left. */
+export function findFirstUnfinished(
+  milestone: Milestone,
+  progress: Progress,
+): OutlineItem | undefined {
+  if (!hasWorkLeft(milestone, progress)) return undefined;
+  return milestone.items.find((item) => !isDone(item, progress));
 }
 
 /**
@@ -57,8 +102,9 @@ export function announceMilestone(
 ): string | undefined {
   const milestone = findMilestoneReachedBy(outline, progress, exercise);
   if (!milestone) return undefined;
-  const { number, title } = milestone;
-  const total = listMilestones(outline).length;
+  const { number, title, heart } = milestone;
+  if (!heart) return t('Milestone reached: {title}.', { title });
+  const total = listCoreMilestones(outline).length;
   return t('Milestone {number} of {total} reached: {title}.', { number, total, title });
 }
 
@@ -68,7 +114,7 @@ export function findMilestoneReachedBy(
   progress: Progress,
   exercise: string,
 ): Milestone | undefined {
-  return listMilestones(outline).find(
+  return outline.milestones.find(
     (each) =>
       isMilestoneReached(each, progress) && findLastPassed(each.items, progress) === exercise,
   );

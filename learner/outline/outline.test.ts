@@ -10,16 +10,15 @@ import {
   setCurrent,
 } from '../progress/progress-state.ts';
 import { formatPathProgress, itemAfter, measurePathProgress } from './active-path.ts';
+import { buildOutline } from './build-outline.ts';
 import { readCourseOutline } from './course-outline.ts';
+import { currentExercise, nextItem } from './next-item.ts';
 import {
-  buildOutline,
-  currentExercise,
   findOrphanedExercises,
   findUnknownSimulations,
   getCorePath,
   getRecommendedOrder,
   itemsOf,
-  nextItem,
   type OutlineItem,
 } from './outline.ts';
 
@@ -33,7 +32,8 @@ const exercises = [
   exercise('etcd/watch-cache', 'etcd/watch', 30),
   exercise('etcd/watch', 'etcd/watch', 20),
 ];
-const outline = buildOutline(lessons, exercises);
+const noMilestones = { core: [], later: [] };
+const outline = buildOutline(lessons, exercises, noMilestones);
 const inOrder = [
   'lesson etcd/overview',
   'lesson etcd/watch',
@@ -125,7 +125,7 @@ describe('the next item', () => {
 
 describe('the core path', () => {
   const starredItems = { ...exercise('proxy/rules', 'proxy/rules', 300), heart: true };
-  const course = buildOutline(lessons, [starredItems, ...exercises.slice(1)]);
+  const course = buildOutline(lessons, [starredItems, ...exercises.slice(1)], noMilestones);
   const next = (progress: Progress) => describeItem(nextItem(course, progress));
 
   it("includes its exercises' lessons, and comes before the rest", () => {
@@ -141,11 +141,15 @@ describe('the core path', () => {
 
   it('is sorted by heartOrder, with unordered exercises last', () => {
     const [rules, cache, watch] = exercises as [Exercise, Exercise, Exercise];
-    const reordered = buildOutline(lessons, [
-      { ...rules, heart: true, heartOrder: 10 },
-      { ...cache, heart: true, heartOrder: 20 },
-      { ...watch, heart: true },
-    ]);
+    const reordered = buildOutline(
+      lessons,
+      [
+        { ...rules, heart: true, heartOrder: 10 },
+        { ...cache, heart: true, heartOrder: 20 },
+        { ...watch, heart: true, milestone: { title: 'Watch', goal: 'hotel' } },
+      ],
+      noMilestones,
+    );
     expect(getCorePath(reordered).map(describeItem)).toEqual([
       'lesson proxy/rules',
       'exercise proxy/rules',
@@ -158,7 +162,9 @@ describe('the core path', () => {
 
   it('follows the course order if no exercise has a heartOrder', () => {
     const starred = exercises.map((each) => ({ ...each, heart: true }));
-    expect(getCorePath(buildOutline(lessons, starred)).map(describeItem)).toEqual(inOrder.slice(1));
+    expect(getCorePath(buildOutline(lessons, starred, noMilestones)).map(describeItem)).toEqual(
+      inOrder.slice(1),
+    );
   });
 
   it('resumes after work in progress outside it is finished', () => {

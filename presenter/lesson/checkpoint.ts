@@ -1,5 +1,5 @@
 import { type Lesson, listQuestions, type Question } from '../../content/index.ts';
-import type { CheckpointQuestion } from '../../learner/index.ts';
+import type { CheckpointQuestion, Milestone } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
 
 /** A question that is asked outside its lesson. */
@@ -17,10 +17,15 @@ export const checkpointWords = {
   about: () => t('Three questions from your lessons so far, then a task with kubectl.'),
   source: (title: string) => t('From the lesson “{title}”', { title }),
   goalHeading: () => t('Now try it with kubectl'),
-  goal: (title: string, file: string) =>
-    t(
-      'The goal “{title}” takes about seven minutes. Your cluster runs your own `{file}`, provided that it passes. At the end, you see what your code decided.',
-      { title, file },
-    ),
+  goal: (title: string, { id, heart }: Milestone) =>
+    heart
+      ? t(
+          'The goal “{title}” takes about seven minutes. Your cluster runs your own `{file}`, provided that it passes. At the end, you see what your code decided.',
+          { title, file: `${id}.ts` },
+        )
+      : t(
+          'The goal “{title}” takes about a quarter of an hour. It runs on the files that you wrote in this milestone, provided that they pass. At the end, you see what your code decided.',
+          { title },
+        ),
   skipped: () => t('task skipped'),
 };

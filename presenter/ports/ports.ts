@@ -54,6 +54,8 @@ export interface SearchDocument {
 export interface ProgressPort {
   read(): Progress;
   savePlace(place: Place): void;
+  /** Makes "Next" continue from this item, which is how the learner chooses a milestone. */
+  saveCurrent(item: NonNullable<Progress['current']>): void;
   saveShowsAll(showsAll: boolean): void;
   saveEndingSeen(ending: string): void;
   saveLessonPosition(lesson: string, position: Position): void;

@@ -12,6 +12,7 @@ import {
   revealHint,
   saveGrading,
   setBriefPosition,
+  setCurrent,
   setPlace,
   setPosition,
   setShowsAll,
@@ -31,6 +32,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
   return {
     read: () => context.session?.progress.read() ?? noProgress,
     savePlace: (place) => update((before) => setPlace(before, place)),
+    saveCurrent: ({ kind, id }) => update((before) => setCurrent(before, { kind, id })),
     saveShowsAll: (all) => update((before) => setShowsAll(before, all)),
     saveEndingSeen: (ending) => update((before) => markEndSeen(before, ending)),
     saveLessonPosition: (lesson, position) =>

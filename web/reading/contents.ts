@@ -1,8 +1,10 @@
 import {
-  checkpointMinutes,
   formatCheckpointTitle,
+  getCheckpointMinutes,
+  getEpilogue,
   itemsOf,
-  listMilestones,
+  listCoreMilestones,
+  listLaterMilestones,
   type Milestone,
   measurePathProgress,
   milestoneMinutesLeft,
@@ -20,35 +22,44 @@ import type { Link } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
+import { serializeMilestones } from './page-outline.ts';
 
 /**
- * Renders the table of contents: the core path as numbered milestones, then every component.
+ * Renders the table of contents: the core path, the later milestones, then every component.
  * Headings start at h3.
  */
 export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
   const { minutes } = measurePathProgress(outline, noProgress, true);
   const count = (kind: string) => itemsOf(outline).filter((item) => item.kind === kind).length;
-  const milestones = listMilestones(outline).map((each) => milestoneMarkup(each, words, link));
+  const render = (each: Milestone) => milestoneMarkup(each, words, link);
   return markup`<div class="contents">
 <h3>${t('The core path')}</h3>
 <p>${t('Start here. It follows one Pod through the cluster in about {time}, and the first milestone fits in an evening.', { time: formatDuration(minutes) })}</p>
-<ol class="short-way">${milestones}</ol>
+<ol class="short-way">${listCoreMilestones(outline).map(render)}</ol>
+<h3 id="milestones">${t('Choose a milestone')}</h3>
+<p>${t('Each of these needs only the core path.')} ${t('Take them in any order. The most useful come first.')}</p>
+<ol class="short-way later-milestones">${listLaterMilestones(outline).map(render)}</ol>
+<h3>${t('Epilogue')}</h3>
+<div class="short-way">${getEpilogue(outline).map((item) => stepLink(item, words, link))}</div>
 <h3>${t('The full course')}</h3>
 <p>${t('{lessons} lessons and {exercises} exercises. A ★ marks the core path.', { lessons: count('lesson'), exercises: count('exercise') })}</p>
-<div class="course-parts">${outline.components.map((part) => partMarkup(part, words, link))}</div>
+<div class="course-parts" data-milestones="${serializeMilestones(outline)}">${outline.components.map((part) => partMarkup(part, words, link))}</div>
 </div>`;
 }
 
-/** Renders a milestone. `show-progress.ts` fills in its progress bar and count. */
+/** Renders a milestone, collapsed unless it's on the core path. `show-progress.ts` fills in its progress bar and count. */
 function milestoneMarkup(milestone: Milestone, words: SiteMessages, link: Link): Markup {
-  const { title, items } = milestone;
+  const { number, title, heart, items } = milestone;
   const time = formatDuration(milestoneMinutesLeft(milestone, noProgress));
-  return markup`<li><div class="milestone"><h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span></div>
-<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}</div></li>`;
+  const heading = markup`<h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span>`;
+  const steps = markup`<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}</div>`;
+  return heart
+    ? markup`<li value="${number}"><div class="milestone">${heading}</div>${steps}</li>`
+    : markup`<li value="${number}"><details><summary class="milestone">${heading}</summary>${steps}</details></li>`;
 }
 
 function checkpointLink(milestone: Milestone, link: Link): Markup {
-  return markup`<a href="${link(checkpointAddress(milestone.id))}" data-checkpoint="${milestone.id}" data-goal="${milestone.goal}"><small>${t('contents::Apply')}</small> <span class="item-title">${formatCheckpointTitle(milestone)}</span> <small>${formatDuration(checkpointMinutes)}</small></a>`;
+  return markup`<a href="${link(checkpointAddress(milestone.id))}" data-checkpoint="${milestone.id}" data-goal="${milestone.goal}"><small>${t('contents::Apply')}</small> <span class="item-title">${formatCheckpointTitle(milestone)}</span> <small>${formatDuration(getCheckpointMinutes(milestone))}</small></a>`;
 }
 
 function stepLink(item: OutlineItem, words: SiteMessages, link: Link): Markup {
@@ -86,7 +97,6 @@ export function itemTitle(item: OutlineItem, words: SiteMessages): Markup {
  */
 export function itemAttributes(item: OutlineItem): Markup {
   const exerciseAttributes =
-    item.kind === 'exercise' &&
-    markup` data-lesson="${item.exercise.lesson}" data-order="${item.exercise.heartOrder ?? ''}"`;
+    item.kind === 'exercise' && markup` data-lesson="${item.exercise.lesson}"`;
   return markup`data-kind="${item.kind}" data-id="${item.id}"${item.heart && markup` data-heart`}${exerciseAttributes}`;
 }

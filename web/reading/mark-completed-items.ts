@@ -1,8 +1,9 @@
 /// <reference lib="dom" />
 
 import type { Milestone, Progress } from '../../learner/index.ts';
-import { getCheckpointStatus, isDone, type OutlineItem } from '../../learner/index.ts';
+import { getCheckpointStatus, isDone } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
+import { readItem } from './page-outline.ts';
 
 /** Adds a check mark to every link to a completed item, and labels skipped checkpoints. */
 export function markCompletedItems(progress: Progress): void {
@@ -19,7 +20,7 @@ export function markCompletedItems(progress: Progress): void {
 }
 
 /** Returns the milestone of a link to a checkpoint. */
-export function readMilestone({ dataset }: HTMLElement): Pick<Milestone, 'id' | 'goal'> {
+function readMilestone({ dataset }: HTMLElement): Pick<Milestone, 'id' | 'goal'> {
   return { id: dataset.checkpoint!, goal: dataset.goal! };
 }
 
@@ -28,14 +29,4 @@ function addMark(link: HTMLElement, ariaLabel: string): void {
   link.dataset.done = '';
   const mark = { className: 'done-mark', role: 'img', ariaLabel, textContent: '✓' };
   link.querySelector('.item-title')!.append(Object.assign(document.createElement('span'), mark));
-}
-
-/**
- * Rebuilds a partial outline item from a link's data attributes, with only the fields needed for
- * ordering.
- */
-export function readItem({ dataset }: HTMLElement): OutlineItem {
-  const { kind, id, heart, lesson, order } = dataset;
-  const exercise = { id, lesson, heartOrder: order ? Number(order) : undefined };
-  return { kind, id, heart: heart !== undefined, exercise } as OutlineItem;
 }

@@ -1,5 +1,4 @@
 import {
-  getCorePath,
   getFullPath,
   minutesOf,
   type OutlineComponent,
@@ -14,6 +13,7 @@ import type { SiteMessages } from '../frame/site-messages.ts';
 import { itemAttributes, itemLink, itemTitle } from './contents.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
+import { serializeMilestones } from './page-outline.ts';
 import type { Section } from './sections.ts';
 
 const kindLabels = {
@@ -39,7 +39,7 @@ export function sidebarMarkup(
 ): Markup {
   return markup`<a class="skip button" href="#main">${t('Skip to content')}</a>
 <button type="button" class="opens-side" popovertarget="side_list">${t('Lessons and sections')}</button>
-<nav class="side" id="side_list" aria-label="${t('Lessons and sections')}" popover>
+<nav class="side" id="side_list" aria-label="${t('Lessons and sections')}" data-milestones="${serializeMilestones(outline)}" popover>
 <button type="button" popovertarget="side_list">${t('Close')}</button>
 ${outline.components.map((part) => partList(part, words, link, current))}
 <a href="${link(glossaryAddress)}">${t('Glossary')}</a>
@@ -68,13 +68,13 @@ function sectionList({ sections, language }: CurrentLesson, words: SiteMessages)
 }
 
 /**
- * Renders the previous and next links, along the core path if the lesson is on it and otherwise
- * along the whole course. `show-next.ts` then adapts Next to the reader's progress. Unless Next is
- * the following lesson, those who only want to read also get a link to that.
+ * Renders the previous and next links along the path. `show-next.ts` then adapts Next to the
+ * reader's progress. Unless Next is the following lesson, those who only want to read also get a
+ * link to that.
  */
 export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, link: Link): Markup {
-  const sequence = item.heart ? getCorePath(outline) : getFullPath(outline);
-  // The primer is on neither path, so its Next is the start of the course.
+  const sequence = getFullPath(outline);
+  // The primer isn't on the path, so its Next is the start of the course.
   const index = sequence.indexOf(item);
   const next = sequence[index + 1];
   const nextLesson = sequence.slice(index + 1).find(({ kind }) => kind === 'lesson');

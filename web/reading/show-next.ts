@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
-import { isRead, itemAfter, type Progress } from '../../learner/index.ts';
-import { readItem } from './mark-completed-items.ts';
+import { formatStepTitle, isRead, itemsOf, type Progress, stepAfter } from '../../learner/index.ts';
+import { t } from '../../text/messages.ts';
+import { pageUrl } from '../frame/site-url.ts';
+import { readPageOutline, stepAddress } from './page-outline.ts';
 
 /**
  * Points a lesson's Next at the item that the terminal would offer. The page was built without
@@ -11,19 +13,23 @@ export function showNext(lesson: string, progress: Progress): void {
   document
     .querySelector('.next-bar .button')!
     .classList.toggle('primary', isRead(progress, lesson));
-  const links = [...document.querySelectorAll<HTMLAnchorElement>('.side a[data-kind]')];
-  const items = links.map(readItem);
-  const outline = { components: [{ id: '', title: '', items }] };
-  const item = itemAfter(outline, progress, { kind: 'lesson', id: lesson });
-  if (!item) return;
-  const source = links[items.indexOf(item)]!;
+  const { outline, links } = readPageOutline();
+  const step = stepAfter(outline, progress, { kind: 'lesson', id: lesson });
+  if (!step) return;
+  const href = pageUrl(stepAddress(step));
   const next = document.querySelector<HTMLAnchorElement>('.next-bar a')!;
   const later = document.querySelector<HTMLAnchorElement>('.neighbors .later');
-  if (later) later.hidden = later.href === source.href;
-  if (next.href === source.href) return;
-  next.href = source.href;
-  next.querySelector('small')!.textContent = source.parentElement!.dataset.caption!;
-  next
-    .querySelector('.item-title')!
-    .replaceWith(source.querySelector('.item-title')!.cloneNode(true));
+  if (later) later.hidden = later.href === href;
+  if (next.href === href) return;
+  next.href = href;
+  const caption = next.querySelector('small')!;
+  const title = next.querySelector('.item-title')!;
+  if ('milestone' in step) {
+    caption.textContent = t('End of the milestone');
+    title.textContent = formatStepTitle(step);
+    return;
+  }
+  const source = links[itemsOf(outline).indexOf(step)]!;
+  caption.textContent = source.parentElement!.dataset.caption!;
+  title.replaceWith(source.querySelector('.item-title')!.cloneNode(true));
 }

@@ -1,17 +1,21 @@
 /// <reference lib="dom" />
 import {
+  findMilestoneOf,
+  formatStepTitle,
   getCheckpointStatus,
   isDone,
   isMilestoneReached,
   isNewLearner,
-  nextItem,
+  nextMilestone,
+  nextStep,
+  type Outline,
   type Progress,
+  toStep,
 } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
-import { checkpointAddress } from '../frame/addresses.ts';
 import { watchProgress } from '../storage/page-progress.ts';
-import { itemAddress } from './item-address.ts';
-import { markCompletedItems, readItem, readMilestone } from './mark-completed-items.ts';
+import { markCompletedItems } from './mark-completed-items.ts';
+import { readPageOutline, stepAddress } from './page-outline.ts';
 
 /**
  * Checks off completed items in the table of contents, and keeps it up to date. Calls `onResume`
@@ -19,28 +23,23 @@ import { markCompletedItems, readItem, readMilestone } from './mark-completed-it
  * called for a new learner or when everything is done.
  */
 export function showProgress(onResume: (title: string, address: string) => void): void {
-  const links = [...document.querySelectorAll<HTMLElement>('.course-parts a')];
-  const items = links.map(readItem);
-  const titles = links.map((link) => link.querySelector('.item-title')!.textContent);
+  const { outline } = readPageOutline();
   watchProgress((progress) => {
     markCompletedItems(progress);
-    showMilestones(progress);
-    const id = progress.current?.id ?? '';
-    const checkpoint = document.querySelector<HTMLElement>(
-      `a[data-checkpoint="${CSS.escape(id)}"]`,
-    );
-    if (checkpoint && getCheckpointStatus(readMilestone(checkpoint), progress) === 'started')
-      return onResume(checkpoint.querySelector('.item-title')!.textContent, checkpointAddress(id));
-    const next = nextItem({ components: [{ id: '', title: '', items }] }, progress);
-    if (next && !isNewLearner(progress)) onResume(titles[items.indexOf(next)]!, itemAddress(next));
+    showMilestones(outline, progress);
+    const current = findMilestoneOf(outline, progress.current);
+    const isAtCheckpoint = current && getCheckpointStatus(current, progress) === 'started';
+    const next = isAtCheckpoint ? toStep('checkpoint', current) : nextStep(outline, progress);
+    if (next && !isNewLearner(progress)) onResume(formatStepTitle(next), stepAddress(next));
   });
 }
 
-/** Marks the milestones that are reached, and shows a progress bar on the first one that isn't. */
-function showMilestones(progress: Progress): void {
-  let isNext = true;
-  for (const milestone of document.querySelectorAll<HTMLElement>('.short-way > li')) {
-    const items = [...milestone.querySelectorAll<HTMLElement>('a[data-kind]')].map(readItem);
+/** Marks the milestones that are reached, and expands the next one and shows its progress bar. */
+function showMilestones(outline: Outline, progress: Progress): void {
+  const next = nextMilestone(outline, progress);
+  for (const { number, items } of outline.milestones) {
+    const milestone = document.querySelector(`.short-way > li[value="${number}"]`)!;
+    const isNext = number === next?.number;
     const isReached = isMilestoneReached({ items }, progress);
     const done = isReached ? items.length : items.filter((item) => isDone(item, progress)).length;
     const status = milestone.querySelector<HTMLElement>('.milestone-progress')!;
@@ -50,6 +49,6 @@ function showMilestones(progress: Progress): void {
     status.querySelector('small')!.textContent = isReached
       ? t('Reached')
       : t('{done} of {total} done', { done, total: items.length });
-    isNext &&= isReached;
+    if (isNext) milestone.querySelector('details')?.setAttribute('open', '');
   }
 }

@@ -1,21 +1,38 @@
 // Typesets the checkpoints' questions when the site is built, because the workbench has no lessons.
-import { readGoals } from '../../cluster/index.ts';
+import { type Goal, readGoals } from '../../cluster/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { type CheckpointQuestion, getCorePath, listMilestones } from '../../learner/index.ts';
+import {
+  type CheckpointQuestion,
+  listReviewedMilestones,
+  type Milestone,
+} from '../../learner/index.ts';
 import { checkpointWords, listReviewQuestions } from '../../presenter/index.ts';
 import type { Course } from '../reading/course.ts';
 import type { RenderContext } from '../reading/typeset-line.ts';
 import { typesetQuestion } from '../reading/typeset-question.ts';
 
-/** What the checkpoints show, in one language. */
+/** What a checkpoint shows, in one language. */
 export interface CheckpointTexts {
-  /** The questions of the core path. In `html`, a question's id is its index in this list. */
+  /** The questions that it can ask. In `html`, a question's id is its index in this list. */
   readonly questions: readonly (CheckpointQuestion & { readonly html: string })[];
-  /** The titles of each milestone and its goal, by the milestone's id. */
-  readonly titles: Readonly<Record<string, { readonly milestone: string; readonly goal: string }>>;
+  /** The titles of the milestone and its goal. */
+  readonly titles: { readonly milestone: string; readonly goal: string };
+  readonly needs: Goal['needs'];
 }
 
-export function typesetCheckpoints(course: Course): CheckpointTexts {
+/** Typesets every checkpoint in the course's language, keyed by its file name among the assets. */
+export function typesetCheckpoints(course: Course): [name: string, texts: CheckpointTexts][] {
+  const { language } = course.words;
+  const goals = readGoals(courseRoot, language);
+  return course.outline.milestones.map((milestone) => {
+    const { title, needs } = goals.find(({ name }) => name === milestone.goal)!;
+    const titles = { milestone: milestone.title, goal: title };
+    const questions = typesetQuestions(milestone, course);
+    return [`checkpoints/${milestone.number}.${language}.json`, { questions, titles, needs }];
+  });
+}
+
+function typesetQuestions(milestone: Milestone, course: Course): CheckpointTexts['questions'] {
   const { outline, words } = course;
   // `isControl` leaves out glossary terms, whose popovers are on the lesson pages.
   const context: RenderContext = {
@@ -25,19 +42,14 @@ export function typesetCheckpoints(course: Course): CheckpointTexts {
     terms: new Set(),
     isControl: true,
   };
+  const reviewed = listReviewedMilestones(outline, milestone).flatMap(({ items }) => items);
   const lessons = course.lessons.filter((lesson) =>
-    getCorePath(outline).some(({ kind, id }) => kind === 'lesson' && id === lesson.id),
+    reviewed.some(({ kind, id }) => kind === 'lesson' && id === lesson.id),
   );
-  const questions = listReviewQuestions(lessons).map((question, index) => {
+  return listReviewQuestions(lessons).map((question, index) => {
     const { lesson, id, choices } = question;
     const caption = checkpointWords.source(lessons.find((each) => each.id === lesson)!.title);
     const html = typesetQuestion({ ...question, id: String(index) }, caption, context).text;
     return { lesson, id, choices: choices.map(({ correct }) => ({ correct })), html };
   });
-  const goals = readGoals(courseRoot, words.language);
-  const titles = listMilestones(outline).map(({ id, title, goal }) => [
-    id,
-    { milestone: title, goal: goals.find(({ name }) => name === goal)!.title },
-  ]);
-  return { questions, titles: Object.fromEntries(titles) };
 }

@@ -1,11 +1,7 @@
-import {
-  listCheckpointLessons,
-  listMilestones,
-  pickRemainingQuestions,
-} from '../../learner/index.ts';
+import { listCheckpointLessons, pickRemainingQuestions } from '../../learner/index.ts';
 import { checkpointWords, initialQuiz, submitFinalAnswer } from '../../presenter/index.ts';
 import { Markup, markup } from '../../text/index.ts';
-import { t } from '../../text/messages.ts';
+import { joinWithAnd, t } from '../../text/messages.ts';
 import { installAddress } from '../frame/addresses.ts';
 import { element } from '../frame/element.ts';
 import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
@@ -18,25 +14,27 @@ import type { Workbench } from './workbench.ts';
 export async function mountCheckpoint(
   host: HTMLElement,
   id: string,
-  { outline, progress, context }: Workbench,
+  { outline, progress }: Workbench,
   signal: AbortSignal,
 ): Promise<void> {
   const { lang } = document.documentElement;
-  const { questions, titles } = await fetchJsonAsset<CheckpointTexts>(`checkpoints.${lang}.json`);
+  const milestone = outline.milestones.find((each) => each.id === id)!;
+  const { questions, titles, needs } = await fetchJsonAsset<CheckpointTexts>(
+    `checkpoints/${milestone.number}.${lang}.json`,
+  );
   if (signal.aborted) return;
-  const milestone = listMilestones(outline).find((each) => each.id === id)!;
   const before = progress.read();
   const candidates = listCheckpointLessons(outline, before, milestone).flatMap((lesson) =>
     questions.filter((question) => question.lesson === lesson),
   );
   const picked = pickRemainingQuestions(candidates, before, milestone);
   const command = `npx course cluster goal ${milestone.goal}`;
-  host.innerHTML = markup`<p><strong>${titles[id]!.milestone}</strong></p>
+  host.innerHTML = markup`<p><strong>${titles.milestone}</strong></p>
 <p class="muted">${picked.length > 0 ? checkpointWords.about() : t('You’ve answered this checkpoint’s questions.')}</p>
 ${picked.map(({ html }) => new Markup(html))}
 <p class="score" hidden></p>
 <h2>${checkpointWords.goalHeading()}</h2>
-<p>${inlineCodeMarkup(checkpointWords.goal(titles[id]!.goal, context.exercise(id).file))}</p>
+<p>${inlineCodeMarkup(checkpointWords.goal(titles.goal, milestone))} ${needs ? t('It also needs {tools}.', { tools: joinWithAnd(needs) }) : null}</p>
 <p>${inlineCodeMarkup(t('Goals need a cluster on your computer, so download your work, install the course and run `{command}`.', { command }))} ${t('That finishes the checkpoint. You can also choose Next now, and do the task later.')}</p>
 <p class="actions"><button type="button" data-download>${t('Download your work')}</button> <a class="button" href="${installAddress}">${t('Install the course')}</a></p>`.text;
 

@@ -13,6 +13,7 @@ const routeTitles = {
   story: msg('Simulation: The whole cluster'),
   finale: msg('A Pod’s journey through your components'),
   summary: msg('What you’ve built'),
+  milestones: msg('Choose a milestone'),
   map: msg('Contents'),
 };
 

@@ -6,18 +6,19 @@ import {
   findDueCheckpoint,
   formatCheckpointTitle,
   isDone,
-  itemAfter,
   itemsOf,
-  listMilestones,
   type Milestone,
-  nextItem,
+  nextStep,
   type Outline,
   type OutlineItem,
+  type PathStep,
   type Progress,
+  stepAfter,
+  stepAfterCheckpoint,
   titleOf,
 } from '../../learner/index.ts';
 import { isEndingDue } from '../../presenter/index.ts';
-import { contentsAddress, lessonAddress } from '../frame/addresses.ts';
+import { contentsAddress, lessonAddress, milestonesAddress } from '../frame/addresses.ts';
 
 /** Something that `workbench.html#<hash>` opens. People bookmark these, so they must not change. */
 export interface Route {
@@ -31,6 +32,7 @@ export interface Route {
     | 'finale'
     | 'summary'
     | 'lesson'
+    | 'milestones'
     | 'map';
   readonly id: string;
   /** The title of its lesson or exercise, if it has one. */
@@ -40,6 +42,12 @@ export interface Route {
 }
 
 const finale: Route = { hash: 'finale', kind: 'finale', id: finaleId };
+const milestones: Route = {
+  hash: 'milestones',
+  kind: 'milestones',
+  id: '',
+  redirect: milestonesAddress,
+};
 const summary: Route = { hash: 'summary', kind: 'summary', id: '' };
 
 /** Lists everything that has an address in the workbench. */
@@ -47,9 +55,10 @@ export function listRoutes(outline: Outline): Route[] {
   return [
     ...itemsOf(outline).flatMap((item) => [toRoute(item), ...listDemoRoutes(item)]),
     ...listLessonSimulationRoutes(outline),
-    ...listMilestones(outline).map(toCheckpointRoute),
+    ...outline.milestones.map(toCheckpointRoute),
     { hash: `simulation/${storyId}`, kind: 'story', id: storyId },
     { hash: 'map', kind: 'map', id: '', redirect: contentsAddress },
+    milestones,
     finale,
     summary,
   ];
@@ -79,15 +88,27 @@ export function findNextRoute(
   if (milestone && from.kind !== 'checkpoint' && from.id === progress.current?.id)
     return toCheckpointRoute(milestone);
   if (from.kind !== 'summary' && isEndingDue(outline, progress)) return finale;
-  const item =
-    from.kind === 'exercise' || from.kind === 'scene'
-      ? itemAfter(outline, progress, { kind: 'exercise', id: from.id })
-      : nextItem(outline, progress);
-  if (item) return toRoute(item);
+  const step = findNextStep(from, outline, progress);
+  if (step) return toRoute(step);
   return from.kind === 'summary' ? undefined : summary;
 }
 
-function toRoute(item: OutlineItem): Route {
+function findNextStep(
+  { kind, id }: Route,
+  outline: Outline,
+  progress: Progress,
+): PathStep | undefined {
+  if (kind === 'exercise' || kind === 'scene')
+    return stepAfter(outline, progress, { kind: 'exercise', id });
+  const milestone = kind === 'checkpoint' && outline.milestones.find((each) => each.id === id);
+  return milestone
+    ? stepAfterCheckpoint(outline, progress, milestone)
+    : nextStep(outline, progress);
+}
+
+function toRoute(item: PathStep): Route {
+  if (item.kind === 'checkpoint') return toCheckpointRoute(item.milestone);
+  if (item.kind === 'milestone') return milestones;
   const { kind, id } = item;
   const route = { kind, id, title: titleOf(item), hash: id };
   return kind === 'lesson'

@@ -11,13 +11,13 @@ import {
   formatCheckpointTitle,
   formatEarnedPoints,
   formatPathProgress,
+  formatStepTitle,
   isReadyToHandIn,
   isWorkspace,
   nextFromLastScreen,
   nextMilestone,
   readVerdict,
   scoreRecord,
-  titleOf,
 } from '../../../learner/index.ts';
 import { builtWords, findDueEnding, type LearnerContext } from '../../../presenter/index.ts';
 import { line, renderLines, wrapLine } from '../../../text/index.ts';
@@ -137,5 +137,5 @@ export function getNextTitle(outline: Outline, progress: Progress): string | nul
   const ending = findDueEnding(outline, progress);
   if (ending) return builtWords.endingTitles[ending];
   const next = nextFromLastScreen(outline, progress);
-  return next ? titleOf(next) : null;
+  return next ? formatStepTitle(next) : null;
 }

@@ -1,7 +1,7 @@
 import { UsageError } from '../../../platform/index.ts';
 import type { LearnerContext } from '../../../presenter/index.ts';
 import type { GoalPort } from '../../tui/ports.ts';
-import { describeGoalObstacle } from '../cluster/installed-programs.ts';
+import { describeObstacle } from '../cluster/goal/prerequisites.ts';
 import type { GoalManager } from './goal-manager.ts';
 
 /** A goal port that cleans up when the UI exits. */
@@ -37,7 +37,7 @@ export function createGoalPort(
     close: async () => (await loaded?.catch(() => undefined))?.close() ?? [],
     runShell: async (goal, briefing) =>
       (await getManager()).runShell(goal, briefing).catch(rethrowWithFix),
-    describeObstacle: describeGoalObstacle,
+    describeObstacle,
     hasPanes: Boolean(env.TMUX && env.TMUX_PANE),
   };
 }

@@ -3,7 +3,7 @@ import { storyId } from '../../../exercises/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
 import { type ItemRef, lookUpExercise } from '../../../presenter/index.ts';
 import { msg, t } from '../../../text/messages.ts';
-import { openDueCheckpoint } from '../screens/checkpoint/checkpoint-navigation.ts';
+import { navigateToStep, openDueCheckpoint } from '../screens/checkpoint/checkpoint-navigation.ts';
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { initialFindState } from '../screens/find/find-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
@@ -76,9 +76,8 @@ export function playKey<State>(
 }
 
 /**
- * Binds `]` to go to the next lesson or exercise, preferring the core path (the essential subset of
- * the course). Detours come first: a milestone's checkpoint, the summary screen if a pass just
- * completed a component or the course, and the map after the warm-up.
+ * Binds `]` to go to the next step of the path. Detours come first: a milestone's checkpoint, the
+ * summary screen if a pass just completed a component or the course, and the map after the warm-up.
  */
 export function nextStepKey<State extends ItemRef>(
   leave: LeaveHandler<State> = leaveImmediately,
@@ -127,7 +126,7 @@ function navigateToAdjacent(
   context: ScreenContext,
   direction: 1 | -1,
 ): Navigation {
-  return { to: 'item', item: getAdjacentItem(context, current, direction)!, closes: 'all' };
+  return navigateToStep(getAdjacentItem(context, current, direction), context);
 }
 
 /** Returns whether `[` and `]` have anywhere to go. */

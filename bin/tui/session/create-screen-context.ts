@@ -21,7 +21,7 @@ export function createScreenContext(ports: Ports, settings: SessionSettings): Sc
     workspace: workspace.path,
     ...(!workspace.exists() && { earlierWork: workspace.earlierWork() }),
     cd: workspace.cd,
-    goalObstacle: () => ports.goals.describeObstacle(),
+    goalObstacle: (goal) => ports.goals.describeObstacle(goal),
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,
     highlight: null,

@@ -113,7 +113,7 @@ export class GoalRunner {
   }
 
   private handleAbsent(goal: Goal): void {
-    const setsUp = this.setsUpIfAbsent && !this.ports.goals.describeObstacle();
+    const setsUp = this.setsUpIfAbsent && !this.ports.goals.describeObstacle(goal);
     this.reportStatus(goal, setsUp ? 'setting-up' : 'absent');
     if (setsUp) void this.setUp(goal);
   }

@@ -7,12 +7,13 @@ import {
   findInterruptedCheckpoint,
   isJustFinished,
   isNewLearner,
-  nextItem,
+  nextStep,
 } from '../../../learner/index.ts';
 import { findItem, type ItemRef } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
 import {
   findShownCheckpoint,
+  navigateToStep,
   resumeCheckpoint,
 } from '../screens/checkpoint/checkpoint-navigation.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
@@ -22,7 +23,7 @@ import type { ScreenState } from '../screens/screen-state.ts';
 import { createSummaryState } from '../screens/summary/summary-state.ts';
 import { getScreen } from '../screens.ts';
 import { type Effect, save } from './effect.ts';
-import type { CloseMode, Navigation } from './outcome.ts';
+import type { CloseMode, StackNavigation } from './outcome.ts';
 import type { ScreenContext } from './screen-context.ts';
 
 /** The new screen stack, bottom first, and the effects to run. */
@@ -39,8 +40,10 @@ export function restoreScreens(context: ScreenContext): NavigationResult {
   const { outline, progress } = context;
   const { place } = progress;
   const { screen, id } = place;
-  const next = nextItem(outline, progress);
-  if (isNewLearner(progress) && next) return openItem([createHomeState(next)], next, context);
+  const next = nextStep(outline, progress);
+  const resume = (): NavigationResult =>
+    navigate([createHomeState(next ?? null)], navigateToStep(next, context), context);
+  if (isNewLearner(progress)) return resume();
   const selected = findSavedSelection(place, context) ?? next ?? null;
   const item = screen !== 'home' && id !== null && findItem(outline, { kind: screen, id });
   if (place.inCheckpoint || (item && isJustFinished(item, progress))) {
@@ -49,7 +52,7 @@ export function restoreScreens(context: ScreenContext): NavigationResult {
       findInterruptedCheckpoint(outline, progress) ?? findDueCheckpoint(outline, progress);
     if (milestone) return openScreen(home, resumeCheckpoint(milestone, context), context);
     if (context.completed) return openScreen(home, createSummaryState(null), context);
-    if (next) return openItem(home, next, context);
+    if (next) return resume();
   }
   if (!item) return activateTopScreen([createHomeState(selected)], context);
   return openItem([createHomeState(item)], item, context, place);
@@ -68,7 +71,7 @@ function findSavedSelection({ id, kind }: Place, { outline }: ScreenContext): It
  */
 export function navigate(
   screens: readonly ScreenState[],
-  navigation: Exclude<Navigation, { readonly to: 'help' }>,
+  navigation: StackNavigation,
   context: ScreenContext,
 ): NavigationResult {
   if (navigation.to === 'back') return activateTopScreen(screens.slice(0, -1), context);
@@ -196,8 +199,8 @@ function selectOnHome(
 ): readonly ScreenState[] {
   const [home, ...above] = screens;
   const { item } = getForegroundOptions(screens.at(-1)!);
-  if (!isHome(home) || !item) return screens;
-  return [revealSelection({ ...home, selected: item }, context), ...above];
+  if (!isHome(home) || (!item && above.length > 0)) return screens;
+  return [revealSelection({ ...home, selected: item ?? home.selected }, context), ...above];
 }
 
 function isHome(screen: ScreenState | undefined): screen is HomeState {

@@ -1,3 +1,4 @@
+import type { PathStep } from '../../../learner/index.ts';
 import type { ItemRef } from '../../../presenter/index.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Effect } from './effect.ts';
@@ -7,7 +8,7 @@ import type { ScreenContext } from './screen-context.ts';
 export type Navigation =
   | { readonly to: 'back' }
   /** Goes to the home screen, optionally selecting an item. */
-  | { readonly to: 'map'; readonly item?: ItemRef }
+  | { readonly to: 'map'; readonly item?: ItemRef | PathStep }
   /** Opens the help on top of the current screen. */
   | { readonly to: 'help' }
   /** Opens a lesson or exercise, or returns to it if it's already open. */
@@ -20,6 +21,9 @@ export type Navigation =
     }
   /** Opens a new screen, closing any other of the same kind. */
   | { readonly to: 'screen'; readonly screen: ScreenState; readonly closes?: CloseMode };
+
+/** The help is drawn over the stack, and leaves it unchanged. */
+export type StackNavigation = Exclude<Navigation, { readonly to: 'help' }>;
 
 /** Which screens to close first: the top one, or all except home. */
 export type CloseMode = 'front' | 'all';

@@ -9,10 +9,11 @@ import {
   getRecommendedOrder,
   isDone,
   isPassing,
-  itemAfter,
   itemsOf,
   listPassingSteps,
   maxPoints,
+  type PathStep,
+  stepAfter,
 } from '../../../learner/index.ts';
 import { sum } from '../../../platform/index.ts';
 import type { ItemRef, KitTypes, SavedRun, SearchDocument } from '../../../presenter/index.ts';
@@ -71,8 +72,8 @@ export interface ScreenContext extends SessionSettings {
   readonly earlierWork?: EarlierWork;
   /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd: () => string;
-  /** Says what this computer lacks for playing goals, or returns null. */
-  readonly goalObstacle: () => string | null;
+  /** Says what this computer lacks for any goal, or for this one, if anything. */
+  readonly goalObstacle: (goal?: Goal) => string | null;
   /** Whether an editor can open in a tmux pane. */
   readonly hasPanes: boolean;
   /** Returns the editor's name, or null if none was found. The lookup happens on the first call. */
@@ -94,13 +95,13 @@ export interface ScreenContext extends SessionSettings {
 /** The learner's progress on an item. `open` means not started. */
 export type ItemStatus = 'done' | 'started' | 'open';
 
-/** Returns the previous item in course order, or the item that is offered as "Next". */
+/** Returns the previous item in course order, or the step that is offered as "Next". */
 export function getAdjacentItem(
   { outline, progress }: ScreenContext,
   current: ItemRef,
   direction: 1 | -1,
-) {
-  if (direction === 1) return itemAfter(outline, progress, current);
+): PathStep | undefined {
+  if (direction === 1) return stepAfter(outline, progress, current);
   const items = getRecommendedOrder(outline);
   return items[items.findIndex(({ kind, id }) => kind === current.kind && id === current.id) - 1];
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import {
   AuthorError,
+  coursePath,
   parseContentJson,
   parseHints,
   readTranslation,
@@ -21,7 +22,8 @@ const GoalMetadataSchema = v.strictObject({
   level: v.picklist(['easy', 'medium', 'hard']),
   exercises: v.pipe(v.array(v.string()), v.minLength(1)),
   lesson: v.string(),
-  checkpoint: v.optional(v.boolean()),
+  /** Only for the goal of a custom exercise's milestone. */
+  checkpoint: v.exactOptional(v.boolean()),
   topics: v.optional(v.array(v.string())),
   cka: domainSchema('cka'),
   ckad: domainSchema('ckad'),
@@ -52,6 +54,7 @@ function readGoal(root: string, name: string, language?: string): Goal {
   const objects = existsSync(objectsPath) ? readFileSync(objectsPath, 'utf8') : '';
   return {
     name,
+    checkpoint: [...coursePath.core, ...coursePath.later].some(({ goal }) => goal === name),
     ...parseContentJson(GoalMetadataSchema, readFileSync(metadataPath, 'utf8'), metadataPath),
     ...texts,
     task: task.replace(/\{course\}(\S+)/g, (_, file) => quoteShellArg(join(root, file))),

@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getClusterEnvironment } from '../../../bin/commands/cluster/environment.ts';
 import type { AttemptHarness } from '../../../cluster/goals/engine/testing/goal-attempt.ts';
 import {
-  canIsolatePods,
   findCluster,
+  findIsolation,
   type Goal,
   loadRules,
   readGoals,
@@ -104,7 +104,7 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
 
 const bubblewrapGoals = goals.filter(needsBubblewrap);
 
-describe.runIf(hasTools && bubblewrapGoals.length > 0 && (await canIsolatePods()))(
+describe.runIf(hasTools && bubblewrapGoals.length > 0 && findIsolation().isAvailable)(
   'with bubblewrap',
   () => {
     let lessonCluster: LessonCluster;

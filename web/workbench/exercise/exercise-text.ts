@@ -3,7 +3,7 @@
 import { type Block, formatHeading, parseMarkdown } from '../../../content/index.ts';
 import { type Exercise, readGuide, readHints, readTextFile } from '../../../exercises/index.ts';
 import { getExerciseSteps, parseRules, type Rule, translateRules } from '../../../grader/index.ts';
-import { itemsOf, listMilestones } from '../../../learner/index.ts';
+import { findMilestoneOf, itemsOf } from '../../../learner/index.ts';
 import { line, type Markup, markup, originalLanguage, plainText } from '../../../text/index.ts';
 import { t, withMessages } from '../../../text/messages.ts';
 import { exerciseAddress, lessonAddress } from '../../frame/addresses.ts';
@@ -54,9 +54,7 @@ function typesetExercise(exercise: Exercise, course: Course): ExerciseHtml {
   const steps = getExerciseSteps(exercise);
   const rules = parseRules(readTextFile(exercise, 'brief').text, steps);
   const guide = readGuide(exercise, language);
-  const milestone = listMilestones(course.outline).find(({ items }) =>
-    items.some(({ kind, id }) => kind === 'exercise' && id === exercise.id),
-  );
+  const milestone = findMilestoneOf(course.outline, { kind: 'exercise', id: exercise.id });
   const isTranslated = brief.language !== originalLanguage;
   return {
     header: headerMarkup(

@@ -1,7 +1,8 @@
 import {
+  findMilestoneOf,
   isDone,
   isMilestoneReached,
-  listMilestones,
+  listCoreMilestones,
   type Milestone,
 } from '../../../learner/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
@@ -9,7 +10,7 @@ import { joinSentences, msg, t } from '../../../text/messages.ts';
 import { inlineCodeMarkup } from '../code-markup.ts';
 import type { VerdictOptions } from '../verdict/verdict-options.ts';
 
-/** Renders the progress toward the exercise's milestone. Only the core path has milestones. */
+/** Renders the progress toward the exercise's milestone. */
 export function milestoneProgressMarkup(options: VerdictOptions): Markup | null {
   const milestone = findMilestone(options);
   if (!milestone) return null;
@@ -18,7 +19,7 @@ export function milestoneProgressMarkup(options: VerdictOptions): Markup | null 
   const done = isMilestoneReached(milestone, progress)
     ? items
     : items.filter((item) => isDone(item, progress));
-  return markup`<label><progress max="${items.length}" value="${done.length}"></progress> ${describe(msg('Milestone {number} of {total}: {title}'), milestone, options)}</label>`;
+  return markup`<label><progress max="${items.length}" value="${done.length}"></progress> ${describe(milestone.heart ? msg('Milestone {number} of {total}: {title}') : msg('Milestone {number}: {title}'), milestone, options)}</label>`;
 }
 
 /**
@@ -27,18 +28,17 @@ export function milestoneProgressMarkup(options: VerdictOptions): Markup | null 
  */
 export function milestoneReachedMarkup(options: VerdictOptions): Markup | null {
   const milestone = findMilestone(options);
-  if (milestone && !isMilestoneReached(milestone, options.progress)) return null;
+  const isReached = milestone && isMilestoneReached(milestone, options.progress);
+  if (milestone?.heart && !isReached) return null;
   return markup`<div class="milestone-reached">
-${milestone ? markup`<h2>${describe(msg('Milestone {number} of {total} reached: {title}'), milestone, options)}</h2>` : null}
+${isReached ? markup`<h2>${describe(milestone.heart ? msg('Milestone {number} of {total} reached: {title}') : msg('Milestone reached: {title}'), milestone, options)}</h2>` : null}
 ${options.exercise.does ? markup`<p>${inlineCodeMarkup(joinSentences([t('Your code works.'), t(options.exercise.does)]))}</p>` : null}
 <p class="muted">${options.storageRisk ?? t('This browser has the only copy of your work, so now is a good time for a backup.')}</p>
 <button type="button" data-download>${t('Download your work')}</button></div>`;
 }
 
 function findMilestone({ outline, exercise }: VerdictOptions): Milestone | undefined {
-  return listMilestones(outline).find(({ items }) =>
-    items.some(({ kind, id }) => kind === 'exercise' && id === exercise.id),
-  );
+  return findMilestoneOf(outline, { kind: 'exercise', id: exercise.id });
 }
 
 function describe(
@@ -46,5 +46,9 @@ function describe(
   { number }: Milestone,
   { outline, text }: VerdictOptions,
 ): string {
-  return t(messageId, { number, total: listMilestones(outline).length, title: text.milestone! });
+  return t(messageId, {
+    number,
+    total: listCoreMilestones(outline).length,
+    title: text.milestone!,
+  });
 }

@@ -1,17 +1,17 @@
-import { canIsolatePods, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
+import { findIsolation, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { joinWithAnd, t } from '../../../../text/messages.ts';
-import { isInstalled } from '../installed-programs.ts';
+import { describeGoalObstacle, isInstalled } from '../installed-programs.ts';
 import { getInstallCommand, type LessonTool } from '../lesson-tools.ts';
 
 interface Prerequisite {
-  isMet(): boolean | Promise<boolean>;
+  isMet(): boolean;
   advice(): string;
 }
 
 const prerequisites: Record<GoalNeed, Prerequisite> = {
   bubblewrap: {
-    isMet: () => canIsolatePods(),
+    isMet: () => findIsolation().isAvailable,
     advice: () =>
       t('bubblewrap only works on Linux. Run `npx course doctor` to see how to get it.'),
   },
@@ -31,20 +31,28 @@ function toolPrerequisite(tool: LessonTool): Prerequisite {
 }
 
 /** Returns the prerequisites of these goals that this machine is missing. */
-export async function findMissingPrerequisites(
-  goals: readonly Pick<Goal, 'needs'>[],
-): Promise<GoalNeed[]> {
-  const missing: GoalNeed[] = [];
-  for (const need of new Set(goals.flatMap((goal) => goal.needs ?? [])))
-    if (!(await prerequisites[need].isMet())) missing.push(need);
-  return missing;
+export function findMissingPrerequisites(goals: readonly Pick<Goal, 'needs'>[]): GoalNeed[] {
+  const needs = new Set(goals.flatMap((goal) => goal.needs ?? []));
+  return [...needs].filter((need) => !prerequisites[need].isMet());
 }
 
 /** Throws UsageError if this machine is missing any of the goal's prerequisites. */
-export async function requirePrerequisites(goal: Pick<Goal, 'name' | 'needs'>): Promise<void> {
-  const missing = await findMissingPrerequisites([goal]);
-  if (missing.length === 0) return;
-  throw new UsageError(
+export function requirePrerequisites(goal: Pick<Goal, 'name' | 'needs'>): void {
+  const error = checkPrerequisites(goal);
+  if (error) throw error;
+}
+
+/** Says what this computer lacks for playing goals, or this goal. Returns null if it's ready. */
+export function describeObstacle(goal?: Goal): string | null {
+  const obstacle = describeGoalObstacle();
+  const error = goal && checkPrerequisites(goal);
+  return error && !obstacle ? `${error.message} ${error.fix}` : obstacle;
+}
+
+function checkPrerequisites(goal: Pick<Goal, 'name' | 'needs'>): UsageError | undefined {
+  const missing = findMissingPrerequisites([goal]);
+  if (missing.length === 0) return undefined;
+  return new UsageError(
     t('The "{name}" goal needs {tools}, which this computer doesn\'t have.', {
       name: goal.name,
       tools: joinWithAnd(missing),

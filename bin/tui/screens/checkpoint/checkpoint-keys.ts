@@ -28,7 +28,8 @@ export interface CheckpointKeyContext extends MoveKeyContext {
 }
 
 export function getStage(state: CheckpointState, context: ScreenContext): CheckpointStage {
-  if (getOfferedGoal(state, context)) return context.goalObstacle() ? 'no-goal' : 'goal';
+  const goal = getOfferedGoal(state, context);
+  if (goal) return context.goalObstacle(goal) ? 'no-goal' : 'goal';
   const question = getQuestion(state);
   if (!question) return 'loading';
   return getAnswer(question, state.quiz) === undefined ? 'open' : 'answered';
@@ -46,7 +47,7 @@ export const checkpointKeys: readonly KeyBinding<CheckpointState, CheckpointKeyC
     footer: ({ stage }) => ({ rank: 1, label: enterLabels[stage] ?? msg('key::next') }),
     disabledReason: ({ stage }) =>
       stage === 'no-goal'
-        ? msg('The task needs kubectl. Install it first, or press ] to skip the task.')
+        ? msg("Install what's missing first, or press ] to skip the task.")
         : stage === 'loading' && msg('The checkpoint is still loading.'),
     press: pressEnter,
   },

@@ -1,15 +1,16 @@
 import {
   countQuestionsLeft,
   findDueCheckpoint,
+  getCheckpointMinutes,
   isCheckpointPending,
-  listMilestones,
   type Milestone,
-  nextItem,
+  type PathStep,
+  stepAfterCheckpoint,
 } from '../../../../learner/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { save } from '../../session/effect.ts';
-import type { Outcome } from '../../session/outcome.ts';
+import type { CloseMode, Outcome, StackNavigation } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, type GoalState, goalItemStatus } from '../goal/goal-state.ts';
 import type { ScreenState } from '../screen-state.ts';
@@ -27,8 +28,11 @@ function findCheckpointAfter(
 
 /** Says that a checkpoint follows this screen, or returns null if none does. */
 export function checkpointNotice(state: ScreenState, context: ScreenContext): Line | null {
-  if (!findCheckpointAfter(state, context)) return null;
-  const text = t('Press ] for a ten-minute checkpoint: three questions, then kubectl.');
+  const milestone = findCheckpointAfter(state, context);
+  if (!milestone) return null;
+  const text = t('Press ] for a {minutes}-minute checkpoint: three questions, then kubectl.', {
+    minutes: getCheckpointMinutes(milestone),
+  });
   return clickable([span(text, 'pass')], { key: ']' });
 }
 
@@ -64,7 +68,7 @@ export function findShownCheckpoint(
 ): Milestone | undefined {
   if (state.kind === 'checkpoint') return (state as CheckpointState).milestone;
   const { goal, isCheckpoint } = state as GoalState;
-  return isCheckpoint ? listMilestones(outline).find((each) => each.goal === goal.name) : undefined;
+  return isCheckpoint ? outline.milestones.find((each) => each.goal === goal.name) : undefined;
 }
 
 /** Leaves a checkpoint for whatever comes next in the course. An unreached task counts as skipped. */
@@ -78,10 +82,22 @@ export function continueAfterCheckpoint<State extends ScreenState>(
   const effects = [save((progress) => progress.savePlace({ screen: 'exercise', id }))];
   if (isCheckpointPending(milestone, context.progress))
     effects.push(save((progress) => progress.saveCheckpointSkipped(id)));
-  const item = nextItem(context.outline, context.progress);
+  const step = stepAfterCheckpoint(context.outline, context.progress, milestone);
   const outcome: Outcome<State> = openCompletionSummary(state, context) ?? {
     state,
-    navigation: item ? { to: 'item', item, closes: 'all' } : { to: 'map' },
+    navigation: navigateToStep(step, context),
   };
   return { ...outcome, effects };
+}
+
+/** Opens a step of the path. Milestones are chosen on the map, which also follows the last step. */
+export function navigateToStep(
+  step: PathStep | undefined,
+  context: ScreenContext,
+  closes: CloseMode = 'all',
+): StackNavigation {
+  if (!step || step.kind === 'milestone') return { to: 'map', item: step };
+  if (step.kind === 'checkpoint')
+    return { to: 'screen', screen: createCheckpointState(step.milestone, context) };
+  return { to: 'item', item: step, closes };
 }

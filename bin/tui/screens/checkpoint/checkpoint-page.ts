@@ -1,6 +1,6 @@
 import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { isReached, questionCount } from '../../../../learner/index.ts';
-import { checkpointWords, lookUpExercise } from '../../../../presenter/index.ts';
+import { checkpointWords } from '../../../../presenter/index.ts';
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -32,18 +32,28 @@ function questionBlocks(state: CheckpointState, width: number): Line[][] {
 }
 
 function formatOffer(goal: Goal, { milestone }: CheckpointState, context: ScreenContext): string {
-  const { file } = lookUpExercise(context.outline, milestone.id)!;
   const invitation = isReached(goal, context.progress)
     ? t("You've reached this goal. Press `Enter` to open it again.")
+    : formatInvitation(goal);
+  const obstacle = context.goalObstacle(goal);
+  return [
+    `## ${checkpointWords.goalHeading()}`,
+    checkpointWords.goal(goal.title, milestone),
+    ...(obstacle
+      ? [
+          obstacle,
+          t(
+            'You can install it now or later, and then come back here. To go on without the task, press `]`.',
+          ),
+        ]
+      : [invitation]),
+  ].join('\n\n');
+}
+
+function formatInvitation({ throwaway }: Goal): string {
+  return throwaway
+    ? t("Press `Enter` to start. The task gets a throwaway cluster, so your own isn't affected.")
     : t(
         "Press `Enter` to start. This replaces any other goal on your cluster. You don't need to know kubectl: the task shows you the commands, and has hints.",
       );
-  const obstacle = context.goalObstacle();
-  return [
-    `## ${checkpointWords.goalHeading()}`,
-    checkpointWords.goal(goal.title, file),
-    ...(obstacle
-      ? [obstacle, t('Use another terminal and then press `Enter` here, or quit and come back.')]
-      : [invitation]),
-  ].join('\n\n');
 }

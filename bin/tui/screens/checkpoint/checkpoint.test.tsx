@@ -61,7 +61,7 @@ function relaunch(): Promise<string> {
 
 it('leads from a pass through the questions and the goal to the next lesson', async () => {
   await passUpTo(fit, answerQuestion(noProgress, 'scheduler/resources', 'both-short', 9));
-  expect(await app.lastFrame()).toContain('Press ] for a ten-minute checkpoint');
+  expect(await app.lastFrame()).toContain('Press ] for a 10-minute checkpoint');
   app.press(']');
   expectGolden(import.meta.dirname, 'question-80x24', await app.lastFrame());
   answerAll();

@@ -82,6 +82,7 @@ it('hides failures in later steps, except for a timeout', () => {
   const contextWithSteps = {
     ...context,
     outline: {
+      ...context.outline,
       components: context.outline.components.map((component) => ({
         ...component,
         items: component.items.map((item) =>

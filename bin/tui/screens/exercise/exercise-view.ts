@@ -4,11 +4,11 @@ import {
   exerciseProgress,
   findAssignmentOf,
   formatEarnedPoints,
+  formatStepTitle,
   getAssignedPath,
   hasPassed,
   isReadyToHandIn,
   scoreRecord,
-  titleOf,
 } from '../../../../learner/index.ts';
 import {
   getGroupHints,
@@ -117,7 +117,9 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
     const isAssigned = getAssignedPath(context.outline).some(({ id }) => id === state.id);
     if (isAssigned && isReadyToHandIn(context.outline, context.progress))
       return [span(assignmentWords.handIn, 'pass')];
-    return next ? clickable([span(messages.next(titleOf(next)), 'muted')], { key: ']' }) : [];
+    return next
+      ? clickable([span(messages.next(formatStepTitle(next)), 'muted')], { key: ']' })
+      : [];
   }
   return state.overlay ? [] : editInstructions(state, context);
 }

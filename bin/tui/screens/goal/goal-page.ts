@@ -65,7 +65,7 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   if (status === 'reached')
     return [...(detail ? [detail] : []), messages.explanation(goal), messages.solution(goal)];
   const task = addGoalNotice(goal, goal.task);
-  const obstacle = status === 'absent' && context.goalObstacle();
+  const obstacle = status === 'absent' && context.goalObstacle(goal);
   if (status !== 'playing') return obstacle ? [`**${obstacle}**`, task] : [task];
   return [
     task,

@@ -1,4 +1,4 @@
-import { formatCheckpointTitle, listMilestones } from '../../../../learner/index.ts';
+import { formatCheckpointTitle } from '../../../../learner/index.ts';
 import { span } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { scrollEdges } from '../../text/page.ts';
@@ -58,8 +58,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   }),
   view: {
     header: ({ goal, isCheckpoint }, { outline, progress }) => {
-      const milestone =
-        isCheckpoint && listMilestones(outline).find((each) => each.goal === goal.name);
+      const milestone = isCheckpoint && outline.milestones.find((each) => each.goal === goal.name);
       const parent = milestone ? formatCheckpointTitle(milestone) : t('Goals');
       return [
         [span(`${parent} › `, 'muted'), span(goal.title, 'title')],

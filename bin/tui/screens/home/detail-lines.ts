@@ -1,12 +1,12 @@
 import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { translateStepTitle } from '../../../../grader/index.ts';
 import {
-  checkpointMinutes,
   exerciseProgress,
   findDueCheckpoint,
   formatCheckpointTitle,
   formatEarnedPoints,
   formatMinutes,
+  getCheckpointMinutes,
   isPassing,
   minutesLeft,
   nextItem,
@@ -51,8 +51,8 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
-  if (item.kind === 'checkpoint')
-    return [...head, ...wrapLine([span(checkpointWords.about())], width)];
+  if (item.kind === 'checkpoint' || item.kind === 'milestone')
+    return [...head, ...wrapLine([span(summaryOf(item, context))], width)];
   const componentProgress = componentProgressLines(item, context, width);
   if (item.kind === 'lesson')
     return [...head, ...wrapLine([span(item.lesson.summary)], width), ...componentProgress];
@@ -96,6 +96,11 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
 function summaryOf(item: Entry, context: ScreenContext): string {
   if (item.kind === 'goal') return t(goalMessages.onMap);
   if (item.kind === 'checkpoint') return checkpointWords.about();
+  if (item.kind === 'milestone')
+    return item.milestone.items
+      .filter(({ kind }) => kind === 'exercise')
+      .map(titleOf)
+      .join(' · ');
   return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
 }
 
@@ -125,7 +130,8 @@ export function pendingCompletionTitle({
 function formatMetadata(item: Entry, { progress }: ScreenContext): string {
   if (item.kind === 'goal') return formatGoalSummary(item.goal, progress);
   if (item.kind === 'checkpoint')
-    return t('optional, about {minutes} minutes', { minutes: checkpointMinutes });
+    return t('optional, about {minutes} minutes', { minutes: getCheckpointMinutes(item) });
+  if (item.kind === 'milestone') return t('milestone {number}', { number: item.milestone.number });
   if (item.kind === 'lesson')
     return t('lesson, {minutes} minutes', { minutes: item.lesson.minutes });
   return t('exercise, {difficulty}, about {minutes} minutes', {

@@ -1,4 +1,13 @@
-import { isPassing, nextItem } from '../../../../learner/index.ts';
+import {
+  findFirstUnfinished,
+  isPassing,
+  listLaterMilestones,
+  type Milestone,
+  nextItem,
+  nextMilestone,
+  recommendMilestone,
+  toStep,
+} from '../../../../learner/index.ts';
 import { lookUpExercise } from '../../../../presenter/index.ts';
 import type { ExerciseItem } from '../../ports.ts';
 import { save } from '../../session/effect.ts';
@@ -7,7 +16,13 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import { firstUnreachedIndex } from '../goal/goal-state.ts';
 import { homeList } from './home-list.ts';
 import { isAllShown } from './home-sections.ts';
-import { type HomeAction, type HomeState, homeReducer, isListed } from './home-state.ts';
+import {
+  createHomeState,
+  type HomeAction,
+  type HomeState,
+  homeReducer,
+  isListed,
+} from './home-state.ts';
 
 /** Applies an action, and scrolls back to the selection if that changed which items are listed. */
 export function applyHomeAction(
@@ -49,11 +64,39 @@ export function findOfferedScene(
     .find((exercise) => exercise?.hasScene && isPassing(progress, exercise.id));
 }
 
-/** Switches between the core path and the full course, and saves the choice. */
+/** Switches between the milestones and the full course, and saves the choice. */
 export function toggleFullCourse(state: HomeState, context: ScreenContext): Outcome<HomeState> {
   const showsAll = !isAllShown(state, context);
   return {
     state: revealSelection({ ...state, showsAll, search: null, top: 0 }, context),
     effects: [save((progress) => progress.saveShowsAll(showsAll))],
+  };
+}
+
+/** Goes to the list of later milestones. */
+export function showMilestones(_: HomeState, context: ScreenContext): Outcome<HomeState> {
+  const { outline, progress } = context;
+  const milestone =
+    nextMilestone(outline, progress) ??
+    recommendMilestone(outline, progress) ??
+    listLaterMilestones(outline)[0]!;
+  return { state: revealSelection(createHomeState(toStep('milestone', milestone)), context) };
+}
+
+/** Scrolls to a milestone's heading, and makes "Next" continue there unless it's finished. */
+export function chooseMilestone(
+  state: HomeState,
+  context: ScreenContext,
+  milestone: Milestone,
+): Outcome<HomeState> {
+  const next = findFirstUnfinished(milestone, context.progress);
+  const selected = next ?? toStep('checkpoint', milestone);
+  const { line } = homeList(state, context).items.find(({ item }) => item === milestone.items[0])!;
+  return {
+    state: revealSelection({ ...state, selected, top: line - 1 }, context),
+    effects: [
+      save((progress) => progress.saveShowsAll(false)),
+      ...(next ? [save((progress) => progress.saveCurrent(next))] : []),
+    ],
   };
 }

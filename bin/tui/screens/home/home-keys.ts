@@ -18,7 +18,13 @@ import { openDueCheckpoint, resumeCheckpoint } from '../checkpoint/checkpoint-na
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
-import { applyHomeAction, findOfferedScene, toggleFullCourse } from './home-actions.ts';
+import {
+  applyHomeAction,
+  chooseMilestone,
+  findOfferedScene,
+  showMilestones,
+  toggleFullCourse,
+} from './home-actions.ts';
 import { selectedEntry } from './home-list.ts';
 import { entryComponent } from './home-sections.ts';
 import type { HomeState } from './home-state.ts';
@@ -33,6 +39,7 @@ export interface HomeKeyContext extends MoveKeyContext, SearchKeyContext, Contin
   readonly isAssigned?: boolean;
   /** Whether the learner has finished the core path or the course. */
   readonly hasFinishedPath: boolean;
+  readonly canChooseMilestone: boolean;
   /** Whether there is a scene (a demo of the learner's code) for `w` to play. */
   readonly hasScene?: boolean;
   readonly isGoalSelected: boolean;
@@ -60,9 +67,8 @@ const nextComponentKey: KeyBinding<HomeState, HomeKeyContext> = {
 };
 
 /**
- * The home screen's bindings. The screen lists either the core path (the essential exercises,
- * marked ★) or the full course by Kubernetes component. When the footer is short of space, the
- * highest `rank` is dropped first.
+ * The home screen's bindings. When the footer is short of space, the highest `rank` is dropped
+ * first.
  */
 export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   ...listKeys((state: HomeState, context, to) =>
@@ -97,16 +103,30 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
     },
   },
   {
+    keys: ['m'],
+    description: msg('Choose a milestone'),
+    footer: { rank: 2, label: msg('key::milestones') },
+    disabledReason: ({ canChooseMilestone, isAssigned }) =>
+      !canChooseMilestone &&
+      (isAssigned
+        ? msg('Your assignment sets the order. Press a to see everything.')
+        : msg('You choose milestones after the core path. Press a to see everything.')),
+    press: showMilestones,
+  },
+  {
     keys: ['a'],
-    description: msg('Switch between the core path and the full course with its goals'),
-    footer: ({ showsAll, hasFinishedPath, isAssigned }) => ({
-      rank: hasFinishedPath ? 4 : 2,
-      label: showsAll
-        ? isAssigned
-          ? msg('key::assignment')
-          : msg('key::core path')
-        : msg('key::show all'),
-    }),
+    description: msg('Switch between the milestones and the full course, by component'),
+    footer: ({ showsAll, hasFinishedPath, isAssigned, canChooseMilestone }) =>
+      showsAll && canChooseMilestone
+        ? null
+        : {
+            rank: hasFinishedPath ? 4 : 2,
+            label: showsAll
+              ? isAssigned
+                ? msg('key::assignment')
+                : msg('key::core path')
+              : msg('key::show all'),
+          },
     press: toggleFullCourse,
   },
   {
@@ -153,6 +173,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
 
 function openSelected(state: HomeState, context: ScreenContext): Outcome<HomeState> {
   const item = selectedEntry(state, context);
+  if (item?.kind === 'milestone') return chooseMilestone(state, context, item.milestone);
   if (item?.kind === 'checkpoint')
     return {
       state,

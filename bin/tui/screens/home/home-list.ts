@@ -1,13 +1,14 @@
-// The home screen's list of lessons, exercises and goals (kubectl tasks). With `showsAll`, it has
-// the full course by component. Otherwise it has only the core path, which is the essential subset
-// (`entry.heart`). `homeList` computes the positions for the reducer, and `listLines` renders the
-// same layout.
+// The home screen's list of lessons, exercises and goals (kubectl tasks). `homeList` computes the
+// positions for the reducer, and `listLines` renders the same layout.
 import { selectTopic } from '../../../../content/index.ts';
 import {
-  checkpointMinutes,
   formatEarnedPoints,
+  formatMinutes,
+  getCheckpointMinutes,
   getCheckpointStatus,
   isMilestoneReached,
+  type Milestone,
+  milestoneMinutesLeft,
   minutesOf,
   nextMilestone,
 } from '../../../../learner/index.ts';
@@ -21,7 +22,7 @@ import {
   span,
   truncateLine,
 } from '../../../../text/index.ts';
-import { t } from '../../../../text/messages.ts';
+import { joinWithAnd, t } from '../../../../text/messages.ts';
 import { difficultyLabel, kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
 import { listRow } from '../../components/list.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
@@ -34,9 +35,11 @@ import {
   entryComponent,
   entryStatus,
   entryTitle,
+  getListing,
   getSections,
   isAllShown,
   isOutage,
+  type Listing,
   listedGoals,
   type Section,
 } from './home-sections.ts';
@@ -53,7 +56,7 @@ export function homeList(state: HomeState, context: ScreenContext): HomeList<Ent
     listedGoals(state, context),
     size,
     screenReader,
-    isAllShown(state, context),
+    getListing(state, context),
   );
 }
 
@@ -63,11 +66,11 @@ const layOutList = memoizeLast(
     goals: ScreenContext['goals'],
     size: ScreenContext['size'],
     screenReader: boolean,
-    showsAll: boolean,
+    listing: Listing,
   ): HomeList<Entry> => {
     const items: HomeList<Entry>['items'][number][] = [];
     let line = 0;
-    for (const { title, entries } of getSections({ outline, goals }, showsAll)) {
+    for (const { title, entries } of getSections({ outline, goals }, listing)) {
       line += line === 0 ? 1 : 2;
       for (const item of entries) {
         const searchText = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
@@ -111,7 +114,7 @@ export function listLines(state: HomeState, context: ScreenContext, width: numbe
     query,
     selected: selectedEntry(state, context),
   };
-  return getSections({ ...context, goals: listedGoals(state, context) }, showsAll)
+  return getSections({ ...context, goals: listedGoals(state, context) }, getListing(state, context))
     .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
       sectionLine(section, options),
@@ -159,8 +162,8 @@ const wideListWidth = 56;
 /** Renders an entry's status symbol and kind. Screen readers get words only. */
 function entryPrefix(entry: Entry, { context, showsAll }: RowOptions): Line {
   const status = entryStatus(entry, context);
-  // A checkpoint's title already says what it is.
-  if (entry.kind === 'checkpoint')
+  // The title or the heading already says what these are.
+  if (entry.kind === 'checkpoint' || entry.kind === 'milestone')
     return [
       context.screenReader ? span(`${statusLabel(status)}:`) : statusSymbol(status),
       span(' '),
@@ -200,12 +203,29 @@ function noteOf(entry: Entry, { context, width }: RowOptions): string {
     if (status === 'skipped') return checkpointWords.skipped();
     const isNear =
       status === 'started' || nextMilestone(context.outline, context.progress)?.id === entry.id;
-    if (isNear && context.goalObstacle()) return t('needs kubectl: npx course doctor');
-    return width >= wideListWidth ? t('{minutes} min', { minutes: checkpointMinutes }) : '';
+    const tools = isNear && listMissingTools(entry.milestone, context);
+    if (tools) return t('needs {tools}: npx course doctor', { tools });
+    return width >= wideListWidth ? formatMinutes(getCheckpointMinutes(entry)) : '';
+  }
+  if (entry.kind === 'milestone') {
+    if (entryStatus(entry, context) === 'done') return t('milestone::✓ reached');
+    const time = formatMinutes(milestoneMinutesLeft(entry.milestone, context.progress));
+    const tools = width >= wideListWidth && listMissingTools(entry.milestone, context);
+    return tools ? `${t('its task needs {tools}', { tools })}  ${time}` : time;
   }
   const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
   if (score) return formatEarnedPoints(score);
   if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')
     return width >= wideListWidth ? t('{minutes} min', { minutes: minutesOf(entry) }) : '';
   return formatExerciseProgress(entry.exercise, context.progress);
+}
+
+/** Names the programs that a milestone's task needs, if this computer can't run it. */
+function listMissingTools(
+  milestone: Milestone,
+  { goals, goalObstacle }: ScreenContext,
+): string | null {
+  if (goalObstacle()) return 'kubectl';
+  const goal = goals.find(({ name }) => name === milestone.goal);
+  return goal?.needs && goalObstacle(goal) ? joinWithAnd(goal.needs) : null;
 }

@@ -1,4 +1,4 @@
-import { isOnFocusedPath, nextItem } from '../../../../learner/index.ts';
+import { canChooseMilestone, isOnFocusedPath, nextItem } from '../../../../learner/index.ts';
 import { findEnding } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
@@ -37,6 +37,7 @@ function getHomeKeyContext(state: HomeState, context: ScreenContext): HomeKeyCon
     showsAll: isAllShown(state, context),
     isAssigned: context.outline.assignment?.isActive,
     hasFinishedPath: findEnding(context.outline, context.progress) !== null,
+    canChooseMilestone: canChooseMilestone(context.outline, context.progress),
     hasScene: findOfferedScene(state, context) !== undefined,
     isGoalSelected: state.selected?.kind === 'goal',
     isOutermost: state.search === null,
@@ -63,8 +64,10 @@ function syncWithProgress(state: HomeState, _: object, context: ScreenContext): 
  */
 function foreground({ selected }: HomeState): ForegroundOptions {
   const item = selected?.kind === 'lesson' || selected?.kind === 'exercise' ? selected : null;
+  // A milestone has the id of its last exercise, which the next launch would select.
+  const id = selected && selected.kind !== 'milestone' ? selected.id : null;
   return {
     item,
-    place: { screen: 'home', id: selected?.id ?? null, ...(item && { kind: item.kind }) },
+    place: { screen: 'home', id, ...(item && { kind: item.kind }) },
   };
 }

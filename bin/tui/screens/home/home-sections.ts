@@ -1,16 +1,22 @@
 import {
-  formatCheckpointTitle,
+  canChooseMilestone,
+  formatMilestoneTitle,
+  formatStepTitle,
   getCheckpointStatus,
   getCorePath,
-  listMilestones,
+  getEpilogue,
+  isMilestoneReached,
+  listCoreMilestones,
+  listLaterMilestones,
   type Milestone,
+  type PathStep,
   showsAll,
-  titleOf,
+  toStep,
 } from '../../../../learner/index.ts';
 import { memoizeLast } from '../../../../presenter/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
-import type { Goal, OutlineItem } from '../../ports.ts';
+import type { Goal } from '../../ports.ts';
 import {
   componentOf,
   getItemStatus,
@@ -22,14 +28,8 @@ import type { HomeState } from './home-state.ts';
 
 /** A row in the home list. `heart` is whether it's on the core path. */
 export type Entry =
-  | OutlineItem
-  | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal }
-  | {
-      readonly kind: 'checkpoint';
-      readonly id: string;
-      readonly heart: true;
-      readonly milestone: Milestone;
-    };
+  | PathStep
+  | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal };
 
 /** A group of rows under a heading. */
 export interface Section {
@@ -44,6 +44,14 @@ export function isAllShown(
   { outline, progress }: ScreenContext,
 ): boolean {
   return search !== null || (all ?? showsAll(outline, progress));
+}
+
+/** What the list shows. An assignment takes the place of the core path. */
+export type Listing = 'core-path' | 'milestones' | 'all';
+
+export function getListing(state: HomeState, context: ScreenContext): Listing {
+  if (isAllShown(state, context)) return 'all';
+  return canChooseMilestone(context.outline, context.progress) ? 'milestones' : 'core-path';
 }
 
 /** The number of goals that the home screen lists. */
@@ -61,16 +69,17 @@ const goalsFrom = memoizeLast((goals: readonly Goal[], start: number, outage: Go
 });
 
 /**
- * Returns the list's sections: the assignment or the core path in its own order, or else every
+ * Returns the list's sections: the assignment or the path in its own order, or else every
  * component followed by the goals.
  */
 export function getSections(
   { outline, goals }: Pick<ScreenContext, 'outline' | 'goals'>,
-  includeAll: boolean,
+  listing: Listing,
 ): Section[] {
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
   const { assignment } = outline;
-  if (!includeAll && assignment?.isActive)
+  if (listing === 'milestones') return wholePathSections(outline);
+  if (listing === 'core-path' && assignment?.isActive)
     return [
       { title: escapeControlChars(assignment.title), entries: assignment.items },
       {
@@ -78,7 +87,7 @@ export function getSections(
         entries: entries.filter(({ id }) => assignment.goals?.includes(id)),
       },
     ].filter((section) => section.entries.length > 0);
-  if (!includeAll) return corePathSections(outline);
+  if (listing === 'core-path') return corePathSections(outline);
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
     ...[
@@ -95,17 +104,23 @@ export function isOutage(entry: Entry): boolean {
   return entry.kind === 'goal' && entry.goal.kind === 'outage';
 }
 
+/** Starts with a row for each later milestone, so that they all fit on one screen. */
+function wholePathSections(outline: ScreenContext['outline']): Section[] {
+  const choices = listLaterMilestones(outline).map((each) => toStep('milestone', each));
+  return [
+    { title: t('Choose a milestone'), entries: choices },
+    ...outline.milestones.map(milestoneSection),
+    { title: t('Epilogue'), entries: getEpilogue(outline) },
+  ];
+}
+
+function milestoneSection(milestone: Milestone): Section {
+  const entries = [...milestone.items, toStep('checkpoint', milestone)];
+  return { title: formatMilestoneTitle(milestone), entries, milestone };
+}
+
 function corePathSections(outline: ScreenContext['outline']): Section[] {
-  const sections = listMilestones(outline).map(
-    (milestone): Section => ({
-      title: t('Milestone {number}: {title}', { number: milestone.number, title: milestone.title }),
-      entries: [
-        ...milestone.items,
-        { kind: 'checkpoint', id: milestone.id, heart: true, milestone },
-      ],
-      milestone,
-    }),
-  );
+  const sections = listCoreMilestones(outline).map(milestoneSection);
   return sections.length > 0
     ? sections
     : [{ title: t('The core path'), entries: getCorePath(outline) }];
@@ -116,13 +131,13 @@ function corePathSections(outline: ScreenContext['outline']): Section[] {
  * match the list.
  */
 export function narrowToListed(state: HomeState, context: ScreenContext): ScreenContext {
-  if (isAllShown(state, context)) return context;
-  const listed = getSections(context, false).flatMap(({ entries }) => entries);
+  if (getListing(state, context) !== 'core-path') return context;
+  const listed = getSections(context, 'core-path').flatMap(({ entries }) => entries);
   const components = context.outline.components.map((component) => ({
     ...component,
     items: component.items.filter((item) => listed.includes(item)),
   }));
-  return { ...context, outline: { components } };
+  return { ...context, outline: { components, milestones: context.outline.milestones } };
 }
 
 /** Returns the id of an entry's component. A checkpoint shares that of its exercise. */
@@ -130,16 +145,23 @@ export function entryComponent(
   { kind, id }: Entry,
   outline: ScreenContext['outline'],
 ): string | undefined {
-  if (kind === 'goal') return undefined;
+  if (kind === 'goal' || kind === 'milestone') return undefined;
   return componentOf(outline, { kind: kind === 'checkpoint' ? 'exercise' : kind, id })?.id;
 }
 
 export function entryTitle(entry: Entry): string {
-  if (entry.kind === 'checkpoint') return formatCheckpointTitle(entry.milestone);
-  return entry.kind === 'goal' ? entry.goal.title : titleOf(entry);
+  if (entry.kind === 'milestone') return entry.milestone.title;
+  return entry.kind === 'goal' ? entry.goal.title : formatStepTitle(entry);
 }
 
 export function entryStatus(entry: Entry, { progress }: ScreenContext): ItemStatus {
+  if (entry.kind === 'milestone') {
+    if (isMilestoneReached(entry.milestone, progress)) return 'done';
+    const isStarted = entry.milestone.items.some(
+      (item) => getItemStatus(item, progress) !== 'open',
+    );
+    return isStarted ? 'started' : 'open';
+  }
   if (entry.kind === 'checkpoint') {
     const status = getCheckpointStatus(entry.milestone, progress);
     if (status === 'finished') return 'done';

@@ -11,12 +11,14 @@ import {
   type Search,
 } from '../../text/search.ts';
 
-/** Identifies a lesson, exercise, goal or checkpoint. */
-type EntryRef = ItemRef | { readonly kind: 'goal' | 'checkpoint'; readonly id: string };
+/** Identifies a lesson, exercise, goal, checkpoint or milestone. */
+type EntryRef =
+  | ItemRef
+  | { readonly kind: 'goal' | 'checkpoint' | 'milestone'; readonly id: string };
 
 /**
- * The state of the home screen, which shows the cluster map and lists the full course or only the
- * core path (its essential subset). The list is grouped by Kubernetes component.
+ * The state of the home screen, which shows the cluster map and lists the course, either by
+ * milestone or in full, by Kubernetes component.
  */
 export interface HomeState {
   readonly kind: 'home';
@@ -53,7 +55,8 @@ export type HomeAction =
   | SearchAction;
 
 export function createHomeState(selected: EntryRef | null): HomeState {
-  return { kind: 'home', showsAll: null, selected, top: 0, search: null, searchedFrom: null };
+  const showsAll = selected?.kind === 'milestone' ? false : null;
+  return { kind: 'home', showsAll, selected, top: 0, search: null, searchedFrom: null };
 }
 
 /**

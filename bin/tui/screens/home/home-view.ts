@@ -1,9 +1,10 @@
 import {
+  canChooseMilestone,
   formatEarnedPoints,
   formatMinutes,
   isDone,
   isReadyToHandIn,
-  listMilestones,
+  listCoreMilestones,
   measurePathProgress,
   measuresCorePath,
   milestoneMinutesLeft,
@@ -30,14 +31,14 @@ import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from 
 import { findOfferedScene } from './home-actions.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
-import { entryComponent, isAllShown, narrowToListed } from './home-sections.ts';
+import { entryComponent, getListing, isAllShown, narrowToListed } from './home-sections.ts';
 import { findListMatches, type HomeState } from './home-state.ts';
 import { drawSmallMap } from './small-map.ts';
 
 /**
  * Renders the home screen: a map of the cluster's components, the list of lessons and exercises,
  * and the selected item's details. The list shows the full course, a teacher's assignment, or the
- * core path, which is the essential subset of the course and is divided into milestones.
+ * milestones.
  */
 export const homeView: ScreenView<HomeState> = {
   header: drawHeader,
@@ -70,8 +71,8 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
 }
 
 /**
- * Measures progress: in points for an assignment, up to the next milestone for the core path, and
- * in exercises built for the full course.
+ * Measures progress: in points for an assignment, up to the next milestone if there is one, and
+ * otherwise in exercises built.
  */
 function measureProgress(state: HomeState, context: ScreenContext) {
   const { outline, progress } = context;
@@ -86,13 +87,17 @@ function measureProgress(state: HomeState, context: ScreenContext) {
       minutes: assignedMinutes(context),
     };
   }
-  const isCorePath = measuresCorePath(outline, progress) || !isAllShown(state, context);
-  const milestone = isCorePath && nextMilestone(outline, progress);
+  const isCorePath =
+    measuresCorePath(outline, progress) || getListing(state, context) === 'core-path';
+  const milestone =
+    (isCorePath || canChooseMilestone(outline, progress)) && nextMilestone(outline, progress);
   if (milestone) {
-    const { number, items } = milestone;
+    const { number, items, heart } = milestone;
     const done = items.filter((item) => isDone(item, progress)).length;
     return {
-      name: t('milestone {number} of {total}', { number, total: listMilestones(outline).length }),
+      name: heart
+        ? t('milestone {number} of {total}', { number, total: listCoreMilestones(outline).length })
+        : t('milestone {number}', { number }),
       reached: done,
       total: items.length,
       text: t('{done} of {total} done', { done, total: items.length }),
@@ -129,6 +134,8 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
     !isReadyToHandIn(context.outline, context.progress) && pendingCompletionTitle(context);
   if (completionTitle)
     return [span(t('Next: {title} (press {key})', { title: completionTitle, key: 'c' }), 'pass')];
+  if (state.selected?.kind === 'milestone')
+    return [span(t('Take them in any order. The most useful come first.'), 'accent')];
   const assignment = assignmentLine(context);
   const scene = assignment.length === 0 && findOfferedScene(state, context);
   return scene

@@ -1,9 +1,9 @@
 import {
   exerciseProgress,
   formatEarnedPoints,
+  formatStepTitle,
   isRead,
   maxPoints,
-  titleOf,
 } from '../../../../learner/index.ts';
 import { countCorrectAnswers, highlightLines } from '../../../../presenter/index.ts';
 import {
@@ -72,7 +72,12 @@ function nextStep(state: LessonState, context: ScreenContext): Line {
   const next = getAdjacentItem(context, { kind: 'lesson', id: state.id }, 1);
   return next
     ? clickable(
-        [span(t('Next: {title} (press {key})', { title: titleOf(next), key: ']' }), 'muted')],
+        [
+          span(
+            t('Next: {title} (press {key})', { title: formatStepTitle(next), key: ']' }),
+            'muted',
+          ),
+        ],
         { key: ']' },
       )
     : [];

@@ -1,4 +1,4 @@
-import { nextItem, titleOf } from '../../../../learner/index.ts';
+import { formatStepTitle, nextStep } from '../../../../learner/index.ts';
 import { findEnding } from '../../../../presenter/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -24,8 +24,9 @@ export const suggestions: readonly Suggestion[] = [
   {
     title: msg('Continue the course.'),
     text: ({ outline, progress }) => {
-      const next = nextItem(outline, progress);
-      return next ? t('Press Enter to open “{title}”.', { title: titleOf(next) }) : null;
+      const next = nextStep(outline, progress);
+      if (next?.kind === 'milestone') return t('Press Enter to choose your next milestone.');
+      return next ? t('Press Enter to open “{title}”.', { title: formatStepTitle(next) }) : null;
     },
   },
   {

@@ -4,9 +4,10 @@ import {
   clusterItems,
   exerciseProgress,
   formatEarnedPoints,
+  formatStepTitle,
   isDone,
   maxPoints,
-  nextItem,
+  nextStep,
   titleOf,
 } from '../../../../learner/index.ts';
 import { sum } from '../../../../platform/index.ts';
@@ -258,7 +259,7 @@ function tableLine(
 }
 
 function nextLines(items: readonly OutlineItem[], context: ScreenContext, width: number): Line[] {
-  const next = nextItem(context.outline, context.progress);
+  const next = nextStep(context.outline, context.progress);
   const isComplete = areAllExercisesPassed(items, context.progress);
   const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, context.progress));
   const texts = [
@@ -267,7 +268,7 @@ function nextLines(items: readonly OutlineItem[], context: ScreenContext, width:
       ? [
           isComplete && unread.length > 0 && next.id === unread[0]!.id
             ? t('Press Enter to keep reading.')
-            : t('Next: {title} (press {key})', { title: titleOf(next), key: 'Enter' }),
+            : t('Next: {title} (press {key})', { title: formatStepTitle(next), key: 'Enter' }),
         ]
       : []),
   ];

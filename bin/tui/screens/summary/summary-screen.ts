@@ -1,5 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { nextItem } from '../../../../learner/index.ts';
+import { nextItem, nextStep } from '../../../../learner/index.ts';
 import {
   builtWords,
   createSceneState,
@@ -17,6 +17,7 @@ import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
 import { type Effect, save } from '../../session/effect.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
+import { navigateToStep } from '../checkpoint/checkpoint-navigation.ts';
 import { onCallKey } from '../goal/on-call-key.ts';
 import type { Screen } from '../screen.ts';
 import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './summary-page.ts';
@@ -45,9 +46,13 @@ export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
           description: msg('Continue with the next lesson or exercise'),
           footer: { rank: 1, label: msg('key::next') },
           disabledReason: ifAllFinished,
-          press: (state, { outline, progress }) => {
-            const item = nextItem(outline, progress)!;
-            return { state, navigation: { to: 'item', item, closes: 'front' }, ...markSeen(state) };
+          press: (state, context) => {
+            const step = nextStep(context.outline, context.progress);
+            return {
+              state,
+              navigation: navigateToStep(step, context, 'front'),
+              ...markSeen(state),
+            };
           },
         },
         {

@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest';
+import { courseRoot } from '../../../../grader/index.ts';
+import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
+import { getCorePath, type OutlineItem } from '../../../../learner/outline/outline.ts';
+import { recordGrading } from '../../../../learner/progress/exercise-progress.ts';
+import {
+  markEndSeen,
+  markLessonRead,
+  noProgress,
+  type Progress,
+} from '../../../../learner/progress/progress-state.ts';
+import { LearnerContext } from '../../../../presenter/index.ts';
+import { createContentPort } from '../../../commands/launch/content-port.ts';
+import { frontScreen } from '../../app-state.ts';
+import { expectGolden } from '../../testing/golden.ts';
+import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+
+const course = await readCourseOutline(courseRoot);
+const { outline } = course;
+const content = createContentPort(new LearnerContext(course, undefined));
+await content.prepare();
+
+let app: TestApp;
+let now = 0;
+
+const finish = (progress: Progress, { kind, id }: OutlineItem): Progress => ({
+  ...(kind === 'lesson'
+    ? markLessonRead(progress, id, ++now)
+    : recordGrading(
+        progress,
+        { exercise: id, status: 'passed', points: 100, maxPoints: 100 },
+        ++now,
+      )),
+  place: { screen: kind, id },
+});
+const pastCore = markEndSeen(getCorePath(outline).reduce(finish, noProgress), 'short-way');
+const itemsFor = (goal: string) => outline.milestones.find((each) => each.goal === goal)!.items;
+const front = () => frontScreen(app.session.current());
+
+function launch(progress: Progress): Promise<string> {
+  app = renderApp({ outline, progress, real: { content } }, small);
+  return app.lastFrame();
+}
+
+it.each([false, true])(
+  'offers every later milestone on one screen, if showsAll was %s',
+  async (showsAll) => {
+    expectGolden(import.meta.dirname, 'milestones-80x24', await launch({ ...pastCore, showsAll }));
+  },
+);
+
+it('continues in the chosen milestone, even after a relaunch', async () => {
+  await launch(pastCore);
+  app.press('down', 'down', 'enter');
+  expectGolden(import.meta.dirname, 'chosen-80x24', await app.lastFrame());
+  await launch(app.ports.progress.read());
+  app.press('c');
+  expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/overview' });
+  app.press(']');
+  expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/garbage-collection' });
+});
+
+it('switches between the components and the milestones', async () => {
+  await launch(itemsFor('cellar').slice(0, 1).reduce(finish, pastCore));
+  app.press('esc', 'a');
+  expect(await app.lastFrame()).toContain('Jobs: running Pods');
+  app.press('m');
+  expect(await app.lastFrame()).toContain('▸ ◐ Run a database');
+});
+
+it('leads from a closing lesson to the checkpoint, and back to the choice', async () => {
+  await launch(itemsFor('radio-station').slice(0, -1).reduce(finish, pastCore));
+  expect(front()).toMatchObject({ kind: 'lesson', id: 'scheduler/gang-scheduling' });
+  app.press('G');
+  expect(await app.lastFrame()).toContain('Next: Checkpoint 17');
+  app.press(']');
+  expect(await app.lastFrame()).toContain('Question 1 of 3');
+  app.press(']', ']');
+  expect(await app.lastFrame()).toMatch(/▸ ○ Roll out.*GPU jobs +✓ reached/s);
+});
+
+it("says beforehand that a task can't run here, and lets the learner go on", async () => {
+  const lackBubblewrap = () => {
+    app.ports.goals.describeObstacle = (goal) =>
+      goal?.name === 'telegraph' ? 'No bubblewrap.' : null;
+  };
+  await launch(pastCore);
+  lackBubblewrap();
+  app.press('down');
+  expect(await app.lastFrame()).toMatch(/restrict traffic +its task needs bubblewrap/);
+  await launch(itemsFor('telegraph').reduce(finish, pastCore));
+  lackBubblewrap();
+  app.press('1', 'enter', '1', 'enter', '1', 'enter', 'enter');
+  expect(await app.lastFrame()).toMatch(/No bubblewrap.*press \] to skip/s);
+  app.press(']');
+  expect(await app.lastFrame()).toContain('▸ ○ Roll out');
+});

@@ -1,0 +1,185 @@
+import { describe, expect, it } from 'vitest';
+import { readLessonHeads } from '../../content/index.ts';
+import type { Exercise } from '../../exercises/catalog.ts';
+import { coursePath } from '../../exercises/course-path.ts';
+import { courseRoot } from '../../grader/index.ts';
+import { recordGrading, skipCheckpoint } from '../progress/exercise-progress.ts';
+import {
+  markEndSeen,
+  markLessonRead,
+  noProgress,
+  type Progress,
+  setCurrent,
+} from '../progress/progress-state.ts';
+import { milestoneMinutesLeft, showsAll } from './active-path.ts';
+import { buildOutline } from './build-outline.ts';
+import { findDueCheckpoint, listCheckpointLessons } from './checkpoints.ts';
+import { readCourseOutline } from './course-outline.ts';
+import { findMilestoneOf } from './milestones.ts';
+import { currentExercise, nextItem } from './next-item.ts';
+import {
+  getCorePath,
+  getEpilogue,
+  getFullPath,
+  type ItemRef,
+  isExercise,
+  itemsOf,
+  listLaterMilestones,
+} from './outline.ts';
+import { nextStep, stepAfter, stepAfterCheckpoint, toStep } from './steps.ts';
+
+const { outline, catalog } = await readCourseOutline(courseRoot);
+const later = listLaterMilestones(outline);
+const operator = later.find(({ title }) => title === 'Write an operator')!;
+const core = getCorePath(outline);
+
+let now = 0;
+const grade = (progress: Progress, exercise: string, points: number) =>
+  recordGrading(
+    progress,
+    { exercise, status: points < 100 ? 'failed' : 'passed', points, maxPoints: 100 },
+    ++now,
+  );
+const finish = (progress: Progress, { kind, id }: ItemRef) =>
+  kind === 'lesson' ? markLessonRead(progress, id, ++now) : grade(progress, id, 100);
+/** The lessons of the core path were skipped, which must not draw the learner back. */
+const pastCore = markEndSeen(core.filter(isExercise).reduce(finish, noProgress), 'short-way');
+
+it('has every lesson and exercise in exactly one place', () => {
+  const definitions = [...coursePath.core, ...coursePath.later];
+  expect(definitions.flatMap(({ exercises }) => exercises).sort()).toEqual(
+    catalog.map(({ id }) => id).sort(),
+  );
+  const lessons = getFullPath(outline).filter(({ kind }) => kind === 'lesson');
+  expect(lessons.map(({ id }) => id)).toEqual([
+    ...definitions.flatMap((each) => each.lessons),
+    'kubelet/follow-a-pod',
+    'addons/the-real-one',
+  ]);
+  expect(getFullPath(outline)).toHaveLength(itemsOf(outline).length - 1);
+});
+
+describe.each(later)('$title', (milestone) => {
+  const { items } = milestone;
+
+  it('takes three to six hours', () => {
+    expect(milestoneMinutesLeft(milestone, noProgress)).toBeGreaterThanOrEqual(180);
+    expect(milestoneMinutesLeft(milestone, noProgress)).toBeLessThanOrEqual(360);
+  });
+
+  it('needs only the core path and its own earlier exercises', () => {
+    const exercises = [...core, ...items].filter(isExercise);
+    for (const item of items.filter(isExercise)) {
+      const earlier = exercises.slice(0, exercises.indexOf(item)).map(({ id }) => id);
+      expect(earlier).toEqual(expect.arrayContaining(item.exercise.needs));
+    }
+  });
+
+  it('leads through its items to its checkpoint, and then to a new choice', () => {
+    let progress = setCurrent(pastCore, items[0]!);
+    for (const [index, item] of items.entries()) {
+      expect(nextStep(outline, progress)).toBe(item);
+      expect(findDueCheckpoint(outline, progress)).toBeUndefined();
+      progress = finish(progress, item);
+      expect(stepAfter(outline, progress, item)).toEqual(
+        items[index + 1] ?? toStep('checkpoint', milestone),
+      );
+    }
+    expect(findDueCheckpoint(outline, progress)).toBe(milestone);
+    const choice = toStep('milestone', later.find((each) => each !== milestone)!);
+    expect(stepAfterCheckpoint(outline, progress, milestone)).toEqual(choice);
+    expect(stepAfter(outline, skipCheckpoint(progress, milestone.id), items.at(-1)!)).toEqual(
+      choice,
+    );
+  });
+});
+
+it('offers a choice after the core path, and still lists the milestones', () => {
+  expect(nextStep(outline, pastCore)).toEqual(toStep('milestone', later[0]!));
+  expect(showsAll(outline, pastCore)).toBe(false);
+});
+
+it("asks only about a later milestone's own lessons", () => {
+  const lessons = operator.items.filter(({ kind }) => kind === 'lesson').map(({ id }) => id);
+  expect(listCheckpointLessons(outline, pastCore, operator)).toEqual(lessons);
+});
+
+it('stays in the milestone when a file of the core path is graded again', () => {
+  const progress = grade(operator.items.slice(0, 3).reduce(finish, pastCore), 'etcd/watch', 100);
+  expect(nextStep(outline, progress)).toBe(operator.items[3]);
+  expect(currentExercise(outline, progress)?.id).toBe('controllers/operator');
+});
+
+it('returns to a skipped exercise before it leaves the milestone', () => {
+  const skipped = operator.items.find(isExercise);
+  const progress = operator.items.filter((item) => item !== skipped).reduce(finish, pastCore);
+  expect(stepAfter(outline, progress, operator.items.at(-1)!)).toBe(skipped);
+});
+
+it.each([
+  { milestone: outline.milestones[0]!, start: noProgress, next: outline.milestones[1]!.items[0] },
+  { milestone: operator, start: pastCore, next: toStep('milestone', later[0]!) },
+])('lets a learner who is stuck move on from $milestone.title', ({ milestone, start, next }) => {
+  const last = milestone.items.at(-1)!;
+  const progress = grade(milestone.items.slice(0, -1).reduce(finish, start), last.id, 92);
+  expect(findDueCheckpoint(outline, progress)).toBeUndefined();
+  expect(stepAfter(outline, progress, last)).toEqual(toStep('checkpoint', milestone));
+  expect(stepAfterCheckpoint(outline, progress, milestone)).toEqual(next);
+});
+
+it('continues nearby for someone who has gone through the components in order, as in 0.9.0', () => {
+  const placed = later.flatMap(({ items }) => items);
+  let progress = pastCore;
+  for (const item of itemsOf(outline).filter((each) => placed.includes(each))) {
+    progress = finish(progress, item);
+    const milestone = findMilestoneOf(outline, item)!;
+    const next =
+      findDueCheckpoint(outline, progress) ?? findMilestoneOf(outline, nextItem(outline, progress));
+    expect(next, item.id).toBe(milestone);
+  }
+});
+
+it('ends with the epilogue', () => {
+  const progress = later
+    .toReversed()
+    .flatMap(({ items }) => items)
+    .reduce(finish, pastCore);
+  expect(nextStep(outline, progress)).toBe(getEpilogue(outline)[0]);
+});
+
+describe('a custom exercise', () => {
+  const lessons = readLessonHeads(courseRoot);
+  const id = 'etcd/counter';
+  const add = (fields: Partial<Exercise>) =>
+    buildOutline(lessons, [
+      ...catalog,
+      { ...catalog.find((each) => each.id === 'etcd/lease')!, id, ...fields },
+    ]);
+
+  it("joins its lesson's milestone", () => {
+    expect(findMilestoneOf(add({}), { kind: 'exercise', id })?.title).toBe(
+      'Coordinate through etcd',
+    );
+  });
+
+  it("doesn't lengthen the core path unless it asks to", () => {
+    expect(getEpilogue(add({ lesson: 'etcd/revisions' })).map((item) => item.id)).toContain(id);
+  });
+
+  it.each([
+    [5, undefined],
+    [25, 'scheduler/node-resources-fit'],
+    [undefined, 'controllers/informer-workqueue'],
+  ])('with heartOrder %s follows %s on the core path', (heartOrder, previous) => {
+    const custom = add({ heart: true, heartOrder });
+    const ids = getCorePath(custom).map((item) => item.id);
+    expect([ids[ids.indexOf(id) - 2], ids[ids.indexOf(id) - 1]]).toEqual([previous, 'etcd/leases']);
+    expect(getFullPath(custom)).toHaveLength(getFullPath(outline).length + 1);
+  });
+
+  it('can end a milestone of its own', () => {
+    const milestone = { title: 'Count', goal: 'bakery' };
+    const { milestones } = add({ heart: true, heartOrder: 25, milestone });
+    expect(milestones[1]).toMatchObject({ ...milestone, id, number: 2, heart: true });
+  });
+});

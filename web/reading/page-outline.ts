@@ -1,0 +1,53 @@
+/// <reference lib="dom" />
+// A reading page doesn't load the course. It works out what comes next from its list of links to
+// every item, which has the milestones in its `data-milestones` attribute.
+import {
+  itemsOf,
+  type Milestone,
+  type Outline,
+  type OutlineItem,
+  type PathStep,
+} from '../../learner/index.ts';
+import { checkpointAddress, milestonesAddress } from '../frame/addresses.ts';
+import { itemAddress } from './item-address.ts';
+
+/** A milestone whose items are indexes into the list of links. */
+type SerializedMilestone = Omit<Milestone, 'items'> & { readonly items: readonly number[] };
+
+export function serializeMilestones(outline: Outline): string {
+  const all = itemsOf(outline);
+  return JSON.stringify(
+    outline.milestones.map(
+      (each): SerializedMilestone => ({
+        ...each,
+        items: each.items.map((item) => all.indexOf(item)),
+      }),
+    ),
+  );
+}
+
+/** Rebuilds the outline from the page. `links` are in the order of its items. */
+export function readPageOutline(): { outline: Outline; links: HTMLAnchorElement[] } {
+  const list = document.querySelector<HTMLElement>('[data-milestones]')!;
+  const links = [...list.querySelectorAll<HTMLAnchorElement>('a[data-kind]')];
+  const items = links.map(readItem);
+  const serialized: SerializedMilestone[] = JSON.parse(list.dataset.milestones!);
+  const milestones = serialized.map((each) => ({
+    ...each,
+    items: each.items.map((index) => items[index]!),
+  }));
+  return { outline: { components: [{ id: '', title: '', items }], milestones }, links };
+}
+
+/** Rebuilds an item from its link, with only the fields needed to order and name it. */
+export function readItem(link: HTMLElement): OutlineItem {
+  const { kind, id, heart, lesson } = link.dataset;
+  const title = link.querySelector('.item-title')!.firstChild!.textContent;
+  const details = kind === 'lesson' ? { lesson: { title } } : { exercise: { id, lesson, title } };
+  return { kind, id, heart: heart !== undefined, ...details } as OutlineItem;
+}
+
+export function stepAddress(step: PathStep): string {
+  if (step.kind === 'checkpoint') return checkpointAddress(step.id);
+  return step.kind === 'milestone' ? milestonesAddress : itemAddress(step);
+}
