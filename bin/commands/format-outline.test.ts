@@ -4,24 +4,27 @@ import { expect, it } from 'vitest';
 import { courseRoot, plainPaint } from '../../grader/index.ts';
 import { readCourseOutline, skipCheckpoint } from '../../learner/index.ts';
 import {
+  markEndSeen,
   markGoalReached,
   markLessonRead,
   noProgress,
+  setCurrent,
 } from '../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../tui/fixture/outline.ts';
 import { corePathIds, createPassedProgress } from '../tui/fixture/passed-progress.ts';
 import { partialProgress } from '../tui/fixture/ports.ts';
 import { formatOutline } from './format-outline.ts';
 
+const { outline } = await readCourseOutline(courseRoot);
+
 it('the short list shows only the core path and says how to see the rest', () => {
-  const text = formatOutline(fixtureOutline, partialProgress, false, plainPaint);
+  const text = formatOutline(outline, noProgress, false, plainPaint);
   expect(text).toContain('etcd/watch');
   expect(text).not.toContain('etcd/lease');
   expect(text).toContain('npx course list --all');
 });
 
-it('tells finished, skipped and open checkpoints apart', async () => {
-  const { outline } = await readCourseOutline(courseRoot);
+it('tells finished, skipped and open checkpoints apart', () => {
   const [first, second] = outline.milestones;
   const progress = skipCheckpoint(markGoalReached(noProgress, first!.goal, 1), second!.id);
   const rows = formatOutline(outline, progress, false, plainPaint).match(/.*Checkpoint [1-3].*/g);
@@ -51,4 +54,14 @@ it('estimates the time left for the path that the learner is on', () => {
   expect(formatOutline(fixtureOutline, offCorePath, true, plainPaint)).toMatch(
     /Full course: 3 of 24 built, about \d\d h left\./,
   );
+});
+
+it('lists the later milestones after the core path, and the steps of the chosen one', () => {
+  const pastCore = markEndSeen(noProgress, 'short-way');
+  const chosen = setCurrent(pastCore, { kind: 'exercise', id: 'controllers/garbage-collector' });
+  const text = formatOutline(outline, chosen, false, plainPaint);
+  expect(text).toMatch(/^· Run a database +3 h 10 +controllers\/pv-binder$/m);
+  expect(text.match(/^Milestone .*/gm)).toEqual(['Milestone 11: Write an operator']);
+  expect(text).toContain('> exercise  controllers/garbage-collector');
+  expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
 });

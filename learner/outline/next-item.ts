@@ -115,7 +115,7 @@ function chooseNext<Item extends OutlineItem = OutlineItem>(
 
 /** Lists the chosen milestone's items, starting from the current one, and then what follows it. */
 function listMilestoneItems(outline: Outline, progress: Progress): OutlineItem[] {
-  if (!isPastCorePath(outline, progress)) return [];
+  if (listLaterMilestones(outline).length === 0 || !isPastCorePath(outline, progress)) return [];
   const chosen = findChosenMilestone(outline, progress)?.items ?? [];
   const unfinished = listLaterMilestones(outline).filter((each) => hasWorkLeft(each, progress));
   return [

@@ -1,6 +1,6 @@
 import type { GlossaryEntry } from '../../content/index.ts';
 import { type Lesson, listQuestions } from '../../content/index.ts';
-import { itemsOf } from '../../learner/index.ts';
+import { findMilestoneOf, formatMilestoneTitle, itemsOf } from '../../learner/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { t, withMessages } from '../../text/messages.ts';
 import { glossaryAddress, lessonAddress } from '../frame/addresses.ts';
@@ -44,12 +44,13 @@ function lessonBody(lesson: Lesson, context: RenderContext): Markup {
       () =>
         markup`${typesetHeading(section, lesson, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, context)}\n`)}`,
     );
+  const milestone = findMilestoneOf(course.outline, item);
   return markup`<div class="book">
 ${sidebarMarkup(course, link, { item, language: lesson.language, sections: [...body, more[0]!] })}
 <main id="main" class="text" data-lesson="${lesson.id}">
 <article lang="${lesson.language}">
 <header>
-<p class="facts"${uiLangAttribute}><span>${component.title}</span> <span>${t('{minutes} min read', { minutes: lesson.minutes })}</span> ${item.heart && markup`<span><span class="star" aria-hidden="true">★</span> ${t('on the core path')}</span>`}</p>
+<p class="facts"${uiLangAttribute}><span>${component.title}</span> <span>${t('{minutes} min read', { minutes: lesson.minutes })}</span> ${item.heart && markup`<span><span class="star" aria-hidden="true">★</span> ${t('on the core path')}</span>`}${milestone?.heart === false && markup`<span>${formatMilestoneTitle(milestone)}</span>`}</p>
 <h1>${lesson.title}</h1>
 <p class="summary">${lesson.summary}</p>
 ${uiLangAttribute ? markup`<p class="translation"${uiLangAttribute}>${t('This lesson hasn’t been translated yet, or its translation is out of date, so it’s shown in English.')}</p>` : words.translationNotice}

@@ -52,5 +52,5 @@ it('the core path ends with a checkpoint, the finale and the summary', () => {
   expect(after(ids.at(-1)!, progress)).toBe(checkpoint);
   expect(after(checkpoint, progress)).toBe('finale');
   expect(after('finale', progress)).toBe('summary');
-  expect(after('summary', progress)).toMatch(/^lesson\//);
+  expect(after('summary', progress)).toBe('milestones');
 });

@@ -73,7 +73,7 @@ async function expectEnding(title: string): Promise<void> {
 describe.runIf(hasTmux())('in one session', { timeout: 600_000 }, () => {
   it('passes the core path, skips the last checkpoint, and ends on the final screen', async () => {
     await passAll(catalog.filter(({ heart }) => heart));
-    await terminal.waitFor('Press ] for a ten-minute checkpoint');
+    await terminal.waitFor('Press ] for a 10-minute checkpoint');
     terminal.send(']');
     await terminal.waitFor('] skip checkpoint');
     terminal.send(']');

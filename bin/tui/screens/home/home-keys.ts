@@ -120,7 +120,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
       showsAll && canChooseMilestone
         ? null
         : {
-            rank: hasFinishedPath ? 4 : 2,
+            rank: hasFinishedPath && !canChooseMilestone ? 4 : 2,
             label: showsAll
               ? isAssigned
                 ? msg('key::assignment')
