@@ -129,7 +129,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Run a database'),
-      lessons: ['controllers/volumes', 'kubelet/mounts', 'controllers/statefulsets'],
+      lessons: ['controllers/volumes', 'controllers/statefulsets', 'kubelet/mounts'],
       exercises: ['controllers/pv-binder', 'controllers/statefulset'],
       goal: 'cellar',
     },
