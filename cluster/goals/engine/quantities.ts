@@ -3,7 +3,10 @@ import { t } from '../../../text/messages.ts';
 import type { PodCheck } from './workload-pods.ts';
 
 /** Returns a Pod's own request, or else its containers' sum, in milli-units, so that CPU totals are exact. */
-export function getPodRequest({ spec }: Pod, resource: 'cpu' | 'memory'): number {
+export function getPodRequest(
+  { spec }: Pod,
+  resource: 'cpu' | 'memory' | 'ephemeral-storage',
+): number {
   const podRequest = spec?.resources?.requests?.[resource];
   if (podRequest !== undefined) return toMilliValue(podRequest);
   return (spec?.containers ?? []).reduce(

@@ -1,32 +1,42 @@
-import { formatQuantity, type NodeInfo, type Pod, type Status } from 'course/kit';
+import type { NodeInfo, Pod, Status } from 'course/kit';
 import { type Call, summarizeFilter } from '#scene';
 import { t } from '../../../text/messages.ts';
 import type { Decisions } from '../engine/decisions.ts';
 import type { GoalRules } from '../engine/goal.ts';
+import { readPodSpec } from '../engine/pod-template.ts';
 import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
+import { suggestRestart } from '../engine/suggest-restart.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { checkDeploymentPods, listReadyPods, type PodCheck } from '../engine/workload-pods.ts';
 
-const requiredMemory = '64Mi';
+const disk = 'ephemeral-storage';
+const nodeName = 'node-1';
+const [archiveRequest, trackerRequest] = ['13500Mi', '1200Mi'];
 
-/**
- * The learner must get the unschedulable `observatory` Pod running, with a memory request between
- * 64Mi and 128Mi.
- */
-export const check: GoalRules['check'] = (cluster) =>
-  checkDeploymentPods(cluster, 'observatory', 1, checkMemoryRequest, servesPage);
-
-const checkMemoryRequest: PodCheck = (pod) => {
-  const request = getPodRequest(pod, 'memory');
-  if (request < toMilliValue(requiredMemory))
-    return t('The telescope needs {requiredMemory} of memory, but its Pod requests less.', {
-      requiredMemory,
+/** The Pod must fill what the other Pods leave of its node's disk, and only `camera` may shrink. */
+export const check: GoalRules['check'] = async (cluster) => {
+  const archive = await cluster.get('pods', 'archive');
+  if (
+    !archive ||
+    !isOnNode(archive) ||
+    getPodRequest(archive, disk) !== toMilliValue(archiveRequest)
+  )
+    return suggestRestart(cluster, t('The Pod `archive` is missing or has changed.'));
+  const spec = await readPodSpec(cluster, 'observatory');
+  const tracker = spec?.containers.find(({ name }) => name === 'tracker');
+  if (spec && toMilliValue(tracker?.resources?.requests?.[disk]) !== toMilliValue(trackerRequest))
+    return t('The container `tracker` must keep its request of {amount}.', {
+      amount: trackerRequest,
     });
-  return request > 2 * toMilliValue(requiredMemory)
-    ? t(
-        'The telescope needs {requiredMemory} of memory, but its Pod requests more than twice as much.',
-        { requiredMemory },
-      )
+  return checkDeploymentPods(cluster, 'observatory', 1, checkFillsNode, servesPage);
+};
+
+const checkFillsNode: PodCheck = async (pod, cluster) => {
+  if (!isOnNode(pod)) return t('The Pod must run on `node-1`, where the telescope is.');
+  const allocatable = (await cluster.get('nodes', nodeName))?.status?.allocatable?.[disk];
+  const pods = (await cluster.listAt<Pod>('/api/v1/pods')).filter(isOnNode);
+  return toMilliValue(allocatable) - sumRequests(pods) >= toMilliValue('1Mi')
+    ? t('The Pod fits, but `camera` could have more disk space.')
     : undefined;
 };
 
@@ -37,20 +47,32 @@ export const decisions: Decisions<Call<[Pod, NodeInfo], Status>> = {
     const [running] = await listReadyPods(cluster, 'observatory');
     const onItsNode = calls.filter(
       ({ args: [pod, { node }] }) =>
-        pod.metadata?.namespace === cluster.namespace &&
-        node.metadata?.name === running?.spec?.nodeName,
+        pod.metadata?.namespace === cluster.namespace && node.metadata?.name === nodeName,
     );
     return [
-      onItsNode.find(({ result }) => result.code !== 'Success'),
+      onItsNode.findLast(({ result }) => result.code !== 'Success'),
       onItsNode.findLast(({ args: [pod] }) => pod.metadata?.uid === running?.metadata.uid),
     ].map((call) => {
       if (!call) return undefined;
-      const nano = BigInt(getPodRequest(call.args[0], 'memory')) * 1_000_000n;
-      const asked = t('filterResources(a Pod that requests {memory}, {node})', {
-        memory: formatQuantity({ nano, format: 'BinarySI' }),
-        node: running!.spec!.nodeName!,
+      const [pod, { node, pods }] = call.args;
+      const asked = t('filterResources(a Pod that requests {amount}, {node} with {left} left)', {
+        amount: formatMi(getPodRequest(pod, disk)),
+        node: nodeName,
+        left: formatMi(toMilliValue(node.status?.allocatable?.[disk]) - sumRequests(pods)),
       });
       return { ...summarizeFilter(call), asked };
     });
   },
 };
+
+function isOnNode({ spec, status }: Pod): boolean {
+  return spec?.nodeName === nodeName && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+}
+
+function sumRequests(pods: readonly Pod[]): number {
+  return pods.reduce((sum, pod) => sum + getPodRequest(pod, disk), 0);
+}
+
+function formatMi(milliValue: number): string {
+  return `${Number((milliValue / toMilliValue('1Mi')).toFixed(2))}Mi`;
+}

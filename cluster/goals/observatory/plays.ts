@@ -1,16 +1,18 @@
-import { editContainer } from '../engine/testing/edit-pods.ts';
+import { editPods } from '../engine/testing/edit-pods.ts';
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const setMemoryRequest = (memory: string): GoalAttempt =>
-  editContainer({ resources: { requests: { memory } } });
+const setCameraRequest = (amount: string): GoalAttempt =>
+  editPods(({ containers: [camera, tracker] }) => ({
+    containers: [{ ...camera, resources: { requests: { 'ephemeral-storage': amount } } }, tracker],
+  }));
 
-export const solution = setMemoryRequest('64Mi');
+export const solution = setCameraRequest('26260Mi');
 
-/** The Pod is scheduled, but the node reserves no memory for it. */
-export const nearMiss = setMemoryRequest('0');
+/** Subtracts the neighbor's limit instead of its request. */
+export const nearMiss = setCameraRequest('19760Mi');
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /requests 64Gi, node-\d\) → Unschedulable\w*: Insufficient memory$/,
-  /64Mi.* → Success$/,
+  /33200Mi, node-1 with 27460Mi left\) → Unschedulable\w*: Insufficient ephemeral-storage$/,
+  /27460Mi, node-1 with 27460Mi left\) → Success$/,
 ];
