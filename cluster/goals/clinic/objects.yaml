@@ -9,7 +9,9 @@ spec:
     spec:
       containers:
         - name: doctor
-          image: web:1
+          # Unlike `web`, this image ignores `containerPort`, as real programs do.
+          image: hashicorp/http-echo:1.0
+          args: ['-listen=:8080', '-text=Next, please!']
           ports: [{ containerPort: 8080 }]
           readinessProbe:
             httpGet: { path: /, port: 8081 }

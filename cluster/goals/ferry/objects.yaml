@@ -9,7 +9,9 @@ spec:
     spec:
       containers:
         - name: ferry
-          image: web:1
+          # Unlike `web`, this image ignores `containerPort`, as real programs do.
+          image: hashicorp/http-echo:1.0
+          args: ['-listen=:3000', '-text=All aboard!']
           ports: [{ containerPort: 3000 }]
 ---
 apiVersion: v1

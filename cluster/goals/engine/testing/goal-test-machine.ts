@@ -1,5 +1,6 @@
 import type { Clock, Container, Probe } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#kubernetes-logic';
+import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { ContainerRequest, ContainerResponse } from '../goal-cluster.ts';
 import {
   type ContainerExit,
@@ -15,6 +16,7 @@ type ProbeCommand = Extract<MachineCommand, { type: 'probe' }>;
 const images: Readonly<Record<string, number>> = {
   web: 8080,
   nginx: 80,
+  'hashicorp/http-echo': 5678,
   pause: 0,
   busybox: 0,
   'polinux/stress': 0,
@@ -209,8 +211,10 @@ export class GoalTestMachine {
   }
 }
 
-function portsOf({ image = '', ports = [], command = [] }: Container): number[] {
+function portsOf(container: Container): number[] {
+  const { image = '', ports = [], command = [] } = container;
   if (command[0] === 'sleep') return [];
+  if (image.includes('http-echo')) return listServedPorts(container);
   const declared = ports.map(({ containerPort }) => containerPort);
   return declared.length > 0 ? declared : [images[image.split(':')[0]!] ?? 0];
 }
