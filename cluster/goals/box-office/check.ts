@@ -55,12 +55,24 @@ export const check: GoalRules['check'] = async (cluster) => {
 export const decisions: Decisions<UpdateCall> = {
   exercise: 'apiserver/registry',
   listens: ['Registry.update'],
-  async summarize(calls) {
+  async summarize(calls, _, failedCalls) {
     const writes = calls.filter(({ result }) => result.data?.tickets !== undefined);
     const index = writes.findLastIndex(({ result }) => !result.data!.tickets!.includes('price=12'));
     if (index < 0) return [];
     const [before, change, after] = writes.slice(index);
+    // The clerk gets conflicts too, but it only sends the new price once that has been stored.
+    const conflict = failedCalls.findLast(
+      ({ args: [{ data, metadata }], thrown }) =>
+        thrown.status?.reason === 'Conflict' &&
+        data?.tickets?.includes('price=12') &&
+        Number(metadata?.resourceVersion) < Number(before?.result.metadata.resourceVersion),
+    );
     return [
+      conflict && {
+        asked: formatUpdate(conflict.args[0]),
+        answered: '409 Conflict',
+        meaning: t('Your version was out of date, so your registry rejected the write.'),
+      },
       before && summarizeUpdate(before, t('This was the last write before yours.')),
       change &&
         summarizeUpdate(
@@ -80,11 +92,12 @@ export const decisions: Decisions<UpdateCall> = {
 };
 
 function summarizeUpdate({ args: [sent], result }: UpdateCall, meaning: string): CallSummary {
-  return {
-    asked: `update({ tickets: "${sent.data?.tickets}", resourceVersion: "${sent.metadata?.resourceVersion ?? ''}" })`,
-    answered: `resourceVersion ${result.metadata.resourceVersion}`,
-    meaning,
-  };
+  const answered = `resourceVersion ${result.metadata.resourceVersion}`;
+  return { asked: formatUpdate(sent), answered, meaning };
+}
+
+function formatUpdate({ data, metadata }: ConfigMap): string {
+  return `update({ tickets: "${data?.tickets}", resourceVersion: "${metadata?.resourceVersion ?? ''}" })`;
 }
 
 function describeNoSale(): string {

@@ -1,7 +1,13 @@
 // While a checkpoint's goal is in progress, the cluster records the calls to the learner's file, as
 // it does for a scene. Afterward, the goal picks the calls that decided the outcome.
+import type { ApiError } from 'course/kit';
 import type { Call, CallSummary } from '#scene';
 import type { GoalCluster } from './goal-cluster.ts';
+
+/** A call that threw. Only an `ApiError` has a status. */
+export interface FailedCall<Args = unknown> extends Pick<Call<Args>, 'name' | 'args'> {
+  readonly thrown: Partial<Pick<ApiError, 'status'>>;
+}
 
 /** Which calls a goal records, and how it describes them. */
 export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
@@ -12,11 +18,13 @@ export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
   readonly about?: string;
   /**
    * Describes the calls that mattered. `calls` is oldest first, and lacks any from before the
-   * cluster last restarted, so an entry of the result may be undefined.
+   * cluster last restarted, so an entry of the result may be undefined. The calls that threw are
+   * only in `failedCalls`.
    */
   summarize(
     calls: readonly RecordedCall[],
     cluster: GoalCluster,
+    failedCalls: readonly FailedCall<RecordedCall['args']>[],
   ): Promise<readonly (CallSummary | undefined)[]>;
 }
 
@@ -35,6 +43,9 @@ export async function readDecisions(
 ): Promise<CallSummary[]> {
   const response = await cluster.connection.request({ goalTap: 'stop' });
   const recorded = 'told' in response ? (response.told as string[]) : [];
-  const calls = recorded.map((text): Call => JSON.parse(text));
-  return (await decisions.summarize(calls, cluster)).filter((summary) => summary !== undefined);
+  const all = recorded.map((text): Call | FailedCall => JSON.parse(text));
+  const calls = all.filter((call) => 'wrote' in call);
+  const failedCalls = all.filter((call) => 'thrown' in call);
+  const summaries = await decisions.summarize(calls, cluster, failedCalls);
+  return summaries.filter((summary) => summary !== undefined);
 }

@@ -93,3 +93,14 @@ it("drops an abandoned goal's oldest calls, and stops recording after an hour", 
   own.echo('goal d');
   expect(readGoalCalls(tap).map((text) => text.trim())).toEqual(['goal b', 'goal c']);
 });
+
+it('rethrows an error, and records that call for a goal but not for a scene', () => {
+  const { tap, own, poll } = createTap();
+  tap.listenForGoal(filter);
+  poll();
+  expect(() => new own.Counter().add('scene' as never)).toThrow(TypeError);
+  expect(poll()).toEqual([]);
+  expect(tap.listenForGoal('stop').map((text) => JSON.parse(text))).toEqual([
+    { exercise: 'own', name: 'Counter.add', args: ['scene'], thrown: {} },
+  ]);
+});

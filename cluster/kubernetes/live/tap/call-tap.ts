@@ -104,9 +104,9 @@ export class CallTap {
   }
 
   /**
-   * Runs a call and records it, unless it throws. The arguments are serialized first, because the
-   * call may mutate them. `stoodIn` collects the names of the scene's replacement functions that
-   * ran.
+   * Runs a call and records it. Only a goal gets the calls that throw. The arguments are serialized
+   * first, because the call may mutate them. `stoodIn` collects the names of the scene's replacement
+   * functions that ran.
    */
   #record(
     call: Pick<Call, 'exercise' | 'name' | 'args'>,
@@ -116,15 +116,23 @@ export class CallTap {
     stoodIn?.clear();
     const callJson = tryJson(call);
     const writesBefore = this.#options.written().length;
-    const result = run();
-    const writes = this.#options.written().slice(writesBefore);
-    const wrote = writes.map(({ verb, resource, key }) => ({ verb, resource, key }));
-    const resultJson = tryJson({ result, wrote, stoodIn: stoodIn && [...stoodIn] });
-    if (!callJson || !resultJson) return result;
-    const text = `${callJson.slice(0, -1)},${resultJson.slice(1)}`;
-    for (const recording of [this.#scene, this.#goal])
-      if (recording.selects(call.exercise, call.name)) recording.add(text);
-    return result;
+    const addTo = (recordings: readonly CallRecording[], outcome: object): void => {
+      const outcomeJson = tryJson(outcome);
+      if (!callJson || !outcomeJson) return;
+      const text = `${callJson.slice(0, -1)},${outcomeJson.slice(1)}`;
+      for (const recording of recordings)
+        if (recording.selects(call.exercise, call.name)) recording.add(text);
+    };
+    try {
+      const result = run();
+      const writes = this.#options.written().slice(writesBefore);
+      const wrote = writes.map(({ verb, resource, key }) => ({ verb, resource, key }));
+      addTo([this.#scene, this.#goal], { result, wrote, stoodIn: stoodIn && [...stoodIn] });
+      return result;
+    } catch (error) {
+      addTo([this.#goal], { thrown: { status: (error as kit.ApiError | undefined)?.status } });
+      throw error;
+    }
   }
 }
 
