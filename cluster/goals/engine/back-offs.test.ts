@@ -28,7 +28,9 @@ it('explains a back-off only once its cause is gone, with a command that ends it
   await harness.advanceSeconds(1);
   expect((await describeBackOffs(cluster)).toSorted()).toEqual([
     expect.stringMatching(/up to \d+ more min.*-n mill rollout restart deployment deployment`/),
-    expect.stringMatching(/up to \d+ more min.*-n mill annotate statefulset statefulset retry=/),
+    expect.stringMatching(
+      /up to \d+ more min.*-n mill annotate statefulset statefulset retry=\d+ /,
+    ),
   ]);
 
   const metadata = { annotations: { retry: '1' } };

@@ -65,7 +65,7 @@ async function describeControllerBackOff(
   const command =
     parent?.kind === 'Deployment' && !hasPods
       ? `rollout restart deployment ${parent.name}`
-      : `annotate ${kind.toLowerCase()} ${name} retry=$RANDOM --overwrite`;
+      : `annotate ${kind.toLowerCase()} ${name} retry=${owner.metadata.resourceVersion} --overwrite`;
   return plural(
     'The Pods of `{name}` would be admitted now, but their controller is in back-off for up to {count} more minute. To skip the wait: `{command}`',
     'The Pods of `{name}` would be admitted now, but their controller is in back-off for up to {count} more minutes. To skip the wait: `{command}`',
