@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
+import { coursePath } from '../../exercises/course-path.ts';
 import { narrowExports } from '../../grader/boundary/declared/narrow-exports.ts';
 import { declaredTypes } from '../../grader/hosting.ts';
 import { nightly, nightlyUnless } from '../../test/support/nightly.ts';
@@ -10,9 +11,11 @@ import { keepHistoryKey } from '../kubernetes/etcd/compactor.ts';
 import { clearGoals } from './engine/clear-goals.ts';
 import { readDecisions } from './engine/decisions.ts';
 import { getRevision } from './engine/etcd-history.ts';
-import { loadRules } from './engine/load-rules.ts';
+import { readGoalState, saveGoalState } from './engine/goal-state.ts';
+import { isGoalSetUp, loadRules } from './engine/load-rules.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
+import { editContainer } from './engine/testing/edit-pods.ts';
 import { GoalHarness } from './engine/testing/goal-harness.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -71,7 +74,7 @@ describe.each(repairs)('$goal', ({ exercise, goal }) => {
         const { harness, plays, solve } = await start(goal, { [exercise.id]: part });
         await harness.advanceSeconds(1);
         expect(await solve()).toEqual(
-          plays.expectedCalls.map((call) => expect.stringMatching(call)),
+          plays.expectedCalls.map((call: RegExp) => expect.stringMatching(call)),
         );
       },
     );
@@ -131,4 +134,56 @@ it('car-wash shows the change to a Pod that woke the controller', async () => {
   await harness.advanceSeconds(2);
   const calls = await readDecisions(cluster, (await loadRules('car-wash')).decisions!);
   expect(calls[1]?.answered).toBe(`calls onUpdate(Pod ${name})`);
+});
+
+describe.each([
+  { restart: 'a saved file', rebooted: false, lost: ['car-wash'] },
+  { restart: '`down` and `up`', rebooted: true, lost: ['car-wash', 'glassworks'] },
+])('after $restart', ({ rebooted, lost }) => {
+  for (const { goal } of coursePath.core.filter(({ goal }) => !lost.includes(goal)))
+    it(`${goal} is neither solved nor spoiled`, nightlyUnless(goal === 'glassworks'), async () => {
+      const { harness, cluster, check, solve } = await start(goal);
+      await harness.advanceSeconds(2);
+      await harness.restart({ rebooted });
+      expect(await isGoalSetUp(cluster)).toBe(true);
+      expect(await check()).toBeTypeOf('string');
+      await solve();
+    });
+
+  it.each(lost)('%s asks for a new setup, and says why', async (goal) => {
+    const { harness, cluster, plays, check } = await start(goal);
+    await plays.nearMiss(cluster, harness);
+    await harness.advanceSeconds(5);
+    expect(await isGoalSetUp(cluster)).toBe(true);
+    await harness.restart({ rebooted });
+    expect(await check()).toMatch(/^The cluster restarted.*To start over/);
+    expect(await isGoalSetUp(cluster)).toBe(false);
+  });
+});
+
+it("car-wash asks for a new setup if an earlier version's state has no run ID", async () => {
+  const { cluster, check } = await start('car-wash');
+  await saveGoalState(cluster, { ...(await readGoalState<object>(cluster)), runId: undefined });
+  expect(await check()).toContain('To start over');
+});
+
+it('observatory asks for a new setup if it has the objects of an earlier version', async () => {
+  const { harness, cluster, check } = await start('observatory');
+  await cluster.delete('pods', 'archive');
+  await editContainer({ resources: { requests: { memory: '64Gi' } } })(cluster, harness);
+  await harness.advanceSeconds(3);
+  expect(await check()).toContain('To start over');
+});
+
+it.each([
+  { goal: 'ferry', ports: [8080], says: 'no response' },
+  { goal: 'clinic', ports: [8080, 8081], says: '0 of 2 Pods are ready' },
+])("$goal isn't reached by changing only containerPort", async ({ goal, ports, says }) => {
+  const { harness, cluster, check } = await start(goal);
+  await editContainer({ ports: ports.map((containerPort) => ({ containerPort })) })(
+    cluster,
+    harness,
+  );
+  await harness.advanceSeconds(20);
+  expect(await check()).toContain(says);
 });

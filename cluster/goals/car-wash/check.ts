@@ -20,6 +20,8 @@ interface State {
   readonly podUids: readonly string[];
   /** The ReplicaSet's UID and generation, which change with its spec. */
   readonly specId: string;
+  /** Absent if version 0.9.0 set the goal up. */
+  readonly runId?: string;
 }
 
 interface WorkResult {
@@ -35,6 +37,7 @@ export const hidesBackOffs = true;
  * pause. The retry that ends the pause then schedules the long one.
  */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
+  const runId = await getRunId(cluster);
   await requireStep(cluster, () => checkReady(cluster, 2));
   await cluster.patch('replicasets', 'washer', { spec: { replicas: 3 } });
   const waitForFailures = (count: number): Promise<boolean> =>
@@ -47,7 +50,13 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   }
   await waitForFailures(failuresAtLimit);
   const podUids = (await listWashers(cluster)).map(({ metadata }) => metadata.uid);
-  await saveGoalState<State>(cluster, { podUids, specId: await getSpecId(cluster) });
+  await saveGoalState<State>(cluster, { podUids, specId: await getSpecId(cluster), runId });
+};
+
+/** A new controller has an empty queue and syncs every key at once, so the back-off is gone. */
+export const isLostInRestart: GoalRules['isLostInRestart'] = async (cluster) => {
+  const state = await readGoalState<State>(cluster).catch(() => undefined);
+  return state !== undefined && state.runId !== (await getRunId(cluster));
 };
 
 /** The controller itself must create the third Pod, while its spec and the other two Pods stay. */
@@ -124,6 +133,10 @@ async function checkReady(cluster: GoalCluster, total: number): Promise<string |
 async function getSpecId(cluster: GoalCluster): Promise<string> {
   const replicaSet = await cluster.get('replicasets', 'washer');
   return `${replicaSet?.metadata.uid} ${replicaSet?.metadata.generation}`;
+}
+
+function getRunId(cluster: GoalCluster): Promise<string> {
+  return cluster.queryComponent({ to: 'core', about: null }).then(String);
 }
 
 async function countFailures(cluster: GoalCluster): Promise<number> {

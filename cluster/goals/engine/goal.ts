@@ -74,6 +74,11 @@ export interface GoalRules {
   /** Runs after the objects are created, for setup steps that a manifest can't express. */
   readonly prepare?: (cluster: GoalCluster) => Promise<void>;
   /**
+   * For a starting state that's only in memory, returns whether a restart of the cluster has erased
+   * it. The goal then no longer counts as set up, so the learner gets a fresh one when they return.
+   */
+  readonly isLostInRestart?: (cluster: GoalCluster) => Promise<boolean>;
+  /**
    * A bug to inject into a component of the throwaway cluster. It lasts until that component is
    * restarted.
    */

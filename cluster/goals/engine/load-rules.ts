@@ -2,7 +2,9 @@ import { t } from '../../../text/messages.ts';
 import { explainBackOffs } from './back-offs.ts';
 import { recordCalls } from './decisions.ts';
 import type { GoalRules } from './goal.ts';
-import { isGoalSetUp } from './setup-marker.ts';
+import type { GoalCluster } from './goal-cluster.ts';
+import { isSetupComplete } from './setup-marker.ts';
+import { suggestRestart } from './suggest-restart.ts';
 import { describeCannotTest } from './trials/cannot-test.ts';
 
 /** Imports a goal's `check.ts`. The bundler includes every file that matches the dynamic import. */
@@ -17,11 +19,19 @@ export async function loadRules(name: string): Promise<GoalRules> {
     ...rules,
     async check(cluster) {
       const missing = await check(cluster).catch(describeCannotTest);
+      if (await rules.isLostInRestart?.(cluster))
+        return suggestRestart(cluster, t("The cluster restarted, which undid this goal's setup."));
       if (missing === undefined)
-        return (await isGoalSetUp(cluster)) ? undefined : describeNotSetUp();
+        return (await isSetupComplete(cluster)) ? undefined : describeNotSetUp();
       // The recording ends whenever the cluster restarts, for example to load a saved file.
       if (rules.decisions) await recordCalls(cluster, rules.decisions);
       return rules.hidesBackOffs ? missing : explainBackOffs(cluster, missing);
     },
   };
+}
+
+/** Returns whether the learner can continue this goal without setting it up again. */
+export async function isGoalSetUp(cluster: GoalCluster): Promise<boolean> {
+  const { isLostInRestart } = await loadRules(cluster.namespace);
+  return (await isSetupComplete(cluster)) && !(await isLostInRestart?.(cluster));
 }

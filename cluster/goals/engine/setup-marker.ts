@@ -21,7 +21,7 @@ export async function withInProgressMarker(
 }
 
 /** Returns whether the goal is completely set up. A partial setup can look like a solved goal. */
-export async function isGoalSetUp(cluster: GoalCluster): Promise<boolean> {
+export async function isSetupComplete(cluster: GoalCluster): Promise<boolean> {
   const { kvs } = await cluster.etcd({ call: 'range', key: inProgressKey });
   const namespace = await cluster.get('namespaces', cluster.namespace);
   return kvs.length === 0 && namespace !== undefined && hasGoalLabel(namespace);

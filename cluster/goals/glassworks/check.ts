@@ -19,6 +19,12 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('configmaps', 'settings', { data: { unit: 'Celsius' } });
 };
 
+/** The runtime gives this reason for a container that was running when its machine shut down. */
+export const isLostInRestart: GoalRules['isLostInRestart'] = async (cluster) => {
+  const statuses = (await cluster.get('pods', 'kiln'))?.status?.containerStatuses ?? [];
+  return statuses.some(({ state }) => state?.terminated?.reason === 'Unknown');
+};
+
 /** `gauge` must have started again, beside the original `firing`. */
 export const check: GoalRules['check'] = async (cluster) => {
   const { firingId } = await readGoalState<State>(cluster);

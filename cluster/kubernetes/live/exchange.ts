@@ -63,7 +63,7 @@ export interface TapFilter {
 
 /** A query to a component from outside the core. */
 export interface ComponentQuery {
-  /** The component's name, such as `cluster DNS`. */
+  /** The component's name, such as `cluster DNS`, or `core` for an ID that changes on restart. */
   readonly to: string;
   /** Plain data in a format that the component defines. */
   readonly about: unknown;

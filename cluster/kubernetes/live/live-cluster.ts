@@ -193,6 +193,7 @@ export class LiveCluster {
       cluster: this.#cluster,
       front,
       random,
+      runId: seed,
       nodes: this.#nodes,
       hostAddress: `${addresses.podsOf(1)}.254`,
       streams: this.#streams,

@@ -19,6 +19,8 @@ export interface RequestRouterOptions {
   readonly switches: ComponentSwitches;
   readonly tap: CallTap;
   readonly random: Random;
+  /** Differs on every start of the core. */
+  readonly runId: number;
   /** An unused Pod IP on node-1. The host reaches cluster IPs as if it were that Pod. */
   readonly hostAddress: string;
 }
@@ -59,6 +61,7 @@ export class RequestRouter {
     if ('goalTap' in request) return { id, told: this.#options.tap.listenForGoal(request.goalTap) };
     if ('question' in request) {
       const { to, about } = request.question;
+      if (to === 'core') return { id, told: this.#options.runId };
       return { id, told: cluster.queryComponent(to, about) ?? null };
     }
     if ('externalResponse' in request)

@@ -60,7 +60,7 @@ async function openGoalShell(shell: string): Promise<Terminal> {
     await terminal.waitFor(expected);
     terminal.send(key);
   }
-  await terminal.waitFor(/^The ship.*press h\.\n.*[$#%>]\s+$/s);
+  await terminal.waitFor(/^The ship.*start over\.\n.*[$#%>]\s+$/s);
   return terminal;
 }
 
@@ -82,7 +82,7 @@ describe.runIf(hasTmux())("a goal's shell", () => {
     terminal.send('kubectl config set-credentials nora --token=secret; exit', 'Enter');
     await terminal.waitFor('s shell');
     terminal.send('s');
-    await terminal.waitFor('For a hint');
+    await terminal.waitFor('h for a hint');
     terminal.send('pwd; kubectl config get-users; kubectl -n default get service -o name', 'Enter');
     await terminal.waitFor(/my-cluster\n.*nora.*service\/kubernetes/s);
     terminal.send(`kubectl patch cm aurora -p '{"metadata":{"finalizers":null}}'`, 'Enter');

@@ -40,10 +40,10 @@ it('shows hints in order, and starts over when the goal is set up again', () => 
 const kubectlPath = (await findClients(newest))?.kubectl;
 
 it.runIf(kubectlPath)("records a goal as reached once it's solved with kubectl", async () => {
-  goal('harbor', '--no-wait');
+  expect(goal('harbor', '--no-wait').out).toContain('To start over');
   expect(goal('harbor', '--check')).toMatchObject({
     code: 1,
-    out: expect.stringContaining('Not yet'),
+    out: expect.stringMatching(/Not yet.*To start over/s),
   });
   const kubeconfig = readFileSync(join(workspace, '.course', 'cluster', 'kubeconfig'), 'utf8');
   const patch = ['-p', '{"metadata":{"finalizers":null}}', '--type=merge'];

@@ -47,6 +47,7 @@ import {
   formatMissing,
   formatModelSolution,
   formatQuitMessage,
+  formatStartOver,
   formatWrongTerminal,
   renderMarkdown,
 } from './wording.ts';
@@ -244,7 +245,12 @@ async function checkGoal(
   if (!isSetUp)
     throw new UsageError(
       t('The "{name}" goal isn\'t set up on your cluster.', { name }),
-      t('To start it, run: npx course cluster goal {name}', { name }),
+      rules.isLostInRestart
+        ? t(
+            'A restart of the cluster undoes its setup. To start it, run: npx course cluster goal {name}',
+            { name },
+          )
+        : t('To start it, run: npx course cluster goal {name}', { name }),
     );
   const judge = new GoalJudge(cluster, rules);
   const missing = await judge.checkOnRequest(() => {
@@ -253,7 +259,7 @@ async function checkGoal(
     void waitForInterrupt().then(() => controller.abort());
     return { onProgress: (text) => print(renderMarkdown(text)), interrupt: controller.signal };
   });
-  if (missing !== undefined) print(formatMissing(missing));
+  if (missing !== undefined) print(formatMissing(missing) + formatStartOver(name));
   return { isReached: missing === undefined, debrief: judge.debrief };
 }
 

@@ -22,7 +22,11 @@ export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string): str
       )
     : `${t("Then check whether you've reached the goal:")}\n\n${formatShellBlock(`npx course cluster goal ${name} --check`)}`;
   const instructions = `${throwaway ? t(throwawayAdvice) : t('Work in a second terminal:')}\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}${formatNamespaceNote(goal)}\n\n${closing}`;
-  return `${renderMarkdown(`# ${title}\n\n${addGoalNotice(goal, goal.task)}\n\n${instructions}`)}\n`;
+  return `${renderMarkdown(`# ${title}\n\n${addGoalNotice(goal, goal.task)}\n\n${instructions}`)}\n${formatStartOver(name)}\n`;
+}
+
+export function formatStartOver(name: string): string {
+  return renderMarkdown(t('To start over, run `npx course cluster goal {name}`.', { name }));
 }
 
 const throwawayAdvice = msg(

@@ -143,7 +143,7 @@ it('starts the shell with the task and the latest hint', async () => {
   await openGoal();
   const runShell = vi.spyOn(app.ports.goals, 'runShell');
   await app.pressSlowly('enter', 'h', 'h', 's');
-  expect(runShell.mock.lastCall![1]).toMatch(/Find out why\.\s+\*\*Hint 2.*namespace `mill`/s);
+  expect(runShell.mock.lastCall![1]).toMatch(/Find out why\.\s+\*\*Hint 2.*`mill`.*start over/s);
 });
 
 it('Esc explains how to remove a goal, reopening resumes it, and x removes it', async () => {

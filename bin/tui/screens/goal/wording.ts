@@ -22,9 +22,9 @@ export const messages = {
     'Press `s` to look around the cluster, or `x` to delete it. It also goes away when you quit, or after an hour.',
   ),
   temporaryCluster: msg('This goal uses a temporary cluster that is deleted when you quit.'),
-  shell: msg('Press s to work on this in a shell.'),
+  shell: msg('Press s for a shell, or R to start over.'),
   shellHelp: ({ name }: Goal) =>
-    t('You are in the namespace `{name}`. For a hint, run `exit` and press `h`.', { name }),
+    t('Namespace: `{name}`. After `exit`, press `h` for a hint or `R` to start over.', { name }),
   leaveShell: msg('Run `exit` to return to the goal screen.'),
   hint: (number: number, { hints }: Goal) =>
     `**${t('Hint {number} of {total}.', { number, total: hints.length })}**`,

@@ -1,12 +1,13 @@
 import type { ObjectEvent, Service, Stored } from 'course/kit';
-import type { ClusterClient } from '../../../client/cluster-client.ts';
-import { simulateCluster } from '../../../client/simulate-cluster.ts';
-import type { SimulatedBackend } from '../../../client/simulated-backend.ts';
+import { ClusterClient } from '../../../client/cluster-client.ts';
+import { simulatedClusterOptions } from '../../../client/simulate-cluster.ts';
+import { SimulatedBackend } from '../../../client/simulated-backend.ts';
 import { expressions } from '../../../kubernetes/apiserver/cel/compile.ts';
 import { serializeSnapshot } from '../../../kubernetes/etcd/saved/snapshot.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
 import type { Mistake } from '../../../kubernetes/live/component-switches.ts';
 import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
+import { LiveCluster, type LiveClusterOptions } from '../../../kubernetes/live/live-cluster.ts';
 import type { ClusterParts } from '../../../kubernetes/parts.ts';
 import { readSnapshotFile } from '../../../servers/etcd/snapshot/read-snapshot-file.ts';
 import { saveSnapshot } from '../../../servers/etcd/snapshot/save-snapshot.ts';
@@ -33,6 +34,8 @@ export class GoalHarness implements GoalConnection {
   readonly #parts: ClusterParts;
   readonly #backups = new Map<string, Buffer>();
   readonly #outageStore = createMemoryOutageStore();
+  #core!: LiveCluster;
+  #options!: LiveClusterOptions;
   #client!: ClusterClient;
   #backend!: SimulatedBackend<GoalTestMachine>;
   #daemon!: SimulatedDaemon;
@@ -70,11 +73,36 @@ export class GoalHarness implements GoalConnection {
     this.#startCluster(serializeSnapshot({ ...contents, term: 1, index: 1 }));
   }
 
+  /** Restarts the core, as a saved file does. `rebooted` also ends all containers, as `down` does. */
+  async restart({ rebooted }: Pick<LiveClusterOptions, 'rebooted'>): Promise<void> {
+    if (rebooted)
+      for (const machine of Object.values(this.#backend.machines)) {
+        for (const id of machine.running) machine.fail(id);
+        machine.takeEvents();
+      }
+    const seed = this.#options.seed + 1;
+    this.#startCore({ ...this.#options, now: this.#backend.now, seed, rebooted });
+    await this.advanceSeconds(20);
+  }
+
+  #startCore(options: LiveClusterOptions): void {
+    this.#options = options;
+    this.#core = new LiveCluster(this.#parts, options, { loadCel: () => expressions });
+  }
+
   #startCluster(snapshot: readonly string[] = [], mistake?: Mistake): void {
-    const overrides = { mistake, learnerExercises: this.learnerExercises };
-    const client = simulateCluster(this.#parts, GoalTestMachine, { snapshot, log: [] }, overrides, {
-      loadCel: () => expressions,
-    });
+    const runtimeStates = {};
+    const log: string[] = [];
+    const overrides = { mistake, learnerExercises: this.learnerExercises, runtimeStates };
+    this.#startCore({ ...simulatedClusterOptions, ...overrides, saved: { snapshot, log } });
+    const exchange: LiveCluster['exchange'] = (input) => {
+      const output = this.#core.exchange(input);
+      Object.assign(runtimeStates, output.runtimeStates);
+      log.push(...output.log);
+      return output;
+    };
+    const options = { ...this.#options, adminToken: 'you', Machine: GoalTestMachine };
+    const client = new ClusterClient(new SimulatedBackend({ exchange }, options));
     this.#client = client;
     this.#backend = client.backend;
     this.#daemon = new SimulatedDaemon(client.backend);
