@@ -68,12 +68,12 @@ export const decisions: Decisions<UpdateCall> = {
         Number(metadata?.resourceVersion) < Number(before?.result.metadata.resourceVersion),
     );
     return [
+      before && summarizeUpdate(before, t('This was the last write before yours.')),
       conflict && {
         asked: formatUpdate(conflict.args[0]),
         answered: '409 Conflict',
         meaning: t('Your version was out of date, so your registry rejected the write.'),
       },
-      before && summarizeUpdate(before, t('This was the last write before yours.')),
       change &&
         summarizeUpdate(
           change,

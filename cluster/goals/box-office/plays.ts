@@ -22,8 +22,8 @@ export const nearMiss: GoalAttempt = async (cluster, harness) => {
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /price=12 sold=141.* → 409 Conflict$/,
   /price=10 sold=142/,
+  /price=12 sold=141.* → 409 Conflict$/,
   /price=12 sold=142", resourceVersion: "\d+" }\) → resourceVersion \d+$/,
   /price=12 sold=143/,
 ];

@@ -24,7 +24,7 @@ export const messages = {
   temporaryCluster: msg('This goal uses a temporary cluster that is deleted when you quit.'),
   shell: msg('Press s for a shell, or R to start over.'),
   shellHelp: ({ name }: Goal) =>
-    t('Namespace: `{name}`. After `exit`, press `h` for a hint or `R` to start over.', { name }),
+    t('Namespace: `{name}`. Run `exit`, then `h` for a hint or `R` to start over.', { name }),
   leaveShell: msg('Run `exit` to return to the goal screen.'),
   hint: (number: number, { hints }: Goal) =>
     `**${t('Hint {number} of {total}.', { number, total: hints.length })}**`,
