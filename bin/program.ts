@@ -305,12 +305,12 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
 
   command(
     'solution <exercise>',
-    "show the reference solution once you've passed",
+    'show the solution after a pass or a last hint',
     'npx course solution etcd/mvcc-store',
   )
     .helpGroup(helpGroups.stuck)
     .addOption(workspaceOption())
-    .option('--unlock', 'for teachers: show it without passing first')
+    .option('--unlock', 'for teachers: show it at any time')
     .action(run(async () => (await import('./commands/solution.ts')).solution));
 
   command(

@@ -287,6 +287,16 @@ export async function playUnfinished(
   return scenes.playUnfinished(scene, root, signal, onEvent, failingStep);
 }
 
+/** Plays a scene on a simulated cluster with files that have passed, and returns all events. */
+export async function playPassed(
+  scene: Scene,
+  root: string,
+  signal: AbortSignal,
+  onEvent: (event: SceneEvent) => void,
+): Promise<SceneEvent[]> {
+  return (await import('./scenes/rehearse-scene.ts')).playPassed(scene, root, signal, onEvent);
+}
+
 /** Plays an exercise's scene on a simulated cluster and returns its authoring errors. */
 export async function checkExerciseScene(exercise: Exercise): Promise<AuthorError[]> {
   return (await import('./scenes/check-scene.ts')).checkExerciseScene(exercise);

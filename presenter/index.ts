@@ -7,6 +7,7 @@ export {
   type FileStats,
   findDueEnding,
   findEnding,
+  findLastCoreMilestone,
   isEndingDue,
   type StatsByExercise,
   summarizeBuilt,
@@ -15,6 +16,7 @@ export { renderBuiltPage, saveBuiltPage } from './built/built-page.ts';
 export { builtWords } from './built/wording.ts';
 export { catchDiskErrors, logAndDescribeError } from './error-reporting.ts';
 export { classifyVerdict, type VerdictKind } from './exercise/classify-verdict.ts';
+export { chooseDemo, type Demo } from './exercise/demo.ts';
 export {
   createTypeCheck,
   startTypeCheck,
@@ -31,6 +33,7 @@ export { getGroupHints, type OpenHints, requestHint, suggestHintGroup } from './
 export { PreviewRenderer } from './exercise/preview-renderer.ts';
 export { readReferenceSolution } from './exercise/reference-solution.ts';
 export { startsWithPreview } from './exercise/starts-with-preview.ts';
+export { adviseAfterHints, describeSolutionLock, type StuckAdvice } from './exercise/stuck.ts';
 export { verdictSymbol } from './exercise/verdict-symbol.ts';
 export { findItem, lookUpExercise } from './find-item.ts';
 export { type KitType, type KitTypes, listKitImports, searchKit } from './kit-types/kit-type.ts';
@@ -79,7 +82,7 @@ export { createRegradePort } from './ports/regrade-port.ts';
 export { createSimulatorPort } from './ports/simulator-port.ts';
 export { createWorkspacePort } from './ports/workspace-port.ts';
 export type { RunnerAction } from './runner-action.ts';
-export { findSceneFailure } from './scene/find-scene-failure.ts';
+export { findSceneFailures } from './scene/find-scene-failures.ts';
 export { sanitizeSceneEvent } from './scene/sanitize-scene-event.ts';
 export { ScenePlayer } from './scene/scene-player.ts';
 export {

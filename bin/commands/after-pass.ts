@@ -1,5 +1,5 @@
 import { warmUpId } from '../../content/index.ts';
-import { type Exercise, readGuide, storyId } from '../../exercises/index.ts';
+import { type Exercise, readGuide } from '../../exercises/index.ts';
 import { type Grader, listSimulationParts, type ResultRecord } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
@@ -14,8 +14,13 @@ import {
   readVerdict,
   scoreAssignment,
 } from '../../learner/index.ts';
-import { UsageError } from '../../platform/index.ts';
-import { builtWords, findDueEnding, hasPassingVersionToRestore } from '../../presenter/index.ts';
+import { isWindows, UsageError } from '../../platform/index.ts';
+import {
+  builtWords,
+  chooseDemo,
+  findDueEnding,
+  hasPassingVersionToRestore,
+} from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { readCurrentProgress } from '../status.ts';
 import { describeCheckpointObstacle } from './cluster/installed-programs.ts';
@@ -117,11 +122,23 @@ function suggestCheckpoint(
   return [t('Take its ten-minute checkpoint: npx course quiz checkpoint-{number}', { number })];
 }
 
-function suggestWatching({ id, hasScene }: Exercise): string[] {
-  if (hasScene) return [t('Watch your code in action: npx course scene {id}', { id })];
-  return listSimulationParts(storyId).includes(id)
-    ? [t('Run your code in your cluster: npx course cluster up')]
-    : [];
+function suggestWatching(exercise: Exercise): string[] {
+  const { id, lesson } = exercise;
+  switch (chooseDemo(exercise, listSimulationParts)) {
+    case 'scene':
+      return [t('Watch your code in action: npx course scene {id}', { id })];
+    case 'simulation':
+      return [t('Watch your code in action: npx course simulate {id}', { id })];
+    case 'commands':
+      return [
+        t("Try the lesson's commands: npx course read {lesson}", { lesson }),
+        isWindows
+          ? t('To run the commands with your file, you need WSL.')
+          : t('Run them with your file: npx course cluster up && npx course cluster shell'),
+      ];
+    case 'none':
+      return [];
+  }
 }
 
 function suggestGuide(exercise: Exercise): string[] {

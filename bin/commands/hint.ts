@@ -10,18 +10,26 @@ import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../ex
 import { translateStepTitle } from '../../grader/index.ts';
 import {
   exerciseProgress,
+  itemAfter,
   type LearnerSession,
   readVerdict,
   revealHint,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { evaluateBySteps, findExercise, suggestHintGroup } from '../../presenter/index.ts';
+import {
+  adviseAfterHints,
+  evaluateBySteps,
+  findExercise,
+  findLastCoreMilestone,
+  suggestHintGroup,
+} from '../../presenter/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
-import { getPageStyle, printColored } from '../terminal.ts';
+import { getPageStyle, printColored, printText } from '../terminal.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 interface HintOptions {
   readonly group?: string;
@@ -49,6 +57,31 @@ export async function hint(
   printColored(
     formatHint(groupHints, level, formatNextCommand(exercise, options), await loadWording(file)),
   );
+  printText(addWorkspaceFlag(formatStuckAdvice(session, exercise, groupHints, level), options));
+}
+
+/** Returns what follows a group's last hint, or an empty string after any other. */
+function formatStuckAdvice(
+  session: LearnerSession,
+  { id }: Exercise,
+  ladder: HintLadder,
+  revealed: number,
+): string {
+  const course = { outline: session.outline, progress: session.progress.read() };
+  const advice = adviseAfterHints(id, { hints: [ladder] }, { ...ladder, revealed }, course);
+  if (!advice) return '';
+  const commands = [
+    t('See the solution: npx course solution {id}', { id }),
+    t('Move on: {command}', { command: `npx course ${findCommandAfter(session, id)}` }),
+  ];
+  return `\n${[advice.text, ...(advice.offersSolution ? commands : [])].join('\n')}\n`;
+}
+
+function findCommandAfter({ outline, progress }: LearnerSession, id: string): string {
+  if (findLastCoreMilestone(outline)?.id === id) return 'scene finale';
+  const next = itemAfter(outline, progress.read(), { kind: 'exercise', id });
+  if (!next) return 'list';
+  return `${next.kind === 'lesson' ? 'read' : 'brief'} ${next.id}`;
 }
 
 /**

@@ -1,6 +1,11 @@
-import { hasPassed, markSolutionSeen } from '../../learner/index.ts';
+import { readHints } from '../../exercises/index.ts';
+import { findAssignmentOf, markSolutionSeen } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { findExercise, readReferenceSolution } from '../../presenter/index.ts';
+import {
+  describeSolutionLock,
+  findExercise,
+  readReferenceSolution,
+} from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
@@ -10,16 +15,20 @@ interface SolutionOptions {
   readonly workspace?: string;
 }
 
-/** Prints the reference solution once the learner has passed. */
+/** Prints the reference solution once the learner has passed or run out of hints. */
 export async function solution(id: string, { unlock, workspace }: SolutionOptions): Promise<void> {
   const session = await openSession(workspace);
   const exercise = findExercise(session.catalog, id, session.workspace);
-  const { progress } = session;
+  const { outline, progress } = session;
   if (!unlock) await readCurrentProgress({ ...session, catalog: [exercise] });
-  if (!unlock && !hasPassed(progress.read(), exercise.id))
+  const text = { hints: readHints(exercise) };
+  const lock = describeSolutionLock(exercise.id, text, { outline, progress: progress.read() });
+  if (lock && !unlock)
     throw new UsageError(
-      t('The reference solution for {id} unlocks once you pass the exercise.', { id: exercise.id }),
-      t('If you\'re stuck, run "npx course hint {id}".', { id: exercise.id }),
+      lock,
+      findAssignmentOf(outline, exercise.id)
+        ? t("If you're stuck, ask your teacher.")
+        : t('If you\'re stuck, run "npx course hint {id}".', { id: exercise.id }),
     );
   progress.update((before) => markSolutionSeen(before, exercise.id));
   process.stdout.write(readReferenceSolution(exercise));

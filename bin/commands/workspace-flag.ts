@@ -16,7 +16,7 @@ export function addWorkspaceFlag(text: string, { workspace }: WorkspaceOption): 
   const cwd = process.cwd();
   const flag = ` --workspace ${quotePath(resolve(cwd, workspace), cwd)}`;
   return text.replace(
-    /npx course (cluster [a-z]+|reset [\w/-]+|undo|scene|built|quiz)/g,
+    /npx course (cluster [a-z]+|reset [\w/-]+|undo|scene|simulate|solution|list|built|quiz)/g,
     (command) => command + flag,
   );
 }

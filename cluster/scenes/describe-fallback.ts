@@ -14,6 +14,11 @@ export function describeTakeover(missing: Task, actsShown: number): string {
     : t("You haven't written {task} yet, so this scene uses the reference solution.", { task });
 }
 
+/** Names the exercises that run the reference solution in a scene with several files. */
+export function describeReferences(ids: readonly string[]): string {
+  return t('The reference solution stands in for {exercises}.', { exercises: joinItems(ids) });
+}
+
 /** Builds the end event for a file that got through the scene, but still lacks `next`. */
 export function createUnfinishedEnd(next: Task, failingStep?: Step): SceneEnd {
   const text = joinSentences([

@@ -33,6 +33,7 @@ const [controller, store] = [msg('scene::controller'), msg('etcd store')];
 const components = [
   {
     name: controller,
+    exercise: 'controllers/replicaset',
     call: 'ReplicaSetController.sync',
     gets: msg('watch: 1 Pod wanted'),
     did: msg('requested it'),
@@ -40,38 +41,50 @@ const components = [
   {
     name: 'apiserver',
     from: controller,
+    exercise: 'apiserver/registry',
     call: 'Registry.create',
     gets: msg('scene::create a Pod'),
     did: msg('named it'),
   },
-  { name: store, call: 'MvccStore.write.put', gets: 'put', did: msg('saved it') },
+  {
+    name: store,
+    exercise: 'etcd/mvcc-store',
+    call: 'MvccStore.write.put',
+    gets: 'put',
+    did: msg('saved it'),
+  },
   {
     name: msg('etcd watch hub'),
     from: store,
+    exercise: 'etcd/watch',
     call: 'WatchHub.drain',
     gets: msg('a new revision'),
     did: msg('notified the apiserver'),
   },
   {
     name: msg('scene::informer'),
+    exercise: 'controllers/informer-workqueue',
     call: onAdd,
     gets: msg('watch: a new Pod'),
     did: msg('cached it'),
   },
   {
     name: msg('scene::scheduler'),
+    exercise: 'scheduler/node-resources-fit',
     call: 'filterResources',
     gets: msg('watch: a pending Pod'),
     did: msg('found room'),
   },
   {
     name: 'kubelet',
+    exercise: 'kubelet/compute-pod-actions',
     call: 'computePodActions',
     gets: msg('watch: a Pod for your node'),
     did: msg('started it'),
   },
   {
     name: msg('scene::proxy'),
+    exercise: 'proxy/service-proxy',
     call: 'iptablesRules',
     gets: msg('watch: a new endpoint'),
     did: msg('routes traffic to it'),
@@ -79,78 +92,76 @@ const components = [
 ] as const;
 
 /**
- * The course's final scene, a narrated demo in which one Pod passes through the eight components
- * that the learner wrote. `listens` names the calls to record for each exercise, and each
- * `journey.next` waits for one of them and explains it.
+ * Creates the final scene, a narrated demo in which one Pod passes through the core path's eight
+ * components. The learner wrote all but those in `references`.
  */
-export const scene: Scene = {
-  listens: {
-    'controllers/replicaset': ['ReplicaSetController.sync'],
-    'apiserver/registry': ['Registry.create'],
-    'etcd/mvcc-store': ['MvccStore.write.put'],
-    'etcd/watch': ['WatchHub.drain'],
-    'controllers/informer-workqueue': [onAdd],
-    'scheduler/node-resources-fit': ['filterResources'],
-    'kubelet/compute-pod-actions': ['computePodActions'],
-    'proxy/service-proxy': ['iptablesRules'],
-  },
-  async play(stage) {
-    const journey = new Journey(stage);
-    await stage.step(
-      t('The scene creates a Service and a Deployment that wants one Pod.'),
-      createServiceCommand,
-      createWebCommand(1),
-    );
-    const address = await createService(stage);
-    await stage.cluster.create('deployments', webDeployment(1));
-    const created = summarizeSync(
-      t('Your controller watches the apiserver, and sees that a Pod is missing.'),
-    );
-    const [name] = podsWritten(await journey.next(created), 'create');
-    await showStoring(journey, `/registry/pods/${stage.namespace}/${name}`);
-    const pods = await awaitReady(stage, 1);
-    const node = pods[0]!.spec!.nodeName!;
-    const meaning = t(
-      'The scheduler watches the apiserver for pending Pods. This one fits on {node}, and the scheduler records that choice in the apiserver.',
-      { node },
-    );
-    await journey.next((call: Call<[Pod, NodeInfo], Status>) =>
-      call.args[1].node.metadata?.name === node ? { ...summarizeFilter(call), meaning } : undefined,
-    );
-    const noticed = t("The kubelet watches the apiserver, and sees the scheduler's choice there.");
-    const started = stage.isSimulated
-      ? t('Your function tells the kubelet to start the container.')
-      : t('Your function tells the kubelet to start a real process.');
-    await journey.next((call: ActionsCall) =>
-      summarizeActions(call, joinSentences([noticed, started])),
-    );
-    await journey.next(
-      summarizeRules(
-        address,
-        pods,
-        t(
-          "The proxy watches the apiserver, and sees the ready Pod as a new endpoint. Your rules route the Service's traffic to it.",
-        ),
+export function createFinale(references: readonly string[]): Scene {
+  const listens = Object.fromEntries(components.map(({ exercise, call }) => [exercise, [call]]));
+  return { listens, references, play: (stage) => play(stage, references) };
+}
+
+/** Each `journey.next` waits for one component's call and explains it. */
+async function play(stage: Stage, references: readonly string[]): Promise<string> {
+  const journey = new Journey(stage, references);
+  await stage.step(
+    t('The scene creates a Service and a Deployment that wants one Pod.'),
+    createServiceCommand,
+    createWebCommand(1),
+  );
+  const address = await createService(stage);
+  await stage.cluster.create('deployments', webDeployment(1));
+  const created = summarizeSync(
+    t('Your controller watches the apiserver, and sees that a Pod is missing.'),
+  );
+  const [name] = podsWritten(await journey.next(created), 'create');
+  await showStoring(journey, `/registry/pods/${stage.namespace}/${name}`);
+  const pods = await awaitReady(stage, 1);
+  const node = pods[0]!.spec!.nodeName!;
+  const meaning = t(
+    'The scheduler watches the apiserver for pending Pods. This one fits on {node}, and the scheduler records that choice in the apiserver.',
+    { node },
+  );
+  await journey.next((call: Call<[Pod, NodeInfo], Status>) =>
+    call.args[1].node.metadata?.name === node ? { ...summarizeFilter(call), meaning } : undefined,
+  );
+  const noticed = t("The kubelet watches the apiserver, and sees the scheduler's choice there.");
+  const started = stage.isSimulated
+    ? t('Your function tells the kubelet to start the container.')
+    : t('Your function tells the kubelet to start a real process.');
+  await journey.next((call: ActionsCall) =>
+    summarizeActions(call, joinSentences([noticed, started])),
+  );
+  await journey.next(
+    summarizeRules(
+      address,
+      pods,
+      t(
+        "The proxy watches the apiserver, and sees the ready Pod as a new endpoint. Your rules route the Service's traffic to it.",
       ),
-    );
-    await stage.step(
-      t('The scene sends a request to the Service.'),
-      `curl http://${address}:${servicePort}`,
-    );
-    const responder = await stage.visit(address, servicePort);
-    const request = {
-      from: t('scene::proxy'),
-      to: shortName(name!),
-      label: t('scene::a request'),
-      mine: true,
-    };
-    stage.narrate(
-      responder ? t('{pod} responds.', { pod: shortName(responder) }) : t('There is no response.'),
-      request,
-    );
-    return t('One Pod just passed through eight Kubernetes components, and you wrote all eight.');
-  },
-};
+    ),
+  );
+  await stage.step(
+    t('The scene sends a request to the Service.'),
+    `curl http://${address}:${servicePort}`,
+  );
+  const responder = await stage.visit(address, servicePort);
+  const request = {
+    from: t('scene::proxy'),
+    to: shortName(name!),
+    label: t('scene::a request'),
+    mine: !references.includes('proxy/service-proxy'),
+  };
+  stage.narrate(
+    responder ? t('{pod} responds.', { pod: shortName(responder) }) : t('There is no response.'),
+    request,
+  );
+  const count = components.length - references.length;
+  return references.length === 0
+    ? t('One Pod just passed through eight Kubernetes components, and you wrote all eight.')
+    : t('One Pod just passed through eight Kubernetes components, and you wrote {count} of them.', {
+        count,
+      });
+}
 
 /**
  * Tracks which component is being narrated. The cluster runs ahead of the narration, so the picture
@@ -160,7 +171,7 @@ class Journey {
   readonly #stage: Stage;
   #index = -1;
 
-  constructor(stage: Stage) {
+  constructor(stage: Stage, references: readonly string[]) {
     this.#stage = stage;
     stage.draw(({ nodes, waiting }) => {
       const node = nodes.find(({ pods }) => pods.length > 0);
@@ -175,9 +186,9 @@ class Journey {
         ({ name }): PodPicture => ({ name: shortName(name), state }),
       );
       return {
-        parts: components.map(({ name, did }) => ({
+        parts: components.map(({ name, exercise, did }) => ({
           name: t(name),
-          mine: true,
+          mine: !references.includes(exercise),
           note: hasReached(name) ? t(did) : '',
         })),
         nodes: node && hasReached('scene::scheduler') ? [{ ...node, pods }] : [],

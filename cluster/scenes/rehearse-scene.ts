@@ -72,7 +72,7 @@ export async function playUnfinished(
 
 /**
  * Plays a scene on a simulated cluster with files that have passed, for hosts that can't run a live
- * cluster.
+ * cluster, and for a scene with `references`, whose calls a live cluster doesn't record.
  */
 export function playPassed(
   scene: Scene,
@@ -106,7 +106,7 @@ async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<Scen
   // The story simulation uses every exercise in the cluster, so take the list from there. Importing
   // `partNames` would pull the cluster's code into the site's bundle.
   const ids = [...listSimulationParts(storyId), ...ownIds];
-  const learnerBundle = await buildSceneBundle(root, ids, ownIds, fallback);
+  const learnerBundle = await buildSceneBundle(root, ids, ownIds, fallback, scene.references);
   const cleanups: (() => void)[] = [];
   const close = () => {
     for (const cleanup of cleanups) cleanup();

@@ -23,27 +23,21 @@ export interface SceneBundle
 const noFallback = { standIns: new Map(), isUnwritten: false, firstTask: '' };
 
 /**
- * Bundles the exercises `ids` for a sandbox. Those in `ownIds` come from the workspace `root`, and
- * their calls are recorded. Throws SubmissionProblem.
+ * Bundles the exercises `ids` for a sandbox. Calls to those in `ownIds` are recorded, and they come
+ * from the workspace `root` unless they're in `references`. Throws SubmissionProblem.
  */
 export async function buildSceneBundle(
   root: string,
   ids: readonly string[],
   ownIds: readonly string[],
   fallback: FallbackMode,
+  references: readonly string[] = [],
 ): Promise<SceneBundle> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
   const [core, files] = [await readCoreCode(), new LearnerFileCache(root)];
-  const bundle = await buildCoreBundle(core, { exercises, learnerIds: ownIds, files });
-  if (fallback === 'none') return { ...bundle, ...noFallback };
-  if (fallback === 'all') {
-    const { importModule, locate } = await buildCoreBundle(core, {
-      exercises,
-      learnerIds: [],
-      files,
-    });
-    return { ...bundle, importModule, locate, ...noFallback };
-  }
+  const learnerIds = fallback === 'all' ? [] : ownIds.filter((id) => !references.includes(id));
+  const bundle = await buildCoreBundle(core, { exercises, learnerIds, recordedIds: ownIds, files });
+  if (fallback !== 'unwritten') return { ...bundle, ...noFallback };
   const exercise = exercises.find(({ id }) => id === ownIds[0])!;
   const { entry } = await files.load(exercise);
   const source = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');

@@ -5,7 +5,12 @@ import type { Step } from '../../grader/index.ts';
 import { joinSentences, t } from '../../text/messages.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import { createUnfinishedEnd, describeTakeover, formatSteps } from './describe-fallback.ts';
+import {
+  createUnfinishedEnd,
+  describeReferences,
+  describeTakeover,
+  formatSteps,
+} from './describe-fallback.ts';
 import { performScene } from './perform-scene.ts';
 import { performStandalone } from './perform-standalone.ts';
 import type { InstrumentedFile, Task } from './reference-fallback.ts';
@@ -129,9 +134,19 @@ async function simulatePassed(
   setup: SceneSetup,
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
-  const text = t('Your code runs on a simulated cluster with fake machines.');
+  const { references = [] } = scene;
+  const text =
+    references.length > 0
+      ? describeReferences(references)
+      : t('Your code runs on a simulated cluster with fake machines.');
   onEvent({ kind: 'preparing', text, cast: { standIns: [] } });
-  const { end, sentence } = await playOnce(scene, setup, false, onEvent);
+  const { end, sentence } = await playOnce(scene, setup, false, (event) =>
+    onEvent(
+      event.kind === 'call' && references.includes(event.exercise)
+        ? { ...event, stoodIn: 'all', meaning: describeReferences([event.exercise]) }
+        : event,
+    ),
+  );
   return { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text };
 }
 

@@ -15,6 +15,8 @@ export interface CoreBundleOptions {
   readonly exercises: readonly Exercise[];
   /** The exercises that use the learner's file instead of the reference solution. */
   readonly learnerIds: readonly string[];
+  /** The exercises whose calls can be recorded. Defaults to `learnerIds`. */
+  readonly recordedIds?: readonly string[];
   readonly files: LearnerFileCache;
   /** The source code of a Mistake that a goal injects. */
   readonly mistake?: string | undefined;
@@ -47,7 +49,7 @@ const maxStackChars = 16_384;
  */
 export async function buildCoreBundle(
   core: string,
-  { exercises, learnerIds, files, mistake }: CoreBundleOptions,
+  { exercises, learnerIds, recordedIds = learnerIds, files, mistake }: CoreBundleOptions,
 ): Promise<CoreBundle> {
   const parts = new Map<string, EntryFile>();
   const readers = new Map<string, Submission>();
@@ -61,7 +63,7 @@ export async function buildCoreBundle(
     readers.set(entry.file, submission);
   }
   return {
-    entryCode: generateEntryCode(exercises, learnerIds, mistake),
+    entryCode: generateEntryCode(exercises, recordedIds, mistake),
     parts: [...parts.keys()],
     async importModule(from, specifier) {
       if (from === entryFile && (specifier === 'expressions' || specifier === 'yaml'))

@@ -36,6 +36,8 @@ export interface Scene {
    * `msg('scene::the store')` for "your store".
    */
   readonly referenceName?: string;
+  /** The exercises in `listens` that run the reference solution. Only the finale has any. */
+  readonly references?: readonly string[];
   /** Plays the scene. Returns the closing sentence for a passing file, or the mismatch. */
   play(stage: Stage): Promise<string | Mismatch>;
 }

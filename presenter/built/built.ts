@@ -4,18 +4,21 @@ import {
   clusterItems,
   type ExerciseItem,
   getRecommendedOrder,
+  isCheckpointPending,
   isDone,
   itemsOf,
+  listMilestones,
+  type Milestone,
   nextItem,
   type Outline,
   type OutlineItem,
 } from '../../learner/index.ts';
 
 /**
- * The two finish lines a learner can reach: the end of the core path (`short-way`, as stored in the
- * progress file) and the end of the whole course.
+ * The finish lines that a learner can reach, as stored in the progress file: the end of the core
+ * path with some exercises left (`moved-on`) or none (`short-way`), and the end of the whole course.
  */
-export type Ending = 'short-way' | 'course';
+export type Ending = 'moved-on' | 'short-way' | 'course';
 
 /** A summary of the cluster components that a learner has written. */
 export interface BuiltSummary {
@@ -55,20 +58,35 @@ export function summarizeBuilt(outline: Outline, progress: Progress): BuiltSumma
 export function findEnding(outline: Outline, progress: Progress): Ending | null {
   if (areAllExercisesPassed(clusterItems(outline), progress)) return 'course';
   const corePath = itemsOf(outline).filter(({ heart }) => heart);
-  return areAllExercisesPassed(corePath, progress) ? 'short-way' : null;
+  if (areAllExercisesPassed(corePath, progress)) return 'short-way';
+  // Anyone can open the last checkpoint, so leaving it only counts with most of the path built.
+  const exercises = filterExercises(corePath);
+  if (exercises.filter((item) => isDone(item, progress)).length <= exercises.length / 2)
+    return null;
+  const last = findLastCoreMilestone(outline);
+  return last && !isCheckpointPending(last, progress) ? 'moved-on' : null;
+}
+
+/** Returns the milestone that the finale follows. */
+export function findLastCoreMilestone(outline: Outline): Milestone | undefined {
+  return listMilestones(outline).findLast(({ items }) => items.some(({ heart }) => heart));
 }
 
 /**
  * Returns whether to show an ending page next: the learner's latest pass reached the ending, they
- * haven't seen its page, and they haven't started anything since.
+ * haven't seen its page, and they haven't started anything since. An ending without a pass is due
+ * until they've seen any ending or left the core path.
  */
 export function isEndingDue(outline: Outline, progress: Progress): boolean {
   const { current, exercises, lessons, place } = progress;
-  if (current?.kind !== 'exercise' || progress.seenEnd === findEnding(outline, progress))
-    return false;
+  const ending = findEnding(outline, progress);
+  if (ending === 'moved-on')
+    return (
+      !progress.seenEnd && itemsOf(outline).some(({ id, heart }) => heart && id === current?.id)
+    );
+  if (current?.kind !== 'exercise' || progress.seenEnd === ending) return false;
   const { [current.id]: _, ...others } = exercises;
-  if (findEnding(outline, progress) === findEnding(outline, { ...progress, exercises: others }))
-    return false;
+  if (ending === findEnding(outline, { ...progress, exercises: others })) return false;
   const next = nextItem(outline, progress);
   if (!next) return true;
   const isOpen = place.screen === next.kind && place.id === next.id;

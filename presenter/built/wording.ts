@@ -8,10 +8,15 @@ import type { BuiltSummary, FileStats } from './built.ts';
  */
 export const builtWords = {
   get endings() {
-    return { 'short-way': t('The core path is complete'), course: t('Your cluster is complete') };
+    return {
+      'moved-on': t("You've reached the end of the core path"),
+      'short-way': t('The core path is complete'),
+      course: t('Your cluster is complete'),
+    };
   },
   get endingTitles() {
-    return { 'short-way': t('The end of the core path'), course: t('The end of the course') };
+    const corePath = t('The end of the core path');
+    return { 'moved-on': corePath, 'short-way': corePath, course: t('The end of the course') };
   },
   written: describeAuthorship,
   provided: describeProvided,

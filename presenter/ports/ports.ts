@@ -200,7 +200,7 @@ export interface WorkspacePort {
   isUntouched(exercise: string): boolean;
   /** Compares the learner's file with the stub or the reference solution. */
   diff(exercise: string, against: 'stub' | 'reference'): readonly DiffLine[];
-  /** Returns the source of the reference solution. Only called after the exercise has passed. */
+  /** Returns the source of the reference solution. Only called once it's unlocked. */
   solution(exercise: string): string;
   /** Lists the exercise's saved versions, newest first. */
   versions(exercise: string): readonly VersionSummary[];

@@ -3,9 +3,7 @@ import type { SceneEvent } from '../../cluster/index.ts';
 import { loadScene } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot, type ResultRecord } from '../../grader/index.ts';
-import { createRegradePort, findSceneFailure, sanitizeSceneEvent } from '../../presenter/index.ts';
-import { t } from '../../text/messages.ts';
-import { translateTitle } from '../workbench/translate-title.ts';
+import { createRegradePort, findSceneFailures, sanitizeSceneEvent } from '../../presenter/index.ts';
 
 /**
  * Plays a scene with the files in the workspace at `root`. In a browser, even passing files run on
@@ -18,20 +16,16 @@ export async function* playScene(
   signal: AbortSignal,
   verdict?: ResultRecord,
 ): AsyncIterable<SceneEvent> {
-  const scene = await loadScene(id);
-  const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
+  const { listens } = await loadScene(id);
+  const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in listens);
   const grader = verdict ? { regrade: () => [verdict] } : createRegradePort(root);
-  const failure = await findSceneFailure(grader, exercises, signal);
-  if (failure && exercises.length > 1) {
-    const { title, file } = translateTitle(failure.exercise);
-    const text = t('This scene runs your own code, so "{title}" ({file}) has to pass first.', {
-      title,
-      file,
-    });
-    yield { kind: 'end', ok: false, text };
-    return;
-  }
-  const play = failure ? playUnfinished : playPassed;
+  const failures = await findSceneFailures(grader, exercises, signal);
+  const scene = await loadScene(
+    id,
+    failures.map(({ exercise }) => exercise.id),
+  );
+  const [failure] = failures;
+  const play = failure && !scene.references ? playUnfinished : playPassed;
   const events = new ReadableStream<SceneEvent>({
     async start(stream) {
       const all = await play(scene, root, signal, (event) => stream.enqueue(event), failure?.step);

@@ -54,3 +54,12 @@ it('the core path ends with a checkpoint, the finale and the summary', () => {
   expect(after('finale', progress)).toBe('summary');
   expect(after('summary', progress)).toMatch(/^lesson\//);
 });
+
+it('the last checkpoint leads to the finale with one exercise left, but not with most left', () => {
+  const ids = getCorePath(outline).flatMap(({ kind, id }) => (kind === 'exercise' ? [id] : []));
+  const checkpoint = `checkpoint/${ids.at(-1)}`;
+  const progress = ids.slice(0, -1).reduce(pass, noProgress);
+  expect(after(checkpoint, progress)).toBe('finale');
+  expect(after(checkpoint, { ...progress, seenEnd: 'moved-on' })).not.toBe('finale');
+  expect(after(checkpoint, ids.slice(0, 2).reduce(pass, noProgress))).not.toBe('finale');
+});

@@ -14,6 +14,7 @@ import {
   type Outline,
   type OutlineItem,
   type Progress,
+  skipCheckpoint,
   titleOf,
 } from '../../learner/index.ts';
 import { isEndingDue } from '../../presenter/index.ts';
@@ -78,7 +79,8 @@ export function findNextRoute(
   const milestone = findDueCheckpoint(outline, progress);
   if (milestone && from.kind !== 'checkpoint' && from.id === progress.current?.id)
     return toCheckpointRoute(milestone);
-  if (from.kind !== 'summary' && isEndingDue(outline, progress)) return finale;
+  const afterLeaving = from.kind === 'checkpoint' ? skipCheckpoint(progress, from.id) : progress;
+  if (from.kind !== 'summary' && isEndingDue(outline, afterLeaving)) return finale;
   const item =
     from.kind === 'exercise' || from.kind === 'scene'
       ? itemAfter(outline, progress, { kind: 'exercise', id: from.id })

@@ -2,16 +2,11 @@ import { firstOutageId, storyId } from '../../exercises/index.ts';
 import { listSimulationParts } from '../../grader/index.ts';
 import { builtWords, summarizeBuilt } from '../../presenter/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
-import { msg, t } from '../../text/messages.ts';
+import { t } from '../../text/messages.ts';
 import { installAddress, lessonAddress } from '../frame/addresses.ts';
 import { inlineCodeMarkup } from './code-markup.ts';
 import { onAction } from './dom.ts';
 import type { Workbench } from './workbench.ts';
-
-const endingTitles = {
-  'short-way': msg('The core path is complete'),
-  course: msg('summary::Your cluster is complete'),
-};
 
 /** Shows the components that the learner has written. The core path and the course end here. */
 export function mountSummary(
@@ -31,7 +26,7 @@ export function mountSummary(
     ({ id, file, does }) =>
       markup`<li><a href="#${id}">${file}</a> <small>${builtWords.lines(stats[id]!)}${t('clauses::, ')}${builtWords.tests(stats[id]!)}</small><p>${inlineCodeMarkup(t(does ?? ''))}</p></li>`,
   );
-  host.innerHTML = markup`${ending && markup`<h2 class="pass">✓ ${t(endingTitles[ending])}</h2>`}
+  host.innerHTML = markup`${ending && markup`<h2 class="pass">✓ ${builtWords.endings[ending]}</h2>`}
 <p>${builtWords.written('You', passed.length, Object.values(stats))}</p>
 <p class="muted">${builtWords.provided(built, listSimulationParts(storyId))}</p>
 ${ending && onCallMarkup()}

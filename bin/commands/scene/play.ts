@@ -3,15 +3,17 @@ import {
   findCluster,
   loadScene,
   playLive,
+  playPassed,
   playUnfinished,
   type SceneEvent,
   startCluster,
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { isWindows } from '../../../platform/index.ts';
 import {
   createRegradePort,
-  findSceneFailure,
+  findSceneFailures,
   sanitizeSceneEvent,
 } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
@@ -23,7 +25,7 @@ type Emit = (event: SceneEvent) => void;
 
 /**
  * Plays a scene (a narrated demo of the learner's code) on the cluster of the workspace at `root`,
- * starting the cluster if needed. A file that doesn't pass plays on a simulated cluster instead.
+ * starting the cluster if needed. If a file doesn't pass, or on Windows, the cluster is simulated.
  * Never throws, and the last event is always `end`. Cleans up before returning if the signal aborts
  * or the consumer stops iterating.
  */
@@ -53,13 +55,19 @@ async function play(
   emit: Emit,
   signal: AbortSignal,
 ): Promise<SceneEvent> {
-  const scene = await loadScene(id);
+  const { listens } = await loadScene(id);
   const catalog = readCatalog(courseRoot);
-  const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
+  const exercises = catalog.filter((exercise) => exercise.id in listens);
   emit(words.checkingEvent(exercises));
-  const failure = await findSceneFailure(createRegradePort(root), exercises, signal);
-  if (failure && exercises.length > 1) return words.notPassingEvent(failure.exercise);
-  if (failure) return (await playUnfinished(scene, root, signal, emit, failure.step)).at(-1)!;
+  const failures = await findSceneFailures(createRegradePort(root), exercises, signal);
+  const scene = await loadScene(
+    id,
+    failures.map(({ exercise }) => exercise.id),
+  );
+  const [failure] = failures;
+  if (failure && !scene.references)
+    return (await playUnfinished(scene, root, signal, emit, failure.step)).at(-1)!;
+  if (failure || isWindows) return (await playPassed(scene, root, signal, emit)).at(-1)!;
   if (!(await findCluster(root))) {
     emit(words.startingEvent());
     const { own } = await chooseOwnParts(clusterTarget, catalog, { workspace: root });

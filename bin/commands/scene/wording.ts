@@ -21,16 +21,6 @@ export function stoppedEvent(): SceneEvent {
   return failureEvent(t('You stopped the scene.'));
 }
 
-/** Creates the event for a file that has never passed, or no longer passes. */
-export function notPassingEvent({ id, file }: Exercise): SceneEvent {
-  return failureEvent(
-    t(
-      "The scene needs your {file}, which doesn't currently pass. To see what fails: npx course grade {id}",
-      { file, id },
-    ),
-  );
-}
-
 export function startFailedEvent(error: Error): SceneEvent {
   return failureEvent(
     t('Your cluster failed to start: {error}. For help, run: npx course cluster up', {

@@ -1,6 +1,6 @@
 import { warmUpId } from '../../../content/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
-import { areAllExercisesPassed, findEnding } from '../../../presenter/index.ts';
+import { areAllExercisesPassed, findDueEnding, findEnding } from '../../../presenter/index.ts';
 import type { Outline, OutlineItem, Progress } from '../ports.ts';
 
 /**
@@ -20,6 +20,7 @@ export function findCompleted(
   before: Progress,
   after: Progress,
 ): Completed | null {
+  if (findDueEnding(outline, after) === 'moved-on') return { component: null };
   const isFirstPass = (id: string): boolean => hasPassed(after, id) && !hasPassed(before, id);
   if (!Object.keys(after.exercises).some(isFirstPass)) return null;
   const wasJustCompleted = (items: readonly OutlineItem[]) =>

@@ -24,7 +24,7 @@ import {
 } from '../../../grader/index.ts';
 import {
   createRegradePort,
-  findSceneFailure,
+  findSceneFailures,
   sanitizeSceneEvent,
 } from '../../../presenter/index.ts';
 import { nightly } from '../../support/nightly.ts';
@@ -130,7 +130,7 @@ describeBrowser((kind, binary) => {
     const [scene, root] = [await loadScene(id), writeWorkspace(files)];
     const { signal } = new AbortController();
     const exercises = Object.keys(scene.listens).map(findExercise);
-    const failure = await findSceneFailure(createRegradePort(root), exercises, signal);
+    const [failure] = await findSceneFailures(createRegradePort(root), exercises, signal);
     const installed = await (failure ? playUnfinished : playPassed)(
       scene,
       root,

@@ -1,11 +1,13 @@
 // Tests scenes as a learner sees them in the workbench. points.test.ts checks that their events
 // match the installed course's.
+
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
+import { readHints } from '../../../exercises/index.ts';
 import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
@@ -127,6 +129,22 @@ describeInBrowsers((context) => {
       );
     },
   );
+
+  it('a stuck learner gets the solution, and a finale with stand-ins', nightly, async () => {
+    const visitor = await context.visit('stuck', 'workbench.html#etcd/lease');
+    await visitor.click('#hints button', 'Show a hint');
+    const { levels } = readHints(
+      readCatalog(courseRoot).find(({ id }) => id === 'etcd/lease')!,
+    )[0]!;
+    for (const _ of levels.slice(1)) await visitor.click('#hints button', 'Next hint');
+    await visitor.waitFor('To move on, choose Next.');
+    await visitor.click('#hints button', 'Solution');
+    await visitor.expectText('#dialog').toContain('Reference solution');
+    await visitor.tab.evaluate("void (location.hash = 'finale')");
+    await visitor.skipScene();
+    await visitor.waitFor('you wrote 0 of them');
+    await visitor.waitFor(/stands in for .*etcd\/watch/);
+  });
 
   it.each([
     ['null.x;', /threw an error on line \d+ of start\/warm-up.ts: TypeError/],

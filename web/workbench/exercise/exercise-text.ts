@@ -1,15 +1,24 @@
 // Typesets an exercise's brief, hints and guide when the site is built, so that the workbench needs
 // no Markdown parser and loads only the exercise that's open.
+
 import { type Block, formatHeading, parseMarkdown } from '../../../content/index.ts';
 import { type Exercise, readGuide, readHints, readTextFile } from '../../../exercises/index.ts';
-import { getExerciseSteps, parseRules, type Rule, translateRules } from '../../../grader/index.ts';
+import {
+  getExerciseSteps,
+  listSimulationParts,
+  parseRules,
+  type Rule,
+  translateRules,
+} from '../../../grader/index.ts';
 import { itemsOf, listMilestones } from '../../../learner/index.ts';
+import { chooseDemo } from '../../../presenter/index.ts';
 import { line, type Markup, markup, originalLanguage, plainText } from '../../../text/index.ts';
 import { t, withMessages } from '../../../text/messages.ts';
 import { exerciseAddress, lessonAddress } from '../../frame/addresses.ts';
 import { formatDuration } from '../../frame/format-text.ts';
 import type { Course } from '../../reading/course.ts';
 import { definitionPopover } from '../../reading/lesson-page.ts';
+import { splitLesson } from '../../reading/sections.ts';
 import { staleNotice } from '../../reading/stale-notice.ts';
 import { typeset } from '../../reading/typeset.ts';
 import type { RenderContext } from '../../reading/typeset-line.ts';
@@ -21,6 +30,8 @@ export interface ExerciseHtml {
   readonly brief: string;
   readonly hints: readonly { readonly group: string; readonly levels: readonly string[] }[];
   readonly guide?: string;
+  /** The link to what shows the file at work. Empty if nothing does. */
+  readonly demo: string;
   /** The popovers for the glossary terms in all of these. */
   readonly definitions: string;
   readonly rules: readonly Rule[];
@@ -78,6 +89,7 @@ function typesetExercise(exercise: Exercise, course: Course): ExerciseHtml {
         'guide',
         markup`${typesetAll(parse(guide.text))}<details><summary>${t('Show the answer')}</summary>${typesetAll(parse(guide.answer).slice(1))}</details>`,
       ),
+    demo: demoMarkup(exercise, course).text,
     definitions: markup`${[...context.terms].map((term) => definitionPopover(term, context.link))}`
       .text,
     rules: isTranslated ? translateRules(rules, brief.text) : rules,
@@ -92,6 +104,20 @@ function parse(markdown: string): Block[] {
       ? { ...block, text: line(formatHeading(plainText(block.text))) }
       : block,
   );
+}
+
+function demoMarkup(exercise: Exercise, course: Course): Markup {
+  const demo = chooseDemo(exercise, listSimulationParts);
+  if (demo === 'none') return markup``;
+  if (demo !== 'commands') {
+    const id = demo === 'scene' ? exercise.id : exercise.simulation;
+    return markup`<a class="button" href="#${demo}/${id}">${t('Watch it run')}</a>`;
+  }
+  const lesson = course.lessons.find(({ id }) => id === exercise.lesson)!;
+  const section = splitLesson(lesson, course).body.find(({ parts }) =>
+    parts.some(({ kind }) => kind === 'try' || kind === 'prediction'),
+  );
+  return markup`<span><a href="${lessonAddress(lesson.id)}#${section?.anchor ?? ''}">${t('The lesson’s commands show what this file does.')}</a> ${t('To run them with your file, download your work and install the course.')}</span>`;
 }
 
 function headerMarkup(exercise: Exercise, title: string, { outline }: Course): Markup {

@@ -9,6 +9,7 @@ import {
   type Progress,
 } from '../../../learner/index.ts';
 import {
+  adviseAfterHints,
   evaluateBySteps,
   type GraderPort,
   GradingRunner,
@@ -184,7 +185,8 @@ export class ExerciseView {
     const options = { ...this.course, exercise, text, storageRisk, step };
     render(element('headline'), headlineMarkup(state, options));
     render(element('verdict'), verdictMarkup(state, options));
-    render(element('hints'), hintsMarkup(text, state.hints, this.findHintGroup(step)));
+    const advice = state.hints && adviseAfterHints(exercise.id, text, state.hints, options);
+    render(element('hints'), hintsMarkup(text, state.hints, advice, this.findHintGroup(step)));
     render(element('milestone'), milestoneProgressMarkup(options));
     element('code').classList.toggle('grading', state.isGrading);
     element('code').classList.toggle('outdated', state.isOutdated);

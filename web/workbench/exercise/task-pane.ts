@@ -1,5 +1,5 @@
 import { type EvaluatedStep, type Step, translateStepTitle } from '../../../grader/index.ts';
-import { getGroupHints, type OpenHints } from '../../../presenter/index.ts';
+import { getGroupHints, type OpenHints, type StuckAdvice } from '../../../presenter/index.ts';
 import { Markup, markup } from '../../../text/index.ts';
 import { msg, t } from '../../../text/messages.ts';
 import { element } from '../../frame/element.ts';
@@ -41,6 +41,7 @@ export function markPassingSteps(steps: readonly EvaluatedStep[]): void {
 export function hintsMarkup(
   text: ExerciseHtml,
   open: OpenHints | null,
+  advice: StuckAdvice | null,
   suggested = '',
 ): Markup | null {
   const levels = getGroupHints(text, open?.group ?? suggested);
@@ -51,7 +52,7 @@ export function hintsMarkup(
   const hints = levels
     .slice(0, revealed)
     .map((html) => markup`<li class="hint" tabindex="-1">${new Markup(html)}</li>`);
-  return markup`<div class="text" tabindex="0"><h2>${t('Hints for “{group}”', { group: translateStepTitle(group) })}</h2><ol>${hints}</ol></div>
+  return markup`<div class="text" tabindex="0"><h2>${t('Hints for “{group}”', { group: translateStepTitle(group) })}</h2><ol>${hints}</ol>${advice && markup`<p>${advice.text} ${advice.offersSolution && t('To move on, choose Next.')}</p>`}</div>
 <div class="bar"><span>${t('Hint {revealed} of {total}', { revealed, total: levels.length })}</span>
-<span>${revealed < levels.length && actionButton('nextHint', msg('Next hint'), group)} ${actionButton('closeHints', msg('Hide'))}</span></div>`;
+<span>${revealed < levels.length && actionButton('nextHint', msg('Next hint'), group)}${advice?.offersSolution === true && actionButton('solution', msg('Solution'))} ${actionButton('closeHints', msg('Hide'))}</span></div>`;
 }

@@ -11,7 +11,7 @@ import {
   translateStepTitle,
 } from '../../../grader/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
-import { type Markup, markup } from '../../../text/index.ts';
+import { Markup, markup } from '../../../text/index.ts';
 import { msg, t } from '../../../text/messages.ts';
 import { installAddress } from '../../frame/addresses.ts';
 import { inlineCodeMarkup } from '../code-markup.ts';
@@ -74,8 +74,8 @@ ${collapse(msg('Other failures ({count})'), others.map(renderClosed))}`;
 }
 
 /** Renders the buttons that a pass unlocks. */
-function unlockedMarkup({ exercise, text }: VerdictOptions): Markup {
-  return markup`<p class="actions">${exercise.hasScene && markup`<a class="button" href="#scene/${exercise.id}">${t('Watch it run')}</a>`}
+function unlockedMarkup({ text }: VerdictOptions): Markup {
+  return markup`<p class="actions">${new Markup(text.demo)}
 ${actionButton('solution', msg('Solution'))}${actionButton('compare', msg('Compare'))}${text.guide ? actionButton('guide', msg('The real code')) : null}</p>`;
 }
 

@@ -5,10 +5,12 @@ import {
   listMilestones,
   type Milestone,
   nextItem,
+  skipCheckpoint,
 } from '../../../../learner/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { save } from '../../session/effect.ts';
+import { findCompleted } from '../../session/find-completed.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, type GoalState, goalItemStatus } from '../goal/goal-state.ts';
@@ -79,7 +81,10 @@ export function continueAfterCheckpoint<State extends ScreenState>(
   if (isCheckpointPending(milestone, context.progress))
     effects.push(save((progress) => progress.saveCheckpointSkipped(id)));
   const item = nextItem(context.outline, context.progress);
-  const outcome: Outcome<State> = openCompletionSummary(state, context) ?? {
+  const completed =
+    findCompleted(context.outline, context.progress, skipCheckpoint(context.progress, id)) ??
+    context.completed;
+  const outcome: Outcome<State> = openCompletionSummary(state, { ...context, completed }) ?? {
     state,
     navigation: item ? { to: 'item', item, closes: 'all' } : { to: 'map' },
   };

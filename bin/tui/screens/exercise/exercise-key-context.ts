@@ -1,6 +1,7 @@
 import { listFailures } from '../../../../grader/index.ts';
 import { hasPassed } from '../../../../learner/index.ts';
 import {
+  describeSolutionLock,
   findItem,
   getGroupHints,
   lookUpExercise,
@@ -56,6 +57,8 @@ export interface ExerciseKeyContext
   /** The name of the group that `h` would help with, if that group has no hints. */
   readonly groupWithoutHints: string | null;
   readonly hasMoreHints: boolean;
+  /** Why the solution can't be shown yet, if it can't. */
+  readonly solutionLock: string | null;
   readonly hasGuide: boolean;
   /** Whether the guide is open with its answer revealed. */
   readonly isAnswerShown: boolean;
@@ -99,6 +102,7 @@ export function getExerciseKeyContext(
     groupWithoutHints: overlay?.kind === 'hints' ? null : findGroupWithoutHints(state),
     hasMoreHints:
       overlay?.kind === 'hints' && overlay.revealed < getGroupHints(text, overlay.group).length,
+    solutionLock: describeSolutionLock(id, text, context),
     hasGuide: text?.guide !== undefined,
     isAnswerShown: overlay?.kind === 'guide' && overlay.isAnswerShown,
     overlay: overlay?.kind ?? null,

@@ -54,11 +54,11 @@ const hintKey: ExerciseKey = {
 
 const solutionKey: ExerciseKey = {
   keys: ['s'],
-  description: msg('Show the solution (once you pass)'),
+  description: msg('Show the solution (after a pass or a last hint)'),
   footer: ({ done }) => ({ rank: done ? 3 : 7, label: msg('key::solution') }),
-  disabledReason: ({ overlay, passed }) => {
+  disabledReason: ({ overlay, solutionLock }) => {
     if (overlay === 'solution') return msg("You're already viewing the solution.");
-    return !passed && msg('The solution unlocks once your code passes.');
+    return solutionLock ?? false;
   },
   press: (state) => ({ state, effects: [{ effect: 'solution', exercise: state.id }] }),
 };
@@ -215,6 +215,7 @@ export const overlayKeys: readonly ExerciseKey[] = [
   answerKey,
   solutionKey,
   diffKey,
+  { ...nextStepKey(), footer: () => null },
   closeOverlayKey,
   ...commonKeys,
 ];

@@ -127,15 +127,15 @@ const layOutVerdict = memoizeLast(
   },
 );
 
-export function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): Page {
-  return layOutOverlay(overlay, text, context);
+export function overlayPage({ id, overlay, text }: ExerciseState, context: ScreenContext): Page {
+  return layOutOverlay(id, overlay, text, context);
 }
 
 const layOutOverlay = memoizeLast(
-  (overlay: Overlay | null, text: ExerciseText | null, context: ScreenContext) => {
+  (id: string, overlay: Overlay | null, text: ExerciseText | null, context: ScreenContext) => {
     const layout = exerciseLayout(context);
     const blocks = overlay
-      ? overlayBlocks(overlay, text, panelInnerWidth(layout.overlay), context)
+      ? overlayBlocks(id, overlay, text, panelInnerWidth(layout.overlay), context)
       : [];
     const listHeight =
       overlay?.kind === 'versions' ? versionListHeight(layout, overlay.versions.length) : 0;
@@ -143,8 +143,9 @@ const layOutOverlay = memoizeLast(
     if ((overlay?.kind !== 'hints' && overlay?.kind !== 'term') || context.screenReader)
       return page;
     // Limit the height, so that the text that the hint or term refers to stays visible above it.
-    // Showing the whole of the newest hint matters more.
-    const newestRows = overlay.kind === 'hints' ? (blocks[overlay.revealed - 1]?.length ?? 0) : 0;
+    // Showing the whole of the newest hint, and the advice below it, matters more.
+    const newestRows =
+      overlay.kind === 'hints' ? joinBlocks(blocks.slice(overlay.revealed - 1)).length : 0;
     const maxHeight = Math.max(Math.floor(layout.height * 0.6) - 2, newestRows);
     return { ...page, height: Math.min(page.lines.length, maxHeight, page.height) };
   },

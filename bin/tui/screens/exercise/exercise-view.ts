@@ -11,6 +11,7 @@ import {
   titleOf,
 } from '../../../../learner/index.ts';
 import {
+  adviseAfterHints,
   getGroupHints,
   highlightLines,
   lookUpExercise,
@@ -119,7 +120,17 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
       return [span(assignmentWords.handIn, 'pass')];
     return next ? clickable([span(messages.next(titleOf(next)), 'muted')], { key: ']' }) : [];
   }
-  return state.overlay ? [] : editInstructions(state, context);
+  return state.overlay ? stuckStatus(state, context) : editInstructions(state, context);
+}
+
+/** Says what to do after the last hint, which may be too long to leave room for the advice. */
+function stuckStatus({ id, text, overlay }: ExerciseState, context: ScreenContext): Line {
+  const advice = overlay?.kind === 'hints' && adviseAfterHints(id, text, overlay, context);
+  if (!advice) return [];
+  const status = advice.offersSolution
+    ? t("Press s to see the solution, or ] to move on. Your file won't change.")
+    : t("If you're stuck, ask your teacher.");
+  return [span(status, 'accent')];
 }
 
 /** A shorter tmux pane can't show a whole function, so `E` isn't suggested. */

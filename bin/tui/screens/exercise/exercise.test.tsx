@@ -388,7 +388,7 @@ it('pressing d twice before a pass explains when the solution diff unlocks', asy
 it('only shows the solution after a pass', async () => {
   app = renderApp(inExercise(), small);
   app.press('s');
-  expect(await app.lastFrame()).toContain('The solution unlocks once your code passes.');
+  expect(await app.lastFrame()).toContain('The solution unlocks once you pass, or after');
   app.ports.saveAndGrade(passedRecord);
   app.press('s');
   expect(await app.lastFrame()).toContain('Reference solution');

@@ -1,6 +1,11 @@
 import type { Wording } from '../../../../content/index.ts';
 import { parseMarkdown, typesetAll, withTranslationNotice } from '../../../../content/index.ts';
-import { type DiffLine, type ExerciseText, getGroupHints } from '../../../../presenter/index.ts';
+import {
+  adviseAfterHints,
+  type DiffLine,
+  type ExerciseText,
+  getGroupHints,
+} from '../../../../presenter/index.ts';
 import type { TextStyle } from '../../../../text/index.ts';
 import {
   clickable,
@@ -11,7 +16,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { t } from '../../../../text/messages.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Overlay } from './exercise-state.ts';
 import { messages } from './wording.ts';
@@ -21,6 +26,7 @@ import { messages } from './wording.ts';
  * guide, a test replay or a reset's warnings.
  */
 export function overlayBlocks(
+  id: string,
   overlay: Overlay,
   text: ExerciseText | null,
   width: number,
@@ -28,7 +34,7 @@ export function overlayBlocks(
 ): Line[][] {
   switch (overlay.kind) {
     case 'hints':
-      return hintBlocks(overlay, text, width, context);
+      return hintBlocks(id, overlay, text, width, context);
     case 'term':
       return [wrapLine([span(explainTerm(overlay.term, context))], width)];
     case 'diff':
@@ -65,6 +71,7 @@ function explainTerm(term: string, { definition }: ScreenContext): string {
 }
 
 function hintBlocks(
+  id: string,
   overlay: Extract<Overlay, { kind: 'hints' }>,
   text: ExerciseText | null,
   width: number,
@@ -81,9 +88,12 @@ function hintBlocks(
   const footer =
     remaining > 0
       ? t('{count} more. Press h for the next hint.', { count: remaining })
-      : t('That was the last hint.');
+      : joinSentences([
+          t('That was the last hint.'),
+          adviseAfterHints(id, text, overlay, context)?.text ?? '',
+        ]);
   const [first = [], ...others] = shown;
-  return [withTranslationNotice(first, setting), ...others, [line(footer, 'muted')]];
+  return [withTranslationNotice(first, setting), ...others, wrapLine(line(footer, 'muted'), width)];
 }
 
 function guideBlocks(

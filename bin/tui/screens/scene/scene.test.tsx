@@ -137,17 +137,17 @@ it("doesn't call the warm-up a part of the cluster", async () => {
   expect(await app.lastFrame()).not.toContain('This part of your cluster');
 });
 
-it("w starts the cluster and filters to the learner's code if the exercise has no scene", async () => {
+it("K after a scene starts the cluster and filters to the learner's code", async () => {
   const options = { cluster: createFixtureCluster(), isClusterStopped: true };
-  app = renderApp(passedAt('scheduler/node-affinity', options));
-  app.press('w');
+  app = renderApp(passedAt(store, options));
+  await app.pressSlowly('w', 'G', 'K');
   expect(await app.lastFrame()).toContain('only you and your code');
   expect(app.ports.calls).toContain('start cluster');
 });
 
 it('shows the error when the cluster fails to start', async () => {
-  app = renderApp(passedAt('scheduler/node-affinity'));
-  app.press('w');
+  app = renderApp(passedAt(store));
+  await app.pressSlowly('w', 'G', 'K');
   expect(await app.lastFrame()).toContain('Port 6443 is in use.');
 });
 

@@ -1,17 +1,23 @@
 import { warmUpId } from '../../../../content/index.ts';
 import { exerciseProgress } from '../../../../learner/index.ts';
-import { createSceneState, lookUpExercise } from '../../../../presenter/index.ts';
+import {
+  chooseDemo,
+  createSceneState,
+  type Demo,
+  lookUpExercise,
+} from '../../../../presenter/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { isClusterPart, type ScreenContext } from '../../session/screen-context.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { initialClusterState } from '../cluster/cluster-state.ts';
+import { openSimulation } from '../simulation/open-simulation.ts';
 import { messages } from './wording.ts';
 
 /** How the learner can watch an exercise's code run. */
-export type WatchMode = keyof typeof messages.byWatchMode;
+export type WatchMode = Demo | 'warmUp';
 
 /** The values that the `w` key depends on. */
 export interface WatchKeyContext {
@@ -21,14 +27,14 @@ export interface WatchKeyContext {
   readonly done: boolean;
 }
 
-/** Picks the exercise's scene if it has one, or else the live cluster if that runs the file. */
+/** Returns the exercise's demo. The warm-up's scene has its own wording. */
 export function getWatchMode(
   id: string,
   context: Pick<ScreenContext, 'outline' | 'partsOf'>,
 ): WatchMode {
   const exercise = lookUpExercise(context.outline, id);
-  if (exercise?.hasScene) return exercise.component === warmUpId ? 'warmUp' : 'scene';
-  return isClusterPart(id, context) ? 'live' : 'none';
+  const demo = exercise ? chooseDemo(exercise, context.partsOf) : 'none';
+  return demo === 'scene' && exercise?.component === warmUpId ? 'warmUp' : demo;
 }
 
 export function canWatchBeforePass(watchMode: WatchMode): boolean {
@@ -36,8 +42,8 @@ export function canWatchBeforePass(watchMode: WatchMode): boolean {
 }
 
 /**
- * Binds `w` to watch the learner's code run. A scene can play at any time, but the live cluster
- * requires a pass.
+ * Binds `w` to watch the learner's code run. A scene can play at any time, but the other demos
+ * require a pass.
  */
 export function watchKey<State extends { readonly id: string }>(): KeyBinding<
   State,
@@ -55,11 +61,29 @@ export function watchKey<State extends { readonly id: string }>(): KeyBinding<
       (!passed &&
         !canWatchBeforePass(watchMode) &&
         t('You can watch this code in action once it passes.')),
-    press: (state, context) =>
-      getWatchMode(state.id, context) === 'live'
-        ? watchLive(state, context)
-        : { state, navigation: { to: 'screen', screen: createSceneState(state.id, context) } },
+    press: openDemo,
   };
+}
+
+function openDemo<State extends { readonly id: string }>(
+  state: State,
+  context: ScreenContext,
+): Outcome<State> {
+  const { lesson, simulation } = lookUpExercise(context.outline, state.id)!;
+  switch (getWatchMode(state.id, context)) {
+    case 'simulation':
+      return { state, ...openSimulation(simulation!, context) };
+    case 'commands': {
+      const item = { kind: 'lesson', id: lesson } as const;
+      return {
+        state,
+        navigation: { to: 'item', item, scrollTo: t('Try it on your cluster.') },
+        message: t(messages.byWatchMode.commands.description),
+      };
+    }
+    default:
+      return { state, navigation: { to: 'screen', screen: createSceneState(state.id, context) } };
+  }
 }
 
 /**
@@ -83,7 +107,11 @@ export function watchPromptLines(
   const { description } = messages.byWatchMode[watchMode];
   if (!description) return [];
   const lines = wrapLine(line(t(description)), width - 2 - panelBorder.columns);
-  const title = [span(t('Press w to watch your code in action'), 'accent', 'strong')];
+  const prompt =
+    watchMode === 'commands'
+      ? t("Press w to try the lesson's commands")
+      : t('Press w to watch your code in action');
+  const title = [span(prompt, 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
   return indentLines(
     panel({ title, lines, width: width - 2, height, focused: true, screenReader }),

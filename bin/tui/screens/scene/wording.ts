@@ -1,3 +1,4 @@
+import { isWindows } from '../../../../platform/index.ts';
 import { msg } from '../../../../text/messages.ts';
 
 /** Messages that invite the learner to watch their code run. Pass them to `t`. */
@@ -15,9 +16,15 @@ export const messages = {
         'A short scene in your cluster shows each call to your code and what it returns.',
       ),
     },
-    live: {
+    simulation: {
+      passMessage: msg('Your code works.'),
+      description: msg('A simulation runs your file, one step at a time.'),
+    },
+    commands: {
       passMessage: msg('This part of your cluster works.'),
-      description: msg('Your cluster runs this file. See what you and your code are doing, live.'),
+      description: isWindows
+        ? msg('To run the commands with your file, you need WSL.')
+        : msg('The commands use your file. First, run: npx course cluster up'),
     },
     none: {
       passMessage: msg("Your code works. The live cluster doesn't use this file."),

@@ -16,20 +16,21 @@ export interface SceneFailure {
 }
 
 /**
- * Regrades a scene's exercises and returns the first that fails, because a file may have changed
+ * Regrades a scene's exercises and returns those that fail, because a file may have changed
  * since it passed.
  */
-export async function findSceneFailure(
+export async function findSceneFailures(
   grader: RegradePort,
   exercises: readonly Exercise[],
   signal: AbortSignal,
-): Promise<SceneFailure | undefined> {
+): Promise<SceneFailure[]> {
+  const failures: SceneFailure[] = [];
   for await (const record of grader.regrade(exercises, signal)) {
     if (record.status === 'passed') continue;
     const exercise = exercises.find(({ id }) => id === record.exercise)!;
-    return { exercise, step: findFailingStep(exercise, record) };
+    failures.push({ exercise, step: findFailingStep(exercise, record) });
   }
-  return undefined;
+  return failures;
 }
 
 function findFailingStep(exercise: Exercise, { tests }: ResultRecord): Step | undefined {
