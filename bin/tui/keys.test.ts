@@ -58,16 +58,16 @@ it('the footer always fits on one line, and drops the help and quit keys last', 
 });
 
 it('the footer omits disabled keys', () => {
-  const footer = (passed: boolean) =>
-    plainText(footerLine('exercise', createKeyContext(undefined, { passed }), 200));
-  expect(footer(false)).not.toContain('solution');
-  expect(footer(true)).toContain('solution');
+  const footer = (solutionLock: string | null) =>
+    plainText(footerLine('exercise', createKeyContext(undefined, { solutionLock }), 200));
+  expect(footer('Locked.')).not.toContain('solution');
+  expect(footer(null)).toContain('solution');
 });
 
 it('every reason for a disabled key is a full sentence', () => {
   const reasons = [true, false, 0, null].flatMap((value) =>
     [...keymaps.values()].flatMap(({ keys }) =>
-      keys.map((key) => getDisabledReason(key, createKeyContext(value))),
+      keys.map((key) => getDisabledReason(key, createKeyContext(value, { solutionLock: null }))),
     ),
   );
   expect(new Set(reasons).size).toBeGreaterThan(20);

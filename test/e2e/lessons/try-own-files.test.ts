@@ -11,8 +11,11 @@ import { nightly } from '../../support/nightly.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { canTry, kubectl, lessonsToTry } from './lessons-to-try.ts';
 
+/** Its command only reads what the file writes in the background, and idle calls aren't counted. */
+const heartbeat = 'kubelet/node-registration-heartbeat';
 const exercises = readCatalog(courseRoot).filter(
-  (exercise) => chooseDemo(exercise, listSimulationParts) === 'commands',
+  (exercise) =>
+    exercise.id !== heartbeat && chooseDemo(exercise, listSimulationParts) === 'commands',
 );
 
 for (const { id, file, answerKey, lesson: lessonId } of exercises) {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, getExerciseSteps } from '../../../grader/index.ts';
 import { readCourse } from '../../reading/course.ts';
+import { listRoutes } from '../routes.ts';
 import { typesetExercises } from './exercise-text.ts';
 
 const english = await readCourse();
@@ -27,4 +28,13 @@ it('no text tells the reader to press a key of the terminal UI', () => {
 it('marks a brief with its language, and quotes translated rules', () => {
   expect(texts.get('exercises/start/warm-up.zh-CN.json')!.brief).toMatch(/^<div lang="zh-CN">/);
   expect(texts.get('exercises/start/warm-up.zh-CN.json')!.rules[0]!.translation).toContain('节点');
+});
+
+it.each(['en', 'zh-CN'])('every pass links to something that shows the file, in %s', (language) => {
+  const hashes = listRoutes(english.outline).map(({ hash }) => `#${hash}`);
+  for (const { id, lesson } of readCatalog(courseRoot)) {
+    const link = /href="(.*?)"/.exec(texts.get(`exercises/${id}.${language}.json`)!.demo)![1]!;
+    if (link.startsWith('#')) expect(hashes).toContain(link);
+    else expect(link).toMatch(new RegExp(`^lessons/${lesson}/#.`));
+  }
 });

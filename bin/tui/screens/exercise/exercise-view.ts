@@ -128,7 +128,7 @@ function stuckStatus({ id, text, overlay }: ExerciseState, context: ScreenContex
   const advice = overlay?.kind === 'hints' && adviseAfterHints(id, text, overlay, context);
   if (!advice) return [];
   const status = advice.offersSolution
-    ? t("Press s to see the solution, or ] to move on. Your file won't change.")
+    ? t("It's fine to press s for the solution, or ] to move on.")
     : t("If you're stuck, ask your teacher.");
   return [span(status, 'accent')];
 }

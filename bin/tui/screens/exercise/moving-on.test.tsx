@@ -63,7 +63,7 @@ it('after the last hint, s shows the solution and ] moves on', async () => {
   app.press('h', 's');
   expect(await app.lastFrame()).toContain('The solution unlocks once you pass, or after');
   revealAllHints();
-  expect(await app.lastFrame()).toContain('Press s to see the solution, or ] to move on.');
+  expect(await app.lastFrame()).toContain('press s for the solution, or ] to move on.');
   app.press('s');
   expect(await app.lastFrame()).toContain('Reference solution');
   app.press(']');
