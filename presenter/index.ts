@@ -7,8 +7,8 @@ export {
   type FileStats,
   findDueEnding,
   findEnding,
-  findLastCoreMilestone,
   isEndingDue,
+  moveOnFromCorePath,
   type StatsByExercise,
   summarizeBuilt,
 } from './built/built.ts';

@@ -10,17 +10,17 @@ import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../ex
 import { translateStepTitle } from '../../grader/index.ts';
 import {
   exerciseProgress,
-  itemAfter,
   type LearnerSession,
+  listCoreMilestones,
   readVerdict,
   revealHint,
+  stepAfter,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import {
   adviseAfterHints,
   evaluateBySteps,
   findExercise,
-  findLastCoreMilestone,
   suggestHintGroup,
 } from '../../presenter/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
@@ -78,9 +78,10 @@ function formatStuckAdvice(
 }
 
 function findCommandAfter({ outline, progress }: LearnerSession, id: string): string {
-  if (findLastCoreMilestone(outline)?.id === id) return 'scene finale';
-  const next = itemAfter(outline, progress.read(), { kind: 'exercise', id });
-  if (!next) return 'list';
+  if (listCoreMilestones(outline).at(-1)?.id === id) return 'scene finale';
+  const next = stepAfter(outline, progress.read(), { kind: 'exercise', id });
+  if (!next || next.kind === 'milestone') return 'list';
+  if (next.kind === 'checkpoint') return `quiz checkpoint-${next.milestone.number}`;
   return `${next.kind === 'lesson' ? 'read' : 'brief'} ${next.id}`;
 }
 

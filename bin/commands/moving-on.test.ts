@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import type { SceneEvent } from '../../cluster/index.ts';
@@ -78,4 +78,14 @@ it('the finale credits only the files that pass, and names the others', () => {
   ]);
   for (const { exercise, meaning } of calls.filter(({ stoodIn }) => stoodIn))
     expect(meaning).toBe(`The reference solution stands in for ${exercise}.`);
+});
+
+it('the finale takes someone who is stuck in the last core exercise on to the milestones', () => {
+  const last = 'controllers/informer-workqueue';
+  for (const { id, heart } of catalog) if (heart && id !== last) solve(id);
+  appendFileSync(join(workspace, `${last}.ts`), 'export const attempt = 1;\n');
+  run('grade', last);
+  expect(run('list').out).not.toContain('Roll out without downtime');
+  expect(run('scene', 'finale').out).toMatch(/you\swrote\s7\s.*Move on: npx course list/s);
+  expect(run('list').out).toContain('Roll out without downtime');
 });

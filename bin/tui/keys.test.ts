@@ -67,7 +67,9 @@ it('the footer omits disabled keys', () => {
 it('every reason for a disabled key is a full sentence', () => {
   const reasons = [true, false, 0, null].flatMap((value) =>
     [...keymaps.values()].flatMap(({ keys }) =>
-      keys.map((key) => getDisabledReason(key, createKeyContext(value, { solutionLock: null }))),
+      keys.map((key) =>
+        getDisabledReason(key, createKeyContext(value, { solutionLock: 'Locked.' })),
+      ),
     ),
   );
   expect(new Set(reasons).size).toBeGreaterThan(20);

@@ -7,11 +7,12 @@ import {
   isCheckpointPending,
   isDone,
   itemsOf,
-  listMilestones,
-  type Milestone,
+  listCoreMilestones,
+  markEndSeen,
   nextItem,
   type Outline,
   type OutlineItem,
+  skipCheckpoint,
 } from '../../learner/index.ts';
 
 /**
@@ -63,13 +64,21 @@ export function findEnding(outline: Outline, progress: Progress): Ending | null 
   const exercises = filterExercises(corePath);
   if (exercises.filter((item) => isDone(item, progress)).length <= exercises.length / 2)
     return null;
-  const last = findLastCoreMilestone(outline);
+  const last = listCoreMilestones(outline).at(-1);
   return last && !isCheckpointPending(last, progress) ? 'moved-on' : null;
 }
 
-/** Returns the milestone that the finale follows. */
-export function findLastCoreMilestone(outline: Outline): Milestone | undefined {
-  return listMilestones(outline).findLast(({ items }) => items.some(({ heart }) => heart));
+/**
+ * Takes a learner who is stuck in the core path's last exercise past its ending, for the plain
+ * commands, which have no Next. Anyone else's progress stays as it is.
+ */
+export function moveOnFromCorePath(outline: Outline, progress: Progress): Progress {
+  const last = listCoreMilestones(outline).at(-1);
+  if (!last || progress.current?.id !== last.id) return progress;
+  const skipped = skipCheckpoint(progress, last.id);
+  return findDueEnding(outline, skipped) === 'moved-on'
+    ? markEndSeen(skipped, 'moved-on')
+    : progress;
 }
 
 /**

@@ -83,15 +83,17 @@ it('the last hint of an assigned exercise points to the teacher', async () => {
 it('plays the finale with one exercise left, and again once that passes', async () => {
   const ids = getCorePath(outline).flatMap(({ kind, id }) => (kind === 'exercise' ? [id] : []));
   const id = ids.pop()!;
-  const place = { screen: 'home', id, inCheckpoint: true } as const;
-  await open(id, { progress: { ...createPassedProgress(ids, id), place } });
-  app.press(']', ']');
+  await open(id, { progress: createPassedProgress(ids, id) });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: id, status: 'failed', points: 92 });
+  await app.pressSlowly(']', ']', ']');
   expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
   app.press('enter');
   expect(await app.lastFrame()).toMatch(
     /reached the end of the core path.*You wrote 7 components/s,
   );
-  await open(id, { progress: app.ports.progress.read() });
+  app.press('enter');
+  expect(front().kind).toBe('home');
+  await open(id, { progress: { ...app.ports.progress.read(), place: { screen: 'exercise', id } } });
   expect(app.session.current().context.completed).toBeNull();
   app.ports.saveAndGrade({ ...passedRecord, exercise: id });
   expect(await app.lastFrame()).toContain('The core path is complete. Press ] to continue.');
