@@ -23,7 +23,7 @@ import {
   findExercise,
   suggestHintGroup,
 } from '../../presenter/index.ts';
-import { joinBlocks, line, renderLines } from '../../text/index.ts';
+import { joinBlocks, line, plainText, renderLines, wrapLine } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
@@ -74,7 +74,8 @@ function formatStuckAdvice(
     t('See the solution: npx course solution {id}', { id }),
     t('Move on: {command}', { command: `npx course ${findCommandAfter(session, id)}` }),
   ];
-  return `\n${[advice.text, ...(advice.offersSolution ? commands : [])].join('\n')}\n`;
+  const rows = wrapLine(line(advice.text), getPageStyle().width).map(plainText);
+  return `\n${[...rows, ...(advice.offersSolution ? commands : [])].join('\n')}\n`;
 }
 
 function findCommandAfter({ outline, progress }: LearnerSession, id: string): string {
