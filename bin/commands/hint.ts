@@ -11,17 +11,25 @@ import { translateStepTitle } from '../../grader/index.ts';
 import {
   exerciseProgress,
   type LearnerSession,
+  listCoreMilestones,
   readVerdict,
   revealHint,
+  stepAfter,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { evaluateBySteps, findExercise, suggestHintGroup } from '../../presenter/index.ts';
-import { joinBlocks, line, renderLines } from '../../text/index.ts';
+import {
+  adviseAfterHints,
+  evaluateBySteps,
+  findExercise,
+  suggestHintGroup,
+} from '../../presenter/index.ts';
+import { joinBlocks, line, plainText, renderLines, wrapLine } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
-import { getPageStyle, printColored } from '../terminal.ts';
+import { getPageStyle, printColored, printText } from '../terminal.ts';
+import { addWorkspaceFlag } from './workspace-flag.ts';
 
 interface HintOptions {
   readonly group?: string;
@@ -49,6 +57,33 @@ export async function hint(
   printColored(
     formatHint(groupHints, level, formatNextCommand(exercise, options), await loadWording(file)),
   );
+  printText(addWorkspaceFlag(formatStuckAdvice(session, exercise, groupHints, level), options));
+}
+
+/** Returns what follows a group's last hint, or an empty string after any other. */
+function formatStuckAdvice(
+  session: LearnerSession,
+  { id }: Exercise,
+  ladder: HintLadder,
+  revealed: number,
+): string {
+  const course = { outline: session.outline, progress: session.progress.read() };
+  const advice = adviseAfterHints(id, { hints: [ladder] }, { ...ladder, revealed }, course);
+  if (!advice) return '';
+  const commands = [
+    t('See the solution: npx course solution {id}', { id }),
+    t('Move on: {command}', { command: `npx course ${findCommandAfter(session, id)}` }),
+  ];
+  const rows = wrapLine(line(advice.text), getPageStyle().width).map(plainText);
+  return `\n${[...rows, ...(advice.offersSolution ? commands : [])].join('\n')}\n`;
+}
+
+function findCommandAfter({ outline, progress }: LearnerSession, id: string): string {
+  if (listCoreMilestones(outline).at(-1)?.id === id) return 'scene finale';
+  const next = stepAfter(outline, progress.read(), { kind: 'exercise', id });
+  if (!next || next.kind === 'milestone') return 'list';
+  if (next.kind === 'checkpoint') return `quiz checkpoint-${next.milestone.number}`;
+  return `${next.kind === 'lesson' ? 'read' : 'brief'} ${next.id}`;
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   type OutlineItem,
   type PathStep,
   type Progress,
+  skipCheckpoint,
   stepAfter,
   stepAfterCheckpoint,
   titleOf,
@@ -87,7 +88,8 @@ export function findNextRoute(
   const milestone = findDueCheckpoint(outline, progress);
   if (milestone && from.kind !== 'checkpoint' && from.id === progress.current?.id)
     return toCheckpointRoute(milestone);
-  if (from.kind !== 'summary' && isEndingDue(outline, progress)) return finale;
+  const afterLeaving = from.kind === 'checkpoint' ? skipCheckpoint(progress, from.id) : progress;
+  if (from.kind !== 'summary' && isEndingDue(outline, afterLeaving)) return finale;
   const step = findNextStep(from, outline, progress);
   if (step) return toRoute(step);
   return from.kind === 'summary' ? undefined : summary;

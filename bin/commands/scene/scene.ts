@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { finaleId, type SceneEvent } from '../../../cluster/index.ts';
 import { exerciseProgress, type LearnerSession } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { findExercise } from '../../../presenter/index.ts';
+import { findExercise, moveOnFromCorePath } from '../../../presenter/index.ts';
 import { escapeControlChars, type Line, plainText, renderLines } from '../../../text/index.ts';
 import { joinItems, joinSentences, t } from '../../../text/messages.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -54,8 +54,14 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
     isOk = event.kind === 'end' && event.ok;
   }
   process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
-  if (isOk && id === finaleId && !options.json)
-    printText(addWorkspaceFlag(`\n${suggestFirstOutage().join('\n')}\n`, options));
+  if (isOk && id === finaleId && !options.json) {
+    session.progress.update((before) => moveOnFromCorePath(session.outline, before));
+    const lines = [
+      ...suggestFirstOutage(),
+      t('Move on: {command}', { command: 'npx course list' }),
+    ];
+    printText(addWorkspaceFlag(`\n${lines.join('\n')}\n`, options));
+  }
   return isOk ? exitCode.success : exitCode.notPassed;
 }
 

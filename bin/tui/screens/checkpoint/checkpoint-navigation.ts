@@ -5,11 +5,13 @@ import {
   isCheckpointPending,
   type Milestone,
   type PathStep,
+  skipCheckpoint,
   stepAfterCheckpoint,
 } from '../../../../learner/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { save } from '../../session/effect.ts';
+import { findCompleted } from '../../session/find-completed.ts';
 import type { CloseMode, Outcome, StackNavigation } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, type GoalState, goalItemStatus } from '../goal/goal-state.ts';
@@ -83,7 +85,10 @@ export function continueAfterCheckpoint<State extends ScreenState>(
   if (isCheckpointPending(milestone, context.progress))
     effects.push(save((progress) => progress.saveCheckpointSkipped(id)));
   const step = stepAfterCheckpoint(context.outline, context.progress, milestone);
-  const outcome: Outcome<State> = openCompletionSummary(state, context) ?? {
+  const completed =
+    findCompleted(context.outline, context.progress, skipCheckpoint(context.progress, id)) ??
+    context.completed;
+  const outcome: Outcome<State> = openCompletionSummary(state, { ...context, completed }) ?? {
     state,
     navigation: navigateToStep(step, context),
   };

@@ -11,6 +11,7 @@ import {
   scoreRecord,
 } from '../../../../learner/index.ts';
 import {
+  adviseAfterHints,
   getGroupHints,
   highlightLines,
   lookUpExercise,
@@ -121,7 +122,17 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
       ? clickable([span(messages.next(formatStepTitle(next)), 'muted')], { key: ']' })
       : [];
   }
-  return state.overlay ? [] : editInstructions(state, context);
+  return state.overlay ? stuckStatus(state, context) : editInstructions(state, context);
+}
+
+/** Says what to do after the last hint, which may be too long to leave room for the advice. */
+function stuckStatus({ id, text, overlay }: ExerciseState, context: ScreenContext): Line {
+  const advice = overlay?.kind === 'hints' && adviseAfterHints(id, text, overlay, context);
+  if (!advice) return [];
+  const status = advice.offersSolution
+    ? t("It's fine to press s for the solution, or ] to move on.")
+    : t("If you're stuck, ask your teacher.");
+  return [span(status, 'accent')];
 }
 
 /** A shorter tmux pane can't show a whole function, so `E` isn't suggested. */
