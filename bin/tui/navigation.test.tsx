@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import { parseGlossary } from '../../content/glossary.ts';
 import { readBlocks } from '../../content/markdown/read-blocks.ts';
 import { nextItem } from '../../learner/index.ts';
-import { titleOf } from '../../learner/outline/outline.ts';
-import { nextFromLastScreen } from '../../learner/outline/steps.ts';
+import { formatStepTitle, nextFromLastScreen } from '../../learner/outline/steps.ts';
 import { markLessonRead, noProgress, setPlace } from '../../learner/progress/progress-state.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixtureContent } from './fixture/course.ts';
@@ -77,7 +76,7 @@ it.each([
     app = renderApp(inLesson(before));
     app.press('G');
     const next = nextFromLastScreen(fixtureOutline, app.ports.progress.read())!;
-    expect(await app.lastFrame()).toContain(`Next: ${titleOf(next)} (press ])`);
+    expect(await app.lastFrame()).toContain(`Next: ${formatStepTitle(next)} (press ])`);
   },
 );
 
