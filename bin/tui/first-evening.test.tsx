@@ -7,7 +7,7 @@ import {
   type LessonSize,
   measureLesson,
 } from '../../content/lesson-size.ts';
-import type { Exercise } from '../../exercises/catalog.ts';
+import { coursePath } from '../../exercises/course-path.ts';
 import { estimateMinutes } from '../../grader/author/effort.ts';
 import { courseRoot, type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
 import { readCourseOutline } from '../../learner/outline/course-outline.ts';
@@ -112,9 +112,7 @@ it('a new learner reads little and presses few keys before writing the first lin
 });
 
 it('little reading separates the warm-up from the first step that schedules a Pod', async () => {
-  const [, first] = catalog
-    .filter(({ heart }) => heart)
-    .toSorted((a, b) => a.heartOrder! - b.heartOrder!) as [Exercise, Exercise];
+  const first = catalog.find(({ id }) => id === coursePath.core[0]!.exercises[1])!;
   const content = createContentPort(createContext());
   await content.prepare();
   const lessons = await Promise.all([warmUp.lesson, first.lesson].map((id) => content.lesson(id)));

@@ -21,9 +21,6 @@ import { GoalHarness } from './engine/testing/goal-harness.ts';
 const root = join(import.meta.dirname, '..', '..');
 const goals = readGoals(root);
 const catalog = readCatalog(root);
-const milestones = catalog.flatMap((exercise) =>
-  exercise.milestone ? [{ exercise, goal: exercise.milestone.goal }] : [],
-);
 
 /** The other kinds of goal need real containers, so they're tested on a live cluster. */
 const repairs = [];
@@ -50,12 +47,17 @@ async function start(name: string, files = {}) {
   return { harness, cluster, plays, check, solve };
 }
 
-it('gives each checkpoint its own goal, which needs only kubectl and the own cluster', () => {
-  const offered = goals.filter(({ name }) => milestones.some(({ goal }) => goal === name));
-  expect(offered).toHaveLength(milestones.length);
-  expect(goals.filter(({ checkpoint }) => checkpoint)).toEqual(offered);
-  expect(offered.filter(({ throwaway, needs }) => throwaway || needs)).toEqual([]);
-  for (const { task } of offered) expect(task).toContain('```sh\nkubectl ');
+it.each([...coursePath.core, ...coursePath.later])(
+  '$goal shows calls to a file of its own milestone',
+  async ({ goal, exercises }) => {
+    expect(exercises).toContain((await loadRules(goal)).decisions?.exercise);
+  },
+);
+
+it.each(coursePath.core)('$goal needs only kubectl and the own cluster', ({ goal }) => {
+  const { throwaway, needs, task } = goals.find(({ name }) => name === goal)!;
+  expect({ throwaway, needs }).toEqual({});
+  expect(task).toContain('```sh\nkubectl ');
 });
 
 describe.each(repairs)('$goal', ({ exercise, goal }) => {

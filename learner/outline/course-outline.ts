@@ -28,7 +28,8 @@ export async function readCourseOutline(
   const catalog = readCatalog(root);
   const indexed = language === originalLanguage ? readIndexedHeads(root) : null;
   const heads = indexed ?? (await importLessonHeads()).readLessonHeads(root, language);
-  if (language === originalLanguage) return { catalog, outline: buildOutline(heads, catalog) };
+  if (language === originalLanguage)
+    return { catalog, outline: withMessages(undefined, () => buildOutline(heads, catalog)) };
   const wording = (await importWording()).readWording(root, language);
   const active = getMessages();
   const messages = active?.language === language ? active : readMessages(root, language);

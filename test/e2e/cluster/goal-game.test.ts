@@ -14,7 +14,6 @@ import {
   startCluster,
   stopCluster,
 } from '../../../cluster/index.ts';
-import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 
@@ -48,9 +47,7 @@ it('starts the cluster to set up a goal, and reports on quit that the goal is st
 
 it("doesn't suggest removing a checkpoint's goal on quit", async () => {
   const game = createGame();
-  await game.setUp(
-    getGoal(readCatalog(courseRoot).find((each) => each.milestone)!.milestone!.goal),
-  );
+  await game.setUp(getGoal('observatory'));
   expect(await game.close()).toEqual([]);
 });
 
