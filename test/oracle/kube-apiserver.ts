@@ -54,7 +54,7 @@ export class KubeApiserver {
   }
 
   /** Writes an admin kubeconfig and returns its path. */
-  writeKubeconfig(): string {
+  writeKubeconfig(name = 'kubeconfig'): string {
     const server = `https://127.0.0.1:${this.#port}`;
     const authority = join(this.#folder, 'apiserver.crt');
     const config = {
@@ -65,14 +65,19 @@ export class KubeApiserver {
       clusters: [{ name: 'real', cluster: { server, 'certificate-authority': authority } }],
       users: [{ name: 'you', user: { token: this.#token } }],
     };
-    return this.#write('kubeconfig', JSON.stringify(config));
+    return this.#write(name, JSON.stringify(config));
   }
 
   /** Starts these controllers of the real kube-controller-manager, which `close` also stops. */
   startControllers(controllers: readonly string[]): void {
-    this.#spawn('kube-controller-manager', {
-      kubeconfig: this.writeKubeconfig(),
-      controllers: controllers.join(),
+    this.startComponent('kube-controller-manager', { controllers: controllers.join() });
+  }
+
+  /** Starts a program of the control plane, such as kube-scheduler, which `close` also stops. */
+  startComponent(program: string, flags: Flags = {}): void {
+    this.#spawn(program, {
+      ...flags,
+      kubeconfig: this.writeKubeconfig(`kubeconfig-${this.#processes.length}`),
       'leader-elect': false,
       'secure-port': 0,
     });

@@ -12,22 +12,28 @@ import type { EtcdCall } from '../../../cluster/kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../../../cluster/kubernetes/live/exchange.ts';
 import { runClerk } from '../../../cluster/runtime/shim/api-clients/clerk.ts';
 import type { Server } from '../../oracle/server.ts';
+import { FakeNodes } from './fake-nodes.ts';
 
 const never = new Promise<never>(() => {});
 
 /**
- * Connects a goal to a real kube-apiserver. There are no nodes, so each `pause` stands in for a
- * kubelet. The goal's own keys, which only its check reads, are kept in memory.
+ * Connects a goal to a real kube-apiserver with fake nodes. The goal's own keys, which only its
+ * check reads, are kept in memory.
  */
 export class RealConnection implements GoalConnection {
   readonly #store = new MvccStore();
   readonly #clerkLog: string[] = [];
+  readonly #cluster: GoalCluster;
+  readonly nodes: FakeNodes;
   #isClosed = false;
 
   constructor(
     private readonly server: Server,
     private readonly namespace: string,
-  ) {}
+  ) {
+    this.#cluster = new GoalCluster(namespace, this);
+    this.nodes = new FakeNodes(this.#cluster, (pod) => this.#runProgram(pod));
+  }
 
   readonly request = async (request: GoalRequest) => {
     if ('web' in request) return { web: await this.#send(request.web) } as CoreResponse;
@@ -42,16 +48,12 @@ export class RealConnection implements GoalConnection {
     isConfined: true,
   });
 
-  readonly pause = async () => {
-    await setTimeout(250);
-    const cluster = new GoalCluster(this.namespace, this);
-    for (const pod of await cluster.list('pods'))
-      if (pod.status?.phase === 'Pending') await this.#startPod(cluster, pod);
-  };
+  readonly pause = (): Promise<void> => setTimeout(250);
 
-  /** Stops the clerk. */
-  close() {
+  /** Stops the clerk and the nodes. */
+  close(): Promise<void> {
     this.#isClosed = true;
+    return this.nodes.stop();
   }
 
   async #send(web: WebRequest): Promise<{ status: number; body: string }> {
@@ -71,9 +73,10 @@ export class RealConnection implements GoalConnection {
    * may go uncounted for minutes. Ours counts them again for every request.
    */
   async #waitForQuotas() {
-    const cluster = new GoalCluster(this.namespace, this);
     await expect
-      .poll(async () => (await cluster.list('resourcequotas')).every(({ status }) => status?.hard))
+      .poll(async () =>
+        (await this.#cluster.list('resourcequotas')).every(({ status }) => status?.hard),
+      )
       .toBe(true);
     // Admission reads the status from a cache, whose progress no request reveals.
     await setTimeout(1000);
@@ -86,24 +89,15 @@ export class RealConnection implements GoalConnection {
     return [];
   }
 
-  /** The only readiness probe in these goals takes an hour. */
-  async #startPod(cluster: GoalCluster, { metadata, spec }: Stored<Pod>) {
-    const { image, readinessProbe } = spec!.containers[0]!;
-    const conditions = [{ type: 'Ready', status: readinessProbe ? 'False' : 'True' }];
-    const url = `/api/v1/namespaces/${this.namespace}/pods/${metadata.name}/status`;
-    await cluster.request({
-      method: 'PATCH',
-      url,
-      body: { status: { phase: 'Running', conditions } },
-    });
-    if (image !== 'course-clerk') return;
+  #runProgram({ spec }: Stored<Pod>): void {
+    if (spec?.containers[0]?.image !== 'course-clerk') return;
     void runClerk({
       env: {},
       log: (line) => this.#clerkLog.push(line),
       now: Date.now,
       sleep: (ms) => setTimeout(ms).then(() => (this.#isClosed ? never : undefined)),
       callApi: (method, path, { body } = {}) =>
-        cluster.request({
+        this.#cluster.request({
           method,
           url: path.replace('{namespace}', this.namespace),
           body,

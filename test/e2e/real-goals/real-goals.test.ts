@@ -1,5 +1,5 @@
-// Runs the checkpoints' scenarios against the real etcd, kube-apiserver and kube-controller-manager,
-// which must reach and miss each goal as our cluster does. The other checkpoints need real nodes.
+// Runs the checkpoints' scenarios against the real control plane, which must reach and miss each
+// goal as our cluster does. The other checkpoints need real containers.
 import { spawnSync } from 'node:child_process';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -12,13 +12,24 @@ import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
+import { findMissingScheduler, binary as scheduler } from '../real-scheduler/kube-scheduler.ts';
 import { RealConnection } from './real-connection.ts';
 
-const names = ['ski-lift', 'box-office', 'chocolatier', 'hotel', 'car-wash'];
+const names = [
+  // The core path
+  'ski-lift',
+  'box-office',
+  'chocolatier',
+  'hotel',
+  'car-wash',
+  // The later milestones
+];
 const goals = readGoals(courseRoot).filter(({ name }) => names.includes(name));
 const clients = await findClients(newest);
 const missing =
-  findMissingProgram() ?? spawnSync('kube-controller-manager', ['--version']).error?.message;
+  findMissingProgram() ??
+  findMissingScheduler() ??
+  spawnSync('kube-controller-manager', ['--version']).error?.message;
 if (missing) reportSkipped(`the checkpoints' goals on real Kubernetes: ${missing}`);
 
 describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
@@ -30,12 +41,21 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
     apiserver = new KubeApiserver();
     server = await apiserver.start();
     kubeconfig = apiserver.writeKubeconfig();
+    apiserver.startComponent(scheduler);
     apiserver.startControllers([
+      'clusterrole-aggregation',
+      'deployment',
       'garbagecollector',
       'namespace',
+      'nodelifecycle',
+      'persistentvolume-binder',
+      'pv-protection',
+      'pvc-protection',
       'replicaset',
       'resourcequota',
       'serviceaccount',
+      'statefulset',
+      'taint-eviction-controller',
     ]);
   });
   afterAll(() => apiserver.close());
@@ -47,8 +67,9 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
       it(`${goal.name} ${reaches ? 'reaches' : 'misses'}: ${title}`, async () => {
         const connection = new RealConnection(server, goal.name);
         onTestFinished(() => connection.close());
+        await connection.nodes.start();
         const rules = await loadRules(goal.name);
-        const cluster = await setUpGoal(goal, rules, connection);
+        const cluster = await setUpGoal({ ...goal, throwaway: false }, rules, connection);
         const check = async () => {
           await connection.pause();
           return (await rules.check(cluster)) ?? 'reached';
@@ -58,6 +79,7 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
         const kubectl = `kubectl() { '${clients!.kubectl}' -n ${goal.name} "$@"; }`;
         const env = { HOME: cwd, KUBECONFIG: kubeconfig };
         await execa('bash', ['-ec', `${kubectl}\n${script}`], { cwd, env, timeout: 120_000 });
-        await expect.poll(check).toContain(expectedMessage);
+        // The garbage collector only discovers new resources every 30 seconds.
+        await expect.poll(check, { timeout: 120_000 }).toContain(expectedMessage);
       });
 });
