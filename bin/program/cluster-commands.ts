@@ -207,7 +207,7 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     .option('--solution', 'show the model solution')
     .option('--check', "check whether you've reached the goal (exit code 0 if so, 1 if not)")
     .option('--no-wait', 'set up the goal and exit without waiting for you to reach it')
-    .option('--references', 'set up an outage with only the reference solutions')
+    .option('--references', 'use only the reference solutions on a throwaway cluster')
     .option('--leave', 'remove the goal from your cluster, keeping your own objects')
     .option('--domain <name>', 'list only one CKA or CKAD domain, such as storage')
     .action(run(async () => (await import('../commands/cluster/goal/goal.ts')).goal));

@@ -14,7 +14,7 @@ import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
-import { creditLearner } from '../cluster/goal/credit-learner.ts';
+import { readDebrief } from '../cluster/goal/debrief.ts';
 import { chooseGoalParts, withGoalErrors } from '../cluster/goal/goal.ts';
 import { GoalJudge } from '../cluster/goal/goal-judge.ts';
 import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
@@ -130,7 +130,7 @@ export class GoalManager {
         return trial;
       },
       isTrialRunning: () => judge.isTrialRunning,
-      getDebrief: async () => judge.debrief ?? creditLearner(name, this.workspace),
+      getDebrief: () => readDebrief(goal, judge, this.workspace),
     };
   }
 

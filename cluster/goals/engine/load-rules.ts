@@ -9,18 +9,20 @@ import { describeCannotTest } from './trials/cannot-test.ts';
 export async function loadRules(name: string): Promise<GoalRules> {
   const rules: GoalRules = await import(`../${name}/check.ts`);
   const { requireLasting } = await import('./replacements/require-lasting.ts');
+  const isOutage = Object.hasOwn(rules, 'outage');
   // An outage accepts first aid, because its second stage tests whether the fix lasts.
-  const check = Object.hasOwn(rules, 'outage') ? rules.check : requireLasting(rules.check);
+  const check = isOutage ? rules.check : requireLasting(rules.check);
   const describeNotSetUp = () =>
     t("This goal isn't set up. Start it again: `npx course cluster goal {name}`", { name });
   return {
     ...rules,
     async check(cluster) {
       const missing = await check(cluster).catch(describeCannotTest);
+      // The recording ends whenever the cluster restarts, for example to load a saved file.
+      const isInProgress = missing !== undefined || isOutage;
+      if (rules.decisions && isInProgress) await recordCalls(cluster, rules.decisions);
       if (missing === undefined)
         return (await isGoalSetUp(cluster)) ? undefined : describeNotSetUp();
-      // The recording ends whenever the cluster restarts, for example to load a saved file.
-      if (rules.decisions) await recordCalls(cluster, rules.decisions);
       return rules.hidesBackOffs ? missing : explainBackOffs(cluster, missing);
     },
   };

@@ -6,7 +6,7 @@ import {
 } from '../../../../cluster/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { checkOnce, checkUntilSettled } from './follow-goal.ts';
-import { describeOutage, formatCauses } from './outage-wording.ts';
+import { describeOutage } from './outage-wording.ts';
 
 /** Decides whether a goal is reached. For an outage, that includes its second stage. */
 export class GoalJudge {
@@ -27,11 +27,9 @@ export class GoalJudge {
         }));
   }
 
-  /** An outage's chain of causes as Markdown, once it's over. */
-  get debrief(): string | undefined {
-    return this.#status?.stage === 'over'
-      ? formatCauses(this.#status.causes, this.#status.own)
-      : undefined;
+  /** An outage's status at the last check. */
+  get status(): OutageStatus | undefined {
+    return this.#status;
   }
 
   /** Whether the last check found an outage's trial in progress. */

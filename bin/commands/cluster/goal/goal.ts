@@ -8,7 +8,7 @@ import {
   readGoals,
   setUpGoal,
 } from '../../../../cluster/index.ts';
-import { firstOutageId, readCatalog } from '../../../../exercises/index.ts';
+import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import {
   findWorkspace,
@@ -34,7 +34,7 @@ import {
   removeFinishedOutage,
 } from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
-import { creditLearner } from './credit-learner.ts';
+import { readDebrief } from './debrief.ts';
 import { findGoal } from './find-goal.ts';
 import { followGoal } from './follow-goal.ts';
 import { GoalJudge } from './goal-judge.ts';
@@ -64,8 +64,7 @@ interface GoalOptions extends ClusterOptions {
 /** How a command left the goal. */
 interface GoalResult {
   readonly isReached: boolean;
-  /** An outage's chain of causes. */
-  readonly debrief: string | undefined;
+  readonly judge: GoalJudge;
 }
 
 /**
@@ -90,16 +89,17 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
     print(formatModelSolution(selected));
     return exitCode.success;
   }
-  const progress = openProgress(
-    findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion }),
-  );
+  const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
+  const progress = openProgress(workspace);
   if (options.hint) {
     printNextHint(selected, progress);
     return exitCode.success;
   }
   const result = await (options.check ? checkGoal : setUpAndTrackGoal)(selected, progress, options);
   if (result === undefined) return exitCode.success;
-  const { isReached } = result;
+  const { isReached, judge } = result;
+  // The debrief comes from the cluster, which may be deleted next.
+  const debrief = isReached ? await readDebrief(selected, judge, workspace.dir) : undefined;
   const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   // A terminal that's watching the goal needs the cluster to find out that it's reached.
   const isKept = throwaway.isWatchedElsewhere;
@@ -111,9 +111,8 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findMissingPrerequisites(goals) };
-  const debrief =
-    result.debrief ?? (await creditLearner(selected.name, findWorkspaceRoot(options)));
-  print(formatGoalReached(selected, suggestNextGoal(goals, player, selected), { debrief, isKept }));
+  const next = suggestNextGoal(goals, player, selected);
+  print(formatGoalReached(selected, player.progress, next, { debrief, isKept }));
   return exitCode.success;
 }
 
@@ -179,18 +178,19 @@ async function setUpAndTrackGoal(
     onCommand: () => print(formatWrongTerminal(cd)),
   });
   if (!isReached) print(formatQuitMessage(selected));
-  return { isReached, debrief: judge.debrief };
+  return { isReached, judge };
 }
 
 /**
- * Returns the exercises that use the learner's file on a goal's throwaway cluster. Only the outage
- * that ends the core path has any, because the other goals are tuned to the reference solutions.
+ * Returns the exercises that use the learner's file on a goal's throwaway cluster. Only a goal
+ * that shows what those files did has any.
  */
 export async function chooseGoalParts(
-  { name }: Goal,
+  { name, throwaway }: Goal,
   options: OwnPartsOptions,
 ): Promise<readonly string[]> {
-  if (name !== firstOutageId) return [];
+  const { outage, decisions } = await loadRules(name);
+  if (!throwaway || !(outage || decisions)) return [];
   return (await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options)).own;
 }
 
@@ -254,7 +254,7 @@ async function checkGoal(
     return { onProgress: (text) => print(renderMarkdown(text)), interrupt: controller.signal };
   });
   if (missing !== undefined) print(formatMissing(missing));
-  return { isReached: missing === undefined, debrief: judge.debrief };
+  return { isReached: missing === undefined, judge };
 }
 
 function print(text: string): void {

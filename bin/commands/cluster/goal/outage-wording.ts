@@ -1,6 +1,7 @@
 import type { ObservedCause, OutageStatus } from '../../../../cluster/index.ts';
+import { hasPassed, type Progress } from '../../../../learner/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
-import { joinItems, t } from '../../../../text/messages.ts';
+import { plural, t } from '../../../../text/messages.ts';
 
 /**
  * Describes what an outage still needs, one paragraph per line, or returns undefined if it's over.
@@ -25,19 +26,28 @@ export function describeOutage(status: OutageStatus, prompt: string): string | u
 }
 
 /** Returns the debrief's chain of causes as Markdown. `own` lists the learner's parts that ran. */
-export function formatCauses(causes: readonly ObservedCause[], own: readonly string[]): string {
+export function formatCauses(
+  causes: readonly ObservedCause[],
+  own: readonly string[],
+  progress: Progress,
+): string {
   const links = causes.flatMap(({ summary, exercise, evidence }, index) => [
     `**${index + 1}.** ${summary}`,
     evidence && `> \`${escapeControlChars(evidence.replace(/\s+/g, ' ')).replaceAll('`', "'")}\``,
     exercise &&
       (own.includes(exercise)
         ? t('Your file made this decision: `{exercise}.ts`', { exercise })
-        : t('The exercise for this part: `npx course brief {exercise}`', { exercise })),
+        : !hasPassed(progress, exercise) &&
+          t('The exercise for this part: `npx course brief {exercise}`', { exercise })),
   ]);
-  const names = joinItems(own.map((id) => `\`${id}\``));
-  const credit = names
-    ? t('This outage ran on your code for {names}.', { names })
-    : t('This outage ran on the reference solutions.');
+  const credit =
+    own.length > 0
+      ? plural(
+          'This outage ran on {count} file that you wrote.',
+          'This outage ran on {count} files that you wrote.',
+          own.length,
+        )
+      : t('This outage ran on the reference solutions.');
   return [`## ${t('The chain of causes in your cluster')}`, ...links, credit]
     .filter(Boolean)
     .join('\n\n');

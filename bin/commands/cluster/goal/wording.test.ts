@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { type OutageStatus, readGoals } from '../../../../cluster/index.ts';
 import { addGoalNotice } from '../../../../content/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
+import { noProgress } from '../../../../learner/index.ts';
+import { createPassedProgress } from '../../../tui/fixture/passed-progress.ts';
 import { describeOutage, formatCauses } from './outage-wording.ts';
 import {
   formatGoalReached,
@@ -29,12 +31,27 @@ it('reports restored service and a running test as progress, and a failed test a
 it("credits the learner's files in an outage's debrief, and suggests only the other exercises", () => {
   const bookshop = readGoals(courseRoot).find(({ name }) => name === 'bookshop')!;
   const causes = bookshop.exercises.map((exercise) => ({ summary: '', exercise, evidence: '' }));
-  const debrief = formatCauses(causes, ['kubelet/compute-pod-actions']);
-  const text = formatGoalReached(bookshop, '', { debrief });
+  const own = ['kubelet/compute-pod-actions', 'etcd/watch'];
+  const progress = createPassedProgress(own, 'etcd/watch');
+  const debrief = formatCauses(causes, own, progress);
+  const text = formatGoalReached(bookshop, progress, '', { debrief });
+  expect(text).toContain('This outage ran on 2 files that you wrote.');
+  expect(text).not.toContain('build these components');
   expect(text).toContain('Your file made this decision: `kubelet/compute-pod-actions.ts`');
   expect(text).not.toContain('brief kubelet/compute-pod-actions');
   expect(text).toContain('brief kubelet/probe-worker');
-  expect(formatCauses(causes, [])).toContain('ran on the reference solutions');
+  const withReferences = formatCauses(causes, [], progress);
+  expect(withReferences).toContain('ran on the reference solutions');
+  expect(withReferences).not.toContain('kubelet/compute-pod-actions');
+});
+
+it("suggests building only the components that the learner hasn't built", () => {
+  const lighthouse = readGoals(courseRoot).find(({ name }) => name === 'lighthouse')!;
+  const format = (passed: readonly string[]) =>
+    formatGoalReached(lighthouse, createPassedProgress(passed, 'etcd/lease'), '');
+  expect(format([])).toMatch(/build these components.*brief etcd\/lease/s);
+  expect(format(['etcd/lease'])).not.toContain('brief etcd/lease');
+  expect(format(lighthouse.exercises)).toContain('To learn more, read the lesson:');
 });
 
 it.each(['en', 'zh-CN'])("fits the closing outage's briefing on one screen in %s", (language) => {
@@ -46,6 +63,8 @@ it.each(['en', 'zh-CN'])("fits the closing outage's briefing on one screen in %s
 
 it('offers the model solution once a goal is reached', () => {
   const bank = readGoals(courseRoot).find(({ name }) => name === 'bank')!;
-  expect(formatGoalReached(bank, '')).toContain('npx course cluster goal bank --solution');
+  expect(formatGoalReached(bank, noProgress, '')).toContain(
+    'npx course cluster goal bank --solution',
+  );
   expect(formatModelSolution(bank)).toContain('kind: NetworkPolicy');
 });

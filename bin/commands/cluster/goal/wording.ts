@@ -6,6 +6,7 @@ import {
   parseMarkdown,
   typesetAll,
 } from '../../../../content/index.ts';
+import { hasPassed, type Progress } from '../../../../learner/index.ts';
 import { escapeControlChars, renderLines } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { getPageStyle } from '../../../terminal.ts';
@@ -88,18 +89,20 @@ export function suggestModelSolution(name: string): string {
 }
 
 /**
- * Formats the message shown when the goal is reached. `next` suggests the next goal, `debrief` is an
- * outage's chain of causes, and `isKept` says that another terminal still has the throwaway cluster.
+ * Formats the message shown when the goal is reached. `next` suggests the next goal, `debrief` comes
+ * from `readDebrief`, and `isKept` says that another terminal still has the throwaway cluster.
  */
 export function formatGoalReached(
   goal: Goal,
+  progress: Progress,
   next: string,
   { debrief = '', isKept = false }: { debrief?: string | undefined; isKept?: boolean } = {},
 ): string {
   const { name, explanation, exercises, lesson, source } = goal;
   const briefCommands = exercises
-    .filter((id) => !debrief.includes(`${id}\``))
-    .map((id) => `npx course brief ${id}`);
+    .filter((id) => !hasPassed(progress, id))
+    .map((id) => `npx course brief ${id}`)
+    .filter((command) => !debrief.includes(command));
   const paragraphs = [
     t("You've reached the goal."),
     ...(debrief ? [debrief] : []),
@@ -109,7 +112,9 @@ export function formatGoalReached(
       ? [t('This goal is based on a real outage: {source}', { source })]
       : []),
     suggestModelSolution(name),
-    t('To learn more, read the lesson or build these components yourself:'),
+    briefCommands.length > 0
+      ? t('To learn more, read the lesson or build these components yourself:')
+      : t('To learn more, read the lesson:'),
     formatShellBlock([`npx course read ${lesson}`, ...briefCommands].join('\n')),
     describeRemains(goal, isKept),
     next,

@@ -39,7 +39,7 @@ const fail = () => Promise.reject(new Error('no symptom.'));
 it("reports a failed setup with the cluster's last error, and offers the references", async () => {
   const { setUp, throwaway } = createFakeCluster();
   await expect(setUp(fail)).rejects.toMatchObject({
-    message: `The outage couldn't be set up with your code: no symptom.
+    message: `The goal couldn't be set up with your code: no symptom.
 The cluster's last error: oops in etcd/watch.ts
 One of your files may have a bug that its tests miss.`,
     fix: 'To use the reference solutions: npx course cluster goal mill --references',

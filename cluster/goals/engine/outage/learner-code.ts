@@ -39,7 +39,7 @@ export async function explainFailedSetup(
   const view = await throwaway.view().catch(() => undefined);
   const error = view?.happenings.findLast((each) => each.kind === 'fault')?.message;
   const lines = [
-    t("The outage couldn't be set up with your code: {reason}", { reason: cause.message }),
+    t("The goal couldn't be set up with your code: {reason}", { reason: cause.message }),
     ...(error ? [t("The cluster's last error: {error}", { error })] : []),
     t('One of your files may have a bug that its tests miss.'),
   ];

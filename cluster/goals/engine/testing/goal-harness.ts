@@ -58,7 +58,10 @@ export class GoalHarness implements GoalConnection {
       this.#outageStore.clear();
       this.#startCluster([], mistake);
     },
-    view: async () => ({ parts: [], happenings: [] }),
+    view: async () => ({
+      parts: this.learnerExercises.map((exercise) => ({ exercise, title: exercise, own: true })),
+      happenings: [],
+    }),
     outageStore: this.#outageStore,
     remove: async () => false,
     backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.request)),
