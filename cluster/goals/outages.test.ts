@@ -4,9 +4,12 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/index.ts';
-import { splitCases } from '../../test/support/nightly.ts';
+import { narrowExports } from '../../grader/boundary/declared/narrow-exports.ts';
+import { declaredTypes } from '../../grader/hosting.ts';
+import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
+import { readDecisions } from './engine/decisions.ts';
 import type { GoalCluster } from './engine/goal-cluster.ts';
 import { loadRules } from './engine/load-rules.ts';
 import { Outage } from './engine/outage/outage.ts';
@@ -31,7 +34,7 @@ async function loadAccepted(index: number): Promise<Partial<ClusterParts>> {
 }
 
 async function startLate(name: string, minutes = 5, own: Partial<ClusterParts> = {}) {
-  const harness = new GoalHarness({ ...(await loadReferences()), ...own });
+  const harness = new GoalHarness({ ...(await loadReferences()), ...own }, Object.keys(own));
   const rules = await loadRules(name);
   const cluster = await setUpGoal(goals.find((goal) => goal.name === name)!, rules, harness);
   const outage = new Outage(cluster, rules.check, rules.outage!);
@@ -45,7 +48,11 @@ async function startLate(name: string, minutes = 5, own: Partial<ClusterParts> =
     const status = await outage.runTrial();
     return 'failure' in status ? status.failure : status.stage === 'over' ? 'passed' : undefined;
   }
-  return { harness, cluster, runTrial, check: () => rules.check(cluster) };
+  async function readCalls(): Promise<string> {
+    const calls = await readDecisions(cluster, rules.decisions!);
+    return calls.map(({ asked, answered }) => `${asked} → ${answered}`).join('\n');
+  }
+  return { harness, cluster, runTrial, readCalls, check: () => rules.check(cluster) };
 }
 
 function patchPods(cluster: GoalCluster, name: string, spec: object): Promise<void> {
@@ -141,11 +148,14 @@ describe('bookshop', () => {
     });
 });
 
-it('radio-station refuses a priority that only just outranks `ratings`', async () => {
+it('radio-station refuses a priority that only just outranks `ratings`, even on separate nodes', async () => {
   const { cluster, runTrial } = await startLate('radio-station');
   await cluster.create('priorityclasses', { metadata: { name: 'on-air' }, value: 1500 });
   await patchPods(cluster, 'stream', { priorityClassName: 'on-air' });
   expect(await runTrial()).toMatch(/room for `ratings-.*priority of 1999 beats its 1500/);
+
+  await patchPods(cluster, 'ratings', { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } });
+  expect(await runTrial()).toContain('only first aid');
 
   const preemptionPolicy = 'Never';
   await cluster.create('priorityclasses', {
@@ -153,7 +163,7 @@ it('radio-station refuses a priority that only just outranks `ratings`', async (
     value: 1000,
     preemptionPolicy,
   });
-  await patchPods(cluster, 'ratings', { priorityClassName: 'patient' });
+  await patchPods(cluster, 'ratings', { priorityClassName: 'patient', nodeSelector: null });
   expect(await runTrial()).toBe('passed');
 });
 
@@ -200,10 +210,44 @@ for (const [minutes, tier] of splitCases([0, 5]))
       });
       expect(await runTrial()).toMatch(/stopped serving again.*treats them as one flow/);
 
-      const account = { kind: 'ServiceAccount', name: 'signals', namespace: 'signal-box' };
       await cluster.create('serviceaccounts', { metadata: { name: 'signals' } });
-      await cluster.patch('rolebindings', 'signals', { subjects: [account] });
       await patchPods(cluster, 'signals', { serviceAccountName: 'signals' });
       expect(await runTrial()).toBe('passed');
     });
   });
+
+/** Defines a test for each correct solution to an exercise, which it gets as the learner's file. */
+function itWithEachSolution(id: string, test: (own: Partial<ClusterParts>) => Promise<void>): void {
+  const exercise = readCatalog(root).find((each) => each.id === id)!;
+  const key = exercise.answerKey;
+  const accepted = readdirSync(join(key, 'accepted')).map((file) => `accepted/${file}`);
+  for (const file of ['reference.ts', ...accepted])
+    it(`shows the calls to ${file}`, async () =>
+      test({ [id]: narrowExports(await import(join(key, file)), declaredTypes(exercise)) }));
+}
+
+describe('radio-station', nightly, () => {
+  itWithEachSolution('scheduler/preemption', async (own) => {
+    const { cluster, runTrial, readCalls } = await startLate('radio-station', 0, own);
+    await cluster.create('priorityclasses', { metadata: { name: 'on-air' }, value: 3000 });
+    await patchPods(cluster, 'stream', { priorityClassName: 'on-air' });
+    expect(await runTrial()).toBe('passed');
+    expect(await readCalls()).toMatch(
+      /archive-.*node-1.*ratings-.*\n.*ratings-.*node-2.*stream-.*stream-.*\n.*stream-.*ratings-/,
+    );
+  });
+});
+
+describe('signal-box', nightly, () => {
+  itWithEachSolution('apiserver/flow-control', async (own) => {
+    const { harness, cluster, runTrial, readCalls } = await startLate('signal-box', 0, own);
+    await patchPods(cluster, 'signals', { serviceAccountName: 'default' });
+    await harness.advanceSeconds(20);
+    // A restart ends the recording, even once service is restored.
+    await harness.request({ goalTap: 'clear' });
+    expect(await runTrial()).toBe('passed');
+    expect(await readCalls()).toMatch(
+      /:railway\) → \[\]\narrive\((\d+), .*:default\) → \[\]\nfinish.*\[start \1\]$/,
+    );
+  });
+});

@@ -1,13 +1,19 @@
 import type { PersistentVolume } from 'course/kit';
+import type { Call } from '#scene';
 import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
+import type { Decisions } from '../engine/decisions.ts';
 import type { GoalRules } from '../engine/goal.ts';
+import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 import { suggestRestart } from '../engine/suggest-restart.ts';
 import { readContainerFile } from '../engine/trials/container-exec.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
+const oldVolume = 'cellar-shelf';
+
 export const prepare: GoalRules['prepare'] = async (cluster) => {
+  await saveGoalState(cluster, (await cluster.get('persistentvolumes', oldVolume))!.metadata.uid);
   const isFilled = await cluster.waitFor(async () => {
     const pod = await cluster.get('pods', 'winemaker');
     return pod?.status?.containerStatuses?.[0]?.ready === true;
@@ -17,25 +23,65 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.waitFor(async () => !(await cluster.get('pods', 'winemaker')));
 };
 
-const hasWine = ({ spec }: PersistentVolume): boolean => spec?.hostPath?.path === '/goals/cellar';
-
 /**
  * The learner must get the Deployment `cellar` to mount its old volume again, whose data (the
  * "wine") outlived a deleted claim.
  */
 export const check: GoalRules['check'] = async (cluster) => {
-  if (!(await cluster.list('persistentvolumes')).some(hasWine))
-    return suggestRestart(
-      cluster,
-      t('No PersistentVolume holds the wine anymore, but you can create one that does.'),
-    );
+  const uid = await readGoalState<string>(cluster);
+  const isOriginal = ({ metadata }: PersistentVolume): boolean =>
+    metadata?.uid === uid && !metadata.deletionTimestamp;
+  if (!(await cluster.list('persistentvolumes')).some(isOriginal))
+    return suggestRestart(cluster, t('The original PersistentVolume has been deleted.'));
   const problem = await checkReplicas(cluster, 'cellar', 1);
   if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'cellar', '/data');
-  if (!volumes.some(hasWine))
-    return t("`/data` isn't mounted from the volume that holds the wine.");
+  if (!volumes.some(isOriginal))
+    return t("`/data` isn't mounted from the original PersistentVolume.");
   for (const pod of await listReadyPods(cluster, 'cellar'))
     for (const { name: container } of pod.spec?.containers ?? [])
-      if (await readContainerFile(cluster, { pod, container }, '/data/wine.txt')) return undefined;
+      if ((await readContainerFile(cluster, { pod, container }, '/data/wine.txt')) !== undefined)
+        return undefined;
   return t('The Pod mounts the old volume, but finds no wine in `/data`.');
 };
+
+export const decisions: Decisions<Call> = {
+  exercise: 'controllers/pv-binder',
+  listens: ['VolumeBinder.sync'],
+  async summarize(calls) {
+    const bindings = calls.filter((call) =>
+      findWritten(call, 'updateStatus', 'persistentvolumeclaims'),
+    );
+    const provisioning = bindings.find((call) => findWritten(call, 'create', 'persistentvolumes'));
+    const recovery = bindings.findLast(
+      (call) => call !== provisioning && call.wrote.some(({ key }) => key.endsWith(oldVolume)),
+    );
+    const describe = (call: Call, volume: string): string =>
+      t('binds {claim} to {volume}', {
+        claim: findWritten(call, 'updateStatus', 'persistentvolumeclaims')!,
+        volume,
+      });
+    return [
+      provisioning && {
+        asked: 'sync()',
+        answered: describe(provisioning, findWritten(provisioning, 'create', 'persistentvolumes')!),
+        meaning: t(
+          'Your `findVolume` passed over the old volume, so the claim got a new, empty one.',
+        ),
+      },
+      recovery && {
+        asked: 'sync()',
+        answered: describe(recovery, oldVolume),
+        meaning: t(
+          "Once the old volume no longer had the deleted claim's uid, your `findVolume` picked it.",
+        ),
+      },
+    ];
+  },
+};
+
+/** Returns the name of the first object that the call wrote in this way. */
+function findWritten({ wrote }: Call, verb: string, resource: string): string | undefined {
+  const write = wrote.find((each) => each.verb === verb && each.resource === resource);
+  return write?.key.split('/').at(-1);
+}

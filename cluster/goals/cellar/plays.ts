@@ -13,3 +13,6 @@ export const nearMiss: GoalAttempt = async (cluster) => {
   await replaceClaim(cluster, 'wine', specChanges);
   await cluster.patch('deployments', 'cellar', { spec: { replicas: 1 } });
 };
+
+/** The calls that are shown after the solution, with their results. */
+export const expectedCalls: RegExp[] = [/binds wine to pvc-/, /binds wine to cellar-shelf$/];

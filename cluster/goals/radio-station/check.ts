@@ -22,8 +22,11 @@ import {
   type PodCheck,
 } from '../engine/workload-pods.ts';
 
+export { decisions } from './decisions.ts';
+
 const [tapeLabel, transmitterLabel] = ['radio.example/tape-drive', 'radio.example/transmitter'];
 const transmitterNode = 'node-2';
+const promotedClass = 'overdue';
 
 /** Each node has 8Gi, so neither this Job nor `ratings` can share one with anything else. */
 const archive = new TriggerJob('archive', {
@@ -78,7 +81,7 @@ export const outage: OutageRules = {
     if (notStarted) return notStarted;
     report(t('The Job is running. Waiting until the scheduler has dealt with every Pod …'));
     await cluster.waitFor(holdsFor(20, () => isRatingsSettled(cluster)));
-    return (await findLoss(cluster, before)) ?? check(cluster);
+    return (await findLoss(cluster, before)) ?? (await checkPriorities(cluster)) ?? check(cluster);
   },
   stopTrigger: (cluster) => archive.remove(cluster),
   causes: [
@@ -123,16 +126,15 @@ async function promoteRatings(cluster: GoalCluster): Promise<void> {
   const current = findClass((await readPodSpec(cluster, 'ratings'))?.priorityClassName);
   const deadline = findClass('deadline');
   if (!deadline) return;
-  const name = 'overdue';
   // A class's value and policy are immutable.
-  await cluster.delete('priorityclasses', name);
+  await cluster.delete('priorityclasses', promotedClass);
   await cluster.create('priorityclasses', {
-    metadata: { name },
+    metadata: { name: promotedClass },
     value: deadline.value - 1,
     preemptionPolicy: current?.preemptionPolicy,
     description: 'For work that has fallen behind.',
   });
-  const spec = { priorityClassName: name };
+  const spec = { priorityClassName: promotedClass };
   await cluster.patch('deployments', 'ratings', { spec: { template: { spec } } });
 }
 
@@ -141,6 +143,17 @@ async function replaceStreamPod(cluster: GoalCluster): Promise<string | undefine
   const [pod] = await listReadyPods(cluster, 'stream');
   if (pod) await cluster.delete('pods', pod.metadata.name);
   return waitUntilPasses(cluster, () => check(cluster));
+}
+
+/** Rejects a stream that only survived because something kept `ratings` away from its node. */
+async function checkPriorities(cluster: GoalCluster): Promise<string | undefined> {
+  const ratings = await cluster.get('priorityclasses', promotedClass);
+  if (!ratings || ratings.preemptionPolicy === 'Never') return undefined;
+  const pods = await listReadyPods(cluster, 'stream');
+  if (pods.every(({ spec }) => (spec?.priority ?? 0) >= ratings.value)) return undefined;
+  return t(
+    '`stream` survived, but `ratings` would still preempt it if it could use `node-2`. Keeping Pods off that node is only first aid.',
+  );
 }
 
 /** Whether `ratings` has a Pod that's either running or has nowhere to go. */

@@ -15,7 +15,8 @@ first_aid
 kubectl create priorityclass patient --value=1000 --preemption-policy=Never
 change ratings 'priorityClassName: patient'
 
-# reaches: ratings stays off the stream's node
+# misses: ratings stays off the stream's node
+# says: only first aid
 change ratings 'nodeSelector: {kubernetes.io/hostname: node-1}'
 
 # misses: the stream only just outranks ratings

@@ -18,6 +18,8 @@ import { buildWorkload } from '../engine/pod-template.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
 import { checkNotExempt, checkSeparateFlows } from './flows.ts';
 
+export { decisions } from './decisions.ts';
+
 /**
  * A list of all tracks is 200 kB, so it holds one of the 8 seats for two seconds, however fast the
  * computer is. Behind 120 workers, a request waits half a minute, and `signals` gives up after 10 s.

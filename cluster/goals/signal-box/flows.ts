@@ -1,5 +1,5 @@
 // Asks how flow control classifies the requests of the two programs.
-import type { Pod } from 'course/kit';
+import type { Pod, PodSpec } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { t } from '../../../text/messages.ts';
 import { getRequestAttributes } from '../../kubernetes/apiserver/auth/request-attributes.ts';
@@ -27,13 +27,23 @@ export async function checkSeparateFlows(
   cluster: GoalCluster,
   agent: Pod,
 ): Promise<string | undefined> {
-  const signals = await readPodSpec(cluster, 'signals');
-  const { flow } = await classify(cluster, signals?.serviceAccountName, renewal);
-  if (flow !== (await classify(cluster, agent.spec?.serviceAccountName, list)).flow)
-    return undefined;
+  const flows = await findFlows(cluster, agent.spec);
+  if (flows.renewals !== flows.lists) return undefined;
   return t(
     'The Lease renewals of `signals` still compete with the lists from `surveyor`, because flow control treats them as one flow.',
   );
+}
+
+/** Returns the flows of the Lease renewals of `signals`, and of the agent's lists. */
+export async function findFlows(
+  cluster: GoalCluster,
+  agent: PodSpec | undefined,
+): Promise<{ renewals: string; lists: string }> {
+  const signals = await readPodSpec(cluster, 'signals');
+  return {
+    renewals: (await classify(cluster, signals?.serviceAccountName, renewal)).flow,
+    lists: (await classify(cluster, agent?.serviceAccountName, list)).flow,
+  };
 }
 
 async function classify(

@@ -12,7 +12,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: { name: signals }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: signals }
-subjects: [{ kind: ServiceAccount, name: railway, namespace: signal-box }]
+subjects: [{ kind: Group, name: "system:serviceaccounts:signal-box" }]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -24,7 +24,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: { name: surveyor }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: surveyor }
-subjects: [{ kind: ServiceAccount, name: railway, namespace: signal-box }]
+subjects: [{ kind: Group, name: "system:serviceaccounts:signal-box" }]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -15,8 +15,10 @@ END
 
 # reaches: a ServiceAccount of its own
 kubectl create serviceaccount signals
-kubectl create rolebinding signals-own --role=signals --serviceaccount=signal-box:signals
 kubectl set serviceaccount deployment signals signals
+
+# reaches: the agent moves to another ServiceAccount
+kubectl set serviceaccount daemonset surveyor default
 
 # reaches: a FlowSchema for the Lease renewals
 route patch leader-election

@@ -1,8 +1,11 @@
+import type { Pod } from 'course/kit';
+import type { Call, CallSummary } from '#scene';
 import { t } from '../../../text/messages.ts';
 import { listServedPorts } from '../../runtime/images/served-ports.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
+import type { Decisions } from '../engine/decisions.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { allowsAny, externalAddress } from '../engine/network/policy-queries.ts';
+import { allowsAny, canReachDns, externalAddress } from '../engine/network/policy-queries.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
@@ -18,6 +21,8 @@ export const check: GoalRules['check'] = async (cluster) => {
   const senders = await listReadyPods(cluster, 'sender');
   if (!(await canReachUrl(cluster, senders, url, await listReadyPods(cluster, 'receiver'))))
     return t('The sender gets no response from the receiver at `{url}`.', { url });
+  if (!(await canReachDns(cluster, senders[0]!)))
+    return t("Telegrams arrive, but only because the receiver's address is hard-coded.");
   const newspaper = await listReadyPods(cluster, 'newspaper');
   const ports = newspaper.flatMap(({ spec }) => spec?.containers.flatMap(listServedPorts) ?? []);
   if (await allowsAny(cluster, senders, newspaper, ports))
@@ -26,3 +31,46 @@ export const check: GoalRules['check'] = async (cluster) => {
     return t('Telegrams arrive, but the sender can also reach web servers outside the cluster.');
   return undefined;
 };
+
+interface Connection {
+  readonly from: { readonly pod?: Pod };
+  readonly to: { readonly pod?: Pod };
+  readonly protocol: string;
+  readonly port: number;
+}
+
+type DecideCall = Call<[policies: unknown, Connection], { allowed: boolean }>;
+
+export const decisions: Decisions<DecideCall> = {
+  exercise: 'proxy/network-policy',
+  listens: ['decide'],
+  // Every call mentions the goal's name, because it's given all the policies.
+  about: '"name":"sender-',
+  async summarize(calls) {
+    const describe = (
+      target: string,
+      allowed: boolean,
+      meaning: string,
+    ): CallSummary | undefined => {
+      const asked = `decide(policies, sender → ${target})`;
+      const call = calls.findLast(
+        (each) => formatCall(each) === asked && each.result.allowed === allowed,
+      );
+      return call && { asked, answered: JSON.stringify(call.result), meaning };
+    };
+    return [
+      describe(
+        'coredns:53/UDP',
+        false,
+        t('The sender was isolated, and no rule matched its DNS query.'),
+      ),
+      describe('coredns:53/UDP', true, t('After your change, the same query gets through.')),
+      describe('newspaper:8080/TCP', false, t('The newspaper is still out of reach.')),
+    ];
+  },
+};
+
+function formatCall({ args: [, { from, to, port, protocol }] }: DecideCall): string {
+  const [caller, server] = [from, to].map(({ pod }) => pod?.metadata?.name?.split('-')[0]);
+  return `decide(policies, ${caller} → ${server}:${port}/${protocol})`;
+}

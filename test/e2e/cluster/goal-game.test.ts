@@ -1,6 +1,6 @@
 // Tests the backend of the goals screen against live clusters. Each game is one session, and each
 // test builds on the state that the previous one left.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -133,3 +133,25 @@ describe('the closing outage', () => {
     await game.close();
   });
 });
+
+it(
+  "shows an outage's calls after its causes, on the screen and in the command",
+  nightly,
+  async () => {
+    const { answerKey, file } = readCatalog(courseRoot).find(
+      ({ id }) => id === 'scheduler/preemption',
+    )!;
+    cpSync(join(answerKey, 'reference.ts'), join(workspace, file));
+    const [game, goal] = [createGame(), getGoal('radio-station')];
+    await game.setUp(goal);
+    throwaway.outageStore.write('trial', { state: 'passed' });
+    const checker = (await game.open(goal))!;
+    expect(await checker.check()).toBeUndefined();
+    const debrief = /chain of causes.*that you wrote.*preemption.ts` decided.*preempt\(ratings-/s;
+    expect(await checker.getDebrief()).toMatch(debrief);
+    const { out } = course(workspace, ['cluster', 'goal', goal.name, '--check']);
+    expect(out).toMatch(debrief);
+    expect(out).not.toContain('brief scheduler/preemption');
+    await game.close();
+  },
+);

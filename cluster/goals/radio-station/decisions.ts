@@ -1,0 +1,35 @@
+import type { Pod, Stored } from 'course/kit';
+import type { Call, CallSummary } from '#scene';
+import { t } from '../../../text/messages.ts';
+import type { Decisions } from '../engine/decisions.ts';
+
+type PreemptCall = Call<[Stored<Pod>], { nodeName: string; victims: Stored<Pod>[] } | undefined>;
+
+/** Shows each workload's first preemption. `stream` only has one if the learner promoted it. */
+export const decisions: Decisions<PreemptCall> = {
+  exercise: 'scheduler/preemption',
+  listens: ['preempt'],
+  summarize: async (calls) =>
+    ['archive', 'ratings', 'stream'].map((workload) =>
+      describePreemption(
+        calls.find(({ args: [pod], result }) => result && pod.metadata.name.startsWith(workload)),
+      ),
+    ),
+};
+
+function describePreemption(call: PreemptCall | undefined): CallSummary | undefined {
+  if (!call?.result) return undefined;
+  const [pod] = call.args;
+  const { nodeName, victims } = call.result;
+  return {
+    asked: `preempt(${pod.metadata.name}, …)`,
+    answered: `${nodeName}, victims: ${victims.map(({ metadata }) => metadata.name).join(', ')}`,
+    meaning: t(
+      "The Pod didn't fit, and its priority of {higher} beat {lower}, so your code made room.",
+      {
+        higher: pod.spec?.priority ?? 0,
+        lower: victims[0]?.spec?.priority ?? 0,
+      },
+    ),
+  };
+}
