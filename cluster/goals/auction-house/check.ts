@@ -56,12 +56,10 @@ export const outage: OutageRules = {
       summary: msg(
         'The importer kept retrying a corrupt batch, and saved a 300 kB crash dump as a new ConfigMap each time. Nothing limited how many it could create.',
       ),
-      exercise: 'apiserver/admission',
       findEvidence: quoteMetric(/^apiserver_storage_objects\{resource="configmaps"/),
     },
     {
       summary: msg('etcd reached its quota, raised the NOSPACE alarm and rejected all new data.'),
-      exercise: 'etcd/mvcc-store',
       findEvidence: quoteMetric(/^etcd_mvcc_db_total_size_in_bytes/),
     },
     {
@@ -75,7 +73,6 @@ export const outage: OutageRules = {
       summary: msg(
         "The kubelet couldn't store the Pod's new status or any events, so kubectl still showed the Pod as ready.",
       ),
-      exercise: 'kubelet/pod-phase-and-conditions',
       findEvidence: findRejectedStatus,
     },
   ],

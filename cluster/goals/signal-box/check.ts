@@ -59,7 +59,6 @@ export const outage: OutageRules = {
       summary: msg(
         'Its workers listed every ConfigMap over and over instead of watching, and kept all the seats busy.',
       ),
-      exercise: 'controllers/informer-workqueue',
       findEvidence: quoteLog('surveyor', / listed /),
     },
     {

@@ -34,7 +34,7 @@ export const decisions: Decisions<FlowCall> = {
       );
     if (!renewal) return [flood];
     const start = findStart(renewal)!;
-    const seconds = ((start.args[1] - renewal.args[1]) / 1000).toFixed(1);
+    const ms = Math.round(start.args[1] - renewal.args[1]);
     return [
       flood,
       describeCall(
@@ -45,10 +45,9 @@ export const decisions: Decisions<FlowCall> = {
         ? undefined
         : describeCall(
             start,
-            t(
-              "Your code gave the renewal a seat after {seconds} seconds, because it was that flow's turn.",
-              { seconds },
-            ),
+            t("Your code gave the renewal a seat after {ms} ms, because it was that flow's turn.", {
+              ms,
+            }),
           ),
     ];
   },

@@ -4,7 +4,7 @@ import type { GoalCluster } from '../goal-cluster.ts';
 export interface Cause {
   /** One sentence that says which component did what. Mark it with `msg`. */
   readonly summary: string;
-  /** The exercise in which the learner builds this link. */
+  /** The exercise whose code does this. If the learner's file ran, the debrief credits it. */
   readonly exercise?: string;
   /**
    * Returns what the cluster reported about it, such as an event or a metric, or undefined if there
