@@ -1,14 +1,18 @@
 // Runs the scenarios in each goal's plays.sh with the real kubectl against a live cluster. Valid
-// solutions must reach the goal, and shortcuts must not.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+// solutions must reach the goal, and shortcuts must not. Outages and the later milestones' goals
+// run with accepted solutions as the learner's files, and the others with the references.
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getClusterEnvironment } from '../../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../../bin/commands/cluster/goal/connect-goal.ts';
+import { readDebrief } from '../../../../bin/commands/cluster/goal/debrief.ts';
+import { chooseGoalParts } from '../../../../bin/commands/cluster/goal/goal.ts';
 import { GoalJudge } from '../../../../bin/commands/cluster/goal/goal-judge.ts';
 import { findMissingPrerequisites } from '../../../../bin/commands/cluster/goal/prerequisites.ts';
+import { clusterTarget } from '../../../../bin/commands/own-parts.ts';
 import { course } from '../../../../bin/testing/course-process.ts';
 import { loadRules } from '../../../../cluster/goals/engine/load-rules.ts';
 import { readGoals } from '../../../../cluster/goals/engine/read-goals.ts';
@@ -22,16 +26,24 @@ import {
   getThrowawayCluster,
   setUpGoal,
 } from '../../../../cluster/index.ts';
+import { coursePath } from '../../../../exercises/course-path.ts';
+import { readCatalog } from '../../../../exercises/index.ts';
 import { builtFile } from '../../../../grader/bundle/built-file.ts';
-import { courseRoot } from '../../../../grader/index.ts';
+import { courseRoot, listSimulationParts } from '../../../../grader/index.ts';
 import { findClients, newest } from '../../../support/clients/find-clients.ts';
 import { defineSample, nightly, nightlyUnless } from '../../../support/nightly.ts';
 import { reportSkipped } from '../../../support/report-skipped.ts';
 
 let folder: string;
-let workspace: string;
+let workspace = '';
 const clients = await findClients(newest);
-const goals = readGoals(courseRoot);
+/** Sorted so that a file only switches workspaces once. */
+const goals = readGoals(courseRoot).sort(
+  (a, b) => Number(usesAccepted(a)) - Number(usesAccepted(b)),
+);
+const parts = listSimulationParts(clusterTarget.id);
+/** An index into each exercise's accepted solutions. It wraps around, and -1 is the last one. */
+const acceptedSet = Number(process.env.COURSE_ACCEPTED_SET ?? -1);
 /**
  * Every run solves these repair and build goals, and tries one shortcut on each. An outage takes a
  * minute here, so every run plays those on a simulated cluster instead.
@@ -78,14 +90,10 @@ course() { (cd '${workspace}' && '${process.execPath}' '${builtFile('course.js')
 export async function playGoals(group: Group): Promise<void> {
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'course-plays-'));
-    workspace = join(folder, 'my-cluster');
     mkdirSync(join(folder, 'home'));
-    course(folder, ['init']);
-    expect(course(workspace, ['cluster', 'up'])).toMatchObject({ code: 0, err: '' });
   });
   afterAll(async () => {
-    await (await getThrowawayCluster(workspace)).remove();
-    course(workspace, ['cluster', 'down']);
+    await stopClusters();
     rmSync(folder, { recursive: true, force: true });
   });
 
@@ -98,14 +106,65 @@ export async function playGoals(group: Group): Promise<void> {
     if (missing.length > 0) reportSkipped(`the goal ${goal.name}, which needs ${missing}`);
 
     describe.runIf(clients && missing.length === 0)(`${goal.name}:`, () => {
+      beforeAll(() => prepareWorkspace(goal));
+      const suffix = usesAccepted(goal) ? ', on accepted solutions' : '';
       for (const scenario of scenarios)
         it(
-          `${scenario.reaches ? 'reaches' : 'misses'}: ${scenario.title}`,
+          `${scenario.reaches ? 'reaches' : 'misses'}: ${scenario.title}${suffix}`,
           nightlyUnless(group === 'sample'),
           () => play(goal, scenario),
         );
     });
   }
+}
+
+function closesLaterMilestone({ name }: Goal): boolean {
+  return coursePath.later.some(({ goal }) => goal === name);
+}
+
+function usesAccepted(goal: Goal): boolean {
+  return goal.kind === 'outage' || closesLaterMilestone(goal);
+}
+
+/** Switches to the workspace that has the goal's files, and starts its cluster if that's needed. */
+async function prepareWorkspace(goal: Goal): Promise<void> {
+  const isAccepted = usesAccepted(goal);
+  const dir = join(folder, isAccepted ? 'accepted' : 'my-cluster');
+  if (workspace !== dir) {
+    await stopClusters();
+    workspace = dir;
+    expect(course(folder, ['init', dir])).toMatchObject({ code: 0 });
+    if (isAccepted) copyAcceptedSolutions();
+  }
+  if (goal.throwaway || (await findCluster(workspace))) return;
+  // Otherwise, `cluster up` would report the previous goal's throwaway cluster.
+  await (await getThrowawayCluster(workspace)).remove();
+  const flags = isAccepted ? ['--with', ...parts] : [];
+  expect(course(workspace, ['cluster', 'up', ...flags])).toMatchObject({ code: 0, err: '' });
+}
+
+function copyAcceptedSolutions(): void {
+  for (const { answerKey, file } of readCatalog(courseRoot).filter(({ id }) =>
+    parts.includes(id),
+  )) {
+    const dir = join(answerKey, 'accepted');
+    const names = readdirSync(dir).sort();
+    cpSync(join(dir, names.at(acceptedSet % names.length)!), join(workspace, file));
+  }
+}
+
+async function stopClusters(): Promise<void> {
+  if (!workspace) return;
+  await (await getThrowawayCluster(workspace)).remove();
+  course(workspace, ['cluster', 'down']);
+}
+
+/** Expects a reached goal's debrief to show that the learner's files did the work. */
+async function expectCredit(goal: Goal, judge: GoalJudge): Promise<void> {
+  if (!usesAccepted(goal)) return;
+  const debrief = await readDebrief(goal, judge, workspace);
+  if (goal.kind === 'outage') expect(debrief).toContain(`ran on ${parts.length} files`);
+  if (closesLaterMilestone(goal)) expect(debrief).toMatch(/## What your .* decided\n\n```text/);
 }
 
 function getGroup({ name }: Goal, scenario: ShellAttempt, all: readonly ShellAttempt[]): Group {
@@ -117,7 +176,8 @@ function getGroup({ name }: Goal, scenario: ShellAttempt, all: readonly ShellAtt
 async function play(goal: Goal, scenario: ShellAttempt): Promise<unknown> {
   const { reaches, expectedMessage = '', script } = scenario;
   const rules = await loadRules(goal.name);
-  const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }));
+  const own = usesAccepted(goal) ? await chooseGoalParts(goal, { workspace, with: parts }) : [];
+  const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }), undefined, own);
   const judge = new GoalJudge(cluster, rules);
   const checkGoal = async () => (await judge.check()) ?? 'reached';
   expect(await checkGoal()).not.toBe('reached');
@@ -130,9 +190,12 @@ async function play(goal: Goal, scenario: ShellAttempt): Promise<unknown> {
     const interrupt = new AbortController().signal;
     const verdict = await judge.checkOnRequest(() => ({ onProgress() {}, interrupt }));
     if (!reaches) return expect(verdict ?? 'reached').toContain(expectedMessage);
-    return expect(verdict).toBeUndefined();
+    expect(verdict).toBeUndefined();
   }
-  if (reaches) return expect.poll(checkGoal, pollOptions).toBe('reached');
+  if (reaches) {
+    await expect.poll(checkGoal, pollOptions).toBe('reached');
+    return expectCredit(goal, judge);
+  }
   let message = '';
   const getUnexpectedMessage = async () => {
     message = await checkGoal();
