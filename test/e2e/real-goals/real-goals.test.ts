@@ -23,7 +23,10 @@ const names = [
   'hotel',
   'car-wash',
   // The later milestones
+  'cellar',
 ];
+/** The scenarios that depend on a container's files. */
+const needsContainers = ['only an empty folder of the old volume'];
 const goals = readGoals(courseRoot).filter(({ name }) => names.includes(name));
 const clients = await findClients(newest);
 const missing =
@@ -53,6 +56,7 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
       'pvc-protection',
       'replicaset',
       'resourcequota',
+      'root-ca-cert-publisher',
       'serviceaccount',
       'statefulset',
       'taint-eviction-controller',
@@ -63,7 +67,7 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
   for (const goal of goals)
     for (const { title, reaches, expectedMessage = 'reached', script } of readShellAttempts(
       goal.name,
-    ))
+    ).filter(({ title }) => !needsContainers.includes(title)))
       it(`${goal.name} ${reaches ? 'reaches' : 'misses'}: ${title}`, async () => {
         const connection = new RealConnection(server, goal.name);
         onTestFinished(() => connection.close());
