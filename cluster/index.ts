@@ -46,17 +46,17 @@ export {
   exams,
   isInDomain,
 } from './goals/engine/domains.ts';
+export { findIsolation } from './runtime/isolation/find-isolation.ts';
 
 import { requireUnix } from './daemon/require-unix.ts';
 
 export { readDecisions } from './goals/engine/decisions.ts';
 export type { Goal, GoalNeed, GoalRules } from './goals/engine/goal.ts';
 export type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
-export { loadRules } from './goals/engine/load-rules.ts';
+export { isGoalSetUp, loadRules } from './goals/engine/load-rules.ts';
 export { SetupFailedWithOwnParts } from './goals/engine/outage/learner-code.ts';
 export { type ObservedCause, Outage, type OutageStatus } from './goals/engine/outage/outage.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
-export { isGoalSetUp } from './goals/engine/setup-marker.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
@@ -226,11 +226,6 @@ export async function setUpGoal(
 ): Promise<GoalCluster> {
   const { setUpGoal } = await import('./goals/engine/set-up-goal.ts');
   return setUpGoal(goal, rules, connection, signal, own);
-}
-
-/** Checks whether Pods get their own network and file system on this machine. */
-export async function canIsolatePods(): Promise<boolean> {
-  return (await import('./runtime/isolation/find-isolation.ts')).findIsolation().isAvailable;
 }
 
 /**

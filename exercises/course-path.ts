@@ -24,7 +24,7 @@ export interface CoursePath {
   readonly later: readonly MilestoneDefinition[];
 }
 
-/** Whatever isn't listed here, such as the closing lessons or a custom exercise, comes last. */
+/** The lessons that aren't listed here come last, as the epilogue. */
 export const coursePath: CoursePath = {
   core: [
     {
@@ -129,7 +129,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Run a database'),
-      lessons: ['controllers/volumes', 'kubelet/mounts', 'controllers/statefulsets'],
+      lessons: ['controllers/volumes', 'controllers/statefulsets', 'kubelet/mounts'],
       exercises: ['controllers/pv-binder', 'controllers/statefulset'],
       goal: 'cellar',
     },
