@@ -13,7 +13,7 @@ import {
 } from '../engine/outage/api-clients.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
-import { holdsFor, requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
+import { holdsFor, requireStep, watchFor } from '../engine/outage/polling.ts';
 import { buildWorkload } from '../engine/pod-template.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
 import { checkNotExempt, checkSeparateFlows } from './flows.ts';
@@ -38,7 +38,13 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     await cluster.create('configmaps', { metadata: { name }, data: { layout } });
   await requireStep(cluster, () => check(cluster));
   await createSurveyor(cluster, firstWorkers);
-  await requireSymptom(cluster, async () => (await listReadyPods(cluster, 'signals')).length === 0);
+  await requireStep(cluster, async () =>
+    (await listReadyPods(cluster, 'signals')).length === 0
+      ? undefined
+      : t(
+          "the outage didn't begin in time. It needs flow control to start each flow's oldest request first, although other orders are correct too. Your computer may also be too busy.",
+        ),
+  );
 };
 
 /** The learner must get the Lease renewals of `signals` out from behind the agent's lists. */
