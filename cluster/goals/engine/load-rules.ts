@@ -11,8 +11,9 @@ import { describeCannotTest } from './trials/cannot-test.ts';
 export async function loadRules(name: string): Promise<GoalRules> {
   const rules: GoalRules = await import(`../${name}/check.ts`);
   const { requireLasting } = await import('./replacements/require-lasting.ts');
+  const isOutage = Object.hasOwn(rules, 'outage');
   // An outage accepts first aid, because its second stage tests whether the fix lasts.
-  const check = Object.hasOwn(rules, 'outage') ? rules.check : requireLasting(rules.check);
+  const check = isOutage ? rules.check : requireLasting(rules.check);
   const describeNotSetUp = () =>
     t("This goal isn't set up. Start it again: `npx course cluster goal {name}`", { name });
   return {
@@ -21,10 +22,11 @@ export async function loadRules(name: string): Promise<GoalRules> {
       const missing = await check(cluster).catch(describeCannotTest);
       if (await rules.isLostInRestart?.(cluster))
         return suggestRestart(cluster, t("The cluster restarted, which undid this goal's setup."));
+      // The recording ends whenever the cluster restarts, for example to load a saved file.
+      const isInProgress = missing !== undefined || isOutage;
+      if (rules.decisions && isInProgress) await recordCalls(cluster, rules.decisions);
       if (missing === undefined)
         return (await isSetupComplete(cluster)) ? undefined : describeNotSetUp();
-      // The recording ends whenever the cluster restarts, for example to load a saved file.
-      if (rules.decisions) await recordCalls(cluster, rules.decisions);
       return rules.hidesBackOffs ? missing : explainBackOffs(cluster, missing);
     },
   };
