@@ -13,7 +13,7 @@ export async function listRevisions(cluster: GoalCluster, name: string): Promise
 
 /** Finds an object in a revision's rendered manifest. */
 export function findInManifest<T>(
-  revision: Release | undefined,
+  revision: Pick<Release, 'manifest'> | undefined,
   kind: string,
   name: string,
 ): T | undefined {

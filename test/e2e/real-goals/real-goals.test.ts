@@ -23,6 +23,9 @@ const names = [
   'hotel',
   'car-wash',
   // The later milestones
+  'tea-room',
+  'florist',
+  'cloakroom',
 ];
 const goals = readGoals(courseRoot).filter(({ name }) => names.includes(name));
 const clients = await findClients(newest);
