@@ -11,15 +11,13 @@ import { listOwnedPods } from '../engine/workload-pods.ts';
 const name = 'tea';
 const replicas = 3;
 const image = 'web:2';
-/** The Deployment's `minReadySeconds`. */
+/** The readiness probe's initial delay. */
 const warmUpMs = 3000;
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await waitForPods(cluster, name, replicas);
-  await cluster.waitFor(
-    async () => (await cluster.get('deployments', name))?.status?.availableReplicas === replicas,
-  );
-  const template = { spec: { containers: [{ name, image }] } };
+  const { template } = (await cluster.get('deployments', name))!.spec!;
+  template.spec!.containers[0]!.image = image;
   await cluster.patch('deployments', name, { spec: { template } });
 };
 
