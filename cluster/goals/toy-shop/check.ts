@@ -20,7 +20,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     defaults: readFileSync(join(chartDir, 'values.yaml'), 'utf8'),
     ours: readFileSync(valuesFile, 'utf8'),
   };
-  await cluster.create('configmaps', { metadata: { name: 'values' }, data });
+  await cluster.patch('configmaps', 'values', { data });
 };
 
 /** The live objects must be right, and so must the original chart with the release's values. */
