@@ -24,6 +24,9 @@ const names = [
   'car-wash',
   // The later milestones
   'cellar',
+  'tea-room',
+  'florist',
+  'cloakroom',
 ];
 /** The scenarios that depend on a container's files. */
 const needsContainers = ['only an empty folder of the old volume'];
