@@ -2,6 +2,7 @@ import type { Random, RequestAttributes } from 'course/kit';
 import type { Cluster } from '../cluster.ts';
 import type { ApiFrontend } from '../http/api-frontend.ts';
 import type { ComponentSwitches } from './component-switches.ts';
+import { EtcdAudit } from './etcd-audit.ts';
 import { EtcdStream } from './etcd-stream.ts';
 import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.ts';
 import { handleEtcdCall } from './handle-etcd-call.ts';
@@ -29,6 +30,7 @@ const externalAddress = '192.0.2.1';
 /** Routes each request to the component that handles it. */
 export class RequestRouter {
   readonly #options: RequestRouterOptions;
+  readonly #etcdAudit = new EtcdAudit();
 
   constructor(options: RequestRouterOptions) {
     this.#options = options;
@@ -52,13 +54,15 @@ export class RequestRouter {
       const reportsProgress = request.etcd.call === 'watch' && request.etcd.reportsProgress;
       const addStream = (watch: number) =>
         streams.add(request, new EtcdStream(cluster.etcd, watch, reportsProgress));
-      return { id, etcd: handleEtcdCall(cluster.etcd, request.etcd, addStream) };
+      const execute = () => handleEtcdCall(cluster.etcd, request.etcd, addStream);
+      return { id, etcd: this.#etcdAudit.run(cluster.etcd, request.etcd, execute) };
     }
     if ('dial' in request) return { id, dial: this.#dial(request.dial) };
     if ('tap' in request) return { id, told: this.#options.tap.listen(request.tap) };
     if ('goalTap' in request) return { id, told: this.#options.tap.listenForGoal(request.goalTap) };
     if ('question' in request) {
       const { to, about } = request.question;
+      if (to === 'etcd') return { id, told: this.#etcdAudit.entries };
       return { id, told: cluster.queryComponent(to, about) ?? null };
     }
     if ('externalResponse' in request)

@@ -3,18 +3,20 @@ import { apiResources, isPodReady, type Pod, type PodStatus, type Stored } from 
 import type { GoalCluster } from '../../../cluster/goals/engine/goal-cluster.ts';
 import { resourceUrl } from '../../../cluster/kubernetes/objects/resource-url.ts';
 
-const nodeNames = ['node-1', 'node-2', 'node-3'];
+const nodeNames = ['node-1', 'node-2'];
 const capacity = { cpu: '4', memory: '8Gi', pods: '110' };
 const syncIntervalMs = 250;
 const heartbeatIntervalMs = 5000;
+
+/** Defines `course cluster stop kubelet NODE` for a shell script, by annotating the node. */
+export const fakeCourseCommand =
+  'course() { [ "$2 $3" = "stop kubelet" ] && kubectl annotate node "$4" kubelet=stopped; }';
 
 /**
  * Stands in for the kubelets of a real control plane. No container runs: a Pod starts as soon as
  * it's scheduled, and every readiness probe succeeds after its initial delay.
  */
 export class FakeNodes {
-  /** The nodes that can't reach the apiserver. */
-  readonly disconnected = new Set<string>();
   #isRunning = true;
   #loop: Promise<void> | undefined;
   #lastHeartbeat = 0;
@@ -44,7 +46,9 @@ export class FakeNodes {
 
   async #run(): Promise<void> {
     while (this.#isRunning) {
-      const connected = nodeNames.filter((name) => !this.disconnected.has(name));
+      const connected = (await this.cluster.list('nodes'))
+        .filter(({ metadata }) => !metadata.annotations?.kubelet)
+        .map(({ metadata }) => metadata.name);
       if (Date.now() - this.#lastHeartbeat > heartbeatIntervalMs)
         await this.#sendHeartbeats(connected);
       for (const pod of await this.cluster.listAt<Stored<Pod>>('/api/v1/pods'))

@@ -13,6 +13,7 @@ import { createTempDir } from '../../support/create-temp-dir.ts';
 import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { findMissingScheduler, binary as scheduler } from '../real-scheduler/kube-scheduler.ts';
+import { fakeCourseCommand } from './fake-nodes.ts';
 import { RealConnection } from './real-connection.ts';
 
 const names = [
@@ -23,6 +24,8 @@ const names = [
   'hotel',
   'car-wash',
   // The later milestones
+  'campsite',
+  'lifeboat',
 ];
 const goals = readGoals(courseRoot).filter(({ name }) => names.includes(name));
 const clients = await findClients(newest);
@@ -78,7 +81,11 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
         const cwd = createTempDir('course-real-goal-');
         const kubectl = `kubectl() { '${clients!.kubectl}' -n ${goal.name} "$@"; }`;
         const env = { HOME: cwd, KUBECONFIG: kubeconfig };
-        await execa('bash', ['-ec', `${kubectl}\n${script}`], { cwd, env, timeout: 120_000 });
+        await execa('bash', ['-ec', `${kubectl}\n${fakeCourseCommand}\n${script}`], {
+          cwd,
+          env,
+          timeout: 120_000,
+        });
         // The garbage collector only discovers new resources every 30 seconds.
         await expect.poll(check, { timeout: 120_000 }).toContain(expectedMessage);
       });

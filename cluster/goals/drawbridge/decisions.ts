@@ -1,0 +1,38 @@
+import type { Call } from '#scene';
+import { t } from '../../../text/messages.ts';
+import type { Decisions } from '../engine/decisions.ts';
+import { readGoalState } from '../engine/goal-state.ts';
+import type { Claim } from './claim.ts';
+
+/** Times are shown from the election on, and lease ids in hexadecimal, as etcdctl prints them. */
+export const decisions: Decisions<Call<[now: number], number[] | undefined>> = {
+  exercise: 'etcd/lease',
+  listens: ['Lessor.promote', 'Lessor.expired'],
+  about: 'Lessor',
+  async summarize(calls, cluster) {
+    const { lease } = await readGoalState<Claim>(cluster);
+    const expiry = calls.find(
+      ({ name, result }) => name === 'Lessor.expired' && result?.includes(lease),
+    );
+    if (!expiry) return [];
+    const [now] = expiry.args;
+    const election = calls.findLast(({ name, args }) => name === 'Lessor.promote' && args[0] < now);
+    const elapsed = election ? ` + ${Math.round((now - election.args[0]) / 1000)} s` : '';
+    return [
+      election && {
+        asked: 'promote(now)',
+        answered: String(election.result),
+        meaning: t(
+          "The new leader's lessor already had your lease from the log, and reset it to its full TTL.",
+        ),
+      },
+      {
+        asked: `expired(now${elapsed})`,
+        answered: `[${expiry.result!.map((id) => id.toString(16).padStart(16, '0')).join(', ')}]`,
+        meaning: t(
+          'Your lessor reported the lease as expired, so the leader revoked it through the log, which deleted the lock.',
+        ),
+      },
+    ];
+  },
+};
