@@ -56,6 +56,7 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
       'pvc-protection',
       'replicaset',
       'resourcequota',
+      'root-ca-cert-publisher',
       'serviceaccount',
       'statefulset',
       'taint-eviction-controller',
