@@ -53,7 +53,9 @@ export const decisions: Decisions = {
     const markedAt = calls.findLastIndex((call) => writesNode(call, 'updateStatus'));
     if (markedAt < 0) return [];
     const tainting = calls.slice(markedAt).find((call) => writesNode(call, 'update'));
-    const writes = tainting?.wrote.map(({ verb, resource, key }) => `${verb}(${resource}, ${key})`);
+    const writes = tainting?.wrote
+      .filter(({ key }) => key === node)
+      .map(({ verb, resource, key }) => `${verb}(${resource}, ${key})`);
     const meaning = t(
       "Your controller had heard nothing from {node} for over 50 seconds. It gave the node its `NoExecute` taint, which started the Pod's countdown.",
       { node },

@@ -12,7 +12,7 @@ const failOver =
     await waitForPods(cluster, 'lifeboat', 1);
     const [pod] = await listReadyPods(cluster, 'lifeboat');
     await cluster.interfere({ do: 'stop-component', component: pod!.spec!.nodeName! });
-    await harness.idle(1);
+    await harness.advanceSeconds(60);
   };
 
 export const solution = failOver('node.kubernetes.io/unreachable');

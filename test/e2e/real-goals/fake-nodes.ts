@@ -68,7 +68,7 @@ export class FakeNodes {
 
   async #syncPod(pod: Stored<Pod>): Promise<void> {
     const { name, namespace, uid, resourceVersion, deletionTimestamp } = pod.metadata;
-    const url = resourceUrl(apiResources.pods, namespace, name);
+    const url = resourceUrl(apiResources.pods, namespace!, name);
     const status = computeStatus(pod);
     const isNew = pod.status?.phase === 'Pending';
     if (deletionTimestamp) {
