@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readCatalog } from '../../exercises/catalog.ts';
+import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
 import { coursePath } from '../../exercises/course-path.ts';
 import { narrowExports } from '../../grader/boundary/declared/narrow-exports.ts';
 import { declaredTypes } from '../../grader/hosting.ts';
@@ -23,7 +23,7 @@ const goals = readGoals(root);
 const catalog = readCatalog(root);
 
 /** The other kinds of goal need real containers, so they're tested on a live cluster. */
-const repairs = [];
+const repairs: { exercise: Exercise; goal: string }[] = [];
 for (const { name } of goals.filter(({ kind }) => kind === 'repair')) {
   const { decisions } = await loadRules(name);
   const exercise = catalog.find(({ id }) => id === decisions?.exercise);
@@ -142,7 +142,7 @@ describe.each([
   { restart: 'a saved file', rebooted: false, lost: ['car-wash'] },
   { restart: '`down` and `up`', rebooted: true, lost: ['car-wash', 'glassworks'] },
 ])('after $restart', ({ rebooted, lost }) => {
-  for (const { goal } of coursePath.core.filter(({ goal }) => !lost.includes(goal)))
+  for (const { goal } of repairs.filter(({ goal }) => !lost.includes(goal)))
     it(`${goal} is neither solved nor spoiled`, nightlyUnless(goal === 'glassworks'), async () => {
       const { harness, cluster, check, solve } = await start(goal);
       await harness.advanceSeconds(2);

@@ -51,7 +51,7 @@ export class GoalManager {
   async setUp(goal: Goal): Promise<void> {
     requireUnix();
     return this.run(async () => {
-      await requirePrerequisites(goal);
+      requirePrerequisites(goal);
       if (goal.throwaway) this.hasStartedThrowaway = true;
       else await this.startOwnCluster();
       const rules = await loadRules(goal.name);
@@ -71,7 +71,7 @@ export class GoalManager {
     if (goal.throwaway) return false;
     requireUnix();
     await this.run(async () => {
-      await requirePrerequisites(goal);
+      requirePrerequisites(goal);
       await this.startOwnCluster();
       await (await getThrowawayCluster(this.workspace)).remove();
     });

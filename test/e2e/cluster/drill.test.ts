@@ -20,7 +20,7 @@ const runWithInput = (input: string, ...args: string[]) =>
   spawnSync(process.execPath, clusterArgs(...args), { cwd, env, input, encoding: 'utf8' });
 
 const goals = readGoals(courseRoot);
-const missingRequirements = await findMissingPrerequisites(goals);
+const missingRequirements = findMissingPrerequisites(goals);
 
 /** Returns the CLI arguments for a drill that contains only this goal. */
 function drillArgsFor(name: string): string[] {

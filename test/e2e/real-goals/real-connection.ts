@@ -1,12 +1,14 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Pod, Stored } from 'course/kit';
 import { expect } from 'vitest';
+import * as helmValues from '#reference/addons/helm-values';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import {
   GoalCluster,
   type GoalConnection,
   type GoalRequest,
 } from '../../../cluster/goals/engine/goal-cluster.ts';
+import { handleHelmRequest } from '../../../cluster/kubernetes/components/helm/handle-request.ts';
 import type { WebRequest } from '../../../cluster/kubernetes/http/web-request.ts';
 import type { EtcdCall } from '../../../cluster/kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../../../cluster/kubernetes/live/exchange.ts';
@@ -38,6 +40,8 @@ export class RealConnection implements GoalConnection {
   readonly request = async (request: GoalRequest) => {
     if ('web' in request) return { web: await this.#send(request.web) } as CoreResponse;
     if ('etcd' in request) return { etcd: { value: this.#callEtcd(request.etcd) } } as CoreResponse;
+    if ('question' in request && request.question.to === 'helm')
+      return { id: 0, told: handleHelmRequest(helmValues, request.question.about as never) };
     return { id: 0, told: [] };
   };
 

@@ -28,6 +28,7 @@ const names = [
   'tea-room',
   'florist',
   'cloakroom',
+  'toy-shop',
   'campsite',
   'lifeboat',
 ];
@@ -87,8 +88,11 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
         expect(await check()).not.toBe('reached');
         const cwd = createTempDir('course-real-goal-');
         const kubectl = `kubectl() { '${clients!.kubectl}' -n ${goal.name} "$@"; }`;
-        const env = { HOME: cwd, KUBECONFIG: kubeconfig };
-        await execa('bash', ['-ec', `${kubectl}\n${fakeCourseCommand}\n${script}`], {
+        // The real Helm stands in for `course cluster install`.
+        const helm = `course() { (cd "$COURSE/cluster/charts" && '${clients!.helm}' upgrade ${goal.name} "\${@:3}"); }`;
+        const course = goal.name === 'toy-shop' ? helm : fakeCourseCommand;
+        const env = { HOME: cwd, COURSE: courseRoot, KUBECONFIG: kubeconfig };
+        await execa('bash', ['-ec', `${kubectl}\n${course}\n${script}`], {
           cwd,
           env,
           timeout: 120_000,

@@ -40,7 +40,7 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
   const request = { ...options, seed: options.seed ?? randomInt(100_000) };
   const language = getActiveLanguage();
   const goals = readGoals(courseRoot, language);
-  const plan = planDrill(goals, request, await findMissingPrerequisites(goals));
+  const plan = planDrill(goals, request, findMissingPrerequisites(goals));
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);
   await requireUpToDateCluster(options);

@@ -111,7 +111,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   }
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
-  const player = { progress: progress.read(), lacking: await findMissingPrerequisites(goals) };
+  const player = { progress: progress.read(), lacking: findMissingPrerequisites(goals) };
   const next = suggestNextGoal(goals, player, selected);
   print(formatGoalReached(selected, player.progress, next, { debrief, isKept }));
   return exitCode.success;
@@ -124,7 +124,7 @@ async function listGoals(
 ): Promise<ExitCode> {
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
-  const player = { progress, lacking: await findMissingPrerequisites(goals) };
+  const player = { progress, lacking: findMissingPrerequisites(goals) };
   print(formatGoalList(goals, player, getPageStyle(), domain?.toLowerCase(), topic));
   return exitCode.success;
 }
@@ -159,7 +159,7 @@ async function setUpAndTrackGoal(
       t("This goal runs on your own cluster, so --references doesn't apply."),
       t('Stop your cluster, then run: npx course cluster up --references'),
     );
-  await requirePrerequisites(selected);
+  requirePrerequisites(selected);
   const rules = await loadRules(selected.name);
   const connection = await connectGoal(options);
   if (rules.outage) print(`${t('Setting up the outage. This can take a minute …')}\n\n`);

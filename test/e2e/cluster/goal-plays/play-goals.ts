@@ -102,7 +102,7 @@ export async function playGoals(group: Group): Promise<void> {
       (scenario, _, all) => getGroup(goal, scenario, all) === group,
     );
     if (scenarios.length === 0) continue;
-    const missing = await findMissingPrerequisites([goal]);
+    const missing = findMissingPrerequisites([goal]);
     if (missing.length > 0) reportSkipped(`the goal ${goal.name}, which needs ${missing}`);
 
     describe.runIf(clients && missing.length === 0)(`${goal.name}:`, () => {
