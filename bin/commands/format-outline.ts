@@ -81,7 +81,10 @@ export function formatOutline(
       ? t('More practice: npx course cluster goal')
       : t('The full course: npx course list --all'),
   ];
-  return `${[...(showAll ? [...sections, choices] : [choices, ...sections]), assigned, footer]
+  // What the learner needs now comes last, where a short terminal still shows it.
+  const isChoosing = showAll || recommendMilestone(outline, progress);
+  const body = isChoosing ? [...sections, choices] : [choices, ...sections];
+  return `${[...body, assigned, footer]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;

@@ -24,7 +24,7 @@ const goals = readGoals(root);
 /** Loads the accepted solution at this index for each of the core path's components. */
 async function loadAccepted(index: number): Promise<Partial<ClusterParts>> {
   const references = await loadReferences();
-  const core = readCatalog(root).filter(({ id, heartOrder }) => heartOrder && id in references);
+  const core = readCatalog(root).filter(({ id, heart }) => heart && id in references);
   expect(core).toHaveLength(8);
   const modules = core.map(async ({ id, answerKey }) => {
     const dir = join(answerKey, 'accepted');

@@ -140,13 +140,16 @@ export function listReviewedMilestones({ milestones }: Outline, milestone: Miles
 
 /**
  * Returns the ids of the lessons that a checkpoint asks about: its milestone's, and the earlier ones
- * except those that a learner who jumped ahead has yet to get to.
+ * except those that a learner who jumped ahead has yet to get to. A later milestone has more
+ * lessons than questions, so it asks about those behind its exercises.
  */
 export function listCheckpointLessons(
   outline: Outline,
   progress: Progress,
   own: Milestone,
 ): string[] {
+  if (!own.heart)
+    return [...new Set(own.items.filter(isExercise).map(({ exercise }) => exercise.lesson))];
   return listReviewedMilestones(outline, own).flatMap((milestone) => {
     const isBehind = milestone.id === own.id || isMilestoneReached(milestone, progress);
     return milestone.items

@@ -99,8 +99,12 @@ it('offers a choice after the core path, and still lists the milestones', () => 
   expect(showsAll(outline, pastCore)).toBe(false);
 });
 
-it("asks only about a later milestone's own lessons", () => {
-  const lessons = operator.items.filter(({ kind }) => kind === 'lesson').map(({ id }) => id);
+it("asks only about the lessons behind a later milestone's exercises", () => {
+  const lessons = [
+    'controllers/garbage-collection',
+    'controllers/operators',
+    'controllers/leader-election',
+  ];
   expect(listCheckpointLessons(outline, pastCore, operator)).toEqual(lessons);
 });
 

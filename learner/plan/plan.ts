@@ -8,6 +8,7 @@ import { type AssignedIds, listAssignedItems } from '../outline/assigned-items.t
 import type { Outline, OutlineItem } from '../outline/outline.ts';
 import { noProgress } from '../progress/progress-state.ts';
 
+const outageLesson = 'addons/cascading-failures';
 const ids = v.array(v.string());
 const PlanSchema = v.strictObject({
   weeks: v.array(v.strictObject({ title: v.string(), lessons: ids, exercises: ids })),
@@ -26,7 +27,7 @@ export interface Week extends AssignedIds {
 /**
  * Reads the term plan of the course in `root`. Each goal goes in the week that teaches the last
  * exercise it needs, or in none if the plan skips one of their lessons. An outage spans many
- * components, so it goes in the week of its own lesson. Throws AuthorError.
+ * components, so it goes in the week of the lesson on outages. Throws AuthorError.
  */
 export function readPlan(root: string, outline: Outline, goals: readonly Goal[]): Week[] {
   const path = join(root, 'lessons', 'plan.json');
@@ -37,8 +38,8 @@ export function readPlan(root: string, outline: Outline, goals: readonly Goal[])
     );
     return weeks.findIndex(({ lessons }) => lessons.includes(lesson?.id ?? ''));
   };
-  const goalWeeks = goals.map(({ kind, lesson, exercises }) => {
-    if (kind === 'outage') return weeks.findIndex(({ lessons }) => lessons.includes(lesson));
+  const goalWeeks = goals.map(({ kind, exercises }) => {
+    if (kind === 'outage') return weeks.findIndex(({ lessons }) => lessons.includes(outageLesson));
     const needed = exercises.map(lessonWeek);
     return needed.includes(-1) ? undefined : Math.max(...needed);
   });

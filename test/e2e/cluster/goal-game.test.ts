@@ -14,6 +14,7 @@ import {
   startCluster,
   stopCluster,
 } from '../../../cluster/index.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 

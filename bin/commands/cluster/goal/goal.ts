@@ -117,11 +117,11 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   return exitCode.success;
 }
 
-async function listGoals(
+function listGoals(
   goals: readonly Goal[],
   { workspace, domain }: GoalOptions,
   topic?: string,
-): Promise<ExitCode> {
+): ExitCode {
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
   const player = { progress, lacking: findMissingPrerequisites(goals) };

@@ -1,3 +1,3 @@
 import { playGoals } from './play-goals.ts';
 
-await playGoals('ijklmnop');
+playGoals('ijklmnop');

@@ -87,7 +87,7 @@ course() { (cd '${workspace}' && '${process.execPath}' '${builtFile('course.js')
 }
 
 /** Defines the tests of one group. Each group has its own file, so that they can run in parallel. */
-export async function playGoals(group: Group): Promise<void> {
+export function playGoals(group: Group): void {
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'course-plays-'));
     mkdirSync(join(folder, 'home'));
