@@ -103,7 +103,7 @@ export function announceMilestone(
   const milestone = findMilestoneReachedBy(outline, progress, exercise);
   if (!milestone) return undefined;
   const { number, title, heart } = milestone;
-  if (!heart) return t('Milestone reached: {title}.', { title });
+  if (!heart) return t("You've built everything for “{title}”.", { title });
   const total = listCoreMilestones(outline).length;
   return t('Milestone {number} of {total} reached: {title}.', { number, total, title });
 }

@@ -14,9 +14,9 @@ export function listReviewQuestions(lessons: readonly Lesson[]): ReviewQuestion[
 
 /** The wording that every front end's checkpoint shares. Backticks mark code. */
 export const checkpointWords = {
-  about: () => t('Three questions from your lessons so far, then a task with kubectl.'),
+  about: () => t('Three questions from your lessons so far, then a task on a cluster.'),
   source: (title: string) => t('From the lesson “{title}”', { title }),
-  goalHeading: () => t('Now try it with kubectl'),
+  goalHeading: () => t('Now try it on a cluster'),
   goal: (title: string, { id, heart }: Milestone) =>
     heart
       ? t(

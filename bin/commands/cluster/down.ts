@@ -33,6 +33,6 @@ function formatResult(wasRunning: boolean, isDeleted: boolean): string {
       'Deleted your cluster and all its objects. Your files are unchanged.\nTo create a new cluster, run `npx course cluster up`.',
     );
   return wasRunning
-    ? t('Your cluster has stopped. Run `npx course cluster up` to bring it back as it was.')
+    ? t('Your cluster has stopped. `npx course cluster up` brings it back as it was.')
     : t("Your cluster isn't running.");
 }

@@ -10,7 +10,7 @@ import type { OtherParts, RegistryPart } from './simulation/parts.ts';
 export const simulation: Simulation<RegistryPart, OtherParts> = {
   title: msg('One request, many stages'),
   about: msg(
-    "Each step moves a request to the next stage, until it's rejected or stored. Change its token, its verb, what it sends, or the sender's role. Which stage stops it? In the picture, ✓ means passed, ✗ rejected, and ↪ retried.",
+    "Each step moves a request to the next stage, until it's rejected or stored. Change its token, its verb, what it sends, or the sender's role. Which stage stops it, and which watchers' label selectors match? In the picture, ✓ means passed, ✗ rejected, and ↪ retried.",
   ),
   uses: [
     'apiserver/authentication',

@@ -12,7 +12,8 @@ export function describeOutage(status: OutageStatus, prompt: string): string | u
   const restored = `✓ ${t('First stage complete: you restored service.')}`;
   if (status.stage === 'trial')
     return `${restored}\n${t('The test is running. {progress}', { progress: status.progress })}`;
-  const failure = status.failure && t('The last test failed. {reason}', { reason: status.failure });
+  const failure =
+    status.failure && t('The last test failed. It reported: {reason}', { reason: status.failure });
   const lines =
     status.stage === 'restore'
       ? failure

@@ -32,7 +32,7 @@ function findCheckpointAfter(
 export function checkpointNotice(state: ScreenState, context: ScreenContext): Line | null {
   const milestone = findCheckpointAfter(state, context);
   if (!milestone) return null;
-  const text = t('Press ] for a {minutes}-minute checkpoint: three questions, then kubectl.', {
+  const text = t('Press ] for a {minutes}-minute checkpoint: three questions, then a task.', {
     minutes: getCheckpointMinutes(milestone),
   });
   return clickable([span(text, 'pass')], { key: ']' });

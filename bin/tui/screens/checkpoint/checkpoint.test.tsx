@@ -129,7 +129,7 @@ describe.each([
   });
 
   it('continues with the next question, and then with the offer', async () => {
-    for (const text of ['Question 2 of 3', 'Question 3 of 3', 'Now try it with kubectl']) {
+    for (const text of ['Question 2 of 3', 'Question 3 of 3', 'Now try it on a cluster']) {
       app.press('1');
       expect(await relaunch()).toContain(text);
     }

@@ -42,7 +42,7 @@ it("Enter sets up a goal, and the screen keeps showing what's missing", async ()
 
 it("Enter starts an outage's test once service is restored, and the debrief follows", async () => {
   await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, kind: 'outage' }))));
-  expect(await app.pressSlowly('enter', 'enter')).toContain('Restore service first.');
+  expect(await app.pressSlowly('enter', 'enter')).toContain('The test only starts once service');
   app.ports.goals.isRestored = true;
   expect(await runCheck('✓ Service is restored.')).toMatch(/\n ✓ Service.*start test/s);
   expect(app.ports.calls).not.toContain('run trial');

@@ -16,7 +16,7 @@ export const messages = {
     leaving: msg('Removing the goal …'),
   },
   settingUpOutage: msg('Setting up the outage. This can take a minute …'),
-  restoreFirst: msg('Restore service first. Then you can start the test.'),
+  restoreFirst: msg('The test only starts once service is restored.'),
   trialRunning: msg('The test is already running.'),
   lookAround: msg(
     'Press `s` to look around the cluster, or `x` to delete it. It also goes away when you quit, or after an hour.',

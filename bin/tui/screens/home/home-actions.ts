@@ -1,5 +1,6 @@
 import {
   findFirstUnfinished,
+  findMilestoneOf,
   isPassing,
   listLaterMilestones,
   type Milestone,
@@ -14,8 +15,8 @@ import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { firstUnreachedIndex } from '../goal/goal-state.ts';
-import { homeList } from './home-list.ts';
-import { isAllShown } from './home-sections.ts';
+import { homeList, selectedEntry } from './home-list.ts';
+import { getListing, isAllShown } from './home-sections.ts';
 import {
   createHomeState,
   type HomeAction,
@@ -48,7 +49,24 @@ export function revealSelection(state: HomeState, context: ScreenContext): HomeS
     nextItem(context.outline, context.progress),
     list.items[0]?.item,
   ].find((each) => each && isListed(each, list));
-  return item ? homeReducer(state, { type: 'select', item }, list) : state;
+  if (!item) return state;
+  const select = (top: number): HomeState =>
+    homeReducer({ ...state, top }, { type: 'select', item }, list);
+  const revealed = select(state.top);
+  // If the list has to scroll anyway, show the selection's milestone from its heading.
+  return revealed.top === state.top
+    ? revealed
+    : select(findHeadingLine(revealed, context) ?? state.top);
+}
+
+function findHeadingLine(state: HomeState, context: ScreenContext): number | undefined {
+  const entry = selectedEntry(state, context);
+  if (!entry || entry.kind === 'goal' || entry.kind === 'milestone') return undefined;
+  if (getListing(state, context) !== 'milestones') return undefined;
+  const milestone =
+    entry.kind === 'checkpoint' ? entry.milestone : findMilestoneOf(context.outline, entry);
+  const first = homeList(state, context).items.find(({ item }) => item === milestone?.items[0]);
+  return first && first.line - 1;
 }
 
 /**
@@ -91,9 +109,8 @@ export function chooseMilestone(
 ): Outcome<HomeState> {
   const next = findFirstUnfinished(milestone, context.progress);
   const selected = next ?? toStep('checkpoint', milestone);
-  const { line } = homeList(state, context).items.find(({ item }) => item === milestone.items[0])!;
   return {
-    state: revealSelection({ ...state, selected, top: line - 1 }, context),
+    state: revealSelection({ ...state, selected }, context),
     effects: [
       save((progress) => progress.saveShowsAll(false)),
       ...(next ? [save((progress) => progress.saveCurrent(next))] : []),

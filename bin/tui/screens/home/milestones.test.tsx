@@ -95,3 +95,9 @@ it("says beforehand that a task can't run here, and lets the learner go on", asy
   app.press(']');
   expect(await app.lastFrame()).toContain('▸ ○ Roll out');
 });
+
+it("shows the whole of the learner's milestone on the map", async () => {
+  await launch(itemsFor('cellar').slice(0, 1).reduce(finish, pastCore));
+  app.press('esc');
+  expect(await app.lastFrame()).toMatch(/Milestone 12: .*Checkpoint 12/s);
+});

@@ -54,7 +54,7 @@ export function watchKey<State extends { readonly id: string }>(): KeyBinding<
     description: msg('Watch your code in action (exercises without a ★ must pass first)'),
     footer: ({ done, watchMode }) => ({
       rank: done ? 1 : canWatchBeforePass(watchMode) ? 4 : 7,
-      label: msg('key::watch'),
+      label: watchMode === 'commands' ? msg('key::commands') : msg('key::watch'),
     }),
     disabledReason: ({ watchMode, passed }) =>
       (watchMode === 'none' && t("The live cluster doesn't use this file.")) ||

@@ -65,3 +65,10 @@ it('indicates when more choices are hidden above or below', () => {
   expect(lines('e')).toEqual(['  do c  ▲ more', '  do d', '▸ do e', '  do f  ▼ more']);
   expect(lines('j')).toEqual(['  do g  ▲ more', '  do h', '  do i', '▸ do j']);
 });
+
+it("shows only the introduction if the start's description would be cut off", () => {
+  const info = { intro: 'Try it.' } as SimulationState['info'];
+  const state = { ...stateWith(moment('One.', 'Two.', 'Three.')), info };
+  expect(logLines(state, 60, 4, false).map(plainText)).toEqual(['Try it.', '']);
+  expect(log(state)).toHaveLength(5);
+});

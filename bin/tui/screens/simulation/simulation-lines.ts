@@ -39,6 +39,9 @@ export function logLines(
   const current = currentMomentLines(state, columns, forScreenReader);
   // Don't make a screen reader repeat earlier moments.
   if (forScreenReader) return current;
+  // The picture shows the start too, so leave its description out rather than cut it off.
+  if (state.moments.length === 1 && current.length > rows)
+    return introLines(state, columns).slice(0, rows);
   const older: Line[] = [];
   for (let index = state.position - 1; index >= 0 && current.length + older.length < rows; index--)
     if (!isRepeated(state, index))
@@ -65,18 +68,18 @@ function withoutNumbers(text: string): string {
   return text.replace(/\d+/g, '#').replace('message ', 'messages ');
 }
 
+function introLines({ position, info }: SimulationState, columns: number): Line[] {
+  return position === 0 && info ? [...wrapLine([span(t(info.intro))], columns), []] : [];
+}
+
 function currentMomentLines(
   state: SimulationState,
   columns: number,
   forScreenReader: boolean,
 ): Line[] {
-  const intro =
-    state.position === 0 && state.info
-      ? [...wrapLine([span(t(state.info.intro))], columns), []]
-      : [];
   const over = getCurrentMoment(state)?.over;
   return [
-    ...intro,
+    ...introLines(state, columns),
     ...momentLines(state, state.position, columns, forScreenReader),
     ...(forScreenReader
       ? narrateNodes(state).flatMap((text) => wrapLine([span(text)], columns))

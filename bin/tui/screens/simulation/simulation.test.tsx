@@ -158,7 +158,7 @@ it("uses the learner's passing files in the story too, and says so", async () =>
   const passed = ['etcd/mvcc-store', 'scheduler/node-affinity', 'proxy/service-proxy'];
   expect(app.ports.calls).toContain(`play course/story with ${passed.join(' with ')}`);
   const frame = await app.lastFrame();
-  expect(frame).toContain('The simulation uses 3 of your files. Press w to switch.');
+  expect(frame).toContain('The simulation uses 3 of your files. Press w to use other code.');
   await app.pressSlowly('w');
   expect(app.ports.calls).toContain('play course/story');
   expect(await app.lastFrame()).toContain('made with the reference');

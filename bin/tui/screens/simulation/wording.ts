@@ -14,8 +14,10 @@ export const messages = {
   },
   usesLearnerFiles: (parts: readonly string[]) =>
     parts.length === 1
-      ? t('The simulation uses your {file}. Press w to switch.', { file: parts[0]! })
-      : t('The simulation uses {count} of your files. Press w to switch.', { count: parts.length }),
+      ? t('Running your {file}. Press w to use other code.', { file: parts[0]! })
+      : t('The simulation uses {count} of your files. Press w to use other code.', {
+          count: parts.length,
+        }),
   moment: (position: number, last: number) =>
     position === last
       ? t('moment {position}', { position })
