@@ -167,6 +167,13 @@ it('radio-station refuses a priority that only just outranks `ratings`, even on 
   expect(await runTrial()).toBe('passed');
 });
 
+it("radio-station doesn't wait for a `ratings` that's scaled to zero", async () => {
+  const { cluster, runTrial } = await startLate('radio-station', 0);
+  await cluster.patch('deployments', 'ratings', { spec: { replicas: 0 } });
+  expect(await runTrial()).toMatch(/must run before the Job starts.*no longer set to 1 replica/);
+  expect(await cluster.get('priorityclasses', 'overdue')).toBeUndefined();
+});
+
 // These two keep the apiserver busy while the learner does nothing, so waiting is slow.
 for (const [minutes, tier] of splitCases([0, 5]))
   describe(`after ${minutes} minutes`, tier, () => {

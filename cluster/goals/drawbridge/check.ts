@@ -78,12 +78,15 @@ async function followClaim(
   const stage = members.some(({ id }) => id === claim.leader) ? claim.stage : 'survived';
   const next: Claim = { ...claim, leader, stage };
   if (!deepEqual(next, saved)) await saveGoalState(cluster, next);
-  if (stage === 'survived') return t('Your lock has survived the leader. Now let it expire.');
+  if (stage === 'survived')
+    return t(
+      "✓ Your lock has survived the leader. Now let it expire. Once the keep-alives end, that takes up to the lease's full TTL.",
+    );
   return members.length < 3
     ? t(
         'You hold the lock, but the leader is still running. Start the stopped member before you stop the leader: `npx course cluster start etcd N`',
       )
-    : t("You hold the lock. Keep it while you stop etcd's leader.");
+    : t("✓ You hold the lock. Keep it while you stop etcd's leader.");
 }
 
 async function checkExpired(

@@ -21,16 +21,16 @@ export const decisions: Decisions<Call<[now: number], number[] | undefined>> = {
     return [
       election && {
         asked: 'promote(now)',
-        answered: String(election.result),
+        answered: t('resets every lease to its full TTL'),
         meaning: t(
-          "The new leader's lessor already had your lease from the log, and reset it to its full TTL.",
+          "The new leader had your lease from the log, but didn't know how much time was left, so it called your `#renew`.",
         ),
       },
       {
         asked: `expired(now${elapsed})`,
         answered: `[${expiry.result!.map((id) => id.toString(16).padStart(16, '0')).join(', ')}]`,
         meaning: t(
-          'Your lessor reported the lease as expired, so the leader revoked it through the log, which deleted the lock.',
+          'Your `expired` reported the lease, so the leader sent a revoke through the log, and your `revoke` deleted the lock.',
         ),
       },
     ];

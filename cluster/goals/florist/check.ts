@@ -12,6 +12,8 @@ import { suggestRestart } from '../engine/suggest-restart.ts';
 export const stallsUrl = '/apis/florist.example/v1/namespaces/florist/stalls';
 const stallNames = ['roses', 'tulips'];
 const password = btoa('forget-me-not');
+/** The owner's uid in objects.yaml. The learner may have edited the cluster's copy. */
+const staleUid = '5d1c7e0a-83b4-4f6e-9a27-c40e6b19f352';
 
 /** Restores the backup once, so that the garbage collector's first verdict is recorded. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
@@ -58,7 +60,8 @@ export const decisions: Decisions<Call<[uid: string]>> = {
   about: '',
   async summarize(calls, cluster) {
     const secret = await cluster.get('secrets', 'supplier');
-    const deleted = calls.findLast(({ wrote }) =>
+    const roses = await cluster.request<Stored>({ method: 'GET', url: `${stallsUrl}/roses` });
+    const deleted = calls.find(({ wrote }) =>
       wrote.some(({ verb, key }) => verb === 'delete' && key === 'florist/supplier'),
     );
     const kept = calls.findLast(({ args: [uid] }) => uid === secret?.metadata.uid);
@@ -66,12 +69,17 @@ export const decisions: Decisions<Call<[uid: string]>> = {
       deleted && {
         asked: `sync("${deleted.args[0]}")`,
         answered: t('deletes the Secret supplier'),
-        meaning: t('Your garbage collector found no owner with the right name and uid.'),
+        meaning: t(
+          "The argument is the Secret's own uid. The backup gave its owner's uid as `{staleUid}`, but `roses` now has `{uid}`. Your `ownerState` reported the owner as absent, so your `#judge` deleted the Secret.",
+          { staleUid, uid: roses!.metadata.uid },
+        ),
       },
       kept && {
         asked: `sync("${kept.args[0]}")`,
         answered: t('keeps the Secret supplier'),
-        meaning: t('Your garbage collector looked up its owners, and their uids matched.'),
+        meaning: t(
+          'The Secret that you restored got a new uid of its own. This time, your `ownerState` found an owner whose uid matched the reference.',
+        ),
       },
     ];
   },

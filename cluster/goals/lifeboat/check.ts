@@ -26,7 +26,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const [lost, ...others] = (await cluster.list('nodes')).filter(getLostTime);
   if (!lost)
     return t(
-      "The timing looks right. Stop the kubelet of the Pod's node, and wait for the cluster to notice.",
+      "✓ The timing looks right. Stop the kubelet of the Pod's node. The cluster takes about 50 seconds to notice.",
     );
   if (others.length > 0) return t('Both nodes are silent, so the Pod has nowhere to go.');
   const node = lost.metadata.name;
@@ -35,7 +35,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   );
   if (stranded.some((pod) => wasEvicted(pod, lost))) return checkReplicas(cluster, name, 1);
   if (stranded.some(({ metadata }) => !metadata.deletionTimestamp))
-    return t("`{node}` is unreachable, and its Pod hasn't been evicted yet.", { node });
+    return t("✓ `{node}` is unreachable. Wait for the Pod's toleration to run out.", { node });
   return t(
     "`{node}` is unreachable, but has no Pod that was evicted on time. A rollout or a deletion by hand doesn't count. Run `npx course cluster start kubelet {node}`, then test again.",
     { node },
@@ -53,14 +53,12 @@ export const decisions: Decisions = {
     const markedAt = calls.findLastIndex((call) => writesNode(call, 'updateStatus'));
     if (markedAt < 0) return [];
     const tainting = calls.slice(markedAt).find((call) => writesNode(call, 'update'));
-    const writes = tainting?.wrote
-      .filter(({ key }) => key === node)
-      .map(({ verb, resource, key }) => `${verb}(${resource}, ${key})`);
+    const answered = t('marks {node} Unknown, and taints it unreachable:NoExecute', { node });
     const meaning = t(
-      "Your controller had heard nothing from {node} for over 50 seconds. It gave the node its `NoExecute` taint, which started the Pod's countdown.",
+      "Your `isSilent` found no heartbeat from {node} for over 50 seconds, so its `Ready` condition became `Unknown`. When your `TaintQueue` gave the node its turn, your `#updateEvictionTaints` added the taint, which started the Pod's countdown.",
       { node },
     );
-    return [writes && { asked: 'monitor()', answered: writes.join(', '), meaning }];
+    return [tainting && { asked: 'monitor()', answered, meaning }];
   },
 };
 
@@ -75,14 +73,16 @@ function getTolerationSeconds({ tolerations = [] }: PodSpec): number {
 }
 
 function checkTiming(spec: PodSpec): string | undefined {
-  const seconds = gracePeriodSeconds + getTolerationSeconds(spec);
+  const seconds = gracePeriodSeconds + Math.max(0, getTolerationSeconds(spec));
+  if (seconds > 5 * 60)
+    return t('The Pod would still be on its node after five minutes of silence.');
   if (seconds > maxSeconds)
-    return t('The Pod would still be on its node after {seconds} seconds of silence.', {
-      seconds: maxSeconds,
+    return t('The Pod would be evicted after {seconds} seconds of silence, which is too late.', {
+      seconds,
     });
   return seconds < minSeconds
-    ? t('The Pod could be evicted after less than {seconds} seconds of silence.', {
-        seconds: minSeconds,
+    ? t('The Pod would be evicted after {seconds} seconds of silence, which is too early.', {
+        seconds,
       })
     : undefined;
 }

@@ -24,11 +24,11 @@ lose_node
 tolerate node.kubernetes.io/not-ready 20
 
 # misses: forget how long the controller takes to notice
-# says: would still be on its node
+# says: evicted after 125 seconds
 tolerate $unreachable 75
 
 # misses: evict at once
-# says: less than 60 seconds
+# says: evicted after 50 seconds
 tolerate $unreachable 0
 
 # misses: delete the Pod by hand

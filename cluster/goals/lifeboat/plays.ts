@@ -22,5 +22,5 @@ export const nearMiss = failOver('node.kubernetes.io/not-ready');
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /^monitor\(\) → updateStatus\(nodes, (node-\d)\).* update\(nodes, \1\)/,
+  /^monitor\(\) → marks node-\d Unknown, and taints it unreachable:NoExecute$/,
 ];

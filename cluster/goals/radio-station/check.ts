@@ -5,7 +5,7 @@ import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkService } from '../engine/outage/check-service.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
-import type { OutageRules } from '../engine/outage/outage-rules.ts';
+import type { Cause, OutageRules } from '../engine/outage/outage-rules.ts';
 import {
   holdsFor,
   requireStep,
@@ -66,13 +66,9 @@ export const outage: OutageRules = {
     "The test replaces one Pod of `stream`, then starts the Job `archive` again. It's worse this time, because `ratings` gets promoted to a priority just below the Job's. The Job must run, and `stream` must not lose a Pod. `ratings` must run before the Job, but may wait during it.",
   ),
   async trial(cluster, report) {
-    report(t('Waiting for an ordinary day, with `ratings` running and no Job …'));
-    await archive.remove(cluster);
-    await promoteRatings(cluster);
-    const problem = await waitUntilPasses(cluster, () =>
-      checkDeploymentPods(cluster, 'ratings', 1, requestsAtLeast('7Gi')),
-    );
-    if (problem) return t('`ratings` has to run on an ordinary day. {problem}', { problem });
+    report(t('Removing the Job, and waiting for `ratings` to run …'));
+    const problem = await resetWorkloads(cluster);
+    if (problem) return t('`ratings` must run before the Job starts. {problem}', { problem });
     const stuck = await replaceStreamPod(cluster);
     if (stuck) return t("A Pod of `stream` couldn't be replaced. {problem}", { problem: stuck });
     const before = await listReadyPods(cluster, 'stream');
@@ -90,7 +86,7 @@ export const outage: OutageRules = {
         'The Job `archive` needed the node with the tape drive, so the scheduler preempted `ratings`.',
       ),
       exercise: 'scheduler/preemption',
-      findEvidence: findEvent('Preempted', /pod\/ratings-/),
+      findEvidence: findPreemption(/pod\/ratings-/),
     },
     {
       summary: msg('The ReplicaSet controller replaced that Pod, with the same priority.'),
@@ -103,17 +99,39 @@ export const outage: OutageRules = {
     },
     {
       summary: msg(
-        "The replacement didn't fit anywhere either, so the scheduler preempted both Pods of `stream`.",
+        "The replacement didn't fit anywhere either, so the scheduler preempted both Pods of `stream`, which had the lowest priority.",
       ),
-      findEvidence: findEvent('Preempted', /pod\/stream-/),
+      exercise: 'scheduler/preemption',
+      findEvidence: findPreemption(/pod\/stream-/),
     },
     {
-      summary: msg('`stream` had the lowest priority, so its new Pods had nobody to preempt.'),
+      summary: msg(
+        "The new Pods of `stream` didn't fit in the memory that was left, so they stayed pending.",
+      ),
       exercise: 'scheduler/node-resources-fit',
       findEvidence: findEvent('FailedScheduling', /pod\/stream-.*Insufficient/),
     },
   ],
 };
+
+/** The event only has the preemptor's UID, so this adds its name. */
+function findPreemption(victim: RegExp): Cause['findEvidence'] {
+  return async (cluster) => {
+    const line = await findEvent('Preempted', victim)(cluster);
+    const pod = (await cluster.list('pods')).find(({ metadata }) => line?.includes(metadata.uid));
+    return pod ? line?.replace(pod.metadata.uid, `$& (${pod.metadata.name})`) : line;
+  };
+}
+
+/** Removes the Job and waits for the promoted `ratings`, unless waiting can't help. */
+async function resetWorkloads(cluster: GoalCluster): Promise<string | undefined> {
+  const checkRatings = (): Promise<string | undefined> =>
+    checkDeploymentPods(cluster, 'ratings', 1, requestsAtLeast('7Gi'));
+  await archive.remove(cluster);
+  if ((await cluster.get('deployments', 'ratings'))?.spec?.replicas !== 1) return checkRatings();
+  await promoteRatings(cluster);
+  return waitUntilPasses(cluster, checkRatings);
+}
 
 /**
  * Moves `ratings` to a class just below the Job's, so that merely outranking its old priority isn't

@@ -35,7 +35,7 @@ first_aid
 kubectl cordon node-2
 
 # misses: ratings is scaled to zero
-# says: `ratings` has to run on an ordinary day
+# says: `ratings` must run before the Job starts
 kubectl scale deployment ratings --replicas=0
 
 # misses: the Job's class is deleted

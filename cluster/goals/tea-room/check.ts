@@ -1,4 +1,4 @@
-import { type Deployment, deepEqual, keyOf, type Pod, type ReplicaSet } from 'course/kit';
+import { type Deployment, deepEqual, keyOf, type Pod } from 'course/kit';
 import type { Call } from '#scene';
 import { t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
@@ -44,20 +44,18 @@ export const decisions: Decisions<Call<[key: string]>> = {
   async summarize(calls, cluster) {
     const sets = await cluster.list('replicasets');
     const oldSet = sets.find(({ spec }) => !isUpdated(spec?.template));
-    const newSet = sets.find(({ spec }) => spec?.replicas === replicas);
-    const findLastWrite = (set: ReplicaSet | undefined): Call<[string]> | undefined =>
-      set && calls.findLast(({ wrote }) => wrote.some(({ key }) => key === keyOf(set)));
-    const [down, up] = [findLastWrite(oldSet), findLastWrite(newSet)];
+    const down =
+      oldSet &&
+      calls.find(({ wrote }) =>
+        wrote.some(({ verb, key }) => verb === 'update' && key === keyOf(oldSet)),
+      );
     return [
       down && {
         asked: `sync("${down.args[0]}")`,
-        answered: t('scales {name} down to 0', { name: oldSet!.metadata.name }),
-        meaning: t('Two new Pods were available, so your controller let the last old one go.'),
-      },
-      up && {
-        asked: `sync("${up.args[0]}")`,
-        answered: t('scales {name} up to 3', { name: newSet!.metadata.name }),
-        meaning: t('Your controller compared the sizes with maxSurge. It never reads the quota.'),
+        answered: t('scales {name} down from 3 to 2', { name: oldSet.metadata.name }),
+        meaning: t(
+          'This first scale-down got the rollout moving. Your `oldReplicaSetSizes` can only remove an old Pod before a new one is available if your `fencePosts` allows an unavailable Pod.',
+        ),
       },
     ];
   },

@@ -11,4 +11,4 @@ export const solution = setLimits({ maxSurge: 0, maxUnavailable: 1 });
 export const nearMiss = setLimits({ maxSurge: '100%' });
 
 /** The calls that are shown after the solution, with their results. */
-export const expectedCalls: RegExp[] = [/scales tea-\w+ down to 0$/, /scales tea-\w+ up to 3$/];
+export const expectedCalls: RegExp[] = [/scales tea-\w+ down from 3 to 2$/];

@@ -34,7 +34,12 @@ it('takes an outage through both stages, and quotes its events at the end', asyn
   const spec = { priorityClassName: 'deadline' };
   await cluster.patch('deployments', 'stream', { spec: { template: { spec } } });
   await waitUntilRestored();
-  const quotes = [/^Preempted pod\/ratings-/, /Created pod/, /^Preempted pod\/stream-/, /memory/];
+  const quotes = [
+    /^Preempted pod\/ratings-.*\(archive-/,
+    /Created pod/,
+    /^Preempted pod\/stream-.*\(ratings-/,
+    /memory/,
+  ];
   expect(await outage.runTrial()).toMatchObject({
     stage: 'over',
     causes: quotes.map((quote) => ({ evidence: expect.stringMatching(quote) })),
