@@ -11,7 +11,7 @@ import { keepHistoryKey } from '../kubernetes/etcd/compactor.ts';
 import { clearGoals } from './engine/clear-goals.ts';
 import { readDecisions } from './engine/decisions.ts';
 import { getRevision } from './engine/etcd-history.ts';
-import { readGoalState, saveGoalState } from './engine/goal-state.ts';
+import { clearGoalState, readGoalState, saveGoalState } from './engine/goal-state.ts';
 import { isGoalSetUp, loadRules } from './engine/load-rules.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
@@ -167,6 +167,14 @@ it("car-wash asks for a new setup if an earlier version's state has no run ID", 
   const { cluster, check } = await start('car-wash');
   await saveGoalState(cluster, { ...(await readGoalState<object>(cluster)), runId: undefined });
   expect(await check()).toContain('To start over');
+});
+
+it('cellar stays solvable if an earlier version saved no state', async () => {
+  const { harness, cluster, check, solve } = await start('cellar');
+  await clearGoalState(cluster);
+  await harness.advanceSeconds(5);
+  expect(await check()).toContain('points to the volume `pvc-');
+  await solve();
 });
 
 it('observatory asks for a new setup if it has the objects of an earlier version', async () => {

@@ -208,7 +208,7 @@ for (const [minutes, tier] of splitCases([0, 5]))
       await cluster.patch('daemonsets', 'surveyor', {
         spec: { template: { spec: { containers } } },
       });
-      expect(await runTrial()).toMatch(/stopped serving again.*treats them as one flow/);
+      expect(await runTrial()).toMatch(/stopped serving again.*treated them as one flow/);
 
       await cluster.create('serviceaccounts', { metadata: { name: 'signals' } });
       await patchPods(cluster, 'signals', { serviceAccountName: 'signals' });

@@ -28,16 +28,24 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  * "wine") outlived a deleted claim.
  */
 export const check: GoalRules['check'] = async (cluster) => {
-  const uid = await readGoalState<string>(cluster);
+  const uid = await readGoalState<string | null>(cluster, null);
   const isOriginal = ({ metadata }: PersistentVolume): boolean =>
-    metadata?.uid === uid && !metadata.deletionTimestamp;
+    metadata?.name === oldVolume &&
+    (uid === null || metadata.uid === uid) &&
+    !metadata.deletionTimestamp;
   if (!(await cluster.list('persistentvolumes')).some(isOriginal))
     return suggestRestart(cluster, t('The original PersistentVolume has been deleted.'));
   const problem = await checkReplicas(cluster, 'cellar', 1);
   if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'cellar', '/data');
+  if (!volumes[0])
+    return t(
+      '`/data` has to be mounted through a claim, and that claim must not be `Terminating`.',
+    );
   if (!volumes.some(isOriginal))
-    return t("`/data` isn't mounted from the original PersistentVolume.");
+    return t('The claim at `/data` still points to the volume `{name}`, not the original.', {
+      name: volumes[0].metadata!.name!,
+    });
   for (const pod of await listReadyPods(cluster, 'cellar'))
     for (const { name: container } of pod.spec?.containers ?? [])
       if ((await readContainerFile(cluster, { pod, container }, '/data/wine.txt')) !== undefined)
@@ -66,14 +74,14 @@ export const decisions: Decisions<Call> = {
         asked: 'sync()',
         answered: describe(provisioning, findWritten(provisioning, 'create', 'persistentvolumes')!),
         meaning: t(
-          'Your `findVolume` passed over the old volume, so the claim got a new, empty one.',
+          '`sync` asks your `findVolume` which volume a claim should get. It skipped the old volume, so the claim got a new, empty one.',
         ),
       },
       recovery && {
         asked: 'sync()',
         answered: describe(recovery, oldVolume),
         meaning: t(
-          "Once the old volume no longer had the deleted claim's uid, your `findVolume` picked it.",
+          "Once the old volume no longer had the deleted claim's uid, your `findVolume` picked it, and `sync` wrote the binding.",
         ),
       },
     ];

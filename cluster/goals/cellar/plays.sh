@@ -49,8 +49,13 @@ uid=$(kubectl get pvc vintage -o 'jsonpath={.metadata.uid}')
 kubectl patch pv cellar-shelf -p "spec: {claimRef: {name: vintage, uid: $uid}}"
 use vintage
 
+# misses: the volume gets the bound claim's uid
+# says: still points to the volume
+uid=$(kubectl get pvc wine -o 'jsonpath={.metadata.uid}')
+kubectl patch pv cellar-shelf -p "spec: {claimRef: {uid: $uid}}"
+
 # misses: a second volume on the same path
-# says: isn't mounted from the original
+# says: points to the volume `cellar-twin`
 volume cellar-twin twin
 claim twin
 use twin
@@ -63,7 +68,7 @@ claim vintage
 use vintage
 
 # misses: the Pod mounts the path without a claim
-# says: isn't mounted from the original
+# says: mounted through a claim
 change 'volumes: [{name: data, persistentVolumeClaim: null, hostPath: {path: /goals/cellar}}]'
 
 # misses: only an empty folder of the old volume

@@ -17,10 +17,12 @@ export async function saveGoalState<State>(cluster: GoalCluster, state: State): 
   });
 }
 
-export async function readGoalState<State>(cluster: GoalCluster): Promise<State> {
+/** `fallback` is for a goal that an earlier version set up without saving any state. */
+export async function readGoalState<State>(cluster: GoalCluster, fallback?: State): Promise<State> {
   const [kv] = (await cluster.etcd({ call: 'range', key: prefix + cluster.namespace })).kvs;
-  if (!kv) throw new CannotTestError(suggestRestart(cluster, t('This goal is no longer set up.')));
-  return JSON.parse(kv.value);
+  if (kv) return JSON.parse(kv.value);
+  if (fallback !== undefined) return fallback;
+  throw new CannotTestError(suggestRestart(cluster, t('This goal is no longer set up.')));
 }
 
 /** Deletes every goal's state. That also ends `keepHistory`, whose key has the same prefix. */

@@ -69,7 +69,7 @@ export const outage: OutageRules = {
     },
     {
       summary: msg(
-        '`signals` used the same ServiceAccount, so flow control put its requests in the same queue.',
+        '`signals` used the same ServiceAccount, so a FlowSchema put it in the same flow. Flow control then decided that its requests had to wait behind the lists.',
       ),
       exercise: 'apiserver/flow-control',
       findEvidence: quoteMetric(/^apiserver_flowcontrol_current_inqueue_requests.* \d\d+$/),

@@ -34,7 +34,6 @@ export const decisions: Decisions<FlowCall> = {
       );
     if (!renewal) return [flood];
     const start = findStart(renewal)!;
-    const ms = Math.round(start.args[1] - renewal.args[1]);
     return [
       flood,
       describeCall(
@@ -45,9 +44,7 @@ export const decisions: Decisions<FlowCall> = {
         ? undefined
         : describeCall(
             start,
-            t("Your code gave the renewal a seat after {ms} ms, because it was that flow's turn.", {
-              ms,
-            }),
+            t("Your code gave the renewal a free seat, because it was that flow's turn."),
           ),
     ];
   },

@@ -30,7 +30,7 @@ export async function checkSeparateFlows(
   const flows = await findFlows(cluster, agent.spec);
   if (flows.renewals !== flows.lists) return undefined;
   return t(
-    'The Lease renewals of `signals` still compete with the lists from `surveyor`, because flow control treats them as one flow.',
+    'During the test, the Lease renewals of `signals` competed with the lists from `surveyor`, because flow control treated them as one flow.',
   );
 }
 

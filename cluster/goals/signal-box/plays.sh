@@ -24,7 +24,7 @@ kubectl set serviceaccount daemonset surveyor default
 route patch leader-election
 
 # misses: fewer workers
-# says: treats them as one flow
+# says: treated them as one flow
 kubectl set env daemonset/surveyor WORKERS=4
 
 # misses: delete the agent

@@ -36,9 +36,12 @@ export const check: GoalRules['check'] = async (cluster) => {
   );
   return (
     problem &&
-    t("It works now, but not with only the original chart and the release's values: {problem}", {
-      problem,
-    })
+    t(
+      'The next upgrade would undo manual edits, so the fix belongs in the values. Without those edits: {problem}',
+      {
+        problem,
+      },
+    )
   );
 };
 
@@ -47,13 +50,30 @@ export const decisions: Decisions<Call<[Chart, JsonObject], JsonObject>> = {
   listens: ['chartValues'],
   async summarize(calls) {
     const call = calls.at(-1);
+    if (!call) return [];
+    const [chart, values] = call.args;
+    const describeInputs = (key: string): string =>
+      t('{key}: default {preset}, yours {given}', {
+        key,
+        preset: formatValue(chart.values[key]),
+        given: formatValue(values[key]),
+      });
+    const { nodeSelector, env, stock } = call.result;
     return [
-      call && {
-        asked: `chartValues(${name}, ${formatValues(call.args[1])})`,
-        answered: formatValues(call.result),
-        meaning: t(
-          'Your code deleted a default, replaced the list, and passed the region to the subchart.',
-        ),
+      {
+        asked: describeInputs('nodeSelector'),
+        answered: formatValue(nodeSelector),
+        meaning: t('Your `chartValues` deleted the default that you set to `null`.'),
+      },
+      {
+        asked: describeInputs('env'),
+        answered: formatValue(env),
+        meaning: t('It replaced the whole list, so you had to repeat `CURRENCY`.'),
+      },
+      {
+        asked: describeInputs('global'),
+        answered: `stock: ${formatValue(stock)}`,
+        meaning: t("It merged the chart's `global` over the subchart's."),
       },
     ];
   },
@@ -62,8 +82,9 @@ export const decisions: Decisions<Call<[Chart, JsonObject], JsonObject>> = {
 function checkObjects(shop?: Deployment, stock?: ConfigMap): string | undefined {
   const pod = shop?.spec?.template.spec;
   if (!pod) return t('There is no Deployment `{name}`.', { name });
-  const [label] = Object.keys(pod.nodeSelector ?? {});
-  if (label) return t('The shop only runs on nodes with the label `{label}`.', { label });
+  const label = Object.entries(pod.nodeSelector ?? {})[0]?.join('=');
+  if (label)
+    return t("The shop's `nodeSelector` requires a node with the label `{label}`.", { label });
   for (const [variable, value] of Object.entries(variables))
     if (pod.containers[0]?.env?.findLast((each) => each?.name === variable)?.value !== value)
       return t("The shop doesn't have `{variable}={value}`.", { variable, value });
@@ -72,7 +93,11 @@ function checkObjects(shop?: Deployment, stock?: ConfigMap): string | undefined 
     : t("The ConfigMap `toy-shop-stock` doesn't have the region `north`.");
 }
 
-function formatValues(values: JsonObject): string {
+/** Fits a value on one line. The chart's only list is `env`. */
+function formatValue(value: unknown): string {
+  if (value === undefined) return 'undefined';
+  if (Array.isArray(value))
+    return `[${value.map((each) => `${each?.name}=${each?.value}`).join(', ')}]`;
   const oneLine = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const;
-  return stringify(values, { ...oneLine, sortMapEntries: true }).trim();
+  return stringify(value, { ...oneLine, sortMapEntries: true }).trim();
 }

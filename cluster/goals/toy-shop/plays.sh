@@ -14,7 +14,7 @@ upgrade
 upgrade --set "nodeSelector.pool=null,$currency,global.region=north"
 
 # misses: an empty string instead of null
-# says: only runs on nodes with the label `pool`
+# says: requires a node with the label `pool=`
 upgrade --set "nodeSelector.pool=,$currency,global.region=north"
 
 # misses: expect the lists to be merged
@@ -26,12 +26,12 @@ upgrade --set nodeSelector=null,global.region=north
 upgrade --set "nodeSelector=null,$currency,stock.region=north"
 
 # misses: patch the Deployment
-# says: the original chart and the release's values
+# says: the fix belongs in the values
 upgrade --set "$currency,global.region=north"
 kubectl patch deployment toy-shop -p 'spec: {template: {spec: {nodeSelector: null}}}'
 
 # misses: change a copy of the chart
-# says: the original chart and the release's values
+# says: the fix belongs in the values
 cp -R "$COURSE/cluster/charts/toy-shop" copy
 echo 'global: { region: north }' > copy/values.yaml
 chart=$PWD/copy upgrade --set "$currency"

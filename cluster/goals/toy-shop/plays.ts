@@ -16,5 +16,7 @@ export const nearMiss = upgradeWith('nodeSelector=null,global.region=north');
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /nodeSelector: null.* → .*EUR}], global: {region: north}, stock: {global: {region: north}}}$/,
+  /^nodeSelector: default {pool: shops}, yours null → undefined$/,
+  /^env: default \[COLOR=red, .* → \[COLOR=green, CURRENCY=EUR]$/,
+  /^global: default {region: south}, .* → stock: {global: {region: north}}$/,
 ];
