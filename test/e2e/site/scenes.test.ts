@@ -1,17 +1,16 @@
 // Tests scenes as a learner sees them in the workbench. points.test.ts checks that their events
 // match the installed course's.
 
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { course } from '../../../bin/testing/course-process.ts';
+import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { readHints } from '../../../exercises/index.ts';
 import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { storeFiles } from './browser-storage.ts';
+import { finishCorePath } from './finish-core-path.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { type Visitor, warmUpSolution } from './visitor.ts';
 
@@ -20,25 +19,6 @@ const pollOptions = { timeout: 90_000 };
 function waitForPods({ tab }: Visitor, count: number): Promise<void> {
   const pods = "document.querySelectorAll(':is(#exercise, #page):not([hidden]) .node .pod').length";
   return expect.poll(() => tab.evaluate(pods), pollOptions).toBe(count);
-}
-
-/**
- * Passes every core path (★) exercise in a new workspace, and returns its files as [path, text]
- * pairs.
- */
-function finishCorePath(): [string, string][] {
-  const folder = mkdtempSync(join(tmpdir(), 'course-finale-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const workspace = join(folder, 'my-cluster');
-  course(folder, ['init']);
-  for (const exercise of readCatalog(courseRoot).filter(({ heart }) => heart)) {
-    writeFileSync(join(workspace, exercise.file), readReferenceSource(exercise));
-    course(workspace, ['grade', exercise.id]);
-  }
-  return readdirSync(workspace, { recursive: true, encoding: 'utf8' })
-    .filter((path) => !/^(\.course\/types|\.course-bin\/kit\.mjs|node_modules)/.test(path))
-    .filter((path) => statSync(join(workspace, path)).isFile())
-    .map((path) => [path, readFileSync(join(workspace, path), 'utf8')]);
 }
 
 describeInBrowsers((context) => {

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { readCatalog } from '../../../exercises/catalog.ts';
+import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
+import { courseRoot } from '../../../grader/index.ts';
+import { nightly } from '../../support/nightly.ts';
+import { storeFiles } from './browser-storage.ts';
+import { finishCorePath } from './finish-core-path.ts';
+import { describeInBrowsers } from './in-browsers.ts';
+
+describeInBrowsers((context) => {
+  it(
+    'after the core path, Next leads through a chosen milestone and back to the choice',
+    nightly,
+    async () => {
+      const earlier = await context.visit('later', 'search/');
+      await earlier.waitFor('Search');
+      await storeFiles(earlier, Object.fromEntries(finishCorePath()));
+      await earlier.close();
+      const visitor = await context.visit('later', 'workbench.html#summary');
+      const readLesson = async (title: string) => {
+        await visitor.expectText('article h1').toContain(title);
+        await visitor.click('.more > summary');
+        await visitor.click('a.next .primary');
+      };
+      const pass = async (id: string) => {
+        await visitor.waitFor('Go to the TODO');
+        await visitor.paste(
+          readReferenceSource(readCatalog(courseRoot).find((each) => each.id === id)!),
+        );
+        await visitor.waitFor('100 of 100');
+        await visitor.waitUntilSaved();
+        await visitor.click('#next');
+      };
+
+      await visitor.click('#next', 'Choose a milestone');
+      await visitor.click('.later-milestones summary', 'Run a database');
+      expect(await visitor.listA11yViolations()).toEqual([]);
+      await visitor.click('.later-milestones [open] a');
+      await readLesson('PersistentVolumes');
+      await pass('controllers/pv-binder');
+      await readLesson('StatefulSets');
+      await pass('controllers/statefulset');
+      await readLesson('CSI');
+      await visitor.waitFor(/Checkpoint 12.*Run a database.*cluster goal cellar/s);
+      await visitor.click('#next', 'Choose a milestone');
+      await visitor.expectText('.later-milestones [data-reached] h4').toBe('Run a database');
+    },
+  );
+});
