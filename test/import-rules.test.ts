@@ -125,12 +125,12 @@ describe('import rules', () => {
     [
       'exercises/etcd/watch/simulation.ts',
       "import { x } from '../mvcc-store/simulation.ts';",
-      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and the simulations of its component',
     ],
     [
       'exercises/etcd/watch/simulation/picture.ts',
       "import { readFileSync } from 'node:fs';",
-      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and the simulations of its component',
     ],
     [
       'exercises/simulation/x.ts',

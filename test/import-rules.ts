@@ -183,13 +183,13 @@ const rules: readonly Rule[] = [
   },
   {
     description:
-      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and the simulations of its component',
     isViolatedBy: (from, to) => {
-      const [, ownDir] = /^(exercises\/[^/]+\/[^/]+\/simulation)(?:\.ts$|\/)/.exec(from) ?? [];
+      const [, component] = /^(exercises\/[^/]+)\/[^/]+\/simulation(?:\.ts$|\/)/.exec(from) ?? [];
       return (
-        ownDir !== undefined &&
+        component !== undefined &&
         !/^(course\/kit$|#simulation$|#small-cluster$|#nftables$|#exercise\/)/.test(to) &&
-        !to.startsWith(`${ownDir}/`)
+        !new RegExp(`^${component}/[^/]+/simulation/`).test(to)
       );
     },
   },

@@ -85,7 +85,7 @@ it('links to mentioned lessons, and from a goal to the install instructions', ()
   expect(pageOf('etcd/revisions')).toMatch(/Goals let you use .*href="\/\.\/#install"/);
 });
 
-it('links Next along the core path for lessons on it, and otherwise along the whole course', () => {
+it('links Next along the path', () => {
   const neighbors = (id: string) =>
     capture(pageOf(id), /class="(?:next|previous|later)" href="\/([^"]*)"/g);
   expect(neighbors('etcd/revisions')).toEqual([
@@ -94,8 +94,8 @@ it('links Next along the core path for lessons on it, and otherwise along the wh
     'lessons/etcd/watch/',
   ]);
   expect(neighbors('etcd/overview')).toEqual([
-    'lessons/etcd/revisions/',
-    'lessons/course/the-whole/',
+    'lessons/etcd/transactions/',
+    'lessons/addons/cascading-failures/',
   ]);
 });
 

@@ -68,7 +68,11 @@ export const decisions: Decisions<FilterCall> = {
     const before = rejected.find((call) => !isTentNode(call));
     const after = band.findLast(({ result }) => result.code === 'Success');
     return [
-      before && summarizeCall(before, t('The tent was on the other node, but in the same zone.')),
+      before &&
+        summarizeCall(
+          before,
+          t('At that time, the tent was on the other node, but in the same zone.'),
+        ),
       after &&
         summarizeCall(after, t("After your change, the tent's rule didn't cover this node.")),
     ];

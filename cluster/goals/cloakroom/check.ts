@@ -71,7 +71,9 @@ export const decisions: Decisions<AuthorizeCall> = {
     summarizeAllowed(
       calls,
       'patch',
-      t('Your authorizer found a rule with this verb, API group, subresource and name.'),
+      t(
+        'Your authorizer found a rule for the verb, subresource and name that `parseRequestInfo` took from the URL.',
+      ),
     ),
     summarizeAllowed(
       calls,
@@ -89,7 +91,7 @@ function summarizeAllowed(
   const call = calls.findLast(({ args, result }) => args[0].verb === verb && result.allowed);
   if (!call) return undefined;
   const [{ namespace, resource, name, subresource }] = call.args;
-  const target = [resource, name, subresource].filter(Boolean).join('/');
-  const asked = `authorize(bot, ${verb} ${target}, ${namespace})`;
+  const target = [resource, subresource].filter(Boolean).join('/');
+  const asked = `authorize(bot, ${[verb, target, name].join(' ').trim()}, ${namespace})`;
   return { asked, answered: call.result.reason, meaning };
 }

@@ -34,6 +34,6 @@ export const nearMiss: GoalAttempt = async (cluster, harness) => {
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /^authorize\(bot, patch deployments\/rail\/scale, cloakroom\) → .*bot\/cloakroom/,
+  /^authorize\(bot, patch deployments\/scale rail, cloakroom\) → .*bot\/cloakroom/,
   /^authorize\(bot, list pods, lost-property\) → .*bot\/lost-property/,
 ];

@@ -7,7 +7,7 @@ import { findGoal, listGoalArguments } from './find-goal.ts';
 const goals = readGoals(courseRoot).filter(({ kind }) => kind !== 'outage');
 
 it.each([
-  ['rbac', 'archive inspector kitchen notary'],
+  ['rbac', 'archive cloakroom inspector kitchen notary'],
   ['GPU', 'arcade darkroom'],
   ['taint', 'weather-station'],
   ['node affinity', 'sawmill'],

@@ -72,3 +72,8 @@ it("shows only the introduction if the start's description would be cut off", ()
   expect(logLines(state, 60, 4, false).map(plainText)).toEqual(['Try it.', '']);
   expect(log(state)).toHaveLength(5);
 });
+
+it("shows the outcome of a step that doesn't fit", () => {
+  const state = stateWith(moment('It begins.'), moment('a passes.', 'b passes.', 'b wins.'));
+  expect(logLines(state, 60, 2, false).map(plainText)).toEqual(['    b passes.', '    b wins.']);
+});

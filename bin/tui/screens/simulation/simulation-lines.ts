@@ -27,8 +27,8 @@ export function getTallestPictureRows({ moments }: SimulationState): number {
 }
 
 /**
- * Renders the log. The current moment comes last, in full if it fits, with earlier moments muted
- * above it.
+ * Renders the log. The current moment comes last, with earlier moments muted above it. If it doesn't
+ * fit, its end is kept, because that has the outcome.
  */
 export function logLines(
   state: SimulationState,
@@ -48,8 +48,10 @@ export function logLines(
       older.unshift(
         ...momentLines(state, index, columns, forScreenReader).map((line) => muteLine(line)),
       );
-  const available = Math.max(0, rows - current.length);
-  return [...(available > 0 ? older.slice(-available) : []), ...current].slice(0, rows);
+  const lines = [...older, ...current];
+  return state.position === 0
+    ? lines.slice(0, rows)
+    : lines.slice(Math.max(0, lines.length - rows));
 }
 
 /**

@@ -93,7 +93,11 @@ function formatPermission({ verb, resource, name, namespace }: Permission): stri
         name,
         namespace,
       })
-    : t('`{verb}` on `{resource}` in the namespace `{namespace}`', { verb, resource, namespace });
+    : t('`{verb}` on `{resource}` of any name in the namespace `{namespace}`', {
+        verb,
+        resource,
+        namespace,
+      });
 }
 
 /**
