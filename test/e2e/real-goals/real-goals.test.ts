@@ -32,8 +32,11 @@ const names = [
   'campsite',
   'lifeboat',
 ];
-/** The scenarios that depend on a container's files. */
-const needsContainers = ['only an empty folder of the old volume'];
+/** The scenarios that depend on a container's files, or on a provisioner binding the first claim. */
+const unsupported = [
+  'only an empty folder of the old volume',
+  "the volume gets the bound claim's uid",
+];
 const goals = readGoals(courseRoot).filter(({ name }) => names.includes(name));
 const clients = await findClients(newest);
 const missing =
@@ -74,7 +77,7 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
   for (const goal of goals)
     for (const { title, reaches, expectedMessage = 'reached', script } of readShellAttempts(
       goal.name,
-    ).filter(({ title }) => !needsContainers.includes(title)))
+    ).filter(({ title }) => !unsupported.includes(title)))
       it(`${goal.name} ${reaches ? 'reaches' : 'misses'}: ${title}`, async () => {
         const connection = new RealConnection(server, goal.name);
         onTestFinished(() => connection.close());
