@@ -300,7 +300,8 @@ describe("a learner's workflow with plain commands", () => {
     const { out } = await runInProcess('quiz', 'checkpoint-4');
     expect(out.match(/^\d\. /gm)).toHaveLength(3);
     expect(out).toContain('npx course cluster goal ferry');
-    expect((await runInProcess('quiz', 'checkpoint-9')).code).toBe(2);
+    expect((await runInProcess('quiz', 'checkpoint-11')).out).toContain('cluster goal florist');
+    expect((await runInProcess('quiz', 'checkpoint-20')).code).toBe(2);
   });
 
   it('launch without a terminal prints the outline and a command for each step', () => {
