@@ -19,7 +19,14 @@ describeInBrowsers((context) => {
       const visitor = await context.visit('later', 'workbench.html#summary');
       const readLesson = async (title: string) => {
         await visitor.expectText('article h1').toContain(title);
-        await visitor.click('.more > summary');
+        // A lesson only counts as read if the page has first seen that its end is still ahead.
+        await expect
+          .poll(async () => {
+            await visitor.click('article h1');
+            await visitor.click('.more > summary');
+            return visitor.tab.evaluate("document.querySelector('a.next .primary') !== null");
+          })
+          .toBe(true);
         await visitor.click('a.next .primary');
       };
       const pass = async (id: string) => {
