@@ -21,7 +21,7 @@ it('includes --workspace in the commands that it suggests', () => {
   expect(inFolder('up')).toContain(
     'To stop it and keep its objects, run `npx course cluster down --workspace asia`',
   );
-  expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` to bring it back');
+  expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` brings it back');
 });
 
 it("keeps a cluster's node count until the cluster is deleted", () => {
