@@ -180,7 +180,7 @@ describeInBrowsers((context) => {
     await waitForDoneMark(visitor, 'etcd/overview');
     await waitUntil(visitor, `${next}.hash === '#start/warm-up'`);
     await visitor.click('.later');
-    await waitUntil(visitor, "document.title.startsWith('MVCC')");
+    await waitUntil(visitor, "document.title.startsWith('Transactions')");
   });
 
   it("a lesson that's opened under More isn't read, even at the bottom of the page", async () => {
