@@ -62,7 +62,7 @@ const chinese: typeof english = {
 const findEnglishProse = `(() => {
   const page = document.body.cloneNode(true);
   const code = 'pre, code, noscript, .cm-editor, a[href^="https:"]';
-  const quoting = 'article > :not(header, figure), .explanation, .course-parts, .side details:not([open])';
+  const quoting = 'article > :not(header, figure), .explanation, .course-parts, .later-milestones a[data-kind], .side details:not([open])';
   for (const each of page.querySelectorAll([code, quoting].join())) each.remove();
   return page.textContent.match(/[A-Za-z]+( [a-z]+){2,}/g) ?? [];
 })()`;
