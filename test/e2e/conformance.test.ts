@@ -45,7 +45,10 @@ it.for(conformanceAreas)(
   },
 );
 
-/** Runs the selected checks of these areas, and returns the failures. */
+/**
+ * Runs the selected checks of these areas. Returns the failures, and the components for which
+ * `cluster status` would then show an error.
+ */
 async function runChecks(
   selectedAreas: readonly ConformanceArea[],
   isSelected: (name: string) => boolean,
@@ -63,5 +66,6 @@ async function runChecks(
   await runConformanceChecks({ port, certificates, compact }, checks, ({ check, mismatch }) => {
     if (mismatch) failed.push({ test: check.name, ...mismatch });
   });
-  return failed;
+  const { components } = await cluster.view();
+  return [...failed, ...components.filter(({ fault }) => fault)];
 }

@@ -30,10 +30,11 @@ export class TestApi {
   }
 
   /** Opens a watch and returns a function that drains its new events. */
-  watch(url: string, options?: SendOptions): () => WatchEvent[] {
+  watch(url: string, options?: SendOptions): { (): WatchEvent[]; ended(): boolean } {
     const { stream, status, body } = this.#send('GET', url, options);
     if (!stream) throw new Error(`${status} ${body}`);
-    return () => (stream.read().match(/[^\n]+/g) ?? []).map((line) => JSON.parse(line));
+    const drain = () => (stream.read().match(/[^\n]+/g) ?? []).map((line) => JSON.parse(line));
+    return Object.assign(drain, { ended: () => stream.ended() });
   }
 
   /** Runs a request and returns its `Warning` header. */

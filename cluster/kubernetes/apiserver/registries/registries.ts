@@ -123,9 +123,11 @@ export class Registries {
     const { otherVersion } = resource as ServedResource;
     if (otherVersion)
       return createConvertingRegistry(this.of(otherVersion.storageResource), otherVersion);
-    // A CRD that is recreated may have a different kind or scope.
+    // A CRD's selectable fields can change, and so can its kind and scope if it's recreated. Open
+    // watches keep the registry that accepted their selector.
     const { apiVersion, resource: name, kind, namespaced } = resource;
-    const id = [apiVersion, name, kind, namespaced, variant].join();
+    const fields = this.#listSelectableFields(resource);
+    const id = [apiVersion, name, kind, namespaced, variant, ...fields].join();
     const registry =
       this.#cache.get(id) ?? this.#createRegistry(resource, wrap(this.#getStore(resource)));
     this.#cache.set(id, registry);
@@ -161,20 +163,15 @@ export class Registries {
   }
 
   #createMatcher(type: ApiResource): ObjectMatcher {
-    const { parts, catalog } = this.#options;
-    const labels = parts['apiserver/label-selectors'];
+    const labels = this.#options.parts['apiserver/label-selectors'];
     if (!isCustomResource(type)) return createObjectMatcher(type.resource, labels);
-    // The CRD's selectable fields can change, so cache one matcher per set of fields.
-    const matchers = new Map<string, ObjectMatcher>();
-    return (object, selection) => {
-      const paths = catalog.find(type)?.definition?.selectableFields ?? [];
-      const fields = paths.map(({ jsonPath }) => jsonPath.replace(/^\./, ''));
-      const id = fields.join();
-      const matcher =
-        matchers.get(id) ?? createObjectMatcher(customResourceName(type), labels, fields);
-      matchers.set(id, matcher);
-      return matcher(object, selection);
-    };
+    return createObjectMatcher(customResourceName(type), labels, this.#listSelectableFields(type));
+  }
+
+  #listSelectableFields(type: ApiResource): string[] {
+    if (!isCustomResource(type)) return [];
+    const paths = this.#options.catalog.find(type)?.definition?.selectableFields ?? [];
+    return paths.map(({ jsonPath }) => jsonPath.replace(/^\./, ''));
   }
 
   #getStore(type: ApiResource): KeyValueStore {

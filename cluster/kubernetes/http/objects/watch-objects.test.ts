@@ -2,7 +2,7 @@ import type { WatchEvent } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { testAccess } from '../../../client/test-access.ts';
-import { TestApi } from '../../testing/test-api.ts';
+import { crdsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
@@ -159,4 +159,66 @@ it('watches a single object through the legacy /watch path', () => {
   const next = api.watch('/api/v1/watch/namespaces/default/configmaps/a');
   create('c');
   expect(next().map(formatEvent)).toEqual(['ADDED a']);
+});
+
+// kube-apiserver 1.34.3 ends a watch after the same changes, without an error.
+describe("a watch on a custom resource's selectable field", () => {
+  const crd = `${crdsPath}/widgets.example.com`;
+  const widgets = '/apis/example.com/v1/namespaces/default/widgets';
+  const blue = `${widgets}?fieldSelector=color%3Dblue`;
+  const schema = { openAPIV3Schema: { type: 'object', properties: { color: { type: 'string' } } } };
+  const selectableFields = [{ jsonPath: '.color' }];
+  const v1 = { name: 'v1', served: true, storage: false, schema, selectableFields };
+  const v2 = { ...v1, name: 'v2', storage: true };
+  const withoutFields = [v1, v2].map((each) => ({ ...each, selectableFields: [] }));
+  const createCrd = () => api.createCrd('widgets.example.com', { versions: [v1, v2] });
+  let next: ReturnType<TestApi['watch']>;
+
+  function patchCrd(patch: object): void {
+    const contentType = 'application/merge-patch+json';
+    expect(api.request('PATCH', crd, patch, { contentType }).code).toBe(200);
+  }
+
+  beforeEach(() => {
+    createCrd();
+    next = api.watch(`${blue}&watch=true`);
+    for (const color of ['blue', 'red']) {
+      const metadata = { name: color };
+      api.request('POST', widgets, {
+        apiVersion: 'example.com/v1',
+        kind: 'Widget',
+        metadata,
+        color,
+      });
+    }
+  });
+
+  it.each([false, true])(
+    'sends the deletions and ends with its CRD (recreated: %s)',
+    (isRecreated) => {
+      api.request('DELETE', crd);
+      expect(next.ended()).toBe(false);
+      test.advance(2);
+      if (isRecreated) expect(createCrd().code).toBe(201);
+      expect(next().map(formatEvent)).toEqual(['ADDED blue', 'DELETED blue']);
+      expect(next.ended()).toBe(true);
+    },
+  );
+
+  it.each([
+    ['the field is no longer selectable', { versions: withoutFields }, 400],
+    ['its version is no longer served', { versions: [{ ...v1, served: false }, v2] }, 404],
+    ['its version is removed', { versions: [v2] }, 404],
+    ['the CRD gets a short name', { names: { shortNames: ['wd'] } }, 200],
+  ])('sends the pending events and ends when %s', (_, spec, codeOfNextList) => {
+    patchCrd({ spec });
+    expect(next().map(formatEvent)).toEqual(['ADDED blue']);
+    expect(next.ended()).toBe(true);
+    expect(api.request('GET', blue).code).toBe(codeOfNextList);
+  });
+
+  it('continues when the CRD gets a label', () => {
+    patchCrd({ metadata: { labels: { team: 'a' } } });
+    expect(next.ended()).toBe(false);
+  });
 });

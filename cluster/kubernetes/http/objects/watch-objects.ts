@@ -1,4 +1,5 @@
-import type { Watch, WatchEvent } from 'course/kit';
+import { deepEqual, type Watch, type WatchEvent } from 'course/kit';
+import type { StoredCrd } from '../../apiserver/crd/crd.ts';
 import { serverError } from '../../objects/server-errors.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readNumber } from '../options/read-number.ts';
@@ -43,6 +44,7 @@ class EventStream implements ResponseStream {
   readonly #format: ResponseFormat;
   readonly #watch: Watch;
   readonly #deadline: number;
+  #crd: StoredCrd | undefined;
   #initialEvents: readonly WatchEvent[];
   #nextBookmarkAt: number;
 
@@ -52,6 +54,7 @@ class EventStream implements ResponseStream {
     this.#initialEvents = initialEvents;
     this.#watch = watch;
     this.#deadline = deadline;
+    this.#crd = call.apiserver.catalog.customResources.find(call.resource);
     this.#nextBookmarkAt = call.apiserver.clock.now() + bookmarkIntervalMs;
   }
 
@@ -63,7 +66,8 @@ class EventStream implements ResponseStream {
   }
 
   ended(): boolean {
-    if (this.#call.apiserver.clock.now() >= this.#deadline) this.#watch.stop();
+    if (this.#call.apiserver.clock.now() >= this.#deadline || this.#hasCrdChanged())
+      this.#watch.stop();
     return this.#watch.ended();
   }
 
@@ -74,6 +78,16 @@ class EventStream implements ResponseStream {
   fail(message: string): string {
     const { status } = serverError(message);
     return `${JSON.stringify({ type: 'ERROR', object: status })}\n`;
+  }
+
+  /** Upstream: apiextensions-apiserver pkg/apiserver/customresource_handler.go, tearDown. */
+  #hasCrdChanged(): boolean {
+    const before = this.#crd;
+    if (!before) return false;
+    const crd = this.#call.apiserver.catalog.customResources.find(this.#call.resource);
+    if (crd === before) return false;
+    this.#crd = crd;
+    return crd?.metadata.uid !== before.metadata.uid || !deepEqual(crd.spec, before.spec);
   }
 
   #shouldSend({ type }: WatchEvent): boolean {
