@@ -10,7 +10,10 @@ import type {
 import type { MergePatches } from '#apimachinery';
 import { callAsRemote, type Relay, readRevision, type Write, WriteLog } from '#kubernetes-logic';
 import type { Component, ComponentDefinition } from '../component.ts';
-import { builtInIngressClasses } from '../components/ingress-router/ingress-classes.ts';
+import {
+  builtInIngressClasses,
+  restoreNginxClass,
+} from '../components/ingress-router/ingress-classes.ts';
 import { Compactor } from '../etcd/compactor.ts';
 import type { ApiBackend, FinishRequest, WriteOptions } from '../http/api-backend.ts';
 import type { WebRequest } from '../http/web-request.ts';
@@ -195,6 +198,7 @@ export class ApiServer implements Component, ApiBackend {
       for (const each of builtInIngressClasses) createIfMissing(client, 'ingressclasses', each);
       createIfMissing(client, 'storageclasses', defaultStorageClass);
       for (const each of systemClasses) createIfMissing(client, 'priorityclasses', each);
+      const ingressClasses = this.#caches.of('ingressclasses');
       const network = options.serviceNetwork ?? defaultServiceNetwork;
       this.#controllers.push(
         new NamespaceInitializer(this.#caches, client, options.access.serverAuthority),
@@ -202,6 +206,7 @@ export class ApiServer implements Component, ApiBackend {
         new ApiServiceRegistrar(catalog, client),
         new TokensController(this.#caches, client, clock, options.access),
         new FlowConfigEnsurer(this.#caches, client, clock),
+        { turn: () => restoreNginxClass(ingressClasses, client) },
       );
     }
     this.turn();

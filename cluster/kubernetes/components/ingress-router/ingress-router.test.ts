@@ -107,3 +107,12 @@ it("prefers an exact host's certificate over a wildcard, using the current Secre
   testCluster.you.delete('secrets', 'default', 'own');
   expect(getCertificate('shop.example.org')).toMatchObject({ certificate: btoa('any') });
 });
+
+it('keeps serving the class nginx after uninstalling ingress-nginx has deleted it', () => {
+  const ingress = shopIngress('web', { number: 80 });
+  const spec = { ...ingress.spec, ingressClassName: 'nginx' };
+  testCluster.you.create('ingresses', { ...ingress, spec });
+  testCluster.you.delete('ingressclasses', '', 'nginx');
+  testCluster.advance(1);
+  expect(queryRouter('shop.example')).toMatchObject({ service: 'default/web' });
+});

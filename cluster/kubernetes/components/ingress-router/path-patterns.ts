@@ -1,9 +1,12 @@
 import type { Ingress, Stored } from 'course/kit';
 import { RE2JS } from 're2js';
 
-const [rewriteTarget, useRegex] = ['rewrite-target', 'use-regex'].map(
-  (name) => `nginx.ingress.kubernetes.io/${name}`,
-) as [string, string];
+/** The nginx annotations that the router implements. kubectl warns about all others. */
+export const nginxAnnotations = {
+  rewriteTarget: 'nginx.ingress.kubernetes.io/rewrite-target',
+  useRegex: 'nginx.ingress.kubernetes.io/use-regex',
+};
+const { rewriteTarget, useRegex } = nginxAnnotations;
 
 /**
  * Supports the ingress-nginx annotations that turn paths into regular expressions, because many

@@ -1,4 +1,5 @@
 import { deepEqual, isObject, type Unstructured } from 'course/kit';
+import { nginxAnnotations } from '../../components/ingress-router/path-patterns.ts';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 
 /** Paths of the Pod spec fields that a real cluster implements and this one ignores. */
@@ -71,7 +72,17 @@ export function findIgnoredFields(
     ...(ignoredFieldsByResource[resource] ?? []),
     ...(podSpec ? ignoredPodFields.map((path) => `${podSpec.path}.${path}`) : []),
   ];
-  return paths.filter((path) => hasNewValue(object, before, path));
+  const annotations = resource === 'ingresses' ? findIgnoredAnnotations(object, before) : [];
+  return [...annotations, ...paths.filter((path) => hasNewValue(object, before, path))];
+}
+
+/** An annotation that turns a feature off, such as `ssl-redirect: "false"`, needs no warning. */
+function findIgnoredAnnotations({ metadata }: Unstructured, before?: Unstructured): string[] {
+  return Object.entries(metadata?.annotations ?? {})
+    .filter(([name]) => /^((nginx\.)?ingress\.kubernetes\.io|nginx\.(org|com))\//.test(name))
+    .filter(([name]) => !Object.values(nginxAnnotations).includes(name))
+    .filter(([name, value]) => value !== 'false' && value !== before?.metadata?.annotations?.[name])
+    .map(([name]) => `metadata.annotations[${name}]`);
 }
 
 /** Returns true if the object adds or changes a value at the path, compared with `before`. */

@@ -158,3 +158,63 @@ it.each([
     expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
   },
 );
+
+describe('installing an add-on', () => {
+  const install = (image: string) =>
+    warningsOf('POST', deployments, 'json', deployment({}, { image }));
+
+  it.each([
+    [`registry.k8s.io/ingress-nginx/controller:v1.12.1@sha256:${'0'.repeat(64)}`, 'Ingress'],
+    ['quay.io/kubernetes-ingress-controller/nginx-ingress-controller:0.30.0', 'Ingress'],
+    ['nginx/nginx-ingress', 'Ingress'],
+    ['traefik:v3', 'Ingress'],
+    ['k8s.gcr.io/metrics-server-amd64:v0.3.6', 'metrics'],
+    ['mirror.example:5000/metrics-server/metrics-server:v0.7.2', 'metrics'],
+    ['quay.io/metallb/controller:v0.14.9', 'load balancer'],
+    ['docker.io/calico/node:v3.29.1', 'network'],
+    ['ghcr.io/flannel-io/flannel:v0.26.4', 'network'],
+    ['coredns/coredns:1.12.0', 'DNS'],
+  ])('says to skip %s, and how to undo it', (image, feature) => {
+    expect(install(image)).toMatch(new RegExp(`already has .*${feature}.*skip.*kubectl delete -f`));
+    const edited = deployment({}, { image, args: ['--v=2'] });
+    expect(warningsOf('PUT', `${deployments}/web`, 'json', edited)).not.toContain('already has');
+  });
+
+  it.each(['nginx', 'traefik/whoami', 'shop/controller', 'my-metrics-server', 'web:traefik'])(
+    "doesn't mistake %s for one",
+    (image) => expect(install(image)).not.toContain('already has'),
+  );
+});
+
+describe("an Ingress's annotations", () => {
+  const ingresses = '/apis/networking.k8s.io/v1/namespaces/default/ingresses';
+  const nginx = 'nginx.ingress.kubernetes.io';
+  const create = (annotations: object) =>
+    warningsOf('POST', ingresses, 'json', {
+      metadata: { name: 'web', annotations },
+      spec: { defaultBackend: { service: { name: 'web', port: { number: 80 } } } },
+    });
+
+  it.each([`${nginx}/auth-type`, 'ingress.kubernetes.io/rewrite-target', 'nginx.org/rewrites'])(
+    'cause a warning for %s',
+    (name) => expect(create({ [name]: 'a' })).toContain(`ignores metadata.annotations[${name}]`),
+  );
+
+  it("cause none if they're implemented, turned off or not meant for nginx", () => {
+    const annotations = {
+      [`${nginx}/rewrite-target`]: '/',
+      [`${nginx}/use-regex`]: 'true',
+      [`${nginx}/ssl-redirect`]: 'false',
+      'example.com/team': 'shop',
+    };
+    expect(create(annotations)).toBe('');
+  });
+
+  it('cause a warning in an edit only if they changed', () => {
+    create({ [`${nginx}/auth-type`]: 'basic', [`${nginx}/limit-rps`]: '1' });
+    const metadata = { annotations: { [`${nginx}/limit-rps`]: '2' } };
+    const warnings = warningsOf('PATCH', `${ingresses}/web`, 'merge-patch+json', { metadata });
+    expect(warnings).toContain('limit-rps');
+    expect(warnings).not.toContain('auth-type');
+  });
+});

@@ -3,6 +3,7 @@ import { supportedVolumeTypes } from '#kubernetes-logic';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import { builtInProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
+import { getAddonWarnings } from './addon-warnings.ts';
 import { getFsGroupWarnings } from './fs-group-warnings.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
 import { getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
@@ -32,6 +33,7 @@ export function getUnsupportedWarnings(
     return [unenforcedPolicyWarning];
   const ignored = findIgnoredFields(resource.resource, object, before);
   return [
+    ...(before ? [] : getAddonWarnings(resource.resource, object)),
     ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
     ...getVolumeTypeWarnings(resource.resource, object, before),
     ...(hasUnconfinedPods ? getUnconfinedPodWarnings : getFsGroupWarnings)(
