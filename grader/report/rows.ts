@@ -9,7 +9,7 @@ import {
 } from '../../text/index.ts';
 import { wrapValueLines } from './wrap-value.ts';
 
-/** The width that a folded failure is laid out for. */
+/** The width that a report is laid out for. */
 export const columns = 80;
 
 export const labelWidth = 10;
@@ -57,6 +57,16 @@ export function wrapRow(row: string, width: number): string[] {
   return wrapLine(line(row.trim()), width - margin - hang).flatMap((part, i) =>
     indent(plainText(part), margin + (i > 0 ? hang : 0)),
   );
+}
+
+/** Wraps the rows that are too wide. A command gets a row of its own, so that it can be copied. */
+export function fitRows(text: string): string {
+  const fit = (row: string): string[] => {
+    if (widthOf(row) <= columns) return [row];
+    const [label = '', ...commands] = row.split(/(?<=: |：)(?=npx course )/);
+    return [...wrapRow(label.trimEnd(), columns), ...indent(commands.join(''))];
+  };
+  return text.split('\n').flatMap(fit).join('\n');
 }
 
 /** Wraps text in a column next to its label. */

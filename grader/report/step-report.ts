@@ -1,4 +1,4 @@
-import { padToWidth } from '../../text/index.ts';
+import { padToWidth, widthOf } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
@@ -13,6 +13,7 @@ import {
 import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { describeSkippedTests } from './pending-tests.ts';
+import { fitRows } from './rows.ts';
 import { translateStepTitle } from './step-title.ts';
 import {
   formatOtherOutput,
@@ -52,13 +53,13 @@ export function formatStepReport(
   const failures = record.unstartedStep && !unfold ? [] : findFailures(evaluated, record.tests);
   const headline = record.problem
     ? formatProblem(record, paint)
-    : formatHeadline(evaluated, current, failures.length > 0, paint);
-  const advice = listAdvice(record).map(wording.advice);
+    : fitRows(formatHeadline(evaluated, current, failures.length > 0, paint));
+  const advice = listAdvice(record).map(wording.advice).map(fitRows);
   const body =
     failures.length > 0 && !unfold
       ? [
           // A terminal shows the end of the output, so everything else goes above the failure.
-          summary,
+          fitRows(summary),
           ...advice,
           joinLines([
             formatPassedSteps(evaluated, paint),
@@ -72,13 +73,13 @@ export function formatStepReport(
           formatStepTable(evaluated, record, paint),
           headline,
           ...failures.map((test) => formatRecordFailure(test, record, options)),
-          record.problem ? '' : describeSkippedTests(record.tests),
+          record.problem ? '' : fitRows(describeSkippedTests(record.tests)),
           ...advice,
           failures.length > 0
             ? wording.briefAndHint(record.exercise)
-            : formatNextAction(record, current),
+            : fitRows(formatNextAction(record, current)),
           formatTypeErrors(record, options),
-          summary,
+          fitRows(summary),
         ];
   const title = `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`;
   return `${[title, wording.topLevelOutput(record), ...body].filter(Boolean).join('\n\n')}\n`;
@@ -142,22 +143,30 @@ function formatStepTable(
   const notes = findBlockingTests(record.tests.filter(({ group }) => !isAhead(group)))
     .slice(0, 1)
     .map(wording.blockingTest);
+  const titleWidth = Math.max(...steps.map(({ title }) => widthOf(translateStepTitle(title))));
+  const countsWidth = Math.max(...steps.map((step) => widthOf(formatStepTests(step, record))));
   return [
-    ...steps.map((step) => formatStepRow(step, record, paint)),
-    ...notes.map((note) => `  ${paint('quiet', note)}`),
+    ...steps.map((step) => formatStepRow(step, record, { titleWidth, countsWidth }, paint)),
+    ...notes.map((note) => paint('quiet', fitRows(`  ${note}`))),
   ].join('\n');
 }
 
-function formatStepRow(
-  { number, title, groups, state }: EvaluatedStep,
-  record: ResultRecord,
-  paint: Paint,
-) {
+function formatStepTests({ groups, state }: EvaluatedStep, record: ResultRecord): string {
   const tests = record.tests.filter(({ group }) => groups.includes(group));
   const passed = tests.filter(({ status }) => status === 'passed').length;
-  const testCounts = state === 'later' ? '' : wording.tests(passed, tests.length);
-  const counts = `  ${padToWidth(testCounts, 14)}${formatStepPoints(groups, record)}`.trimEnd();
-  const row = `  ${symbols[state]} ${String(number).padStart(2)}  ${padToWidth(translateStepTitle(title), 30)}`;
+  return state === 'later' ? '' : wording.tests(passed, tests.length);
+}
+
+function formatStepRow(
+  step: EvaluatedStep,
+  record: ResultRecord,
+  { titleWidth, countsWidth }: { titleWidth: number; countsWidth: number },
+  paint: Paint,
+): string {
+  const { number, title, groups, state } = step;
+  const testCounts = padToWidth(formatStepTests(step, record), countsWidth);
+  const counts = `  ${testCounts}${formatStepPoints(groups, record)}`.trimEnd();
+  const row = `  ${symbols[state]} ${String(number).padStart(2)}  ${padToWidth(translateStepTitle(title), titleWidth)}`;
   if (state === 'later') return paint('quiet', (row + counts).trimEnd());
   const tone = { works: 'good', broken: 'bad', now: 'strong' } as const;
   return paint(tone[state], row) + paint('quiet', counts);
@@ -172,7 +181,7 @@ function formatStepPoints(groups: readonly string[], record: ResultRecord): stri
   const sum = (field: 'earned' | 'worth') =>
     stepGroups.reduce((total, each) => total + each[field], 0);
   if (stepGroups.length === 0) return '';
-  return `  ${wording.points(String(sum('earned')).padStart(3), String(sum('worth')).padStart(2))}`;
+  return ` ${wording.points(String(sum('earned')).padStart(3), String(sum('worth')).padStart(2))}`;
 }
 
 /** Leads with what passes, unless a step that used to pass now fails. */

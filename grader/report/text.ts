@@ -9,7 +9,7 @@ import { formatFailure, maxOutputLines } from './format-failure.ts';
 import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
-import { columns, indent, truncate } from './rows.ts';
+import { columns, fitRows, indent, truncate } from './rows.ts';
 import { translateStepTitle } from './step-title.ts';
 import { formatTrap } from './trap-lines.ts';
 import { typeErrorLines } from './type-errors.ts';
@@ -52,9 +52,9 @@ export function formatTextReport(
     ...unfolded.map((test) => formatRecordFailure(test, record, { paint, unfold, rules })),
     formatFailureNames(failed.slice(unfolded.length), paint),
     failed[0] && !unfold ? '' : formatOtherOutput(record, { unfold }),
-    describeWaitingTests(record.tests),
-    record.problem ? '' : describeSkippedTests(record.tests),
-    ...listAdvice(record).map(wording.advice),
+    fitRows(describeWaitingTests(record.tests)),
+    record.problem ? '' : fitRows(describeSkippedTests(record.tests)),
+    ...listAdvice(record).map(wording.advice).map(fitRows),
     formatNextAction(record, failed[0] ?? record.tests.find(getAwaitedStep), paint),
     failed[0] && !unfold ? '' : formatTypeErrors(record, { paint, unfold }),
   ];
@@ -66,7 +66,9 @@ function formatHeadline(record: ResultRecord, paint: Paint): string {
   const counts =
     record.tests.length > 0 ? wording.tests(passed, record.tests.length) : t('no tests ran');
   const verdict = formatVerdict(record, paint);
-  return `${paint('strong', record.exercise)}  ${verdict}  ${wording.points(record.points, record.maxPoints)}  ${paint('quiet', `${counts}, ${record.durationMs} ms`)}`;
+  const title = `${paint('strong', record.exercise)}  ${verdict}  ${wording.points(record.points, record.maxPoints)}`;
+  const details = paint('quiet', `${counts}, ${record.durationMs} ms`);
+  return [title, details].join(widthOf(`${title}  ${details}`) > columns ? '\n' : '  ');
 }
 
 function formatVerdict(record: ResultRecord, paint: Paint): string {
@@ -96,7 +98,7 @@ function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, pain
     },
   );
   const notes = findBlockingTests(record.tests).slice(0, 1).map(wording.blockingTest);
-  return [...rows, ...notes.map((note) => `  ${paint('quiet', note)}`)].join('\n');
+  return [...rows, ...notes.map((note) => paint('quiet', fitRows(`  ${note}`)))].join('\n');
 }
 
 /** Formats one of a record's failures. If it's folded, it includes the type errors. */
@@ -116,7 +118,9 @@ export function formatOtherOutput({ tests }: ResultRecord, { unfold }: TextOptio
   const printing = tests.filter((test) => test.output && !isFailure(test));
   const blocks = (unfold ? printing : printing.slice(0, 1)).map(({ name, output }) => {
     const rows = truncate(indent(output.trimEnd()), unfold ? Infinity : maxOutputLines);
-    return [t('Your code printed this in the test “{name}”:', { name }), ...rows].join('\n');
+    return [fitRows(t('Your code printed this in the test “{name}”:', { name })), ...rows].join(
+      '\n',
+    );
   });
   const hasMore = !unfold && printing.length > 1;
   return [...blocks, ...(hasMore ? [t('Use --unfold to see all.')] : [])].join('\n');
@@ -124,7 +128,12 @@ export function formatOtherOutput({ tests }: ResultRecord, { unfold }: TextOptio
 
 /** Formats what stopped the tests, and the trap behind it. */
 export function formatProblem({ problem }: ResultRecord, paint: Paint): string {
-  return [paint('bad', wording.problem(problem!)), formatTrap(problem!.trap)]
+  const text = wording.problem(problem!);
+  // A syntax error's caret must stay under its column.
+  return [
+    paint('bad', problem!.kind === 'syntax' ? text : fitRows(text)),
+    formatTrap(problem!.trap),
+  ]
     .filter(Boolean)
     .join('\n\n');
 }
@@ -137,7 +146,7 @@ function formatFailureNames(failed: readonly TestResult[], paint: Paint): string
   const rest = failed.length - named.length;
   return [
     wording.moreFailuresHeading(failed.length),
-    ...named,
+    ...named.map(fitRows),
     ...(rest > 0 ? [`  ${wording.andMore(rest)}`] : []),
   ].join('\n');
 }
@@ -151,7 +160,7 @@ export function formatTypeErrors(
   const lines = (unfold ? typeErrors : typeErrors.slice(0, maxListedTypeErrors)).map(
     ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
   );
-  return [wording.typeErrors(typeErrors.length), ...lines].join('\n');
+  return [wording.typeErrors(typeErrors.length), ...lines.map(fitRows)].join('\n');
 }
 
 function formatNextAction(
@@ -159,6 +168,6 @@ function formatNextAction(
   first: TestResult | undefined,
   paint: Paint,
 ): string {
-  if (record.status === 'passed') return wording.afterPass(record.exercise);
+  if (record.status === 'passed') return fitRows(wording.afterPass(record.exercise));
   return first ? paint('quiet', wording.briefAndHint(record.exercise)) : '';
 }

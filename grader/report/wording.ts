@@ -74,13 +74,13 @@ export const wording = {
       t('See every call: npx course trace {exercise}', { exercise }),
     ].join('\n'),
   briefAndHint: (exercise: string) =>
-    t('Read the brief: npx course brief {exercise}. Get a hint: npx course hint {exercise}', {
+    t('Read the brief: npx course brief {exercise}\nGet a hint: npx course hint {exercise}', {
       exercise,
     }),
   advice: (text: string) => t('Tip (no points lost): {text}', { text }),
   afterPass: (exercise: string) =>
     t(
-      'Compare with the reference solution: npx course diff {exercise} or npx course solution {exercise}',
+      'Compare with the reference solution: npx course diff {exercise}\nOr read it on its own: npx course solution {exercise}',
       { exercise },
     ),
   stepPasses: ({ number, title }: Step, total: number) =>
