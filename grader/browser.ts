@@ -16,6 +16,7 @@ export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary
 export { installGlobals } from './boundary/realm/globals.ts';
 export type { HostFunctions } from './boundary/realm/host-functions.ts';
 export type { CompiledFunction } from './boundary/realm/realm-host.ts';
+export { requireStackSpace, stackTraceLimit } from './boundary/realm/stack-limits.ts';
 export { createRemoteModule } from './boundary/remote-module.ts';
 export { captureOutput } from './boundary/sandbox-console.ts';
 export { createModuleLoader } from './boundary/sandbox-modules.ts';
@@ -28,6 +29,7 @@ export { declaredTypes } from './engine/declared/declared-types.ts';
 export type { RunOptions, RunOutcome } from './engine/grading-run.ts';
 export type { MappedCode } from './engine/submission/align-to-source-lines.ts';
 export { transformLearnerFile } from './engine/submission/learner-code.ts';
+export { listFrames } from './engine/submission/stack-frames.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { SuiteRunner } from './engine/suite-runner.ts';

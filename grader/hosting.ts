@@ -13,6 +13,7 @@ export { DebugPort } from './debugging/debug-port.ts';
 export { declaredTypes } from './engine/declared/declared-types.ts';
 export { Grader } from './engine/grader.ts';
 export { transformLearnerFile } from './engine/submission/learner-code.ts';
+export { listFrames } from './engine/submission/stack-frames.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { stripTypes } from './engine/submission/type-stripper.ts';

@@ -5,7 +5,7 @@ import type {
   SourceLocation,
   Submission,
 } from '../../grader/hosting.ts';
-import { loadReferenceCode } from '../../grader/hosting.ts';
+import { listFrames, loadReferenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
 import type { LearnerFileCache } from './learner-file-cache.ts';
 
@@ -40,8 +40,6 @@ export interface CoreBundle {
  * The entry module's file name. It can't collide with a learner's file, because those end in `.ts`.
  */
 export const entryFile = 'stage.js';
-
-const maxStackChars = 16_384;
 
 /**
  * Reads every part into a bundle. Throws SubmissionProblem if a learner's file isn't valid
@@ -94,7 +92,7 @@ function locateInSubmissions(
   stack: string,
   submissions: ReadonlySet<Submission>,
 ): SourceLocation | null {
-  for (const line of stack.slice(0, maxStackChars).split('\n'))
+  for (const line of listFrames(stack))
     for (const submission of submissions) {
       const location = submission.locate(line);
       if (location) return location;

@@ -50,7 +50,8 @@ export function explainStop(error: Error, parts: readonly Part[]): StopReason | 
       t('The simulation stopped because your code threw {error}.', { error: description }),
       ...describeLastCall([thrower]),
     ],
-    stack: { part: thrower.id, text: thrower.sandbox!.session.stackOf(error)! },
+    // Only V8 includes the message in the stack.
+    stack: { part: thrower.id, text: `${description}\n${thrower.sandbox!.session.stackOf(error)}` },
   };
 }
 

@@ -3,6 +3,7 @@ import { resolveGroups } from '../../exercises/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { maxOutputChars } from '../boundary/wire.ts';
 import { courseVersion } from '../course-version.ts';
+import { overflowPattern } from '../engine/submission/stack-frames.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
@@ -170,11 +171,12 @@ function toTestResult(test: RawTest, submission: LocatableSubmission, seed: numb
 }
 
 /**
- * Lists the callers for a timeout or an error from a suite object. Those hit whichever helper
- * happens to be running, and the bug is often in a caller.
+ * Lists the callers for a timeout, a stack overflow or an error from a suite object, where the bug
+ * is often in a caller.
  */
 function findCallers(test: RawTest, submission: LocatableSubmission): { calledFrom?: number[] } {
-  if (test.status !== 'timed-out' && !test.message.includes(', which threw ')) return {};
+  const isEndless = test.status === 'timed-out' || overflowPattern.test(test.message);
+  if (!isEndless && !test.message.includes(', which threw ')) return {};
   const calledFrom = submission.listCallers?.(test.stack) ?? [];
   return calledFrom.length > 0 ? { calledFrom } : {};
 }

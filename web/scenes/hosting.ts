@@ -7,6 +7,7 @@ import { loadReferenceCode as compileReference } from '../../grader/browser.ts';
 export {
   createWorkMeter,
   declaredTypes,
+  listFrames,
   Submission,
   SubmissionProblem,
   transformLearnerFile,

@@ -9,7 +9,9 @@ import {
   printValue,
   type QueryHost,
   type ReceivedFrame,
+  requireStackSpace,
   type SessionChannel,
+  stackTraceLimit,
 } from '../../grader/browser.ts';
 import { withBuiltinMethods } from './builtin-methods.ts';
 import { compileScript, restoreFileNames } from './compile-script.ts';
@@ -21,6 +23,7 @@ const { parse, stringify } = JSON;
 
 /** Creates a provider of sandboxes that run in this same worker. */
 export function createDirectSandboxProvider(imports: Imports, time: LearnerTime): SandboxProvider {
+  Error.stackTraceLimit = stackTraceLimit;
   return {
     take: () => new DirectSandbox(time),
     onReady() {},
@@ -71,6 +74,7 @@ class DirectSandbox implements SessionChannel {
 
   private sendQuery(query: SandboxQuery): ParsedFrame {
     this.checkTime();
+    requireStackSpace();
     const serialized = stringify(query);
     try {
       const text = charge(null, () =>

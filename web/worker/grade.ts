@@ -27,16 +27,16 @@ export async function grade(command: GradingCommand): Promise<WorkerResult> {
 }
 
 /**
- * Normalizes stack traces. Also drops the calls of a test that's known to hang, because it's
- * stopped at its first call, which may not be the faulty one.
+ * Normalizes stack traces, which only V8 starts with the message. Also drops the calls of a test
+ * that's known to hang, because it's stopped at its first call, which may not be the faulty one.
  */
 function normalizeRun(run: RawRun): RawRun {
   const tests = run.tests.map((test) =>
     test.stack === null
       ? { ...test, ...(test.status === 'timed-out' && { did: [] }) }
-      : { ...test, stack: asNodeStack(test.stack) },
+      : { ...test, stack: asNodeStack(`${test.message}\n${test.stack}`) },
   );
   const { problem } = run;
-  const stack = problem?.stack ? asNodeStack(problem.stack) : null;
+  const stack = problem?.stack ? asNodeStack(`${problem.message}\n${problem.stack}`) : null;
   return { ...run, tests, problem: problem && { ...problem, stack } };
 }

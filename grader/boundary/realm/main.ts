@@ -8,6 +8,7 @@ import { escapedTagMarker, Tag, tagged } from '../wire.ts';
 import { setCryptoLoader } from './crypto.ts';
 import { installGlobals } from './globals.ts';
 import type { RealmHost } from './realm-host.ts';
+import { requireStackSpace, stackTraceLimit } from './stack-limits.ts';
 
 // Captured before a learner's file loads and can replace them.
 const { stringify, parse } = JSON;
@@ -31,6 +32,7 @@ export function serve(host: RealmHost): void {
    * the suite in the meantime.
    */
   function sendQuery(query: SandboxQuery): ParsedFrame {
+    requireStackSpace();
     host.send(stringify(query));
     for (;;) {
       const { frame, isPlain } = receive();
@@ -40,6 +42,8 @@ export function serve(host: RealmHost): void {
   }
 
   function serveRequest(request: Request, isPlain: boolean): void {
+    // Only an exercise's file has types. In a cluster, a longer stack would blame distant callers.
+    if (request.op === 'load' && request.types) Error.stackTraceLimit = stackTraceLimit;
     const outcome = handleRequest(request, isPlain);
     const printed = takeOutput();
     const sizeError = host.send(printed === '' ? outcome : appendOutput(outcome, printed));

@@ -17,6 +17,7 @@ import {
   transformLearnerFile,
 } from './learner-code.ts';
 import { quoteCall } from './quote-call.ts';
+import { framePattern, listFrames } from './stack-frames.ts';
 import { SubmissionProblem } from './submission-problem.ts';
 import { ParseTimeoutError } from './type-stripper.ts';
 
@@ -118,9 +119,8 @@ export class Submission {
   }
 
   private listLocations(stack: string | null): SourceLocation[] {
-    const lines = (stack ?? '').slice(0, maxStackChars).split('\n');
-    return lines.flatMap((line) => {
-      const [, frame, row, column] = framePattern.exec(line.slice(-maxFrameChars)) ?? [];
+    return listFrames(stack ?? '').flatMap((line) => {
+      const [, frame, row, column] = framePattern.exec(line)!;
       const file = frame && this.findFileOfFrame(frame);
       const location = file && this.modules.get(file)?.original(Number(row), Number(column));
       return location ? [{ file, ...location }] : [];
@@ -205,8 +205,3 @@ export class Submission {
     }
   }
 }
-
-const maxStackChars = 16_384;
-const maxFrameChars = 400;
-/** Matches the end of a stack frame, such as `at put (etcd/mvcc-store.ts:1:234)`. */
-const framePattern = /^(.+\.ts):(\d{1,9}):(\d{1,9})\)?$/;

@@ -8,6 +8,7 @@ import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-sce
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
 import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
 import { publicFiles, readCatalog } from '../../../exercises/catalog.ts';
+import { recursionExamples } from '../../../grader/engine/testing/endless-recursion.ts';
 import {
   applyMutant,
   readKillableMutants,
@@ -293,6 +294,17 @@ describeBrowser((kind, binary) => {
     const expected = { status: 'timed-out', at: { line: 3 }, output: 'here\n' };
     expect(record.tests[0]).toMatchObject(expected);
   });
+
+  it.each(recursionExamples)(
+    'points at the call that repeats $name',
+    async ({ id, text, line }) => {
+      const { problem, tests } = await grade(id, { [findExercise(id).file]: text }, 60_000);
+      const failures = (problem ? [problem] : tests).filter(
+        ({ message }) => !/export|skipped/.test(message),
+      );
+      expect(new Set(failures.map(({ at }) => at?.line))).toEqual(new Set([line]));
+    },
+  );
 
   it('stops runaway recursion and continues with the other tests', async () => {
     const slowRecursion = 'const f = (n: number): number => (n ? f(n - 1) + f(n - 1) : 1);';
