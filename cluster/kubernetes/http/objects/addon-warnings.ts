@@ -18,6 +18,6 @@ export function getAddonWarnings(resource: string, object: Unstructured): string
     .filter(([, pattern]) => containers.some(({ image = '' }) => pattern.test(image)))
     .map(
       ([addon]) =>
-        `this cluster already has ${addon} and can't run this one, so skip this installation. Undo it now with kubectl delete -f and the same manifest, or with helm uninstall`,
+        `this cluster already has ${addon} and can't run this one, so skip this installation. Undo it now with kubectl delete --ignore-not-found -f and the same manifest, or with helm uninstall`,
     );
 }

@@ -175,7 +175,7 @@ describe('installing an add-on', () => {
     ['ghcr.io/flannel-io/flannel:v0.26.4', 'network'],
     ['coredns/coredns:1.12.0', 'DNS'],
   ])('says to skip %s, and how to undo it', (image, feature) => {
-    expect(install(image)).toMatch(new RegExp(`already has .*${feature}.*skip.*kubectl delete -f`));
+    expect(install(image)).toMatch(new RegExp(`already has .*${feature}.*skip.*kubectl delete`));
     const edited = deployment({}, { image, args: ['--v=2'] });
     expect(warningsOf('PUT', `${deployments}/web`, 'json', edited)).not.toContain('already has');
   });
