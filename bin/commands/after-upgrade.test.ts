@@ -51,7 +51,7 @@ beforeEach(async () => {
 it('shows the fix for a file that only passed in sloppy mode, and keeps the earlier pass', async () => {
   passBeforeUpgrade(sloppy);
   const out = await run('grade', id);
-  expect(out).toMatch(/for \(const n of \.\.\.\).*warm-up\.ts:1:/s);
+  expect(out).toMatch(/for \(const n\s+of \.\.\.\).*warm-up\.ts:1:/s);
   expect(out).not.toContain('--to passing');
   expect(hasPassed(openProgress(getWorkspace()).read(), id)).toBe(true);
 });

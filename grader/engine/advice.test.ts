@@ -28,7 +28,7 @@ it.each([
     const { record, text } = await gradeFile(`controllers/${id}`, `accepted/${name}.ts`);
     expect([record.status, record.points]).toEqual(['passed', 100]);
     expect(listAdvice(record)).toEqual([expect.stringMatching(advice)]);
-    expect(text).toMatch(advice);
+    expect(text.replaceAll('\n', ' ')).toMatch(advice);
     expect(formatLinesReport(record)).toMatch(advice);
   },
 );
