@@ -16,7 +16,7 @@ import { refreshBuild } from './refresh-build.ts';
 // error, and the work continues.
 for (const stream of [process.stdout, process.stderr])
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EIO') process.once('exit', exitWithSighup);
+    if (error.code === 'EIO') exitWithSighup();
     else if (error.code !== 'EPIPE') throw error;
   });
 

@@ -1,14 +1,15 @@
-import { constants } from 'node:os';
+import { onExit } from 'signal-exit';
 import { isWindows } from '../platform/index.ts';
 
-const { SIGHUP } = constants.signals;
-
 /**
- * Terminates the process as an unhandled SIGHUP would. A normal exit tries to restore the closed
- * terminal, which makes Node 20 abort and leave a 100 MB core file.
+ * Makes the process end as an unhandled SIGHUP would, once it has finished. A normal exit tries to
+ * restore the closed terminal, which makes Node 20 abort and leave a 100 MB core file.
  */
-export function exitWithSighup(): never {
+export function exitWithSighup(): void {
+  if (!isWindows) onExit(hangUp, { alwaysLast: true });
+}
+
+function hangUp(): void {
   process.removeAllListeners('SIGHUP');
-  if (!isWindows) process.kill(process.pid, 'SIGHUP');
-  process.exit(128 + SIGHUP);
+  process.kill(process.pid, 'SIGHUP');
 }

@@ -5,12 +5,13 @@ import { withIssuesUrl } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { describeSystemError } from './describe-system-error.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
+import { CancelledError } from './interrupt.ts';
 import { createProgram } from './program.ts';
 import { suggestCommand } from './suggest-command.ts';
 import { hasMentionedNpxCourse, printText } from './terminal.ts';
 
 /** Runs a command line and returns its exit code. Never throws. */
-export async function run(args: readonly string[]): Promise<ExitCode> {
+export async function run(args: readonly string[]): Promise<number> {
   const code = await runCommand(args);
   if (process.stderr.isTTY && (hasMentionedNpxCourse() || args.includes('--help'))) {
     const { getNpxWarning } = await import('./npx-warning.ts');
@@ -20,7 +21,7 @@ export async function run(args: readonly string[]): Promise<ExitCode> {
   return code;
 }
 
-async function runCommand(args: readonly string[]): Promise<ExitCode> {
+async function runCommand(args: readonly string[]): Promise<number> {
   const suggestion = suggestCommand(args[0] ?? '');
   if (suggestion) return fail(`error: unknown command '${args[0]}'\n${suggestion}`, exitCode.usage);
   let code: ExitCode = exitCode.success;
@@ -35,7 +36,8 @@ async function runCommand(args: readonly string[]): Promise<ExitCode> {
   }
 }
 
-function reportError(error: unknown): ExitCode {
+function reportError(error: unknown): number {
+  if (error instanceof CancelledError) return fail(`\n${error.message}`, error.exitCode);
   // Commander has already printed the usage error.
   if (error instanceof CommanderError)
     return error.exitCode === 0 ? exitCode.success : exitCode.usage;
@@ -54,7 +56,7 @@ function reportError(error: unknown): ExitCode {
   );
 }
 
-function fail(message: string, code: ExitCode): ExitCode {
+function fail(message: string, code: number): number {
   printText(`${message}\n`, process.stderr);
   return code;
 }

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { SandboxPolicy } from '../grader/index.ts';
+import { removeTempFolder } from '../platform/index.ts';
 import { AdjustableClass } from './adjustments/adjustable-class.ts';
 import { listExcused } from './adjustments/list-excused.ts';
 import type { Answers } from './assignment/answers.ts';
@@ -94,8 +95,7 @@ export class CourseClass extends AdjustableClass {
     if (!hasClass(out)) throw new NoClassError(out);
     const store = await openStoreCopy(out, options);
     const trees = linkTrees(join(out, 'submissions'));
-    const close = () =>
-      store.close().finally(() => rmSync(trees, { recursive: true, force: true }));
+    const close = () => store.close().finally(() => removeTempFolder(trees));
     return CourseClass.fromStore(out, { ...store, close }, catalog, trees);
   }
 

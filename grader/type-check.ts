@@ -1,17 +1,9 @@
 import { execFile } from 'node:child_process';
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdtempSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { setPriority, tmpdir } from 'node:os';
+import { setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
-import { isWindows } from '../platform/index.ts';
+import { createTempFolder, isWindows, removeTempFolder } from '../platform/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
 import { kitTypes } from './kit-types.ts';
@@ -56,7 +48,7 @@ export async function findTypeErrors(
       ]),
     );
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    removeTempFolder(folder);
   }
 }
 
@@ -91,7 +83,7 @@ function isTooLarge(path: string): boolean {
  */
 function tryCreateTempFolder(): string | null {
   try {
-    return mkdtempSync(join(tmpdir(), 'course-types-'));
+    return createTempFolder('course-types-');
   } catch {
     return null;
   }

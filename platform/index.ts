@@ -8,6 +8,7 @@ export { lazy } from './lazy.ts';
 export { quoteShellArg } from './shell-quote.ts';
 export { sleep } from './sleep.ts';
 export { sum } from './sum.ts';
+export { createTempFolder, removeAtExit, removeTempFolder } from './temp-folder.ts';
 export { UsageError } from './usage-error.ts';
 export { getUserDirectory } from './user-directory.ts';
 export { windowsAdvice, windowsClusterFinding } from './windows/advice.ts';

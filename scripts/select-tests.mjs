@@ -51,6 +51,10 @@ export const rules = [
   { paths: /^cluster\/kubernetes\//, tests: ['test/oracle/responses.test.ts'] },
   { paths: /^grader\/(?:boundary|engine|sandbox)\//, tests: ['grader/boundary/threats.test.ts'] },
   { paths: /^web\/(?:grading|worker)\//, tests: ['test/e2e/site/points.test.ts'] },
+  {
+    paths: /^(?:bin\/(?:interrupt|prompt)|platform\/temp-folder)\.ts/,
+    tests: ['test/e2e/terminal/interrupt/'],
+  },
   // Any exercise's points may depend on these.
   {
     paths: /^(?:grader\/(?:boundary|engine|verdict)|libraries)\//,

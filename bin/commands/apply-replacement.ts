@@ -9,7 +9,7 @@ import {
 } from '../../learner/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { withLazyGrader } from '../with-grader.ts';
-import { askIfAttended } from './confirm.ts';
+import { confirmIfAttended } from './confirm.ts';
 
 type Scope = Pick<LearnerSession, 'workspace' | 'catalog'>;
 
@@ -38,14 +38,16 @@ export async function applyReplacement(
     files: joinItems(listFiles(risks)),
   });
   const answer =
-    yes || risks.length === 0 ? 'given' : await askIfAttended([...messages, question].join('\n'));
+    yes || risks.length === 0
+      ? 'given'
+      : await confirmIfAttended([...messages, question].join('\n'));
   const declined = risks.filter(
     ({ isSevere }) =>
       answer === 'no' ||
       (answer === 'unanswered' && (isSevere || replacement.reason === 'restore')),
   );
   // Half an undo could neither be completed nor redone.
-  const skipsAll = answer === 'cancelled' || (declined.length > 0 && replacement.reverts);
+  const skipsAll = declined.length > 0 && replacement.reverts;
   const skipped = skipsAll ? [...replacement.files.keys()] : listFiles(declined);
   const files = new Map([...replacement.files].filter(([file]) => !skipped.includes(file)));
   const wasAsked = answer !== 'given' && answer !== 'unanswered';

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import type { Exercise } from '../../exercises/index.ts';
 import {
   type DebugPort,
@@ -12,6 +11,8 @@ import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
+import { withInterrupt } from '../interrupt.ts';
+import { ask } from '../prompt.ts';
 import { openSession } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
 import { printColored, printText } from '../terminal.ts';
@@ -46,9 +47,12 @@ export async function debug(id: string | undefined, options: DebugOptions): Prom
       gradeExercise(grader, session, exercise, { seed: options.seed, trigger: 'request' }),
     );
     const test = pickTest(record, options.test);
-    if (test) await rerunWithDebugger({ session, exercise, record, test, debugPort });
+    if (test)
+      await withInterrupt((signal) =>
+        rerunWithDebugger({ session, exercise, record, test, debugPort }, signal),
+      );
     printReport(record, exercise, session);
-    if (options.stay) await waitForEnter();
+    if (options.stay) await ask(t('\nPress Enter to return to the course.'));
     return record.status === 'passed' ? exitCode.success : exitCode.notPassed;
   } finally {
     debugPort.close();
@@ -84,40 +88,24 @@ interface DebugRun {
   readonly debugPort: DebugPort;
 }
 
-async function rerunWithDebugger({
-  session,
-  exercise,
-  record,
-  test,
-  debugPort,
-}: DebugRun): Promise<void> {
-  const controller = new AbortController();
-  const abort = () => controller.abort();
-  process.once('SIGINT', abort).once('SIGTERM', abort);
+async function rerunWithDebugger(
+  { session, exercise, record, test, debugPort }: DebugRun,
+  signal: AbortSignal,
+): Promise<void> {
   printText(
     `${t('Debugging this test:')}\n  ${test.id}\n\n${formatTestDebugInstructions(debugPort.port)}\n`,
   );
   debugPort.onDebugger(() => printText(t('Debugger connected.\n')));
-  try {
-    await debugTest({
-      exercise,
-      root: session.workspace.dir,
-      test: test.id,
-      seed: record.seed,
-      sandbox: 'auto',
-      debugPort,
-      signal: controller.signal,
-    });
-    printText(controller.signal.aborted ? t('\nStopped.\n\n') : t('The test has finished.\n\n'));
-  } finally {
-    process.off('SIGINT', abort).off('SIGTERM', abort);
-  }
-}
-
-async function waitForEnter(): Promise<void> {
-  printText(t('\nPress Enter to return to the course.'));
-  await once(process.stdin, 'data');
-  process.stdin.destroy();
+  await debugTest({
+    exercise,
+    root: session.workspace.dir,
+    test: test.id,
+    seed: record.seed,
+    sandbox: 'auto',
+    debugPort,
+    signal,
+  });
+  printText(signal.aborted ? t('\nStopped.\n\n') : t('The test has finished.\n\n'));
 }
 
 function printReport(record: ResultRecord, exercise: Exercise, session: LearnerSession): void {

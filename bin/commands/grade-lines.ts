@@ -4,9 +4,9 @@ import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchFile } from '../../learner/index.ts';
 import { startTypeCheck, withTypeErrors } from '../../presenter/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
+import { waitForAbort, withInterrupt } from '../interrupt.ts';
 import { printText } from '../terminal.ts';
 import { gradeExercise } from './grade-exercise.ts';
-import { waitForInterrupt } from './grade-watch.ts';
 
 /**
  * Watch mode for editors: grades whichever file is saved and prints its failures with their line
@@ -24,7 +24,7 @@ export async function watchWithLinesReporter(
       queue = queue.then(() => gradeAndPrintLines(grader, session, exercise));
     }),
   );
-  await waitForInterrupt();
+  await withInterrupt(waitForAbort);
   await Promise.all(watches.map((watch) => watch.stop()));
   return exitCode.success;
 }

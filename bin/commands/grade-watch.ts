@@ -5,7 +5,7 @@ import { learnerFile, watchGrading } from '../../learner/index.ts';
 import { createTypeCheck, withDiagnostics, withTypeErrors } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { exitWithSighup } from '../exit-with-sighup.ts';
+import { waitForAbort, withInterrupt } from '../interrupt.ts';
 import { isInBackground } from '../job-control.ts';
 import { printColored, printData } from '../terminal.ts';
 import { formatSummary } from './after-pass.ts';
@@ -63,16 +63,7 @@ export async function gradeOnSave(
     typed: showRecord,
     failed: (error) => show(t('Grading failed: {reason}', { reason: error.message })),
   });
-  await waitForInterrupt();
+  await withInterrupt(waitForAbort);
   await watch.stop();
   return code;
-}
-
-/** Resolves on Ctrl+C or SIGTERM, or when the terminal closes. */
-export function waitForInterrupt(): Promise<void> {
-  process.once('SIGHUP', () => process.once('exit', exitWithSighup));
-  return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-      process.once(signal, () => resolve());
-  });
 }

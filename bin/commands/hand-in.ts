@@ -36,6 +36,7 @@ import {
 import { UsageError } from '../../platform/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
+import { askIfAttended } from '../prompt.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 import { withGrader } from '../with-grader.ts';
@@ -73,7 +74,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
           : t('To get started, run: npx course launch')),
     );
   const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
-  const from = await resolveSubmitterName(workspace, options.from);
+  const from = await resolveSubmitterName(workspace, options.from, askIfAttended);
   // Hash first, so that a save during the grading shows up as a change.
   const tree = openSourceTree(dir);
   const hashes = new Map(started.map(({ id, file }) => [id, hashSolution(tree, file)]));

@@ -12,7 +12,7 @@ import {
 import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { printText } from '../terminal.ts';
-import { askIfAttended } from './confirm.ts';
+import { confirmIfAttended } from './confirm.ts';
 import { printWithNextStep } from './print-next-step.ts';
 
 /** Clears a workspace's code and progress once that's confirmed, for example in a fork. */
@@ -27,7 +27,7 @@ export async function initFresh(
     { dir },
   );
   const question = `${effect}\n${t('Start fresh? A copy will be saved.')}`;
-  const answer = yes ? 'yes' : await askIfAttended(question);
+  const answer = yes ? 'yes' : await confirmIfAttended(question);
   if (answer === 'unanswered') throw new UsageError(effect, t('Add --yes to confirm.'));
   if (answer !== 'yes') return printText(`${t('Nothing was changed.')}\n`);
   const catalog = readCatalog(courseRoot);

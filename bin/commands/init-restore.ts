@@ -33,7 +33,7 @@ import { t } from '../../text/messages.ts';
 import { readCurrentProgress } from '../status.ts';
 import { printText } from '../terminal.ts';
 import { type AppliedReplacement, applyReplacement, describeApplied } from './apply-replacement.ts';
-import { askIfAttended } from './confirm.ts';
+import { confirmIfAttended } from './confirm.ts';
 import { formatWorkspaceFlag, printWithNextStep } from './print-next-step.ts';
 
 interface RestoreOptions {
@@ -143,7 +143,7 @@ async function confirmMerge(lost: LostWorkspace): Promise<boolean> {
     }),
     describeLostWorkspace(lost),
   ].join('\n');
-  const answer = await askIfAttended(`${problem}\n${t('Add that work to this workspace?')}`);
+  const answer = await confirmIfAttended(`${problem}\n${t('Add that work to this workspace?')}`);
   if (answer !== 'unanswered') return answer === 'yes';
   throw new UsageError(
     problem,

@@ -17,7 +17,7 @@ import {
 } from '../../learner/index.ts';
 import { joinItems, plural, t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
-import { askIfAttended } from './confirm.ts';
+import { confirmIfAttended } from './confirm.ts';
 import { initFresh } from './init-fresh.ts';
 import { initRestore, restoreLostWorkspace } from './init-restore.ts';
 import { printWithNextStep } from './print-next-step.ts';
@@ -54,7 +54,7 @@ async function confirmRestore(lost: LostWorkspace): Promise<boolean> {
     describeLostWorkspace(lost),
     t('Restore it instead of starting over?'),
   ];
-  return (await askIfAttended(lines.join('\n'))) === 'yes';
+  return (await confirmIfAttended(lines.join('\n'))) === 'yes';
 }
 
 /** `earlierWork` is null if the workspace isn't new. */

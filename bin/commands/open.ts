@@ -13,6 +13,7 @@ import {
   setPlace,
 } from '../../learner/index.ts';
 import { findExercise } from '../../presenter/index.ts';
+import { handOverTerminal } from '../interrupt.ts';
 import { openSession } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 
@@ -39,5 +40,5 @@ export async function open(id: string, options: OpenOptions): Promise<void> {
   const current = await readCurrentProgress({ workspace, progress, catalog: [exercise] });
   const step = findOpenStep(current, exercise.id, getExerciseSteps(exercise));
   const line = step && findLineToEdit(exercise.id, readFileSync(path, 'utf8'), null, step);
-  await openInEditor(editor, path, line ? { line } : undefined);
+  await handOverTerminal(() => openInEditor(editor, path, line ? { line } : undefined));
 }

@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline/promises';
 import {
   formatChoiceFeedback,
   formatNotice,
@@ -12,8 +11,8 @@ import type { ProgressFile } from '../../learner/index.ts';
 import type { PrintOptions } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage } from '../choose-language.ts';
+import { ask } from '../prompt.ts';
 import { openSession } from '../session.ts';
-import { handleSuspend } from '../suspend-prompt.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
 import { renderMarkdown } from './cluster/goal/wording.ts';
 import { type Quiz, readQuiz } from './read-quiz.ts';
@@ -22,8 +21,6 @@ interface QuizOptions {
   readonly answers?: boolean;
   readonly workspace?: string;
 }
-
-type Ask = (prompt: string) => Promise<string>;
 
 /**
  * Asks the questions of a lesson or a checkpoint one at a time, and explains each answer. Without a
@@ -39,13 +36,7 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
     printColored(format({ wording, blocks: [{ type: 'quiz', questions }] }, style));
   } else {
     const { progress } = await openSession(workspace);
-    const readline = createInterface({ input: process.stdin, output: process.stdout });
-    handleSuspend(readline);
-    try {
-      await askQuestions(chosen, progress, style, (prompt) => readline.question(prompt));
-    } finally {
-      readline.close();
-    }
+    await askQuestions(chosen, progress, style);
   }
   if (chosen.closing) printColored(`\n${renderMarkdown(chosen.closing)}`);
 }
@@ -54,13 +45,12 @@ async function askQuestions(
   { id, wording, questions, record, revealsAnswers }: Quiz,
   progress: ProgressFile,
   style: PrintOptions,
-  ask: Ask,
 ): Promise<void> {
   let correctCount = 0;
   if (wording) printText(`${formatNotice(wording)}\n\n`);
   for (const [index, question] of questions.entries()) {
     printColored(`${formatQuestion(question, index + 1, style)}\n`);
-    const choice = await promptForChoice(question, ask);
+    const choice = await promptForChoice(question);
     progress.update((before) => record(before, question, choice));
     printColored(`\n${formatChoiceFeedback(question, choice, style)}\n`);
     const answer = question.choices.findIndex(({ correct }) => correct);
@@ -76,7 +66,7 @@ async function askQuestions(
 }
 
 /** Prompts until the answer is the letter of one of the choices, and returns its index. */
-async function promptForChoice({ choices }: Question, ask: Ask): Promise<number> {
+async function promptForChoice({ choices }: Question): Promise<number> {
   const letters = choices.map((_, index) => getChoiceLetter(index));
   const prompt = t('Your answer ({letters}): ', { letters: joinItems(letters) });
   for (;;) {

@@ -7,11 +7,12 @@ import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, hasPassed, openProgress } from '../../learner/index.ts';
 import { createTempDir } from '../../learner/testing/temporary-course.ts';
 import { quoteShellArg } from '../../platform/index.ts';
+import { CancelledError } from '../interrupt.ts';
 import { openUi } from '../testing/open-ui.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 import { shareGrader } from '../testing/share-grader.ts';
 import { Computer, createTwoComputers } from '../testing/two-computers.ts';
-import { type Answer, askIfAttended } from './confirm.ts';
+import { type Answer, confirmIfAttended } from './confirm.ts';
 import { checkMirror } from './doctor-disk.ts';
 
 vi.mock('./confirm.ts');
@@ -34,8 +35,8 @@ interface Sample {
 let pc: Computer;
 let other: Computer;
 
-const answerWith = (answer: Answer) => vi.mocked(askIfAttended).mockResolvedValue(answer);
-const lastQuestion = () => vi.mocked(askIfAttended).mock.lastCall?.[0];
+const answerWith = (answer: Answer) => vi.mocked(confirmIfAttended).mockResolvedValue(answer);
+const lastQuestion = () => vi.mocked(confirmIfAttended).mock.lastCall?.[0];
 
 async function grade({ id, file, solution }: Sample, text = solution, computer = pc) {
   computer.write(file, text);
@@ -49,7 +50,7 @@ const listPassed = (computer = pc) => {
 };
 
 beforeEach(async () => {
-  vi.mocked(askIfAttended).mockReset();
+  vi.mocked(confirmIfAttended).mockReset();
   answerWith('unanswered');
   [pc, other] = await createTwoComputers(createTempDir());
   vi.stubEnv('XDG_DATA_HOME', pc.dataDir);
@@ -185,7 +186,6 @@ Skipped start/warm-up.ts. To go ahead anyway, run:
     ['unanswered', '// draft'],
     ['yes', '// draft'],
     ['no', '// edited'],
-    ['cancelled', '// edited'],
   ] as const)('asks about later edits, and when that is %s, leaves %s', async (answer, text) => {
     pc.write(warmUp.file, '// edited');
     answerWith(answer);
@@ -193,6 +193,13 @@ Skipped start/warm-up.ts. To go ahead anyway, run:
     const warning = "The restored version doesn't have your changes to start/warm-up.ts.";
     expect([code, pc.read(warmUp.file)]).toEqual([0, text]);
     expect(answer === 'unanswered' ? out : lastQuestion()).toContain(warning);
+  });
+
+  it('keeps later edits when its question is cancelled', async () => {
+    pc.write(warmUp.file, '// edited');
+    vi.mocked(confirmIfAttended).mockRejectedValueOnce(new CancelledError());
+    const { code } = await pc.course('undo');
+    expect([code, pc.read(warmUp.file)]).toEqual([130, '// edited']);
   });
 
   it("doesn't ask while the file is still the stub", async () => {

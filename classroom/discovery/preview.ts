@@ -1,6 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
 import type { UploadTime } from '../times/upload-time.ts';
@@ -23,7 +21,7 @@ export async function previewClass(
   options: Omit<ReadClassOptions, 'trees'>,
   stored: StoredClass | undefined,
 ): Promise<Preview> {
-  const trees = mkdtempSync(join(tmpdir(), 'course-preview-'));
+  const trees = createTempFolder('course-preview-');
   try {
     const { assignment } = options;
     const { submitted, findings } = await readClass({ ...options, trees }, stored);
@@ -36,7 +34,7 @@ export async function previewClass(
       skipped: submitted.skipped,
     };
   } finally {
-    rmSync(trees, { recursive: true, force: true });
+    removeTempFolder(trees);
   }
 }
 

@@ -15,7 +15,7 @@ process.on('message', (request: GradingMessage) => {
 process.on('disconnect', () => {
   grader.close().finally(() => process.exit(0));
 });
-// Ctrl+C reaches every process in the terminal. Let the parent handle it.
+// On Windows, Ctrl+C reaches every process in the terminal. Let the parent handle it.
 process.on('SIGINT', () => {});
 
 async function grade(request: GradingMessage): Promise<TryResult> {

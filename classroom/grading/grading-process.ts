@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { builtFile } from '../../grader/hosting.ts';
+import { isWindows } from '../../platform/index.ts';
 import type { TryResult } from '../store/job-queue.ts';
 import type { GradingMessage, GradingProcessOptions } from './grading-protocol.ts';
 
@@ -78,6 +79,8 @@ export class GradingProcess {
       // also slow down Node's startup.
       env: { PATH, HOME, TMPDIR },
       execArgv: [],
+      // Ctrl+C would kill its compiler, and count against the file. Windows would open a window.
+      detached: !isWindows,
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
     child.on('error', () => {});

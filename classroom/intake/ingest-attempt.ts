@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import type { LocatedAttempt } from './attempt.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
@@ -55,7 +56,7 @@ export function ingestAttempt(
 ): Promise<AttemptContents> {
   const read = async (triesLeft: number, imported = noImports): Promise<AttemptContents> => {
     mkdirSync(trees, { recursive: true });
-    const archiveDir = join(trees, `.new-${randomUUID()}`);
+    const archiveDir = removeAtExit(join(trees, `.new-${randomUUID()}`));
     const files = new FileCollector(archiveDir, imported, history);
     try {
       const contentTimes = [
@@ -75,7 +76,7 @@ export function ingestAttempt(
       const nothing = createContents('', new Map());
       return { ...nothing, ...files.inventory, imported, time, problem: error.message };
     } finally {
-      rmSync(archiveDir, { recursive: true, force: true });
+      removeTempFolder(archiveDir);
     }
   };
   return read(maxTries);

@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
@@ -21,7 +21,7 @@ export async function withCopy<T>(
 ): Promise<T> {
   if (!existsSync(path))
     throw new ClassInputError(`There is no file or folder ${path}.`, howToMerge);
-  const temp = mkdtempSync(join(tmpdir(), 'course-merge-'));
+  const temp = createTempFolder('course-merge-');
   const unpacked = join(temp, 'unpacked');
   try {
     const folder = await findClassFolder(path, basename(resolve(out)), unpacked);
@@ -34,7 +34,7 @@ export async function withCopy<T>(
     });
     return await use(copy).finally(() => copy.close());
   } finally {
-    rmSync(temp, { recursive: true, force: true });
+    removeTempFolder(temp);
   }
 }
 

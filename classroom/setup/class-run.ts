@@ -1,7 +1,7 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { pluralize } from '../../text/words.ts';
 import {
   clearEarlyRequests,
@@ -200,7 +200,7 @@ export class ClassRun {
 
   /** Deletes anything that was only unpacked for a dry run or preview. */
   close(): void {
-    if (this.#tempFolder) rmSync(this.#tempFolder, { recursive: true, force: true });
+    if (this.#tempFolder) removeTempFolder(this.#tempFolder);
   }
 
   async #read(readRoster: ReadRoster): Promise<void> {
@@ -259,7 +259,7 @@ export class ClassRun {
 
   #getUnpackRoot(): string {
     if (!this.request.dryRun && !this.request.preview) return this.request.out;
-    this.#tempFolder ??= mkdtempSync(join(tmpdir(), 'course-download-'));
+    this.#tempFolder ??= createTempFolder('course-download-');
     return this.#tempFolder;
   }
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, mkdirSync, renameSync, rmSync, utimesSync } from 'node:fs';
+import { createReadStream, mkdirSync, renameSync, utimesSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
+import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
@@ -33,7 +34,7 @@ export async function unpack(
   to: string,
   print?: (line: string) => void,
 ): Promise<WallTimes> {
-  const tempFolder = `${to}.new-${process.pid}`;
+  const tempFolder = removeAtExit(`${to}.new-${process.pid}`);
   try {
     const count = await checkDownload(archive);
     if (count === 0) throw new Error("it's empty");
@@ -43,7 +44,7 @@ export async function unpack(
     renameSync(tempFolder, to);
     return wallTimes;
   } catch (error) {
-    rmSync(tempFolder, { recursive: true, force: true });
+    removeTempFolder(tempFolder);
     if (error instanceof ClassInputError) throw error;
     throw new ClassInputError(
       `Can't unpack ${archive}: ${describeUnpackError(error as Error)}.`,

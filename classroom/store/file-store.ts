@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { ClassData } from './class-data.ts';
 import type { ClassStore } from './class-store.ts';
@@ -43,8 +43,8 @@ export function openTemporaryStore(
   create?: (path: string) => void,
   name?: string,
 ): FileStore {
-  const folder = mkdtempSync(join(tmpdir(), 'course-class-'));
-  const remove = () => rmSync(folder, { recursive: true, force: true });
+  const folder = createTempFolder('course-class-');
+  const remove = () => removeTempFolder(folder);
   try {
     const path = getClassDbPath(folder);
     create?.(path);

@@ -1,7 +1,7 @@
-import { rmSync } from 'node:fs';
 import type { Exercise } from '../../exercises/index.ts';
 import { getSandboxReport } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
+import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
 import { gradeJobs } from '../grading/grade-jobs.ts';
 import { pause } from '../grading/pause.ts';
@@ -69,7 +69,7 @@ class Worker {
   readonly #options: WorkerOptions;
   readonly #database: ClassDatabase;
   readonly #exercises: ReadonlyMap<string, Exercise>;
-  readonly #trees = createWorkFolder();
+  readonly #trees = removeAtExit(createWorkFolder());
 
   constructor(options: WorkerOptions, database: ClassDatabase) {
     this.#options = options;
@@ -118,7 +118,7 @@ class Worker {
   }
 
   close(): void {
-    rmSync(this.#trees, { recursive: true, force: true });
+    removeTempFolder(this.#trees);
   }
 
   async #gradeStore(

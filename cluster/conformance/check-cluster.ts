@@ -36,6 +36,7 @@ export interface CheckClusterOptions {
   readonly only?: readonly string[] | undefined;
   /** Called after each check. */
   readonly onProgress: (done: number, total: number) => void;
+  readonly signal?: AbortSignal;
 }
 
 /** Runs the conformance checks against a live cluster, each in its own namespace. */
@@ -43,6 +44,7 @@ export async function checkCluster({
   root,
   only,
   onProgress,
+  signal,
 }: CheckClusterOptions): Promise<AreaReport[]> {
   const { apiserver: port, request, remark } = (await findCluster(root))!;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
@@ -55,10 +57,15 @@ export async function checkCluster({
     .map((area) => selectRunnableChecks(area, host));
   const checks = areas.flatMap((area) => area.checks);
   const results: CheckResult[] = [];
-  await runConformanceChecks({ port, certificates, compact }, checks, (result) => {
-    results.push(result);
-    onProgress(results.length, checks.length);
-  });
+  await runConformanceChecks(
+    { port, certificates, compact },
+    checks,
+    (result) => {
+      results.push(result);
+      onProgress(results.length, checks.length);
+    },
+    signal,
+  );
   return areas.map((area) => createAreaReport(area, results));
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apiResources, type ResourceName, type ResourceTypes, type Stored } from 'course/kit';
+import type { SendOptions } from '../client/backend.ts';
 import { ClusterClient, type Json } from '../client/cluster-client.ts';
 import { HttpsBackend } from '../client/https-backend.ts';
 import { resourceUrl } from '../kubernetes/objects/resource-url.ts';
@@ -29,7 +30,8 @@ export interface ClusterAddress {
 export class ConformanceClient extends ClusterClient<HttpsBackend> {
   readonly #address: ClusterAddress;
   readonly #stopWatches: (() => void)[] = [];
-  readonly #deferredDeletes: string[] = [];
+  /** The URLs of the cluster-scoped objects that the check has created, including namespaces. */
+  readonly #created: string[] = [];
 
   constructor(
     address: ClusterAddress,
@@ -38,9 +40,23 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
      * cluster-scoped objects.
      */
     readonly namespace: string,
+    /** Fails the check at its next wait. Requests still work, so that it can undo its changes. */
+    private readonly signal?: AbortSignal,
   ) {
     super(new HttpsBackend(address.port, address.certificates));
     this.#address = address;
+  }
+
+  override async send(
+    method: string,
+    url: string,
+    options?: SendOptions,
+  ): ReturnType<ClusterClient['send']> {
+    const response = await super.send(method, url, options);
+    const { name, namespace } = response.body?.metadata ?? {};
+    if (method === 'POST' && response.status === 201 && name && !namespace)
+      this.#created.push(`${url.split('?')[0]}/${name}`);
+    return response;
   }
 
   /** Returns the URL of a built-in resource's collection, or of the named object. */
@@ -143,7 +159,11 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
     expected: T,
     timeoutSeconds = 60,
   ): Promise<void> {
-    return super.eventually(() => getIfAvailable(getActual), expected, timeoutSeconds);
+    const poll = (): Promise<T | undefined> => {
+      this.signal?.throwIfAborted();
+      return getIfAvailable(getActual);
+    };
+    return super.eventually(poll, expected, timeoutSeconds);
   }
 
   /**
@@ -155,13 +175,10 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
     expected: T,
     durationSeconds = 3,
   ): Promise<void> {
-    for (const end = Date.now() + durationSeconds * 1000; Date.now() < end; await sleep(500))
+    for (const end = Date.now() + durationSeconds * 1000; Date.now() < end; await sleep(500)) {
+      this.signal?.throwIfAborted();
       this.expect(await getActual(), expected);
-  }
-
-  /** Deletes an object when the check ends. Objects in the check's namespace don't need this. */
-  deferDelete(url: string): void {
-    this.#deferredDeletes.push(url);
+    }
   }
 
   /** Creates the namespace before running the check. */
@@ -172,10 +189,15 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
     await check();
   }
 
-  /** Deletes the objects registered with `deferDelete`, newest first. */
-  async runDeferredDeletes(): Promise<void> {
-    for (const url of this.#deferredDeletes.splice(0).reverse())
-      await this.backend.send('DELETE', url, {}).catch(() => {});
+  /**
+   * Starts deleting what the check has created, newest first, without waiting. Its Pods are killed
+   * immediately, and the cluster empties its namespace.
+   */
+  async deleteCreatedObjects(): Promise<void> {
+    for (const url of this.#created.splice(0).reverse())
+      await this.send('DELETE', url).catch(() => {});
+    const immediately = { body: { gracePeriodSeconds: 0 } };
+    await this.send('DELETE', this.url('pods'), immediately).catch(() => {});
   }
 
   /** Closes all open watches and connections. */

@@ -1,11 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot, readSources } from '../../grader/index.ts';
-import { deleteCluster } from '../daemon/delete-cluster.ts';
+import { deleteThrowaway } from '../daemon/delete-cluster.ts';
 import { startInBackground } from '../daemon/start-cluster.ts';
 import { stopCluster } from '../daemon/stop-cluster.ts';
+import { getCheckRootPrefix, writeThrowawayInfo } from '../daemon/throwaway-info.ts';
 
 /** A temporary cluster that runs alongside the learner's own, with the same solution files. */
 export interface FreshCluster {
@@ -15,14 +15,17 @@ export interface FreshCluster {
   readonly remove: () => Promise<void>;
 }
 
-/** Starts a temporary cluster that uses the workspace's files for the exercises in `own`. */
+/**
+ * Starts a temporary cluster that uses the workspace's files for the exercises in `own`. It deletes
+ * itself when this process exits, even after `kill -9`.
+ */
 export async function startFreshCluster(
   workspace: string,
   own: readonly string[],
 ): Promise<FreshCluster> {
-  const tempDir = mkdtempSync(join(tmpdir(), 'course-check-'));
-  const root = join(tempDir, 'checked');
-  mkdirSync(root);
+  const root = mkdtempSync(getCheckRootPrefix());
+  mkdirSync(join(root, '.course'));
+  writeThrowawayInfo(root, { owner: process.pid });
   for (const { id, file } of readCatalog(courseRoot)) {
     if (!own.includes(id)) continue;
     for (const [path, content] of readSources(workspace, file)) {
@@ -32,8 +35,7 @@ export async function startFreshCluster(
   }
   const remove = async () => {
     await stopCluster(root);
-    await deleteCluster(root);
-    rmSync(tempDir, { recursive: true, force: true });
+    deleteThrowaway(root);
   };
   try {
     await startInBackground({ root, own });

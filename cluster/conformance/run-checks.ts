@@ -14,45 +14,37 @@ const concurrency = 8;
 
 /**
  * Runs the checks concurrently, then the serial ones one at a time. Calls `onResult` as each check
- * finishes.
+ * finishes. If the signal aborts, rejects once the running checks have removed what they created.
  */
 export async function runConformanceChecks(
   address: ClusterAddress,
   checks: readonly ConformanceCheck[],
   onResult: (result: CheckResult) => void,
+  signal?: AbortSignal,
 ): Promise<void> {
   const runId = Date.now().toString(36);
   const entries = checks.map((check, index) => ({ check, namespace: `check-${runId}-${index}` }));
   const parallelQueue = entries.filter(({ check }) => !check.serial);
-  const drainQueue = async () => {
-    for (let next = parallelQueue.shift(); next; next = parallelQueue.shift())
-      onResult(await runInOwnNamespace(address, next));
+  const drain = async (queue: typeof entries): Promise<void> => {
+    for (let next = queue.shift(); next && !signal?.aborted; next = queue.shift()) {
+      const cluster = new ConformanceClient(address, next.namespace, signal);
+      const result = await runAndCleanUp(next.check, cluster);
+      if (!signal?.aborted) onResult(result);
+    }
   };
-  await Promise.all(Array.from({ length: concurrency }, drainQueue));
-  for (const entry of entries)
-    if (entry.check.serial) onResult(await runInOwnNamespace(address, entry));
+  await Promise.all(Array.from({ length: concurrency }, () => drain(parallelQueue)));
+  await drain(entries.filter(({ check }) => check.serial));
+  signal?.throwIfAborted();
 }
 
-async function runInOwnNamespace(
-  address: ClusterAddress,
-  { check, namespace }: { readonly check: ConformanceCheck; readonly namespace: string },
+async function runAndCleanUp(
+  check: ConformanceCheck,
+  cluster: ConformanceClient,
 ): Promise<CheckResult> {
-  const cluster = new ConformanceClient(address, namespace);
   try {
     return { check, mismatch: await runCheck(check, cluster) };
   } finally {
-    await cluster.runDeferredDeletes();
-    await deleteNamespace(cluster);
+    await cluster.deleteCreatedObjects();
     cluster.close();
   }
-}
-
-/**
- * Starts deleting the namespace without waiting. Its Pods are killed immediately, and the cluster
- * cleans up the rest.
- */
-async function deleteNamespace(cluster: ConformanceClient): Promise<void> {
-  const immediately = { body: { gracePeriodSeconds: 0 } };
-  await cluster.send('DELETE', cluster.url('namespaces', cluster.namespace)).catch(() => {});
-  await cluster.send('DELETE', cluster.url('pods'), immediately).catch(() => {});
 }

@@ -4,7 +4,7 @@ import { createDeadEndKubeconfig } from '../servers/certificates/dead-end.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { releaseNetwork } from './choose-network.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { getThrowawayLink } from './throwaway-info.ts';
+import { getThrowawayLink, isCheckRoot } from './throwaway-info.ts';
 
 const deletedMessages = {
   own: 'This cluster was deleted. To create a new one, run: npx course cluster up',
@@ -26,8 +26,8 @@ export function deleteCluster(root: string): void {
 }
 
 /**
- * Deletes a throwaway cluster and everything else in its directory, leaving only placeholder
- * kubeconfigs.
+ * Deletes a throwaway cluster and everything else in its directory. A goal's cluster leaves
+ * placeholder kubeconfigs for its shells.
  */
 export function deleteThrowaway(root: string): void {
   const { path, kubeconfig, realKubeconfig } = new ClusterFolder(root);
@@ -35,7 +35,7 @@ export function deleteThrowaway(root: string): void {
   const kept = [kubeconfig, realKubeconfig].flatMap((file) =>
     invalidateKubeconfig(file, deletedMessages.throwaway),
   );
-  deleteAllBut(root, kept);
+  deleteAllBut(root, isCheckRoot(root) ? [] : kept);
   releaseNetwork(path);
 }
 

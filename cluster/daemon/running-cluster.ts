@@ -13,6 +13,7 @@ import { sendControlRequest } from './control/control-client.ts';
 import { findRunningRecord } from './find-running-record.ts';
 import type { RunningRecord } from './running-record.ts';
 import { getControlSocketPath } from './running-record.ts';
+import { readThrowawayInfo } from './throwaway-info.ts';
 
 /** A client for a workspace's running cluster, used by the CLI commands. */
 export interface RunningCluster {
@@ -37,6 +38,8 @@ export interface RunningCluster {
   readonly isOutdated: boolean;
   /** The version of the course that started it. */
   readonly courseVersion: string;
+  /** The goal that it was created for, if it's a throwaway cluster. */
+  readonly goal?: string | undefined;
   view(): Promise<ClusterView>;
   /** Lists the addresses at which Services and Pods are reachable from this host. */
   listReachable(): Promise<readonly HostEndpoint[]>;
@@ -57,7 +60,9 @@ export interface RunningCluster {
 export async function findCluster(root: string): Promise<RunningCluster | undefined> {
   const folder = new ClusterFolder(root);
   const running = await findRunningRecord(folder);
-  return running && createClusterClient(folder, running);
+  return (
+    running && { ...createClusterClient(folder, running), goal: readThrowawayInfo(root)?.goal }
+  );
 }
 
 function createClusterClient(folder: ClusterFolder, record: RunningRecord): RunningCluster {

@@ -1,13 +1,14 @@
-import { basename, dirname, join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join, resolve } from 'node:path';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 
 /**
  * The saved metadata of a throwaway cluster: a temporary cluster for a goal that breaks the control
- * plane.
+ * plane, or for `cluster check`.
  */
 export interface ThrowawayInfo {
-  readonly goal: string;
+  readonly goal?: string;
   /**
    * The cluster is deleted when the process with this PID exits. If absent, it stays until a
    * command removes it.
@@ -24,6 +25,15 @@ export function getThrowawayRoot(workspace: string): string {
   return join(workspace, '.course', 'throwaway');
 }
 
+/** Returns how the paths of the throwaway clusters for `cluster check` begin. */
+export function getCheckRootPrefix(): string {
+  return resolve(tmpdir(), 'course-check-');
+}
+
+export function isCheckRoot(root: string): boolean {
+  return dirname(root) === resolve(tmpdir()) && root.startsWith(getCheckRootPrefix());
+}
+
 /** Returns the directory in which the cluster at `root` looks for the learner's files. */
 export function getSourceRoot(root: string): string {
   return readThrowawayInfo(root)?.usesWorkspace ? dirname(dirname(root)) : root;
@@ -38,11 +48,12 @@ export function getThrowawayLink(root: string): string {
 }
 
 /**
- * Returns undefined for any directory other than `.course/throwaway`, whatever it contains, because
- * a directory with this metadata will be deleted.
+ * Returns undefined for any directory that the course wouldn't use for one, whatever it contains,
+ * because a directory with this metadata will be deleted.
  */
 export function readThrowawayInfo(root: string): ThrowawayInfo | undefined {
-  if (basename(root) !== 'throwaway' || basename(dirname(root)) !== '.course') return undefined;
+  const isGoalRoot = basename(root) === 'throwaway' && basename(dirname(root)) === '.course';
+  if (!isGoalRoot && !isCheckRoot(root)) return undefined;
   return readJson(getInfoPath(root)) as ThrowawayInfo | undefined;
 }
 

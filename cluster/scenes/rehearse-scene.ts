@@ -1,13 +1,13 @@
 // Plays a scene (a narrated demo of the learner's code) on a simulated cluster in a sandbox. The
 // three entry points differ in whose files run. `ownIds` are the exercises that use the learner's
 // file, and `fallback` is how much of that file the reference solution replaces.
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Scene } from '#scene';
 import { readCatalog, secretFiles, storyId } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot, listSimulationParts, type Step } from '../../grader/index.ts';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/cluster-options.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
@@ -30,13 +30,13 @@ export async function rehearseScene(
   scene: Scene,
   ownIds: readonly string[],
 ): Promise<SceneEvent[]> {
-  const root = mkdtempSync(join(tmpdir(), 'course-scene-'));
+  const root = createTempFolder('course-scene-');
   try {
     for (const { id, answerKey, file } of readCatalog(courseRoot))
       if (ownIds.includes(id)) cpSync(join(answerKey, secretFiles.reference), join(root, file));
     return await playInSandboxes(scene, { root, ownIds, fallback: 'none' });
   } finally {
-    rmSync(root, { recursive: true, force: true });
+    removeTempFolder(root);
   }
 }
 

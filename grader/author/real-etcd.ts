@@ -1,10 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { Agent, type IncomingMessage, request } from 'node:http';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
+import { onExit } from 'signal-exit';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 
 /**
  * A real etcd server for tests. It listens on free loopback ports, and its data directory is
@@ -27,7 +28,7 @@ export interface RealEtcd {
 
 /** Starts a server on two free ports, and resolves once it's ready for clients. */
 export async function startRealEtcd([clientPort, peerPort]: readonly number[]): Promise<RealEtcd> {
-  const dir = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'course-etcd-'));
+  const dir = createTempFolder('course-etcd-', existsSync('/dev/shm') ? '/dev/shm' : tmpdir());
   const child = spawn(
     'etcd',
     buildFlags(dir, `http://127.0.0.1:${clientPort}`, `http://127.0.0.1:${peerPort}`),
@@ -37,16 +38,15 @@ export async function startRealEtcd([clientPort, peerPort]: readonly number[]): 
     child.once('exit', () => resolve());
     child.once('error', () => resolve());
   });
-  const killChild = () => child.kill('SIGKILL');
-  process.once('exit', killChild);
+  const removeExitHook = onExit(() => void child.kill('SIGKILL'));
   const agent = new Agent({ keepAlive: true, maxSockets: 8, noDelay: true });
 
   async function stop(): Promise<void> {
     agent.destroy();
     child.kill('SIGKILL');
     await exited;
-    process.off('exit', killChild);
-    rmSync(dir, { recursive: true, force: true });
+    removeExitHook();
+    removeTempFolder(dir);
   }
 
   try {

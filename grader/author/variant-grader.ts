@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { type GradeRequest, Grader } from '../engine/grader.ts';
 import { findTypeErrors } from '../type-check.ts';
 import type { ResultRecord } from '../verdict/record.ts';
@@ -18,7 +18,7 @@ const wallClockFactor = 200;
  */
 export class VariantGrader {
   private readonly grader: Grader;
-  private readonly folder = mkdtempSync(join(tmpdir(), 'course-variant-'));
+  private readonly folder = createTempFolder('course-variant-');
 
   /** Pass `sharedGrader` to reuse a warm grader. `close` leaves it open. */
   constructor(
@@ -55,7 +55,7 @@ export class VariantGrader {
 
   async close(): Promise<void> {
     if (!this.sharedGrader) await this.grader.close();
-    rmSync(this.folder, { recursive: true, force: true });
+    removeTempFolder(this.folder);
   }
 
   private write(file: string, text: string): string {

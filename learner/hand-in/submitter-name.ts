@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline/promises';
 import { maxSignatureLength } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
@@ -16,10 +15,14 @@ import { statePath, type Workspace } from '../workspace.ts';
 export async function resolveSubmitterName(
   { dir }: Workspace,
   flag: string | undefined,
+  ask: (question: string) => Promise<string | undefined>,
 ): Promise<string> {
   const path = statePath(dir, 'hand-in-from.txt');
   const savedName = readIfExists(path);
-  const name = flag ?? savedName ?? (await promptForName());
+  const question = t(
+    'Who is submitting this? Your answer is saved for next time. Press Enter to skip.\nYour full name and student ID: ',
+  );
+  const name = flag ?? savedName ?? (await ask(question));
   if (name === undefined) return '';
   const from = name.replace(/[\s\p{Cc}]+/gu, ' ').trim();
   if (from.length > maxSignatureLength)
@@ -33,24 +36,4 @@ export async function resolveSubmitterName(
   if (from !== savedName) withDiskErrors(dir, () => replaceManagedFile(path, from));
   syncMirror(dir, { logs: [] });
   return from;
-}
-
-/** Scripts can run in a terminal too, so the prompt must time out. */
-const promptTimeoutMs = 60_000;
-
-async function promptForName(): Promise<string | undefined> {
-  const { stdin: input, stdout: output, env } = process;
-  if (!input.isTTY || !output.isTTY || env.CI) return undefined;
-  const readline = createInterface({ input, output, terminal: false });
-  const closed = new Promise<undefined>((done) => readline.once('close', () => done(undefined)));
-  const answer = readline.question(
-    t(
-      'Who is submitting this? Your answer is saved for next time. Press Enter to skip.\nYour full name and student ID: ',
-    ),
-    { signal: AbortSignal.timeout(promptTimeoutMs) },
-  );
-  const name = await Promise.race([answer.catch(() => undefined), closed]);
-  readline.close();
-  output.write('\n');
-  return name;
 }

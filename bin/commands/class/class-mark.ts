@@ -1,5 +1,5 @@
-import { once } from 'node:events';
 import { openMarking } from '../../../classroom/index.ts';
+import { waitForAbort, withInterrupt } from '../../interrupt.ts';
 import { printText } from '../../terminal.ts';
 import { rethrowPortError } from '../debugger-messages.ts';
 import { withClass } from './change-class.ts';
@@ -18,11 +18,12 @@ export async function classMark({ out, port, browser }: MarkOptions): Promise<vo
     for (const remark of (await course.checkStaleness()).remarks) logStatus(remark);
     const marking = await openMarking(course, port, logStatus).catch(rethrowPortError(port));
     const { address } = marking;
+    const interrupted = withInterrupt(waitForAbort);
     printText(
       `Open this link to mark the class, and don't share it:\n\n  ${address}\n\nComments are saved immediately. Press Ctrl+C to stop.\n`,
     );
     const closeBrowserPage = browser ? openBrowser(address) : () => {};
-    await Promise.race(['SIGINT', 'SIGTERM', 'SIGHUP'].map((signal) => once(process, signal)));
+    await interrupted;
     closeBrowserPage();
     await marking.close();
     printText('\nThe class report and feedback pages now include your changes.\n');

@@ -4,11 +4,11 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import { printText } from '../../terminal.ts';
 import { logStatus } from './log-status.ts';
 import { createProgressReporter } from './progress-reporter.ts';
 import { requireGrader } from './require-grader.ts';
-import { listenForStop } from './stop-signal.ts';
 
 /** The options of `course class work`. */
 export interface ClassWorkOptions {
@@ -24,22 +24,23 @@ export interface ClassWorkOptions {
  */
 export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
   await requireGrader(options.sandbox);
-  const stop = listenForStop();
+  const exercises = await listExercises(options.assignment);
   const progress = createProgressReporter();
-  const { graded, rejected, isDone } = await workOnClasses({
-    database: options.database,
-    sandbox: options.sandbox,
-    signal: stop.signal,
-    exercises: await listExercises(options.assignment),
-    concurrency: options.jobs ?? availableParallelism(),
-    log(line) {
-      progress.end();
-      logStatus(line);
-    },
-    onProgress: progress.show,
-  });
+  const { graded, rejected, isDone } = await withInterrupt((signal) =>
+    workOnClasses({
+      database: options.database,
+      sandbox: options.sandbox,
+      signal,
+      exercises,
+      concurrency: options.jobs ?? availableParallelism(),
+      log(line) {
+        progress.end();
+        logStatus(line);
+      },
+      onProgress: progress.show,
+    }),
+  );
   progress.end();
-  stop.release();
   printText(`${describeOutcome(graded, isDone, rejected.length > 0)}\n`);
   // A job scheduler restarts only the workers that exit with a failure.
   return isDone && rejected.length === 0 ? exitCode.success : exitCode.notPassed;

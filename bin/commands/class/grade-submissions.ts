@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import type { Assignment, CourseClass, Gradebook } from '../../../classroom/index.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import { printText } from '../../terminal.ts';
 import { createProgressReporter } from './progress-reporter.ts';
-import { listenForStop } from './stop-signal.ts';
 
 export interface GradingOptions {
   readonly jobs?: number;
@@ -18,17 +18,17 @@ export async function gradeSubmissions(
   { jobs, sandbox, retry }: GradingOptions,
 ): Promise<boolean> {
   await printWorkerHint(course);
-  const stop = listenForStop();
   const progress = createProgressReporter();
-  const { done, all } = await course.grade(assignment, {
-    concurrency: jobs ?? availableParallelism(),
-    sandbox,
-    retry,
-    progress: progress.show,
-    signal: stop.signal,
-  });
+  const { done, all } = await withInterrupt((signal) =>
+    course.grade(assignment, {
+      concurrency: jobs ?? availableParallelism(),
+      sandbox,
+      retry,
+      progress: progress.show,
+      signal,
+    }),
+  );
   progress.end();
-  stop.release();
   printText(`Finished ${done} of ${all} grading jobs (identical files are graded once).\n`);
   if (done === all) return true;
   printText('Stopped. To continue, run the same command again.\n');

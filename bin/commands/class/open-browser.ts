@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 
 /** The command that opens a page, for platforms that always have a desktop. */
 const openers: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer' };
@@ -15,7 +15,7 @@ export function openBrowser(url: string): () => void {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env;
   const opener = openers[process.platform];
   if (!opener && !DISPLAY && !WAYLAND_DISPLAY) return () => {};
-  const folder = mkdtempSync(join(tmpdir(), 'course-mark-'));
+  const folder = createTempFolder('course-mark-');
   const page = join(folder, 'open.html');
   writeFileSync(page, `<!doctype html><script>location.replace(${JSON.stringify(url)})</script>`, {
     mode: 0o600,
@@ -24,5 +24,5 @@ export function openBrowser(url: string): () => void {
   // Failure is fine, because the caller also prints the URL.
   child.on('error', () => {});
   child.unref();
-  return () => rmSync(folder, { recursive: true, force: true });
+  return () => removeTempFolder(folder);
 }

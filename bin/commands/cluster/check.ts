@@ -10,6 +10,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import { clearLine, printJson, printText } from '../../terminal.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { createCheckReport, formatCheckReport } from './check-wording.ts';
@@ -35,21 +36,21 @@ export async function check({ only, fresh, json, ...options }: CheckOptions): Pr
   const own = view
     ? listLearnerParts(view)
     : (await chooseOwnParts(clusterTarget, catalog, options)).own;
-  const freshCluster = fresh || !view ? await startFreshCluster(root, own) : undefined;
-  try {
+  const results = await withInterrupt(async (signal) => {
+    const freshCluster = fresh || !view ? await startFreshCluster(root, own) : undefined;
     const target = { root: freshCluster?.root ?? root, only: areas };
-    const results = await checkCluster({ ...target, onProgress: showProgress });
-    const failed = results.some((area) => area.failed.length > 0);
-    const blame = failed && own.length > 0 ? await findBlame(root, own) : undefined;
-    const report = createCheckReport(results, own, blame);
-    // The course map shows this score, so only save it for a full run on the learner's own cluster.
-    if (!only && !usesOtherFiles) saveScore(root, report);
-    if (json) printJson(report);
-    else printText(formatCheckReport(report, catalog));
-    return failed ? exitCode.notPassed : exitCode.success;
-  } finally {
-    await freshCluster?.remove();
-  }
+    return checkCluster({ ...target, signal, onProgress: showProgress }).finally(
+      freshCluster?.remove,
+    );
+  });
+  const failed = results.some((area) => area.failed.length > 0);
+  const blame = failed && own.length > 0 ? await findBlame(root, own) : undefined;
+  const report = createCheckReport(results, own, blame);
+  // The course map shows this score, so only save it for a full run on the learner's own cluster.
+  if (!only && !usesOtherFiles) saveScore(root, report);
+  if (json) printJson(report);
+  else printText(formatCheckReport(report, catalog));
+  return failed ? exitCode.notPassed : exitCode.success;
 }
 
 /** Ignores an outdated cluster, whose failures would be blamed on the learner's files. */

@@ -3,6 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { gradeAndSaveVersion } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import { getPageStyle, printText } from '../../terminal.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { wrapOutput } from './wrap-output.ts';
@@ -13,8 +14,6 @@ interface JoinOptions extends OwnPartsOptions {
   readonly namespace: string;
 }
 
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
-
 /** Runs the learner's scheduler against a real Kubernetes cluster until Ctrl+C. */
 export async function join({ kubeconfig, context, namespace, ...options }: JoinOptions) {
   if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace))
@@ -24,15 +23,15 @@ export async function join({ kubeconfig, context, namespace, ...options }: JoinO
     );
   const catalog = readCatalog(courseRoot);
   const parts = await chooseOwnParts(clusterTarget, catalog, options);
-  const controller = new AbortController();
-  for (const signal of signals) process.once(signal, () => controller.abort());
-  const problem = await joinCluster({
-    ...{ kubeconfig, context, namespace, catalog, ...parts },
-    grade: gradeAndSaveVersion,
-    pinned: options.with ? parts.own : [],
-    print: (text) => printText(`${wrap(text, '  ')}\n`),
-    signal: controller.signal,
-  });
+  const problem = await withInterrupt((signal) =>
+    joinCluster({
+      ...{ kubeconfig, context, namespace, catalog, ...parts },
+      grade: gradeAndSaveVersion,
+      pinned: options.with ? parts.own : [],
+      print: (text) => printText(`${wrap(text, '  ')}\n`),
+      signal,
+    }),
+  );
   if (problem) throw new UsageError(wrap(problem.message), wrap(problem.fix));
 }
 

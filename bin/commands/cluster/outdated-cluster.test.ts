@@ -11,3 +11,9 @@ it('names both versions, and says how to restart the cluster', () => {
 it('blames the build if both have the same version', () => {
   expect(outdatedClusterError({ courseVersion }).message).toContain('another build of the course');
 });
+
+it("doesn't promise that a throwaway cluster keeps its objects", () => {
+  expect(outdatedClusterError({ courseVersion, goal: 'town-hall' }).fix).toBe(
+    'To start the goal again, run: npx course cluster goal town-hall',
+  );
+});

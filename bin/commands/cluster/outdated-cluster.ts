@@ -7,7 +7,9 @@ import { t } from '../../../text/messages.ts';
  * Explains that another build of the course started the running cluster. We leave the restart to
  * the learner, because it interrupts their Pods and forgets flags such as `--with`.
  */
-export function outdatedClusterError(cluster: Pick<RunningCluster, 'courseVersion'>): UsageError {
+export function outdatedClusterError(
+  cluster: Pick<RunningCluster, 'courseVersion' | 'goal'>,
+): UsageError {
   const versions = { started: cluster.courseVersion, running: courseVersion };
   return new UsageError(
     versions.started === versions.running
@@ -16,7 +18,9 @@ export function outdatedClusterError(cluster: Pick<RunningCluster, 'courseVersio
           "Your cluster was started by course version {started}, but you're running {running}, so new Pods may not start.",
           versions,
         ),
-    t('Restart it, which keeps its objects: npx course cluster down && npx course cluster up'),
+    cluster.goal
+      ? t('To start the goal again, run: npx course cluster goal {goal}', { goal: cluster.goal })
+      : t('Restart it, which keeps its objects: npx course cluster down && npx course cluster up'),
   );
 }
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readSnapshotFile, restoreCluster } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import { printText } from '../../terminal.ts';
 import { confirm } from '../confirm.ts';
 import {
@@ -31,7 +32,8 @@ export async function restore(file: string, { yes, ...options }: RestoreOptions)
   if (!throwaway && !yes && !(await confirmDataLoss()))
     return void printText('Nothing was changed.\n');
   const own = parts.filter((part) => part.own).map(({ exercise }) => exercise);
-  await restoreCluster(root, own, snapshot);
+  // Stopping halfway would leave the cluster down, with nothing to say which objects it has.
+  await withInterrupt(() => restoreCluster(root, own, snapshot));
   printText(
     `Restored ${snapshot.kvs.length} keys to etcd, as they were at revision ${snapshot.revision}.\nAll components and containers are restarting. Files in volumes are unchanged.\n`,
   );

@@ -1,10 +1,17 @@
-import { examinePods, findCluster, setGpus, startCluster } from '../../../cluster/index.ts';
+import {
+  examinePods,
+  findCluster,
+  setGpus,
+  startCluster,
+  stopCluster,
+} from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterDebugPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
@@ -31,14 +38,19 @@ export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise
   await removeFinishedOutage(options);
   const { own } = await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterDebugPort : debug;
-  const { running, remarks, isNew } = await startCluster({
-    root,
-    own,
-    pinned: options.with ? own : [],
-    ...(nodes && { nodes }),
-    ...(debugPort && { debugPort }),
-  }).catch((error: Error) => {
-    throw explainStartFailure(error, options);
+  const { running, remarks, isNew } = await withInterrupt(async (signal) => {
+    const started = await startCluster({
+      root,
+      own,
+      pinned: options.with ? own : [],
+      ...(nodes && { nodes }),
+      ...(debugPort && { debugPort }),
+    }).catch((error: Error) => {
+      throw explainStartFailure(error, options);
+    });
+    if (signal.aborted && started.isNew) await stopCluster(root);
+    signal.throwIfAborted();
+    return started;
   });
   for (const remark of remarks) printText(`${remark}\n`, process.stderr);
   if (gpus !== undefined) await applyGpuCount(root, gpus);

@@ -6,6 +6,7 @@ import { findExercise, moveOnFromCorePath } from '../../../presenter/index.ts';
 import { escapeControlChars, type Line, plainText, renderLines } from '../../../text/index.ts';
 import { joinItems, joinSentences, t } from '../../../text/messages.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { withInterrupt } from '../../interrupt.ts';
 import {
   renderCommand,
   renderSceneEvent,
@@ -40,20 +41,7 @@ const readingPauseMs = 600;
 export async function scene(name: string | undefined, options: SceneOptions): Promise<ExitCode> {
   const session = await openSession(options.workspace);
   const id = name === undefined ? await findLastPassed(session) : findScene(session, name);
-  const controller = new AbortController();
-  const interrupt = () => controller.abort();
-  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
-  let isOk = false;
-  let picture: SceneEvent['picture'];
-  for await (const rawEvent of playScene(session.workspace.dir, id, controller.signal)) {
-    const event = addAdvice(rawEvent, id);
-    if (!options.json) await printEvent(event, picture, controller.signal);
-    // JSON output skips picture-only events. The next event with text includes the picture anyway.
-    else if (event.kind !== 'picture') printData(`${escapeControlChars(JSON.stringify(event))}\n`);
-    picture = event.picture ?? picture;
-    isOk = event.kind === 'end' && event.ok;
-  }
-  process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+  const isOk = await withInterrupt((signal) => printScene(session, id, options, signal));
   if (isOk && id === finaleId && !options.json) {
     session.progress.update((before) => moveOnFromCorePath(session.outline, before));
     const lines = [
@@ -63,6 +51,26 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
     printText(addWorkspaceFlag(`\n${lines.join('\n')}\n`, options));
   }
   return isOk ? exitCode.success : exitCode.notPassed;
+}
+
+/** Returns whether the scene ended well. */
+async function printScene(
+  session: LearnerSession,
+  id: string,
+  options: SceneOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
+  let isOk = false;
+  let picture: SceneEvent['picture'];
+  for await (const rawEvent of playScene(session.workspace.dir, id, signal)) {
+    const event = addAdvice(rawEvent, id);
+    if (!options.json) await printEvent(event, picture, signal);
+    // JSON output skips picture-only events. The next event with text includes the picture anyway.
+    else if (event.kind !== 'picture') printData(`${escapeControlChars(JSON.stringify(event))}\n`);
+    picture = event.picture ?? picture;
+    isOk = event.kind === 'end' && event.ok;
+  }
+  return isOk;
 }
 
 /** Appends the grade command to the final event of a scene that ran on a simulated cluster. */

@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { isInIgnoredFolder } from '../classify-path.ts';
 import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
@@ -74,7 +74,7 @@ export class ArchivedRepositories {
   }
 
   close(): void {
-    for (const dir of this.#dirs.values()) rmSync(dir, { recursive: true, force: true });
+    for (const dir of this.#dirs.values()) removeTempFolder(dir);
   }
 
   #locate(name: string): string {
@@ -91,7 +91,7 @@ export class ArchivedRepositories {
     this.#entries += 1;
     const { archiveBytes, entries, archives } = intakeLimits;
     if (!this.#dirs.has(gitDir) && this.#dirs.size <= archives)
-      this.#dirs.set(gitDir, mkdtempSync(join(tmpdir(), 'course-git-')));
+      this.#dirs.set(gitDir, createTempFolder('course-git-'));
     if (this.#bytes > archiveBytes || this.#entries > entries || this.#dirs.size > archives)
       this.#problem ??= `git's data in the archive exceeds ${archiveBytes} bytes, ${entries} files or ${archives} repositories. Unpack the archive in place`;
     return !this.#problem;

@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa, type Result } from 'execa';
+import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
@@ -15,7 +15,7 @@ const maxMessageLength = 200;
  * fetch from.
  */
 export class Git {
-  readonly dir: string = mkdtempSync(join(tmpdir(), 'course-git-'));
+  readonly dir: string = createTempFolder('course-git-');
   /** All commands share one limit on output, so that a crafted history can't multiply it. */
   #bytesLeft: number = intakeLimits.unpackedBytes;
 
@@ -61,7 +61,7 @@ export class Git {
   }
 
   close(): void {
-    rmSync(this.dir, { recursive: true, force: true });
+    removeTempFolder(this.dir);
   }
 }
 

@@ -1,18 +1,9 @@
 // Earlier releases kept recent changes in a write-ahead log next to the class's file. If a folder is
 // copied while it's open, and later copied again to the same place, the first copy's log stays
 // behind. SQLite can't tell, and would replay it over the newer file.
-import {
-  closeSync,
-  existsSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  readSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, existsSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { adjustmentTables } from '../adjustment-log.ts';
 import { StoreFile } from '../store-file.ts';
 
@@ -39,7 +30,7 @@ export function hasStaleLog(path: string): boolean {
 
 /** Counts them in a copy of the files with these suffixes. Returns -1 if that copy is unreadable. */
 function countAdjustments(path: string, suffixes: readonly string[]): number {
-  const folder = mkdtempSync(join(tmpdir(), 'course-log-'));
+  const folder = createTempFolder('course-log-');
   const copy = join(folder, 'class.db');
   let file: StoreFile | undefined;
   try {
@@ -54,7 +45,7 @@ function countAdjustments(path: string, suffixes: readonly string[]): number {
     return -1;
   } finally {
     file?.close();
-    rmSync(folder, { recursive: true, force: true });
+    removeTempFolder(folder);
   }
 }
 

@@ -41,10 +41,12 @@ export async function setUpGoal(
   else {
     await clearGoals(connection);
     const build = () => buildGoal(cluster, planned, rules);
-    await withInProgressMarker(cluster, build).catch(async (error) => {
-      await clearGoals(connection).catch(() => {});
-      throw error;
-    });
+    await withInProgressMarker(cluster, build)
+      .then(() => signal?.throwIfAborted())
+      .catch(async (error) => {
+        await clearGoals(connection).catch(() => {});
+        throw error;
+      });
   }
   return new GoalCluster(name, connection);
 }
@@ -68,6 +70,7 @@ async function buildOnThrowaway(
     await requireOwnParts(throwaway, own);
     await buildGoal(cluster, planned, rules);
     await requireOwnParts(throwaway, own);
+    signal?.throwIfAborted();
   } catch (error) {
     const hasOtherCause =
       signal?.aborted || error instanceof UsageError || error instanceof MachineFault;

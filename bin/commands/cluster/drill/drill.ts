@@ -16,6 +16,7 @@ import {
 } from '../../../../learner/index.ts';
 import { getActiveLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
+import { withInterrupt } from '../../../interrupt.ts';
 import { printColored } from '../../../terminal.ts';
 import { addWorkspaceFlag } from '../../workspace-flag.ts';
 import { type ClusterOptions, requireUpToDateCluster } from '../current-cluster.ts';
@@ -49,9 +50,11 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
     if (outcome === 'reached')
       progress.update((before) => markGoalReached(before, goal.name, Date.now()));
   };
-  const player = openPlayer();
-  const ports = { player, pace, record, setUp: (goal: Goal) => setUp(goal, options) };
-  const rounds = await playDrill(plan.goals, plan.minutes * 60_000, ports).finally(player.close);
+  const rounds = await withInterrupt((signal) => {
+    const player = openPlayer(signal);
+    const ports = { player, pace, record, setUp: (goal: Goal) => setUp(goal, options, signal) };
+    return playDrill(plan.goals, plan.minutes * 60_000, ports).finally(player.close);
+  });
   printColored(
     formatDrillResult(plan, rounds) + addWorkspaceFlag(formatRepeatCommand(request), options),
   );
@@ -60,10 +63,14 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
     : exitCode.notPassed;
 }
 
-async function setUp(goal: Goal, options: ClusterOptions): Promise<ActiveGoal> {
+async function setUp(
+  goal: Goal,
+  options: ClusterOptions,
+  signal: AbortSignal,
+): Promise<ActiveGoal> {
   const rules = await loadRules(goal.name);
   const connection = await connectGoal(options);
-  const cluster = await withGoalErrors(setUpGoal(goal, rules, connection));
+  const cluster = await withGoalErrors(setUpGoal(goal, rules, connection, signal));
   return {
     check: () => rules.check(cluster),
     cleanUp: () => withGoalErrors(clearGoals(connection)),

@@ -99,8 +99,12 @@ async function offerSkippedGoals(
 }
 
 /** Catches usage errors, so that a problem with one goal doesn't lose the results of the others. */
-async function playRound(before: Round, position: RoundPosition, ports: DrillPorts) {
-  let result: RoundResult = { round: { ...before, outcome: 'failed' } };
+async function playRound(
+  before: Round,
+  position: RoundPosition,
+  ports: DrillPorts,
+): Promise<RoundResult> {
+  let result: RoundResult | undefined;
   try {
     const activeGoal = await ports.setUp(before.goal);
     try {
@@ -112,9 +116,10 @@ async function playRound(before: Round, position: RoundPosition, ports: DrillPor
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
+    if (!result && ports.player.hasLeft()) return { round: before };
     ports.player.print(formatRoundError(before.goal, error));
   }
-  return result;
+  return result ?? { round: { ...before, outcome: 'failed' } };
 }
 
 interface RoundResult {

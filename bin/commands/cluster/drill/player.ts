@@ -1,7 +1,6 @@
-import { clearLine, clearScreenDown, createInterface, cursorTo, moveCursor } from 'node:readline';
-import { handleSuspend } from '../../../suspend-prompt.ts';
+import { clearLine, clearScreenDown, cursorTo, moveCursor } from 'node:readline';
+import { openPrompt } from '../../../prompt.ts';
 import { formatColored, isScreenReader, printColored } from '../../../terminal.ts';
-import { waitForInterrupt } from '../../grade-watch.ts';
 import { formatMissing } from '../goal/wording.ts';
 
 /** The drill's terminal: output to the player and input from them. */
@@ -27,23 +26,18 @@ export interface Player {
  * Reads input from this terminal until `close` is called. Piped input works too, but reaching its
  * end doesn't end the drill.
  */
-export function openPlayer(): Player & { close(): void } {
+export function openPlayer(signal: AbortSignal): Player & { close(): void } {
   const { stdin: input, stdout: output } = process;
   const terminal = Boolean(input.isTTY && output.isTTY) && process.env.TERM !== 'dumb';
-  const readline = createInterface({ input, output, terminal, prompt: '' });
+  const { readline, isSuspended, close } = openPrompt(signal, { terminal });
   const lines: string[] = [];
   const canRedraw = terminal && !isScreenReader(process.env);
   let status = '';
   let clock = '';
-  let hasLeft = false;
   let isClosed = false;
-  const leave = () => {
-    hasLeft = true;
-  };
-  const isSuspended = handleSuspend(readline, () => hasLeft);
   const drawPrompt = (text = status + clock) => {
     readline.setPrompt(text);
-    if (terminal && !hasLeft && !isSuspended()) readline.prompt(true);
+    if (terminal && !signal.aborted && !isSuspended()) readline.prompt(true);
   };
   readline.on('line', (line) => {
     // Ignore a bare Enter while no clock is shown: there's no goal yet to show a hint for.
@@ -55,13 +49,7 @@ export function openPlayer(): Player & { close(): void } {
   });
   readline.on('close', () => {
     isClosed = true;
-    if (input.isTTY) leave();
   });
-  waitForInterrupt().then(leave);
-  // A closed terminal can raise several errors and SIGHUPs, and we must survive them to clean up
-  // the goal.
-  for (const source of [readline, input]) source.on('error', leave);
-  process.on('SIGHUP', leave);
   const print = (text: string) => {
     // With an empty prompt, readline erases the status.
     drawPrompt('');
@@ -84,7 +72,7 @@ export function openPlayer(): Player & { close(): void } {
     },
     takeLine: () => lines.shift(),
     isInputOver: () => isClosed && lines.length === 0,
-    hasLeft: () => hasLeft,
-    close: () => readline.close(),
+    hasLeft: () => signal.aborted,
+    close,
   };
 }

@@ -77,7 +77,7 @@ function withThrowawayCluster(throwaway: ThrowawayCluster): WithCluster {
   return async (send) => {
     const cluster = await findCluster(root).catch(() => undefined);
     const fix = t('To start the goal again, run: npx course cluster goal {goal}', { goal: goal! });
-    if (cluster?.isOutdated) throw new UsageError(outdatedClusterError(cluster).message, fix);
+    if (cluster?.isOutdated) throw outdatedClusterError(cluster);
     const response = cluster && (await send(cluster).catch(() => undefined));
     if (response !== undefined) return response;
     if (throwaway.goal === goal) throw new Error(t("it isn't running right now"));

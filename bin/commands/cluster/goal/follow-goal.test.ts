@@ -26,7 +26,7 @@ it("reports each change in what's missing once, until the goal is reached", asyn
     onCommand() {},
   };
   const check = fakeCheck('0 of 2', '0 of 2', new Error('no leader'), '1 of 2', undefined);
-  expect(await followGoal(check, listener, clock)).toBe(true);
+  expect(await followGoal(check, listener, new AbortController().signal, clock)).toBe(true);
   expect(reported).toEqual(['0 of 2', 'The cluster returned an error: no leader', '1 of 2']);
 });
 

@@ -1,8 +1,8 @@
-import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
-import { waitForInterrupt } from '../../grade-watch.ts';
+import { waitForAbort } from '../../../interrupt.ts';
+import { openPrompt } from '../../../prompt.ts';
 
 /** Returns what the goal still needs, or undefined once it's reached. */
 export type GoalCheck = () => Promise<string | undefined>;
@@ -40,14 +40,15 @@ const checkTimeoutMs = 120_000;
 export async function followGoal(
   check: GoalCheck,
   listener: GoalListener,
+  signal: AbortSignal,
   clock = defaultClock,
 ): Promise<boolean> {
-  const readline = process.stdin.isTTY ? createInterface({ input: process.stdin }) : undefined;
-  readline?.on('line', (line) => handleInputLine(line, listener));
+  const prompt = process.stdin.isTTY ? openPrompt(signal, { terminal: false }) : undefined;
+  prompt?.readline.on('line', (line) => handleInputLine(line, listener));
   try {
-    return await watchGoal(check, listener, waitForInterrupt(), clock);
+    return await watchGoal(check, listener, waitForAbort(signal), clock);
   } finally {
-    readline?.close();
+    prompt?.close();
   }
 }
 

@@ -43,10 +43,12 @@ export class GoalJudge {
 
   /**
    * Checks the goal because the learner asked for it. That starts an outage's trial, provided that
-   * service is restored and the learner already knew about the second stage. `listen` is called
-   * just before the trial starts.
+   * service is restored and the learner already knew about the second stage. `superviseTrial`
+   * runs the trial, so that it can show its progress and interrupt it.
    */
-  async checkOnRequest(listen: () => TrialListener): Promise<string | undefined> {
+  async checkOnRequest(
+    superviseTrial: (runTrial: Outage['runTrial']) => Promise<OutageStatus>,
+  ): Promise<string | undefined> {
     const outage = this.#outage;
     if (!outage) return checkUntilSettled(this.check);
     const wasAnnounced = outage.isAnnounced;
@@ -57,8 +59,7 @@ export class GoalJudge {
     });
     if (unsettled !== undefined) return unsettled;
     if (!wasAnnounced || this.#status?.stage !== 'prevent') return missing;
-    const { onProgress, interrupt } = listen();
-    return this.#describe(await outage.runTrial(onProgress, interrupt));
+    return this.#describe(await superviseTrial(outage.runTrial.bind(outage)));
   }
 
   /** Runs an outage's trial if service is restored. Resolves to false if it isn't. */
@@ -72,10 +73,4 @@ export class GoalJudge {
     this.#status = status;
     return describeOutage(status, this.#prompt());
   }
-}
-
-/** Shows a trial's progress and can interrupt it. */
-interface TrialListener {
-  readonly onProgress: (progress: string) => void;
-  readonly interrupt: AbortSignal;
 }

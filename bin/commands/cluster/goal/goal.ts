@@ -25,8 +25,8 @@ import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { getActiveLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
+import { CancelledError, withInterrupt } from '../../../interrupt.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
-import { waitForInterrupt } from '../../grade-watch.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../../own-parts.ts';
 import {
   type ClusterOptions,
@@ -165,7 +165,7 @@ async function setUpAndTrackGoal(
   if (rules.outage) print(`${t('Setting up the outage. This can take a minute …')}\n\n`);
   const own = await chooseGoalParts(selected, options);
   const cluster = await withGoalErrors(
-    setUpGoal(selected, rules, connection, abortOnInterrupt(), own),
+    withInterrupt((signal) => setUpGoal(selected, rules, connection, signal, own)),
   );
   progress.update((before) => revealGoalHint(before, selected.name, 0));
   const cd = formatCd(findWorkspaceRoot(options));
@@ -173,11 +173,17 @@ async function setUpAndTrackGoal(
   if (!wait && selected.throwaway) (await getThrowawayCluster(findWorkspaceRoot(options))).detach();
   if (!wait) return undefined;
   const judge = new GoalJudge(cluster, rules);
-  const isReached = await followGoal(judge.check, {
-    onMissing: (missing, before) => print(formatMissing(missing, before)),
-    onHint: () => printNextHint(selected, progress),
-    onCommand: () => print(formatWrongTerminal(cd)),
-  });
+  const isReached = await withInterrupt((signal) =>
+    followGoal(
+      judge.check,
+      {
+        onMissing: (missing, before) => print(formatMissing(missing, before)),
+        onHint: () => printNextHint(selected, progress),
+        onCommand: () => print(formatWrongTerminal(cd)),
+      },
+      signal,
+    ),
+  );
   if (!isReached) print(formatQuitMessage(selected));
   return { isReached, judge };
 }
@@ -204,6 +210,11 @@ export async function withGoalErrors<T>(operation: Promise<T>): Promise<T> {
     return await operation;
   } catch (error) {
     if (error instanceof UsageError) throw error;
+    if (error instanceof CancelledError)
+      throw new UsageError(
+        t("You interrupted the goal's setup."),
+        t('Everything it had created has been removed.'),
+      );
     throw new UsageError(
       t("This goal can't run on your cluster right now: {reason}", {
         reason: (error as Error).message,
@@ -211,20 +222,6 @@ export async function withGoalErrors<T>(operation: Promise<T>): Promise<T> {
       t('To check on your cluster, run `npx course cluster status`.'),
     );
   }
-}
-
-/**
- * Returns a signal that aborts on Ctrl+C or SIGTERM, which gives the setup time to remove what it
- * has created.
- */
-function abortOnInterrupt(): AbortSignal {
-  const controller = new AbortController();
-  const reason = new UsageError(
-    t("You interrupted the goal's setup."),
-    t('Everything it had created has been removed.'),
-  );
-  void waitForInterrupt().then(() => controller.abort(reason));
-  return controller.signal;
 }
 
 /** Checks whether the goal is reached, and prints what's missing if it isn't. */
@@ -253,11 +250,9 @@ async function checkGoal(
         : t('To start it, run: npx course cluster goal {name}', { name }),
     );
   const judge = new GoalJudge(cluster, rules);
-  const missing = await judge.checkOnRequest(() => {
+  const missing = await judge.checkOnRequest((runTrial) => {
     print(renderMarkdown(t('Starting the test. To stop it, press Ctrl+C.')));
-    const controller = new AbortController();
-    void waitForInterrupt().then(() => controller.abort());
-    return { onProgress: (text) => print(renderMarkdown(text)), interrupt: controller.signal };
+    return withInterrupt((signal) => runTrial((text) => print(renderMarkdown(text)), signal));
   });
   if (missing !== undefined) print(formatMissing(missing) + formatStartOver(name));
   return { isReached: missing === undefined, judge };

@@ -108,12 +108,10 @@ async function bindPolicy(cluster: ConformanceClient, spec: object): Promise<voi
   const { namespace: name } = cluster;
   const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
   const metadata = { name };
-  cluster.deferDelete(cluster.url('validatingadmissionpolicies', name));
   await cluster.create('validatingadmissionpolicies', {
     metadata,
     spec: { ...matchDeployments, ...spec },
   });
-  cluster.deferDelete(cluster.url('validatingadmissionpolicybindings', name));
   await cluster.create('validatingadmissionpolicybindings', {
     metadata,
     spec: { policyName: name, validationActions: ['Deny'], matchResources: { namespaceSelector } },

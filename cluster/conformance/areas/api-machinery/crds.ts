@@ -82,7 +82,6 @@ export function makeCrd(
 /** Creates a CRD for the duration of the check and waits until it's served. */
 export async function createCrd(cluster: ConformanceClient, options: CrdOptions): Promise<TestCrd> {
   const crd = makeCrd(cluster, options);
-  cluster.deferDelete(crd.url);
   await cluster.request('POST', crdsUrl, crd.definition);
   const [version = ''] = Object.keys(options.versions);
   await cluster.waitForStatusCode(crd.objectUrl(version), 200);

@@ -100,17 +100,20 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
       await cluster.eventually(async () => (await cluster.get(url)).status?.observedGeneration, 1);
       cluster.expect(await listPods(cluster, 'daemon'), []);
       await setNodeColor('blue');
-      await waitForDaemonPods(cluster, [node]);
-      await setNodeColor('green');
-      await waitForDaemonPods(cluster, []);
-      await cluster.request('PATCH', url, {
-        spec: {
-          updateStrategy: { type: 'RollingUpdate' },
-          template: { spec: { nodeSelector: { [colorLabel]: 'green' } } },
-        },
-      });
-      await waitForDaemonPods(cluster, [node]);
-      await setNodeColor(null);
+      try {
+        await waitForDaemonPods(cluster, [node]);
+        await setNodeColor('green');
+        await waitForDaemonPods(cluster, []);
+        await cluster.request('PATCH', url, {
+          spec: {
+            updateStrategy: { type: 'RollingUpdate' },
+            template: { spec: { nodeSelector: { [colorLabel]: 'green' } } },
+          },
+        });
+        await waitForDaemonPods(cluster, [node]);
+      } finally {
+        await setNodeColor(null);
+      }
     },
   },
   {

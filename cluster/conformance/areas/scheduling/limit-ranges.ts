@@ -2,7 +2,7 @@ import type { ResourceRequirements } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause } from '../../pods.ts';
-import { withSecondNamespace } from '../../second-namespace.ts';
+import { createSecondNamespace } from '../../second-namespace.ts';
 
 const min = { cpu: '50m', memory: '100Mi', 'ephemeral-storage': '100Gi' };
 const max = { cpu: '500m', memory: '500Mi', 'ephemeral-storage': '500Gi' };
@@ -56,26 +56,25 @@ async function verifyDefaultsAndLimits(cluster: ConformanceClient): Promise<void
 
 async function verifyCollectionOperations(cluster: ConformanceClient): Promise<void> {
   const { namespace } = cluster;
-  await withSecondNamespace(cluster, async (second) => {
-    const url = cluster.url('limitranges');
-    const object = {
-      metadata: { name: 'limits', labels: { limits: namespace } },
-      spec: { limits: [limit] },
-    };
-    await cluster.request('POST', url, object);
-    await cluster.request('POST', url.replace(namespace, second), object);
-    const countAll = async () =>
-      (await cluster.get(`/api/v1/limitranges?labelSelector=limits%3D${namespace}`)).items.length;
-    cluster.expect(await countAll(), 2);
-    const patch = {
-      metadata: { labels: { patched: namespace } },
-      spec: { limits: [{ ...limit, min: loweredMin }] },
-    };
-    const patched = await cluster.strategicPatch(`${url}/limits`, patch);
-    cluster.expect(patched.spec.limits[0].min, loweredMin);
-    await cluster.request('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
-    await cluster.eventually(countAll, 1, 10);
-  });
+  const second = await createSecondNamespace(cluster);
+  const url = cluster.url('limitranges');
+  const object = {
+    metadata: { name: 'limits', labels: { limits: namespace } },
+    spec: { limits: [limit] },
+  };
+  await cluster.request('POST', url, object);
+  await cluster.request('POST', url.replace(namespace, second), object);
+  const countAll = async () =>
+    (await cluster.get(`/api/v1/limitranges?labelSelector=limits%3D${namespace}`)).items.length;
+  cluster.expect(await countAll(), 2);
+  const patch = {
+    metadata: { labels: { patched: namespace } },
+    spec: { limits: [{ ...limit, min: loweredMin }] },
+  };
+  const patched = await cluster.strategicPatch(`${url}/limits`, patch);
+  cluster.expect(patched.spec.limits[0].min, loweredMin);
+  await cluster.request('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
+  await cluster.eventually(countAll, 1, 10);
 }
 
 /** Upstream: test/e2e/scheduling/limit_range.go. */

@@ -27,23 +27,15 @@ async function withExtendedResource(
   await action(nodes).finally(() => setCapacity(null));
 }
 
-/**
- * Creates PriorityClasses with the values 1 to `count` for the duration of `action`. Each name ends
- * with its value.
- */
-async function withPriorityClasses(
+/** Creates PriorityClasses with the values 1 to `count`. Returns a function that names each one. */
+async function createPriorityClasses(
   cluster: ConformanceClient,
   count: number,
-  action: (nameOf: (value: number) => string) => Promise<void>,
-): Promise<void> {
+): Promise<(value: number) => string> {
   const nameOf = (value: number) => `${cluster.namespace}-p${value}`;
-  const values = Array.from({ length: count }, (_, i) => i + 1);
-  for (const value of values)
+  for (let value = 1; value <= count; value++)
     await cluster.create('priorityclasses', { metadata: { name: nameOf(value) }, value });
-  await action(nameOf).finally(async () => {
-    for (const value of values)
-      await cluster.request('DELETE', cluster.url('priorityclasses', nameOf(value)));
-  });
+  return nameOf;
 }
 
 function makePriorityPod(
@@ -66,39 +58,38 @@ function pinTo({ metadata }: Node): Partial<PodSpec> {
  * preempts.
  */
 async function verifyPreemption(cluster: ConformanceClient, critical: boolean): Promise<void> {
-  await withPriorityClasses(cluster, 3, (nameOf) =>
-    withExtendedResource(cluster, 3, async (nodes) => {
-      for (const [i, node] of nodes.entries())
-        await startPod(
-          cluster,
-          makePriorityPod(`pod-${i}`, 2, nameOf(i === 0 ? 1 : 2), pinTo(node)),
-        );
-      const preemptorClass = critical ? 'system-cluster-critical' : nameOf(3);
-      await startPod(cluster, makePriorityPod('urgent', 2, preemptorClass));
-      const terminating = await Promise.all(
-        nodes.map((_, i) => isTerminatingOrGone(cluster, `pod-${i}`)),
-      );
-      cluster.expect(terminating, [true, ...nodes.slice(1).map(() => false)]);
-    }),
-  );
+  const nameOf = await createPriorityClasses(cluster, 3);
+  await withExtendedResource(cluster, 3, async (nodes) => {
+    for (const [i, node] of nodes.entries())
+      await startPod(cluster, makePriorityPod(`pod-${i}`, 2, nameOf(i === 0 ? 1 : 2), pinTo(node)));
+    const preemptorClass = critical ? 'system-cluster-critical' : nameOf(3);
+    await startPod(cluster, makePriorityPod('urgent', 2, preemptorClass));
+    const terminating = await Promise.all(
+      nodes.map((_, i) => isTerminatingOrGone(cluster, `pod-${i}`)),
+    );
+    cluster.expect(terminating, [true, ...nodes.slice(1).map(() => false)]);
+  });
 }
 
 /** A finalizer keeps the victim around, so that its DisruptionTarget condition can be read. */
 async function verifyDisruptionCondition(cluster: ConformanceClient): Promise<void> {
-  await withPriorityClasses(cluster, 2, (nameOf) =>
-    withExtendedResource(cluster, 1, async ([node]) => {
-      const victim = makePriorityPod('victim', 1, nameOf(1), pinTo(node!));
-      const finalizers = ['example.com/test-finalizer'];
-      await startPod(cluster, { ...victim, metadata: { ...victim.metadata, finalizers } });
+  const nameOf = await createPriorityClasses(cluster, 2);
+  await withExtendedResource(cluster, 1, async ([node]) => {
+    const victim = makePriorityPod('victim', 1, nameOf(1), pinTo(node!));
+    const finalizers = ['example.com/test-finalizer'];
+    const url = cluster.url('pods', 'victim');
+    await startPod(cluster, victim);
+    await cluster.request('PATCH', url, { metadata: { finalizers } });
+    try {
       await cluster.create('pods', makePriorityPod('urgent', 1, nameOf(2), pinTo(node!)));
       await cluster.eventually(() => isTerminatingOrGone(cluster, 'victim'), true);
-      const url = cluster.url('pods', 'victim');
       const { status }: Pod = await cluster.get(url);
       const condition = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
-      await cluster.request('PATCH', url, { metadata: { finalizers: null } });
       cluster.expect(condition?.status, 'True');
-    }),
-  );
+    } finally {
+      await cluster.request('PATCH', url, { metadata: { finalizers: null } });
+    }
+  });
 }
 
 /**
@@ -106,30 +97,29 @@ async function verifyDisruptionCondition(cluster: ConformanceClient): Promise<vo
  * with the lowest priority, once each.
  */
 async function verifyReplicaSetPreemption(cluster: ConformanceClient): Promise<void> {
-  await withPriorityClasses(cluster, 4, (nameOf) =>
-    withExtendedResource(cluster, 1000, async ([node]) => {
-      const events = await cluster.watch(cluster.url('pods'));
-      for (const [i, amount] of [200, 300, 450].entries()) {
-        const name = `rs-${i + 1}`;
-        const { spec } = makePriorityPod(name, amount, nameOf(i + 1), pinTo(node!));
-        const podSpec = { ...spec, restartPolicy: 'Always' };
-        await cluster.create('replicasets', makeWorkload(name, { replicas: 1 }, {}, podSpec));
-        await cluster.eventually(() => events.some((each) => isReadyPodOf(each, name)), true);
-      }
-      await startPod(cluster, makePriorityPod('urgent', 500, nameOf(4), pinTo(node!)));
-      const countCreated = () =>
-        [1, 2, 3].map(
-          (i) =>
-            events.filter(
-              ({ type, object }) => type === 'ADDED' && object.metadata.labels?.name === `rs-${i}`,
-            ).length,
-        );
-      await cluster.eventually(countCreated, [2, 2, 1]);
-      for (const i of [1, 2, 3])
-        await cluster.request('DELETE', cluster.url('replicasets', `rs-${i}`));
-      cluster.expect(countCreated(), [2, 2, 1]);
-    }),
-  );
+  const nameOf = await createPriorityClasses(cluster, 4);
+  await withExtendedResource(cluster, 1000, async ([node]) => {
+    const events = await cluster.watch(cluster.url('pods'));
+    for (const [i, amount] of [200, 300, 450].entries()) {
+      const name = `rs-${i + 1}`;
+      const { spec } = makePriorityPod(name, amount, nameOf(i + 1), pinTo(node!));
+      const podSpec = { ...spec, restartPolicy: 'Always' };
+      await cluster.create('replicasets', makeWorkload(name, { replicas: 1 }, {}, podSpec));
+      await cluster.eventually(() => events.some((each) => isReadyPodOf(each, name)), true);
+    }
+    await startPod(cluster, makePriorityPod('urgent', 500, nameOf(4), pinTo(node!)));
+    const countCreated = () =>
+      [1, 2, 3].map(
+        (i) =>
+          events.filter(
+            ({ type, object }) => type === 'ADDED' && object.metadata.labels?.name === `rs-${i}`,
+          ).length,
+      );
+    await cluster.eventually(countCreated, [2, 2, 1]);
+    for (const i of [1, 2, 3])
+      await cluster.request('DELETE', cluster.url('replicasets', `rs-${i}`));
+    cluster.expect(countCreated(), [2, 2, 1]);
+  });
 }
 
 function isReadyPodOf({ object }: WatchEvent, name: string): boolean {
@@ -137,24 +127,23 @@ function isReadyPodOf({ object }: WatchEvent, name: string): boolean {
 }
 
 async function verifyPriorityClassUpdates(cluster: ConformanceClient): Promise<void> {
-  await withPriorityClasses(cluster, 2, async (nameOf) => {
-    for (const [value, method] of [
-      [1, 'PATCH'],
-      [2, 'PUT'],
-    ] as const) {
-      const url = cluster.url('priorityclasses', nameOf(value));
-      const send = async (change: object) => {
-        const body = method === 'PUT' ? { ...(await cluster.get(url)), ...change } : change;
-        return (await cluster.send(method, url, { body })).status;
-      };
-      cluster.expect(await send({ value: value * 10 }), 422);
-      cluster.expect(await send({ description: 'updated' }), 200);
-      const { value: storedValue, description } = await cluster.get(url);
-      cluster.expect([storedValue, description], [value, 'updated']);
-    }
-    const { items } = await cluster.get(cluster.url('priorityclasses'));
-    cluster.expect(items.length >= 2, true);
-  });
+  const nameOf = await createPriorityClasses(cluster, 2);
+  for (const [value, method] of [
+    [1, 'PATCH'],
+    [2, 'PUT'],
+  ] as const) {
+    const url = cluster.url('priorityclasses', nameOf(value));
+    const send = async (change: object) => {
+      const body = method === 'PUT' ? { ...(await cluster.get(url)), ...change } : change;
+      return (await cluster.send(method, url, { body })).status;
+    };
+    cluster.expect(await send({ value: value * 10 }), 422);
+    cluster.expect(await send({ description: 'updated' }), 200);
+    const { value: storedValue, description } = await cluster.get(url);
+    cluster.expect([storedValue, description], [value, 'updated']);
+  }
+  const { items } = await cluster.get(cluster.url('priorityclasses'));
+  cluster.expect(items.length >= 2, true);
 }
 
 /** Upstream: test/e2e/scheduling/preemption.go. */

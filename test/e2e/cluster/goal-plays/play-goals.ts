@@ -188,7 +188,7 @@ async function play(goal: Goal, scenario: ShellAttempt): Promise<unknown> {
       text.includes('start the test') || (!reaches && text.includes(expectedMessage));
     await expect.poll(checkGoal, pollOptions).toSatisfy(isDecided);
     const interrupt = new AbortController().signal;
-    const verdict = await judge.checkOnRequest(() => ({ onProgress() {}, interrupt }));
+    const verdict = await judge.checkOnRequest((runTrial) => runTrial(undefined, interrupt));
     if (!reaches) return expect(verdict ?? 'reached').toContain(expectedMessage);
     expect(verdict).toBeUndefined();
   }

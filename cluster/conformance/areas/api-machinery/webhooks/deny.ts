@@ -1,7 +1,7 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, pause, startPod } from '../../../pods.ts';
-import { withSecondNamespace } from '../../../second-namespace.ts';
+import { createSecondNamespace } from '../../../second-namespace.ts';
 import { createCrd, makeCrd, permissiveSchema } from '../crds.ts';
 import { registerWebhooks, type WebhookOptions } from './register-webhooks.ts';
 import { startWebhookServer } from './webhook-server.ts';
@@ -86,7 +86,6 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
       await waitForDenial(cluster, ['PATCH', url, { data: disallowed.data }], denialMessage);
 
       const namespacesUrl = '/api/v1/namespaces';
-      cluster.deferDelete(`${namespacesUrl}/${skipped}`);
       const labels = { 'skip-webhook-admission': 'yes' };
       await cluster.request('POST', namespacesUrl, { metadata: { name: skipped, labels } });
       await cluster.request('POST', `${namespacesUrl}/${skipped}/configmaps`, disallowed);
@@ -165,7 +164,6 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
         versions: { v1: permissiveSchema },
         labels,
       });
-      cluster.deferDelete(url);
       const request = ['POST', url.replace(/\/[^/]*$/, ''), definition] as const;
       await waitForDenial(cluster, request, 'the crd contains unwanted label');
     },
@@ -187,10 +185,9 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
       const body = { metadata: { generateName: 'any-' } };
       const create = async (url: string) => (await cluster.send('POST', url, { body })).body.reason;
       await cluster.eventually(() => create(cluster.url('configmaps')), 'InternalError');
-      await withSecondNamespace(cluster, async (name) => {
-        const reason = await create(`/api/v1/namespaces/${name}/configmaps`);
-        cluster.expect(reason, 'InternalError');
-      });
+      const name = await createSecondNamespace(cluster);
+      const reason = await create(`/api/v1/namespaces/${name}/configmaps`);
+      cluster.expect(reason, 'InternalError');
     },
   },
   {

@@ -37,7 +37,6 @@ export async function registerWebhooks(
   name = cluster.namespace,
 ): Promise<string> {
   const url = cluster.url(kind, name);
-  cluster.deferDelete(url);
   const webhooks = hooks.map((hook, i) => makeWebhook(cluster, hook, i));
   await cluster.create(kind, { metadata: { name, labels: { list: cluster.namespace } }, webhooks });
   return url;

@@ -2,7 +2,7 @@ import type { PodSecurityContext } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, runPod } from '../../../pods.ts';
-import { withSecondNamespace } from '../../../second-namespace.ts';
+import { createSecondNamespace } from '../../../second-namespace.ts';
 import {
   configMapVolume,
   createSourceObject,
@@ -125,19 +125,19 @@ export const volumeReadChecks: readonly ConformanceCheck[] = [
   })),
   {
     name: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',
-    run: (cluster) =>
-      withSecondNamespace(cluster, async (second) => {
-        const url = cluster.url('secrets').replace(cluster.namespace, second);
-        await cluster.request('POST', url, {
-          metadata: { name: 'texts' },
-          data: { 'data-1': 'b3RoZXI=' },
-        });
-        await createSourceObject(cluster, secretVolume, 'texts', { 'data-1': 'own' });
-        const file = `${testMountPath}/data-1`;
-        const log = await runMountTest(cluster, secretVolume.makeSource('texts'), [
-          `file_content=${file}`,
-        ]);
-        expectLines(cluster, log, [`content of file "${file}": own`]);
-      }),
+    async run(cluster) {
+      const second = await createSecondNamespace(cluster);
+      const url = cluster.url('secrets').replace(cluster.namespace, second);
+      await cluster.request('POST', url, {
+        metadata: { name: 'texts' },
+        data: { 'data-1': 'b3RoZXI=' },
+      });
+      await createSourceObject(cluster, secretVolume, 'texts', { 'data-1': 'own' });
+      const file = `${testMountPath}/data-1`;
+      const log = await runMountTest(cluster, secretVolume.makeSource('texts'), [
+        `file_content=${file}`,
+      ]);
+      expectLines(cluster, log, [`content of file "${file}": own`]);
+    },
   },
 ];
