@@ -93,9 +93,15 @@ export function findInterruptedCheckpoint(
 /**
  * Returns the milestone whose checkpoint comes next. That's only the case right after the learner
  * has finished it, so nobody is sent back to earlier ones. An assignment sets its own order.
+ * With `from`, the checkpoint must also follow that item.
  */
-export function findDueCheckpoint(outline: Outline, progress: Progress): Milestone | undefined {
+export function findDueCheckpoint(
+  outline: Outline,
+  progress: Progress,
+  from?: ItemRef,
+): Milestone | undefined {
   const { current, seenEnd } = progress;
+  if (from && !isSameItem(from, current)) return undefined;
   const milestone = findPendingCheckpoint(outline, progress);
   if (!milestone || !isMilestoneReached(milestone, progress)) return undefined;
   const isDue = milestone.heart
@@ -123,7 +129,7 @@ export function findCheckpointAfter(
     milestone.items.filter(isExercise).every(hasTried)
   )
     return milestone;
-  return isSameItem(from, progress.current) ? findDueCheckpoint(outline, progress) : undefined;
+  return findDueCheckpoint(outline, progress, from);
 }
 
 /** Returns the current item's milestone, if its checkpoint is still to come. */

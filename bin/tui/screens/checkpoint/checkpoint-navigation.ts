@@ -20,17 +20,17 @@ import { openCompletionSummary } from '../summary/completion.ts';
 import { type CheckpointState, createCheckpointState } from './checkpoint-state.ts';
 
 /** Returns the milestone whose checkpoint follows this screen: the map, or the exercise that passed. */
-function findCheckpointAfter(
+function findOfferedCheckpoint(
   { kind, id }: ScreenState,
   { outline, progress }: ScreenContext,
 ): Milestone | undefined {
-  const leadsThere = kind === 'home' || (kind === 'exercise' && id === progress.current?.id);
-  return leadsThere ? findDueCheckpoint(outline, progress) : undefined;
+  if (kind === 'exercise' && id) return findDueCheckpoint(outline, progress, { kind, id });
+  return kind === 'home' ? findDueCheckpoint(outline, progress) : undefined;
 }
 
 /** Says that a checkpoint follows this screen, or returns null if none does. */
 export function checkpointNotice(state: ScreenState, context: ScreenContext): Line | null {
-  const milestone = findCheckpointAfter(state, context);
+  const milestone = findOfferedCheckpoint(state, context);
   if (!milestone) return null;
   const text = t('Press ] for a {minutes}-minute checkpoint: three questions, then a task.', {
     minutes: getCheckpointMinutes(milestone),
@@ -43,7 +43,7 @@ export function openDueCheckpoint<State extends ScreenState>(
   state: State,
   context: ScreenContext,
 ): Outcome<State> | null {
-  const milestone = findCheckpointAfter(state, context);
+  const milestone = findOfferedCheckpoint(state, context);
   if (!milestone) return null;
   return { state, navigation: { to: 'screen', screen: createCheckpointState(milestone, context) } };
 }
