@@ -220,12 +220,24 @@ function noteOf(entry: Entry, { context, width }: RowOptions): string {
   return formatExerciseProgress(entry.exercise, context.progress);
 }
 
+/**
+ * Searching the PATH is too slow for every frame. The results last until the progress changes, so
+ * that the list still notices a newly installed program.
+ */
+const getToolChecks = memoizeLast(
+  (goals: ScreenContext['goals'], obstacle: ScreenContext['goalObstacle'], _progress: unknown) => ({
+    lacksKubectl: obstacle() !== null,
+    byGoal: new Map(goals.map((goal) => [goal, memoizeLast(() => obstacle(goal) !== null)])),
+  }),
+);
+
 /** Names the programs that a milestone's task needs, if this computer can't run it. */
 function listMissingTools(
   milestone: Milestone,
-  { goals, goalObstacle }: ScreenContext,
+  { goals, goalObstacle, progress }: ScreenContext,
 ): string | null {
-  if (goalObstacle()) return 'kubectl';
+  const { lacksKubectl, byGoal } = getToolChecks(goals, goalObstacle, progress);
+  if (lacksKubectl) return 'kubectl';
   const goal = goals.find(({ name }) => name === milestone.goal);
-  return goal?.needs && goalObstacle(goal) ? joinWithAnd(goal.needs) : null;
+  return goal?.needs && byGoal.get(goal)!() ? joinWithAnd(goal.needs) : null;
 }

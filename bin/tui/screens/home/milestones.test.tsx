@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
 import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
 import { getCorePath, type OutlineItem } from '../../../../learner/outline/outline.ts';
@@ -12,6 +12,7 @@ import {
 import { LearnerContext } from '../../../../presenter/index.ts';
 import { createContentPort } from '../../../commands/launch/content-port.ts';
 import { frontScreen } from '../../app-state.ts';
+import { createFixturePorts, type FixtureOptions } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
@@ -37,8 +38,8 @@ const pastCore = markEndSeen(getCorePath(outline).reduce(finish, noProgress), 's
 const itemsFor = (goal: string) => outline.milestones.find((each) => each.goal === goal)!.items;
 const front = () => frontScreen(app.session.current());
 
-function launch(progress: Progress): Promise<string> {
-  app = renderApp({ outline, progress, real: { content } }, small);
+function launch(progress: Progress, ports: FixtureOptions['real'] = {}): Promise<string> {
+  app = renderApp({ outline, progress, real: { content, ...ports } }, small);
   return app.lastFrame();
 }
 
@@ -79,17 +80,21 @@ it('leads from a closing lesson to the checkpoint, and back to the choice', asyn
   expect(await app.lastFrame()).toMatch(/▸ ○ Roll out.*GPU jobs +✓ reached/s);
 });
 
-it("says beforehand that a task can't run here, and lets the learner go on", async () => {
-  const lackBubblewrap = () => {
-    app.ports.goals.describeObstacle = (goal) =>
-      goal?.name === 'telegraph' ? 'No bubblewrap.' : null;
-  };
+it("doesn't look for programs again on every frame", async () => {
   await launch(pastCore);
-  lackBubblewrap();
+  const describeObstacle = vi.spyOn(app.ports.goals, 'describeObstacle');
+  app.press('down');
+  await app.lastFrame();
+  expect(describeObstacle).not.toHaveBeenCalled();
+});
+
+it("says beforehand that a task can't run here, and lets the learner go on", async () => {
+  const { goals } = createFixturePorts({});
+  goals.describeObstacle = (goal) => (goal?.name === 'telegraph' ? 'No bubblewrap.' : null);
+  await launch(pastCore, { goals });
   app.press('down');
   expect(await app.lastFrame()).toMatch(/restrict traffic +its task needs bubblewrap/);
-  await launch(itemsFor('telegraph').reduce(finish, pastCore));
-  lackBubblewrap();
+  await launch(itemsFor('telegraph').reduce(finish, pastCore), { goals });
   app.press('1', 'enter', '1', 'enter', '1', 'enter', 'enter');
   expect(await app.lastFrame()).toMatch(/No bubblewrap.*press \] to skip/s);
   app.press(']');
