@@ -1,5 +1,5 @@
 import { isWindows } from '../platform/index.ts';
-import { isAsciiOnly } from './terminal.ts';
+import { isAsciiOnly } from './theme/theme.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

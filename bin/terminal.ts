@@ -1,9 +1,13 @@
+import type { Paint } from '../grader/index.ts';
 import { isWindows } from '../platform/index.ts';
 import {
   escapeControlChars,
   escapeControlCharsExceptColors,
+  type PrintOptions,
   symbolsToAscii,
 } from '../text/index.ts';
+import { paintText } from './theme/paint-text.ts';
+import { detectTheme, isAsciiOnly } from './theme/theme.ts';
 
 /** The terminal's size and capabilities. */
 export interface TerminalInfo {
@@ -28,16 +32,37 @@ export const clearLine = '\r\u001B[2K';
 /** Longer lines are tiring to read. */
 const maxPageColumns = 88;
 
-/** Returns the width in columns and the color setting for printing prose. */
-export function getPageStyle(): { readonly width: number; readonly color: boolean } {
-  return { width: Math.min(getTerminalInfo().columns, maxPageColumns), color: shouldUseColor() };
+/**
+ * Returns the width and the colors for printing prose. Commands never ask the terminal for its
+ * background: they'd have to wait for the reply, and would consume keys meant for a shell or pager.
+ */
+export function getPageStyle(): PrintOptions {
+  const width = Math.min(getTerminalInfo().columns, maxPageColumns);
+  const theme = detectTheme(process.env);
+  if (!shouldUseColor() || theme.name === 'plain') return { width };
+  return { width, color: (text, styles) => paintText(text, styles, theme) };
+}
+
+const toneStyles = {
+  good: 'pass',
+  bad: 'fail',
+  strong: 'strong',
+  quiet: 'muted',
+  link: 'accent',
+  warning: 'warning',
+} as const;
+
+/** Returns the function that colors verdicts, lists and diffs on stdout. */
+export function getPaint(): Paint {
+  const { color } = getPageStyle();
+  return (tone, text) => color?.(text, [toneStyles[tone]]) ?? text;
 }
 
 /**
  * Returns whether to color stdout. NO_COLOR and FORCE_COLOR take precedence over terminal
  * detection.
  */
-export function shouldUseColor(): boolean {
+function shouldUseColor(): boolean {
   const { env, stdout } = process;
   if (env.NO_COLOR) return false;
   if (env.FORCE_COLOR) return env.FORCE_COLOR !== '0';
@@ -86,16 +111,6 @@ function adaptToLocale(text: string): string {
   // After `cd ... &&`, the command runs in a directory where it works.
   mentionedNpxCourse ||= /(?<!&&\s)npx course/.test(text);
   return isAsciiOnly(process.env) ? symbolsToAscii(text) : text;
-}
-
-/**
- * Returns whether output must be ASCII: COURSE_ASCII decides if it's set, and otherwise a non-UTF-8
- * locale does. An unset locale counts as UTF-8.
- */
-export function isAsciiOnly(env: Readonly<Record<string, string | undefined>>): boolean {
-  if (env.COURSE_ASCII) return env.COURSE_ASCII !== '0';
-  const locale = env.LC_ALL || env.LC_CTYPE || env.LANG || 'UTF-8';
-  return !/utf-?8/i.test(locale);
 }
 
 /** Returns whether the user has enabled screen reader mode. */

@@ -37,7 +37,7 @@ export { toGradescopeResults } from './report/gradescope.ts';
 export { formatJunitXml, type JunitSection } from './report/junit.ts';
 export { addLineNumbers } from './report/line-numbers.ts';
 export { formatLinesReport } from './report/lines.ts';
-export { ansiPaint, type Paint, plainPaint } from './report/paint.ts';
+export { type Paint, plainPaint } from './report/paint.ts';
 export { describeSkippedTests, describeWaitingTests } from './report/pending-tests.ts';
 export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';

@@ -1,4 +1,3 @@
-import { ansiPaint, plainPaint } from '../../grader/index.ts';
 import {
   type DiffLine,
   diffWithStub,
@@ -10,7 +9,7 @@ import { findExercise, readReferenceSolution } from '../../presenter/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { openSession } from '../session.ts';
-import { printColored, shouldUseColor } from '../terminal.ts';
+import { getPaint, printColored } from '../terminal.ts';
 
 interface DiffOptions {
   readonly workspace?: string;
@@ -46,5 +45,5 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
 function colorDiffLine(kind: DiffLine['kind'], line: string): string {
   const tone = tones[kind];
   const text = escapeControlChars(line);
-  return tone ? (shouldUseColor() ? ansiPaint : plainPaint)(tone, text) : text;
+  return tone ? getPaint()(tone, text) : text;
 }

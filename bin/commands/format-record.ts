@@ -1,13 +1,10 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { readTextFile } from '../../exercises/index.ts';
 import {
-  ansiPaint,
   formatStepReport,
   formatTextReport,
   getExerciseSteps,
-  type Paint,
   parseRules,
-  plainPaint,
   type ResultRecord,
   type Rule,
   redactForClass,
@@ -17,13 +14,8 @@ import {
 import { getPassedSteps, type Progress } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
 import { chooseLanguage } from '../choose-language.ts';
-import { shouldUseColor } from '../terminal.ts';
+import { getPaint } from '../terminal.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-
-/** Returns the function that colors verdicts on stdout. */
-export function getVerdictPaint(): Paint {
-  return shouldUseColor() ? ansiPaint : plainPaint;
-}
 
 /** Applies `--view`: returns the full record, or one redacted to what's visible in a class. */
 export function applyView(
@@ -74,7 +66,7 @@ export function formatRecord(
   const rules = listRules(exercise, chooseLanguage(progress.language).language);
   // Leave room for the shell's prompt, or for the message that `--watch` adds.
   const rows = (process.stdout.rows || 24) - (options.watch ? 4 : 1);
-  const reportOptions = { paint: getVerdictPaint(), unfold: options.unfold, rules, rows };
+  const reportOptions = { paint: getPaint(), unfold: options.unfold, rules, rows };
   if (options.view === 'practice' && record.tests.length > 0)
     return formatStepReport(record, {
       ...reportOptions,

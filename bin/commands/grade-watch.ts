@@ -7,9 +7,9 @@ import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { waitForAbort, withInterrupt } from '../interrupt.ts';
 import { isInBackground } from '../job-control.ts';
-import { printColored, printData } from '../terminal.ts';
+import { getPaint, printColored, printData } from '../terminal.ts';
 import { formatSummary } from './after-pass.ts';
-import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './format-record.ts';
+import { applyView, formatEarlyFailure, formatRecord } from './format-record.ts';
 import { gradeExercise } from './grade-exercise.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 
@@ -26,7 +26,7 @@ export async function gradeOnSave(
   options: GradeCommandOptions,
 ): Promise<ExitCode> {
   const path = learnerFile(session.workspace, exercise);
-  const paint = getVerdictPaint();
+  const paint = getPaint();
   let code: ExitCode = exitCode.notPassed;
   let summary = '';
   const show = (text: string, print = printColored) => {

@@ -21,9 +21,9 @@ import { getActiveLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
-import { printColored, printText } from '../terminal.ts';
+import { getPaint, printColored, printText } from '../terminal.ts';
 import { formatSummary } from './after-pass.ts';
-import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './format-record.ts';
+import { applyView, formatEarlyFailure, formatRecord } from './format-record.ts';
 import { gradeExercise } from './grade-exercise.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 
@@ -189,7 +189,7 @@ function printEarlyFailure(
 
 /** Prints the type errors, which arrive after the verdict has already been printed. */
 function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions): void {
-  const text = formatTypeErrors(record, { paint: getVerdictPaint(), unfold });
+  const text = formatTypeErrors(record, { paint: getPaint(), unfold });
   if (text) printColored(`\n${text}\n`);
 }
 

@@ -1,4 +1,4 @@
-import { ansiPaint, courseRoot, courseVersion, plainPaint } from '../../grader/index.ts';
+import { courseRoot, courseVersion } from '../../grader/index.ts';
 import {
   describeMissingWorkspace,
   exerciseProgress,
@@ -20,7 +20,7 @@ import {
 import { getActiveLanguage } from '../choose-language.ts';
 import { startSession } from '../session.ts';
 import { printLostPasses, readCurrentProgress } from '../status.ts';
-import { printColored, printJson, printText, shouldUseColor } from '../terminal.ts';
+import { getPaint, printColored, printJson, printText } from '../terminal.ts';
 import { formatOutline } from './format-outline.ts';
 
 interface ListOptions {
@@ -48,15 +48,7 @@ export async function list({ all, json, workspace }: ListOptions): Promise<void>
   // Piped output includes everything, so that grep can find any lesson or exercise.
   const showAll = all || !process.stdout.isTTY || showsAll(outline, progress);
   if (course.wording) printColored(`${course.wording.notice}\n\n`);
-  printColored(
-    formatOutline(
-      outline,
-      progress,
-      showAll,
-      shouldUseColor() ? ansiPaint : plainPaint,
-      getVerdict,
-    ),
-  );
+  printColored(formatOutline(outline, progress, showAll, getPaint(), getVerdict));
   if (session) printLostPasses(session, progress);
   else printText(`\n${describeMissingWorkspace(process.cwd())}\n`);
 }

@@ -133,7 +133,7 @@ it("wraps the heading's list of the learner's parts to the terminal width", () =
   const frame = { sentences: [], picture: [], over: null, choices: [], failed: false };
   const info = { title: 'All', about: 'All of it.', simulation: 'a/all', seed: 1 };
   const own = ['a/first', 'a/second', 'a/third'];
-  const style = { pictures: 'none', color: false, width: 50 } as const;
+  const style = { pictures: 'none', width: 50 } as const;
   const text = formatSimulationText({ ...info, own }, [{ step: 0, did: null, frame }], style);
   expect(text.split('\n').slice(0, 2)).toEqual([
     'All: a/all with your a/first, a/second and',

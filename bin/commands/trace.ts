@@ -6,13 +6,7 @@ import { indentLines, type Line, line, numberLines, renderLines } from '../../te
 import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
-import {
-  getTerminalInfo,
-  printColored,
-  printData,
-  printText,
-  shouldUseColor,
-} from '../terminal.ts';
+import { getPageStyle, getTerminalInfo, printColored, printData, printText } from '../terminal.ts';
 import { withGrader } from '../with-grader.ts';
 
 interface TraceOptions {
@@ -74,7 +68,7 @@ function formatTraceJson({ exercise, seed, test, steps }: Trace): string {
 }
 
 function formatTraceText({ exercise, seed, test, steps }: Trace): string {
-  const style = { width: Math.min(getTerminalInfo().columns, 100), color: shouldUseColor() };
+  const style = { width: Math.min(getTerminalInfo().columns, 100), color: getPageStyle().color };
   const digits = String(steps.length).length + 1;
   const lines = [
     line(t('{exercise}: your run of “{test}”, seed {seed}', { exercise, test: test.id, seed })),

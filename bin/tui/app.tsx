@@ -1,12 +1,12 @@
 import { useInput } from 'ink';
 import { useLayoutEffect, useSyncExternalStore } from 'react';
+import type { Theme } from '../theme/theme.ts';
 import { drawFrame } from './app-frame.ts';
 import { type AppState, getActiveMode } from './app-state.ts';
 import type { FrameBuffer } from './components/frame-buffer.ts';
 import type { Gesture } from './input/gesture.ts';
 import { keyNames } from './input/key-names.ts';
 import { paintLine } from './text/paint.ts';
-import type { Theme } from './theme.ts';
 
 /** The store that the app renders from and sends its input to. */
 export interface AppSource {

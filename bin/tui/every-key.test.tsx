@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { readCourseOutline } from '../../learner/index.ts';
+import { detectTheme } from '../theme/theme.ts';
 import { drawFrame } from './app-frame.ts';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
 import { createFixtureCluster } from './fixture/cluster.ts';
@@ -13,7 +14,6 @@ import { footerBindings } from './input/key-help.ts';
 import { stripStyles } from './testing/recording-frame-buffer.ts';
 import { renderApp, sizes, small, type TestApp } from './testing/render-app.tsx';
 import { paintLine } from './text/paint.ts';
-import { detectTheme } from './theme.ts';
 
 let app: TestApp;
 

@@ -6,7 +6,6 @@ import { Session } from './session/session.ts';
 import { sendConsoleToLog } from './terminal/console-to-log.ts';
 import { TerminalHost } from './terminal/terminal-host.tsx';
 import { TerminalWatchdog } from './terminal/terminal-watchdog.ts';
-import { detectTheme } from './theme.ts';
 
 /** Describes how the UI exited. The terminal has been restored, so the caller can print to it. */
 export interface ExitSummary {
@@ -31,14 +30,13 @@ export async function runTerminalUi(ports: Ports): Promise<ExitSummary> {
   const screenReader = isScreenReader(env);
   const reducedMotion = screenReader || (env.REDUCED_MOTION ?? '0') !== '0';
   const mouse = !screenReader && env.COURSE_MOUSE !== '0';
-  const theme = detectTheme(env);
   const exit = new ExitLatch();
   const crash = (error: Error) => {
     ports.log.write(error.stack ?? String(error));
     exit.resolve({ crash: error });
   };
   const watchdog = screenReader || isWindows ? null : new TerminalWatchdog(process.stdout.fd);
-  const terminal = new TerminalHost({ stdin, stdout, theme, screenReader, mouse, watchdog }, crash);
+  const terminal = new TerminalHost({ stdin, stdout, env, screenReader, mouse, watchdog }, crash);
   const session: Session = new Session(
     ports,
     {
@@ -48,7 +46,7 @@ export async function runTerminalUi(ports: Ports): Promise<ExitSummary> {
     },
     {
       size: terminal.size(),
-      showBackticks: theme.name === 'plain' || screenReader,
+      showBackticks: terminal.theme.name === 'plain' || screenReader,
       screenReader,
       reducedMotion,
       mouse,
@@ -65,6 +63,7 @@ export async function runTerminalUi(ports: Ports): Promise<ExitSummary> {
   session.start();
   const reason = await exit.reason;
   session.close();
+  await terminal.backgroundQuery.pending;
   terminal.close();
   removeListeners();
   restoreConsole();

@@ -34,7 +34,7 @@ describe('an experiment', () => {
 
   it('is printed as a command that plays it, its tasks, and then their results', () => {
     const lesson = readLessons(courseRoot).find(({ id }) => id === 'etcd/revisions')!;
-    const text = formatLesson({ ...lesson, blocks: [read(fence)] }, { width: 80, color: false });
+    const text = formatLesson({ ...lesson, blocks: [read(fence)] }, { width: 80 });
     expect(text).toMatch(
       /simulate etcd\/mvcc-store --steps 3 --do 2:cut-2\s+1\. Disconnect it\. What then\?\s+What you should see:\s+1\. That happened\./,
     );

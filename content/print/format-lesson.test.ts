@@ -35,7 +35,10 @@ describe('a lesson as text', () => {
   });
 
   it('has the same text with and without color', () => {
-    const colored = formatLesson(lesson(), { width: 80, color: true });
+    const colored = formatLesson(lesson(), {
+      width: 80,
+      color: (text, styles) => (styles.includes('strong') ? `\u001B[1m${text}\u001B[22m` : text),
+    });
     const normalize = (text: string) => text.replaceAll('`', '').replace(/\s+/g, '');
     expect(colored).toContain('\u001B[1mkeeps history\u001B[22m');
     expect(normalize(stripVTControlCharacters(colored))).toBe(

@@ -7,7 +7,6 @@ import type { ResultRecord } from '../verdict/record.ts';
 import { createFakeRecord, createFakeTest } from '../verdict/testing/fake-record.ts';
 import { withIssuesUrl } from './bug-report.ts';
 import { formatFailure } from './format-failure.ts';
-import { ansiPaint } from './paint.ts';
 import { formatTextReport } from './text.ts';
 
 const exercise = { id: 'etcd/watch', points: { Replay: 60, Live: 40 } } as unknown as Exercise;
@@ -151,7 +150,9 @@ describe('the text report', () => {
 
   it('prints the same text with and without colors', () => {
     const uncolored = stripVTControlCharacters(
-      formatTextReport(createRecord({}), exercise, { paint: ansiPaint }),
+      formatTextReport(createRecord({}), exercise, {
+        paint: (_, text) => `\u001b[1m${text}\u001b[0m`,
+      }),
     );
     expect(uncolored).toBe(formatTextReport(createRecord({}), exercise));
   });

@@ -4,16 +4,24 @@ import type { Gesture } from '../input/gesture.ts';
 import { bufferEscapeSequences } from './buffer-escape-sequences.ts';
 
 let keyboard: PassThrough;
+let replies: string[];
+let expectsReply: boolean;
 let received: (string | Gesture)[];
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   keyboard = new PassThrough({ encoding: 'utf8' });
   received = [];
-  const stdin = bufferEscapeSequences(keyboard as unknown as NodeJS.ReadStream, {
-    press: (key) => received.push(key),
-    gesture: (gesture) => received.push(gesture),
-  });
+  replies = [];
+  expectsReply = false;
+  const stdin = bufferEscapeSequences(
+    keyboard as unknown as NodeJS.ReadStream,
+    {
+      press: (key) => received.push(key),
+      gesture: (gesture) => received.push(gesture),
+    },
+    { expectsReply: () => expectsReply, handleReply: (reply) => replies.push(reply) },
+  );
   stdin.on('readable', () => {
     for (let key = stdin.read(); key !== null; key = stdin.read()) received.push(String(key));
   });
@@ -136,6 +144,38 @@ it.each([
   }
   await send(`\u001b${reply}`);
   expect(received).toEqual(['esc']);
+});
+
+const expectedReplies = [
+  '\u001b]11;rgb:ff/ff/ff\u0007',
+  '\u001b]11;rgb:ff/ff/ff\u001b\\',
+  '\u001b[?62;4c',
+];
+
+it.each(expectedReplies)('joins %j when it trickles in byte by byte', async (reply) => {
+  expectsReply = true;
+  for (const byte of `j${reply}k`) {
+    await send(byte);
+    vi.advanceTimersByTime(300);
+  }
+  expect({ received, replies }).toEqual({ received: ['j', 'k'], replies: [reply] });
+});
+
+it.each(expectedReplies)('joins %j when the connection stalls in the middle', async (reply) => {
+  for (let cut = 3; cut < reply.length; cut++) {
+    await send(reply.slice(0, cut));
+    vi.advanceTimersByTime(10_000);
+    await send(`${reply.slice(cut)}k`);
+    expect(received.splice(0)).toEqual(['k']);
+    expect(replies.at(-1)).toBe(reply);
+  }
+});
+
+it('delivers Esc, alone or before another key, while a reply is expected', async () => {
+  expectsReply = true;
+  for (const chunk of ['\u001b', 'j', '\u001b', '[A', '\u001b']) await send(chunk);
+  vi.advanceTimersByTime(400);
+  expect(received).toEqual(['esc', 'j', '\u001b[A', '\u001b']);
 });
 
 it('recovers from a reply that never ends', async () => {

@@ -1,5 +1,6 @@
 // biome-ignore-all lint/suspicious/noControlCharactersInRegex: the patterns match escape sequences
 import type { AppSource } from '../app.tsx';
+import type { BackgroundQuery } from './background-query.ts';
 import { MouseDecoder } from './mouse-decoder.ts';
 
 const esc = '\u001b';
@@ -11,10 +12,14 @@ const pasteEnd = `${esc}[201~`;
  * same 40 ms, which isn't noticeable.
  */
 const partialSequences: readonly (readonly [pattern: RegExp, timeoutMs: number])[] = [
-  [/^\u001b{1,2}[OP\]]?$/, 40],
+  [/^\u001b{1,2}[OP]?$/, 40],
+  [/^\u001b{1,2}\]$/, 500],
   [/^\u001b{1,2}\[(?:[<>?]?[\d;-]*\$?|M[^\u001b]{0,2})$/, 2000],
   [/^\u001b{1,2}(?:\]\d|P[\d>!])[ -~]*\u001b?$/, 2000],
 ];
+
+/** How long a lone Esc waits while it could be the start of a slow terminal's reply. */
+const slowEscMs = 400;
 
 /**
  * Matches input that isn't a key. In order: an SGR mouse report (`<code;column;row`, then `M` for
@@ -30,31 +35,32 @@ const reportPattern =
  * attributes or a mode; and the cursor position, status or window size.
  */
 const replyPattern =
-  /^\u001b(?:(?:\]\d|P[\d>!])[ -~]*(?:\u0007|\u001b\\)?|\[[>?][\d;]*\$?[a-zR]?|\[[\d;]+[Rnt])/;
+  /^\u001b(?:(?:\]\d|P[\d>!])[ -~]*(?:\u0007|\u001b\\|\u001b$)?|\[[>?][\d;]*\$?[a-zR]?|\[[\d;]+[Rnt])/;
 
 /**
  * Wraps stdin so that Ink reads whole keys. Over ssh and in tmux, an arrow key can arrive in
  * pieces, the first of which looks like Esc and would close the screen. Incomplete sequences are
  * therefore buffered until they complete or time out. Mouse reports and pastes, which Ink would
- * read as text, go to `source` instead, in order with the keys. The terminal's replies are dropped.
+ * read as text, go to `source` instead, in order with the keys. The terminal's replies go to `query`.
  */
 export function bufferEscapeSequences(
   stdin: NodeJS.ReadStream,
   source: Pick<AppSource, 'press' | 'gesture'>,
+  query: Pick<BackgroundQuery, 'expectsReply' | 'handleReply'>,
 ): NodeJS.ReadStream {
   const mouse = new MouseDecoder();
   let buffer = '';
-  let hasTimedOut = false;
-  let wasEscLast = false;
+  /** The incomplete sequence that timed out, until more input arrives. */
+  let timedOut = '';
   let timer: NodeJS.Timeout | undefined;
 
   function read(): string | null {
     clearTimeout(timer);
     for (let chunk = stdin.read(); chunk !== null; chunk = stdin.read()) append(String(chunk));
     while (buffer) {
-      const timeoutMs = hasTimedOut ? undefined : getTimeoutMs(buffer);
+      const timeoutMs = timedOut ? undefined : getTimeoutMs(buffer);
       if (timeoutMs !== undefined) {
-        timer = setTimeout(handleTimeout, timeoutMs);
+        timer = setTimeout(handleTimeout, isHoldingEsc() ? slowEscMs : timeoutMs);
         timer.unref?.();
         break;
       }
@@ -64,20 +70,25 @@ export function bufferEscapeSequences(
     return null;
   }
 
-  /**
-   * Buffers a chunk. If a mouse report, reply or paste was split so slowly that its leading Esc timed out
-   * and counted as a key, restores that Esc so that the rest isn't read as text.
-   */
+  function isHoldingEsc(): boolean {
+    return buffer === esc && query.expectsReply();
+  }
+
   function append(chunk: string): void {
-    buffer += wasEscLast && /^(?:\[(?:<|200~|[>?]\d)|\]\d+;)/.test(chunk) ? esc + chunk : chunk;
-    wasEscLast = false;
-    hasTimedOut = false;
+    // The wait is long enough to type another key, which Ink would join to the Esc.
+    if (isHoldingEsc() && !/^[[\]O]/.test(chunk)) pressEsc();
+    buffer += !buffer && isContinuation(timedOut, chunk) ? timedOut + chunk : chunk;
+    timedOut = '';
+  }
+
+  function pressEsc(): void {
+    take(1);
+    source.press('esc');
   }
 
   function take(length: number): string {
     const taken = buffer.slice(0, length);
     buffer = buffer.slice(length);
-    wasEscLast = taken === esc && buffer === '';
     return taken;
   }
 
@@ -100,7 +111,7 @@ export function bufferEscapeSequences(
 
   function takeReply(): boolean {
     const [reply] = replyPattern.exec(buffer) ?? [];
-    if (reply) take(reply.length);
+    if (reply) query.handleReply(take(reply.length));
     return reply !== undefined;
   }
 
@@ -116,13 +127,12 @@ export function bufferEscapeSequences(
   function takeEsc(): boolean {
     const rest = buffer.startsWith(esc) ? buffer.slice(1) : '';
     if (!/^\u001b\[(?:[<MIO]|200~)/.test(rest) && !replyPattern.test(rest)) return false;
-    take(1);
-    source.press('esc');
+    pressEsc();
     return true;
   }
 
   function handleTimeout(): void {
-    hasTimedOut = true;
+    timedOut = buffer;
     stdin.emit('readable');
   }
 
@@ -133,6 +143,12 @@ export function bufferEscapeSequences(
       return typeof value === 'function' ? value.bind(target) : value;
     },
   });
+}
+
+/** Recognizes the rest of a report, reply or paste whose start has timed out, so that it isn't read as keys. */
+function isContinuation(start: string, rest: string): boolean {
+  if (start === esc) return /^(?:\[(?:<|200~|[>?]\d)|\]\d+;)/.test(rest);
+  return /^\u001b(?:\]\d[ -~]*(?:\u0007|\u001b\\)|\[\?[\d;]+c)/.test(start + rest);
 }
 
 /**

@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { AppSource } from '../app.tsx';
 import { createFixturePorts, partialProgress } from '../fixture/ports.ts';
 import { fixtureSettings, fixtureTerminal } from '../fixture/session.ts';
 import { Session } from '../session/session.ts';
-import { detectTheme } from '../theme.ts';
+import { fakeKeyboard } from '../testing/fake-keyboard.ts';
 import { TerminalHost } from './terminal-host.tsx';
 
 const enter = '\u001b[?1049h';
@@ -24,7 +24,7 @@ beforeEach(() => {
     {
       stdin: fakeStdin(),
       stdout: fakeStdout(),
-      theme: detectTheme({ NO_COLOR: '1' }),
+      env: { NO_COLOR: '1' },
       screenReader: false,
       mouse: true,
       watchdog: null,
@@ -87,6 +87,62 @@ it('gives an editor the main screen and the keyboard, and redraws in full afterw
   expect(rawModeCalls.at(-1)).toBe(true);
   host.close();
 });
+
+/** Opens a UI that doesn't know its background. Returns a function that sends it input. */
+function openWithQuery(): (bytes: string) => void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const keyboard = fakeKeyboard();
+  const setRawMode = (on: boolean) => written.push(`raw ${on}`);
+  const stdin = Object.assign(keyboard.stdin, { fd: -1, pause: () => {}, setRawMode });
+  const options = {
+    stdin,
+    stdout: fakeStdout(),
+    env: {},
+    screenReader: false,
+    mouse: true,
+    watchdog: null,
+  };
+  host = new TerminalHost(options, (error) => errors.push(error));
+  host.open(session);
+  onTestFinished(() => {
+    host.close();
+    vi.useRealTimers();
+  });
+  return keyboard.type;
+}
+
+it('asks for the background after the first frame, once echo is off', () => {
+  openWithQuery();
+  expect(written.join('')).toMatch(/my-cluster.*raw true.*\]11;\?/s);
+});
+
+it.each([
+  ['rgb:f/f/f', 'light'],
+  ['rgb:FD/F6/E3', 'light'],
+  ['rgba:00ff/00ff/00ff/ffff', 'dark'],
+  ['?', 'neutral'],
+])('reads the background %s as %s', (color, name) => {
+  openWithQuery()(`\u001b]11;${color}\u0007`);
+  expect(host.theme.name).toBe(name);
+});
+
+it.each(['answers', 'stays silent'])(
+  'keeps the terminal from an editor until it %s',
+  async (how) => {
+    const type = openWithQuery();
+    const edit = vi.fn(async () => {});
+    const before = session.current();
+    const handedBack = host.handOver(session, edit);
+    type('?');
+    await vi.advanceTimersByTimeAsync(900);
+    expect(written).not.toContain('raw false');
+    expect(session.current()).toBe(before);
+    if (how === 'answers') type('\u001b[?62c');
+    else vi.advanceTimersByTime(100);
+    await handedBack;
+    expect(edit).toHaveBeenCalledOnce();
+  },
+);
 
 it('reopens the UI after the editor fails', async () => {
   host.open(session);

@@ -2,11 +2,12 @@ import { EventEmitter } from 'node:events';
 import { type Instance, render } from 'ink';
 import { isWindows } from '../../../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
+import { detectTheme, type Theme } from '../../theme/theme.ts';
 import { App, type AppSource } from '../app.tsx';
 import type { FrameBuffer } from '../components/frame-buffer.ts';
 import type { Size } from '../session/screen-context.ts';
-import type { Theme } from '../theme.ts';
 import { AlternateScreen } from './alternate-screen.ts';
+import { BackgroundQuery } from './background-query.ts';
 import { bufferEscapeSequences } from './buffer-escape-sequences.ts';
 import { FrameWriter } from './frame-writer.ts';
 import { pauseStdin } from './pause-stdin.ts';
@@ -16,7 +17,7 @@ import type { TerminalWatchdog } from './terminal-watchdog.ts';
 export interface TerminalHostOptions {
   readonly stdin: NodeJS.ReadStream & { readonly fd: number };
   readonly stdout: NodeJS.WriteStream;
-  readonly theme: Theme;
+  readonly env: NodeJS.ProcessEnv;
   /** With a screen reader, the alternate screen isn't used and only new lines are written. */
   readonly screenReader: boolean;
   readonly mouse: boolean;
@@ -45,12 +46,19 @@ export class TerminalHost {
   /** The number of SIGCONT signals received. */
   private resumeCount = 0;
   private onStop = () => {};
+  private repaint = () => {};
+  theme: Theme;
+  readonly backgroundQuery = new BackgroundQuery((background) => {
+    this.theme = detectTheme(this.options.env, background);
+    this.repaint();
+  });
 
   constructor(
     private readonly options: TerminalHostOptions,
     private readonly onError: (error: Error) => void,
   ) {
     const write = (text: string) => void options.stdout.write(text);
+    this.theme = detectTheme(options.env);
     this.screen = new AlternateScreen(write, options.mouse);
     this.frameBuffer = options.screenReader
       ? new ScreenReaderWriter(write)
@@ -64,19 +72,23 @@ export class TerminalHost {
   }
 
   open(source: AppSource): void {
-    const { stdin, stdout, theme, screenReader } = this.options;
+    const { stdin, stdout, screenReader } = this.options;
     this.onStop = () => void this.suspend(source);
     for (const signal of stopSignals) process.on(signal, this.onStop);
     if (!screenReader) this.screen.enter();
     this.frameBuffer.invalidate();
-    this.instance = render(<App source={source} theme={theme} frameBuffer={this.frameBuffer} />, {
-      stdin: bufferEscapeSequences(stdin, source),
+    const guarded = this.guardInput(source);
+    const app = () => <App source={guarded} theme={this.theme} frameBuffer={this.frameBuffer} />;
+    this.repaint = () => this.instance?.rerender(app());
+    this.instance = render(app(), {
+      stdin: bufferEscapeSequences(stdin, guarded, this.backgroundQuery),
       stdout: createNullStdout(stdout),
       // Debug mode disables Ink's throttling, so each frame is written as soon as React commits it.
       debug: true,
       exitOnCtrlC: false,
       patchConsole: false,
     });
+    if (this.theme.name === 'neutral' && !screenReader) this.backgroundQuery.sendOnce(stdout);
     this.options.watchdog?.start();
     this.instance.waitUntilExit().catch((error: Error) => this.onError(error));
   }
@@ -121,13 +133,24 @@ export class TerminalHost {
   /** Hands the terminal over to another program, and remounts the app afterwards. */
   async handOver(source: AppSource, use: () => Promise<void>): Promise<void> {
     this.isHandedOver = true;
+    if (this.backgroundQuery.pending) await this.backgroundQuery.pending;
     this.release();
     await pauseStdin(this.options.stdin);
     try {
-      await use();
+      if (!this.isClosed) await use();
     } finally {
       await this.openInForeground(source);
     }
+  }
+
+  /** Ignores input while a handover waits for a reply, because it's meant for the next program. */
+  private guardInput(source: AppSource): AppSource {
+    return {
+      subscribe: source.subscribe,
+      current: source.current,
+      press: (key) => this.isHandedOver || source.press(key),
+      gesture: (gesture) => this.isHandedOver || source.gesture(gesture),
+    };
   }
 
   private release(): void {

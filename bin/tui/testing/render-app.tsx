@@ -1,10 +1,10 @@
 import { render } from 'ink';
 import { onTestFinished } from 'vitest';
+import { detectTheme } from '../../theme/theme.ts';
 import { App } from '../app.tsx';
 import { createFixturePorts, type FixtureOptions, type FixturePorts } from '../fixture/ports.ts';
 import type { Size } from '../session/screen-context.ts';
 import { Session } from '../session/session.ts';
-import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
 import {
   createRecordingFrameBuffer,

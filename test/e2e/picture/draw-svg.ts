@@ -57,7 +57,7 @@ function drawText(run: Run, x: number, top: number, length: number): string {
  * Converts an index in the 256-color palette's color cube or grayscale ramp to hex. The terminal UI
  * uses no other colors.
  */
-function paletteToHex(palette: number): string {
+export function paletteToHex(palette: number): string {
   const cubeIndex = palette - 16;
   const gray = 8 + 10 * (palette - 232);
   const channels =

@@ -34,7 +34,7 @@ function writePartialSolution(file: string): void {
 }
 
 it.runIf(hasTmux())("the README's screenshot is up to date (RECORD=1 updates it)", async () => {
-  const launch = `EDITOR=vi '${process.execPath}' '${cliPath}' launch`;
+  const launch = `COURSE_THEME=dark EDITOR=vi '${process.execPath}' '${cliPath}' launch`;
   const terminal = openTerminal(80, 25, folder, launch);
   try {
     await terminal.waitFor('Enter create');

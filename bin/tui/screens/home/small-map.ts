@@ -30,14 +30,14 @@ export function drawSmallMap(context: ScreenContext, selected: string | null): L
   const narrow = context.size.columns < 76;
   const component = (id: string) =>
     pickable(componentLabel(id, context, selected, narrow), 'part', id);
-  const [client, first, last] = narrow
-    ? [' ', '    ├── ', '    ╰── ']
-    : [' kubectl ── ', '              ├── ', '              ╰── '];
+  const [first, last] = narrow
+    ? ['    ├── ', '    ╰── ']
+    : ['              ├── ', '              ╰── '];
   const list = (...ids: string[]) =>
     ids.flatMap((id, index) => [span(index > 0 ? ' · ' : '', 'border'), ...component(id)]);
   return [
     [
-      span(client, 'border'),
+      ...(narrow ? [span(' ')] : [span(' kubectl', 'muted'), span(' ── ', 'border')]),
       ...component('apiserver'),
       span(' ── ', 'border'),
       ...component('etcd'),

@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
 import { line, span } from '../../text/line.ts';
-import { paintLine } from './text/paint.ts';
-import { detectTheme, themeNames } from './theme.ts';
+import { paintLine } from '../tui/text/paint.ts';
+import { detectTheme } from './theme.ts';
 
 const xterm = { TERM: 'xterm-256color' };
 
 it.each([
-  [{ ...xterm }, 'dark', 256],
+  [{ ...xterm }, 'neutral', 256],
   [{ ...xterm, NO_COLOR: '1' }, 'plain', 256],
-  [{ ...xterm, NO_COLOR: '' }, 'dark', 256],
+  [{ ...xterm, NO_COLOR: '' }, 'neutral', 256],
   [{ ...xterm, FORCE_COLOR: '0' }, 'plain', 256],
   [{ ...xterm, COURSE_THEME: 'light' }, 'light', 256],
-  [{ ...xterm, COURSE_THEME: 'safe' }, 'dark-safe', 256],
-  [{ ...xterm, COURSE_THEME: 'safe', COLORFGBG: '0;15' }, 'light-safe', 256],
-  [{ ...xterm, COLORFGBG: '15;0' }, 'dark', 256],
-  [{ ...xterm, COURSE_THEME: 'mauve' }, 'dark', 256],
-  [{ TERM: 'linux' }, 'dark', 16],
+  [{ ...xterm, COURSE_THEME: 'safe' }, 'neutral', 256],
+  [{ ...xterm, COURSE_THEME: 'light-safe' }, 'light', 256],
+  [{ ...xterm, COLORFGBG: '15;0' }, 'neutral', 256],
+  [{ ...xterm, COURSE_THEME: 'mauve' }, 'neutral', 256],
+  [{ TERM: 'linux' }, 'neutral', 16],
   [{ TERM: 'dumb' }, 'plain', 16],
 ] as const)('%o selects the %s theme with %i colors', (env, name, depth) => {
   expect(detectTheme(env)).toMatchObject({ name, depth });
@@ -45,11 +45,21 @@ it('writes no color codes when NO_COLOR is set', () => {
 });
 
 it('color-blind-safe themes use blue for pass and orange for fail', () => {
-  for (const name of themeNames.filter((each) => each.endsWith('safe'))) {
-    const theme = detectTheme({ ...xterm, COURSE_THEME: name });
-    expect(theme.styles.pass.color?.[0]).toBe(32);
-    expect(theme.styles.fail.color?.[0]).toBe(166);
+  for (const name of ['safe', 'dark-safe', 'light-safe']) {
+    const { styles } = detectTheme({ ...xterm, COURSE_THEME: name });
+    expect(styles.pass).toEqual(styles.accent);
+    expect(styles.fail?.color?.[0]).toBe(166);
   }
+});
+
+it.each([
+  [{}, 'light'],
+  [{ COLORFGBG: '15;0' }, 'light'],
+  [{ COURSE_THEME: 'safe' }, 'light'],
+  [{ COURSE_THEME: 'dark' }, 'dark'],
+  [{ NO_COLOR: '1' }, 'plain'],
+])('%o selects the %s theme in a terminal that reports white', (env, name) => {
+  expect(detectTheme({ ...xterm, ...env }, [255, 255, 255]).name).toBe(name);
 });
 
 it('uses basic color codes on 16-color terminals', () => {
