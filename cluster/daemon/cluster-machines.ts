@@ -58,6 +58,7 @@ export class ClusterMachines {
   readonly policies: PolicyUpdater;
   readonly #listeners: ServiceListeners;
   readonly #curlrc: Curlrc;
+  #ingressEndpoints: readonly HostEndpoint[] = [];
   #isClosed = false;
   #services: readonly NetworkService[] = [];
   #apiServerPort: number | undefined;
@@ -185,6 +186,12 @@ export class ClusterMachines {
     this.#apiServerPort = port;
   }
 
+  /** Tells curl where the address that Ingresses show is really served. */
+  setIngressEndpoints(endpoints: readonly HostEndpoint[]): Promise<void> {
+    this.#ingressEndpoints = endpoints;
+    return this.#syncListeners();
+  }
+
   /** Sets the DNS server that Pods use from now on. */
   setNameServer(server: NameServer): void {
     this.#network.setNameServer(server);
@@ -230,7 +237,7 @@ export class ClusterMachines {
     );
     const allTargets = [...targets, ...hostPorts].filter(({ address }) => address !== '');
     this.reachable = await this.#listeners.sync(allTargets);
-    if (!this.#isClosed) this.#curlrc.update(this.reachable);
+    if (!this.#isClosed) this.#curlrc.update([...this.reachable, ...this.#ingressEndpoints]);
   }
 
   /**

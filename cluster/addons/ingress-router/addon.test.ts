@@ -1,14 +1,30 @@
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 import type { AddonContext } from '../addon.ts';
 import { ingressRouter } from './addon.ts';
 
+const machines = { setIngressEndpoints: vi.fn() };
+
+it('tells curl where ports 80 and 443 of the address that Ingresses show are served', async () => {
+  const { use, httpsPort, close } = await ingressRouter.open({
+    machines,
+  } as unknown as AddonContext);
+  await close();
+  expect(machines.setIngressEndpoints.mock.lastCall![0]).toMatchObject([
+    { target: { address: '127.0.0.1', port: 80 }, at: { port: Number(/:(\d+)/.exec(use)![1]) } },
+    { target: { address: '127.0.0.1', port: 443 }, at: { port: httpsPort } },
+  ]);
+});
+
 it('a second cluster on the same machine listens on another port and reports it', async () => {
   const createContext = (name: string) =>
-    ({ callComponent: async () => ({ status: 404, message: name }) }) as unknown as AddonContext;
+    ({
+      machines,
+      callComponent: async () => ({ status: 404, message: name }),
+    }) as unknown as AddonContext;
   const opened = [
     await ingressRouter.open(createContext('one')),
     await ingressRouter.open(createContext('two')),
@@ -27,7 +43,7 @@ it("serves the Secret's current certificate over HTTPS, or the default one as a 
   let secret: object | null = null;
   const callComponent = async (_: string, query: object) =>
     'serverName' in query ? secret : { status: 404, message: 'No rule.' };
-  const router = await ingressRouter.open({ callComponent } as unknown as AddonContext);
+  const router = await ingressRouter.open({ machines, callComponent } as unknown as AddonContext);
   const getServedCommonName = async (pair?: { cert: string; key: string }) => {
     secret = pair ? { certificate: btoa(pair.cert), key: btoa(pair.key) } : null;
     const target = { host: '127.0.0.1', port: router.httpsPort, servername: 'shop.example' };

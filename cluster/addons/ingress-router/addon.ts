@@ -32,6 +32,10 @@ export const ingressRouter: Addon = {
     ];
     const http = await listen(httpRouter, defaultPorts.http);
     const https = await listen(httpsRouter, defaultPorts.https);
+    await machines.setIngressEndpoints([
+      { target: { name: 'Ingress', address: host, port: 80 }, at: { host, port: http } },
+      { target: { name: 'Ingress', address: host, port: 443 }, at: { host, port: https } },
+    ]);
     return {
       use: `curl http://shop.localhost:${http}  (with an Ingress; HTTPS: ${https})`,
       httpsPort: https,
