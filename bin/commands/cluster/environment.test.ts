@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { getClusterEnvironment } from './environment.ts';
+import { getClusterEnvironment, getShellVariables } from './environment.ts';
 
 const client = { certificate: '/w/etcd/client.crt', key: '/w/etcd/client.key' };
 const cluster = { kubeconfig: '/w/kubeconfig', etcdFiles: { authority: '/w/etcd/ca.crt', client } };
@@ -12,6 +12,14 @@ it('points etcdctl at the client certificate that etcd requires', () => {
     ETCDCTL_CACERT: '/w/etcd/ca.crt',
     ETCDCTL_CERT: '/w/etcd/client.crt',
     ETCDCTL_KEY: '/w/etcd/client.key',
+  });
+});
+
+it('clears the variables that would send Helm to another cluster', async () => {
+  const running = { ...cluster, etcd: [], services: '', listReachable: async () => [] };
+  expect(await getShellVariables(running as unknown as RunningCluster)).toMatchObject({
+    HELM_KUBEAPISERVER: '',
+    HELM_KUBECONTEXT: '',
   });
 });
 

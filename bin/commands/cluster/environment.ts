@@ -3,6 +3,11 @@ import { quoteShellArg } from '../../../platform/index.ts';
 import { needsEtcdctlApiVariable } from './etcdctl-version.ts';
 import { getNoProxyVariables } from './no-proxy.ts';
 
+export type Variables = Readonly<Record<string, string>>;
+
+/** Helm prefers the HELM_KUBE variables with these endings to the kubeconfig, unless they're empty. */
+const helmOverrides = 'APISERVER CONTEXT TOKEN CAFILE ASUSER ASGROUPS TLS_SERVER_NAME'.split(' ');
+
 /**
  * Returns the environment variables that kubectl, etcdctl and curl use to find the cluster and
  * authenticate to it.
@@ -27,8 +32,15 @@ export function getClusterEnvironment(cluster: RunningCluster): Record<string, s
 export async function getShellVariables(cluster: RunningCluster): Promise<Record<string, string>> {
   return {
     ...getClusterEnvironment(cluster),
+    ...Object.fromEntries(helmOverrides.map((name) => [`HELM_KUBE${name}`, ''])),
+    HELM_NAMESPACE: '',
     ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   };
+}
+
+/** Returns a line for sh, zsh or fish for each variable. */
+export function formatExports(variables: Variables): string[] {
+  return Object.entries(variables).map(([name, value]) => `export ${name}=${quoteShellArg(value)}`);
 }
 
 /** Returns a line for sh, zsh or fish that puts this directory first on the PATH. */

@@ -19,7 +19,7 @@ afterEach(() => {
 /** Runs a command line in a shell that has evaluated `cluster env` for each of these clusters. */
 function run(line: string, clusters = ['a', 'b', 'a']) {
   const fakeEtcdctl =
-    '#!/bin/sh\necho "$ETCDCTL_ENDPOINTS,$ETCDCTL_CACERT,$ETCDCTL_CERT,$ETCDCTL_KEY $#"\n';
+    '#!/bin/sh\necho "$ETCDCTL_ENDPOINTS,$ETCDCTL_CACERT,$ETCDCTL_CERT,$ETCDCTL_KEY$ETCDCTL_DISCOVERY_SRV$ETCDCTL_API $#"\n';
   writeFileSync(join(home, 'etcdctl'), fakeEtcdctl, { mode: 0o755 });
   const paths = clusters.map((name) =>
     prependPath(wrapEtcdctl({ kubeconfig: join(home, name, 'kubeconfig') })!),
@@ -50,6 +50,10 @@ it.each([' ', '='])(
     expect(stderr.match(/--cacert="\$ETCDCTL_CACERT"/g)).toHaveLength(1);
   },
 );
+
+it('ignores settings for another etcd', () => {
+  expect(run('ETCDCTL_API=2 ETCDCTL_DISCOVERY_SRV=work etcdctl').stdout).toBe('e,a,c,k 0\n');
+});
 
 it("writes no wrapper if etcdctl isn't installed", () => {
   expect(wrapEtcdctl({ kubeconfig: join(home, 'kubeconfig') })).toBeUndefined();

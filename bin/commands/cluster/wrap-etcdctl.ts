@@ -4,11 +4,23 @@ import type { RunningCluster } from '../../../cluster/index.ts';
 import { isInstalled } from './installed-programs.ts';
 
 /**
- * The script removes its own directory from the PATH before running etcdctl, so that even two
- * clusters' stacked wrappers end at the real one.
+ * The end of a wrapper script. It removes its own directory from the PATH before running the
+ * program of the same name, so that even stacked wrappers end at the real one.
  */
+export const execWrappedProgram = `rest=$PATH: others=
+while [ -n "$rest" ]; do
+  folder=\${rest%%:*} rest=\${rest#*:}
+  [ "$folder/\${0##*/}" -ef "$0" ] || others=$others:$folder
+done
+PATH=\${others#:} exec "\${0##*/}" "$@"
+`;
+
 const wrapperScript = `#!/bin/sh
+# These would be meant for another etcd.
+unset ETCDCTL_DISCOVERY_SRV ETCDCTL_USER ETCDCTL_PASSWORD
+[ "$ETCDCTL_API" = 3 ] || unset ETCDCTL_API
 # etcdctl rejects a flag if its variable is also set. This script lets the flag win.
+endpoints=$ETCDCTL_ENDPOINTS
 for word; do
   case "$word" in
     --) break;;
@@ -18,16 +30,10 @@ for word; do
     --key|--key=*) unset ETCDCTL_KEY;;
   esac
   case "\${word#--cacert=}" in /etc/kubernetes/*/ca.crt)
-    [ -e "\${word#--cacert=}" ] || echo 'This cluster has no /etc/kubernetes. Use --endpoints="\${ETCDCTL_ENDPOINTS%%,*}" --cacert="$ETCDCTL_CACERT" --cert="$ETCDCTL_CERT" --key="$ETCDCTL_KEY", or leave these flags out.' >&2
+    [ -e "\${word#--cacert=}" ] || echo 'This cluster has no /etc/kubernetes. Use --endpoints='"\${endpoints%%,*}"' --cacert="$ETCDCTL_CACERT" --cert="$ETCDCTL_CERT" --key="$ETCDCTL_KEY", or leave these flags out.' >&2
   esac
 done
-rest=$PATH: others=
-while [ -n "$rest" ]; do
-  folder=\${rest%%:*} rest=\${rest#*:}
-  [ "$folder/etcdctl" -ef "$0" ] || others=$others:$folder
-done
-PATH=\${others#:} exec etcdctl "$@"
-`;
+${execWrappedProgram}`;
 
 /**
  * Writes an `etcdctl` wrapper into the cluster's directory that lets `--endpoints` and the

@@ -117,7 +117,9 @@ export class GoalManager {
     return {
       check: async () => {
         const missing = await judge.check().catch((error: Error) => {
-          this.notices.report(`${error.message}\n${t('Run `exit` to return to the goal screen.')}`);
+          this.notices.announce(
+            `${error.message}\n\n${t('Run `exit` to return to the goal screen.')}`,
+          );
           throw error;
         });
         this.notices.report(missing);

@@ -1,22 +1,75 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createTempDir } from '../../../../test/support/create-temp-dir.ts';
 import { GoalNotices } from './goal-notices.ts';
 
 let notices: GoalNotices;
 let shown: string[];
+let folder: string;
+let isBusy: boolean;
 
 beforeEach(() => {
   vi.useFakeTimers();
   shown = [];
   notices = new GoalNotices();
   notices.report('0 of 2 Pods are ready.');
-  notices.attach((text) => text && shown.push(text.trim()));
+  folder = createTempDir('notices-');
+  isBusy = false;
+  notices.attach(folder, print);
 });
 afterEach(() => void vi.useRealTimers());
 
-function reportFor(seconds: number, missing: string | undefined): void {
-  notices.report(missing);
-  vi.advanceTimersByTime(seconds * 1000);
+/** Does what the shell does when it's woken. */
+function print(): void {
+  if (isBusy) return;
+  for (const path of [join(folder, 'notice'), join(folder, 'status')].filter(existsSync)) {
+    shown.push(readFileSync(path, 'utf8').trim());
+    rmSync(path);
+  }
 }
+
+function finishCommand(): void {
+  isBusy = false;
+  writeFileSync(join(folder, 'prompted'), '');
+}
+
+function reportFor(seconds: number, missing: string | undefined): void {
+  for (let second = 0; second < seconds; second++) {
+    notices.report(missing);
+    if (missing === undefined) return;
+    vi.advanceTimersByTime(1000);
+  }
+}
+
+it('gives the next command time to take effect', () => {
+  reportFor(2, 'The Pod was deleted.');
+  finishCommand();
+  reportFor(2, 'The Pod was deleted.');
+  expect(shown).toEqual([]);
+});
+
+it('shows a status that a long command held back, if it still holds', () => {
+  isBusy = true;
+  reportFor(5, 'The Pod was deleted.');
+  finishCommand();
+  reportFor(5, 'The Pod was deleted.');
+  expect(shown).toEqual(['Not yet: The Pod was deleted.']);
+});
+
+it.each([true, false])('repeats a status that comes back only after a command: %s', (hasRun) => {
+  reportFor(5, 'The Pod crashed.');
+  if (hasRun) finishCommand();
+  reportFor(1, 'The Pod is starting.');
+  reportFor(5, 'The Pod crashed.');
+  expect(shown).toHaveLength(hasRun ? 2 : 1);
+});
+
+it("doesn't mistake a name for a count", () => {
+  reportFor(5, 'node-1 is cordoned.');
+  reportFor(5, 'node-2 is cordoned.');
+  expect(shown).toHaveLength(2);
+});
 
 it('says once why a shortcut was rejected', () => {
   reportFor(5, 'The Pod was deleted.');

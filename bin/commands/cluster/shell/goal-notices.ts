@@ -1,53 +1,91 @@
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { t } from '../../../../text/messages.ts';
+import { formatColored } from '../../../terminal.ts';
 import { formatMissing, renderMarkdown } from '../goal/wording.ts';
-import type { Notify } from './shell.ts';
+import type { NoticeFile } from './notice-hook.ts';
 
 /** A fix passes through several states on its way, and those aren't worth an interruption. */
 const settleTimeMs = 3000;
 
 /** Decides which results of a goal's checks to show in its shell. */
 export class GoalNotices {
-  private notify: Notify | undefined;
+  private shell: { readonly folder: string; readonly wake: () => void } | undefined;
   private latest: string | undefined;
   private shown = '';
-  private timer: NodeJS.Timeout | undefined;
+  private isDue = false;
+  private hasPromptedSinceShown = false;
+  /** When the status last changed or a command last finished. */
+  private quietSince = 0;
 
   get isAttached(): boolean {
-    return this.notify !== undefined;
+    return this.shell !== undefined;
   }
 
-  attach(notify: Notify): void {
-    this.notify = notify;
+  attach(folder: string, wake: () => void): void {
+    this.shell = { folder, wake };
     this.shown = '';
+    this.isDue = false;
   }
 
   detach(): void {
-    this.notify = undefined;
-    clearTimeout(this.timer);
+    this.shell = undefined;
   }
 
-  /** Takes what the goal still needs, or undefined once it's reached. */
+  /** Takes each check's result: what the goal still needs, or undefined once it's reached. */
   report(missing: string | undefined): void {
-    const { notify, latest: previous = missing } = this;
+    const previous = this.latest ?? missing ?? '';
     this.latest = missing;
-    if (!notify || (missing && withoutCounts(missing) === withoutCounts(previous!))) return;
-    clearTimeout(this.timer);
-    if (missing === undefined) {
-      notify(
-        renderMarkdown(
-          `**${t("✓ You've reached the goal.")}** ${t('Run `exit` to see what happened.')}`,
-        ),
+    if (!this.shell) return;
+    if (missing !== undefined) this.updateStatus(missing, previous);
+    else
+      this.announce(
+        `**${t("✓ You've reached the goal.")}** ${t('Run `exit` to see what happened.')}`,
       );
-      return;
+  }
+
+  /** Shows Markdown that stays true whatever command is running. */
+  announce(text: string): void {
+    if (!this.shell) return;
+    this.take('status');
+    this.send('notice', renderMarkdown(text));
+  }
+
+  private updateStatus(missing: string, previous: string): void {
+    const hasChanged = withoutCounts(missing) !== withoutCounts(previous);
+    const hasPrompted = existsSync(join(this.shell!.folder, 'prompted'));
+    if (hasChanged || hasPrompted) {
+      const wasWithdrawn = this.take('status');
+      if (wasWithdrawn) this.shown = '';
+      if (this.take('prompted')) this.hasPromptedSinceShown = true;
+      this.isDue ||= hasChanged || wasWithdrawn;
+      this.quietSince = Date.now();
     }
-    notify('');
-    this.timer = setTimeout(() => {
-      notify(formatMissing(this.latest!, this.shown));
-      this.shown = this.latest!;
-    }, settleTimeMs);
+    if (!this.isDue || Date.now() - this.quietSince < settleTimeMs) return;
+    // An attempt that ends in the same status deserves an answer, but a crash loop doesn't.
+    const repetition = this.hasPromptedSinceShown ? formatMissing(missing) : '';
+    const text = formatMissing(missing, this.shown) || repetition;
+    if (text) this.send(missing.startsWith('✓') ? 'notice' : 'status', text);
+    this.shown = missing;
+    this.isDue = false;
+    this.hasPromptedSinceShown = false;
+  }
+
+  private send(file: NoticeFile, text: string): void {
+    writeFileSync(join(this.shell!.folder, file), formatColored(text));
+    this.shell!.wake();
+  }
+
+  /** Removes a file, and returns whether it existed. */
+  private take(file: NoticeFile): boolean {
+    const path = join(this.shell!.folder, file);
+    const exists = existsSync(path);
+    rmSync(path, { force: true });
+    return exists;
   }
 }
 
+/** Keeps the digits in names such as `web-1` and `web:2`. */
 function withoutCounts(text: string): string {
-  return text.replace(/\d+/g, '');
+  return text.replace(/(?<![\w:-])\d+/g, '');
 }

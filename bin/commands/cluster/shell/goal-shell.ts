@@ -3,15 +3,14 @@ import { delimiter } from 'node:path';
 import { parse } from 'yaml';
 import { type Goal, getThrowawayCluster } from '../../../../cluster/index.ts';
 import { restoreEditor } from '../../../../learner/index.ts';
-import { isScreenReader, printColored } from '../../../terminal.ts';
+import { formatColored, isScreenReader } from '../../../terminal.ts';
 import { requireCluster } from '../current-cluster.ts';
 import { getShellVariables } from '../environment.ts';
 import { renderMarkdown } from '../goal/wording.ts';
 import { isInstalled } from '../installed-programs.ts';
 import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import type { GoalNotices } from './goal-notices.ts';
-import { prepareShell } from './prepare-shell.ts';
-import { getUserShell, runShell } from './shell.ts';
+import { getUserShell, runShell } from './run-shell.ts';
 
 /** Runs a shell that shows `briefing` and `notices`, and where kubectl uses the goal's namespace. */
 export async function runGoalShell(
@@ -25,21 +24,21 @@ export async function runGoalShell(
   const variables = {
     ...(await getShellVariables(cluster)),
     KUBECONFIG: overlayNamespace(cluster.kubeconfig, goal.name),
-    // `kubectl edit` would fall back to vi, which doesn't show how to exit.
-    ...(!restoreEditor(process.env).EDITOR && isInstalled('nano') && { EDITOR: 'nano' }),
   };
   // Only these three shells can print a notice while they wait for a command.
-  const keepsShell = /\b(bash|zsh|fish)$/.test(getUserShell()) || !isInstalled('bash');
+  const keepsShell = /(^|\/)(bash|zsh|fish)$/.test(getUserShell()) || !isInstalled('bash');
   const program = keepsShell ? getUserShell() : 'bash';
   // Scrolling clears the screen without erasing the learner's earlier commands.
-  if (!isScreenReader(process.env))
-    process.stdout.write(`${'\n'.repeat(process.stdout.rows)}\u001b[H`);
-  printColored(renderMarkdown(briefing));
-  await runShell(
-    program,
-    (folder) => prepareShell(program, variables, folder, wrapEtcdctl(cluster), true),
-    { cwd: workspace, onStart: (notify) => notices.attach(notify) },
-  ).finally(() => notices.detach());
+  const clear = isScreenReader(process.env) ? '' : `${'\n'.repeat(process.stdout.rows)}\u001b[H`;
+  await runShell(program, {
+    variables,
+    // `kubectl edit` would fall back to vi, which doesn't show how to exit.
+    defaults: !restoreEditor(process.env).EDITOR && isInstalled('nano') ? { EDITOR: 'nano' } : {},
+    wrapTools: () => wrapEtcdctl(cluster),
+    greeting: clear + formatColored(renderMarkdown(briefing)),
+    cwd: workspace,
+    notices,
+  });
 }
 
 /**

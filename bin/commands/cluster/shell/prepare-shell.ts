@@ -1,136 +1,128 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { quoteShellArg } from '../../../../platform/index.ts';
-import { prependPath } from '../environment.ts';
+import { formatExports, prependPath, type Variables } from '../environment.ts';
+import { formatPin } from './pin-tools.ts';
 
-/** The arguments and environment for starting a shell. */
-export interface ShellInvocation {
-  readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
+/** What a shell needs once the user's startup files have finished. */
+export interface ShellSetup {
+  /** A temporary directory for the generated files. */
+  readonly folder: string;
+  readonly variables: Variables;
+  /** The directories that stay first on the PATH. */
+  readonly path: string;
+  /** The file that the user's startup files get as their standard input. */
+  readonly input: string;
+  /** Code that runs last, and only if the shell is connected. */
+  readonly onConnected: string;
+  /** Only bash and sh support this. */
+  readonly skipsUserFiles: boolean;
+}
+
+interface ShellInvocation {
+  readonly args?: readonly string[];
+  readonly env?: Variables;
 }
 
 /**
- * Prepares a shell in which these variables override both the user's rc files and tools such as
- * direnv that set variables at each prompt. Many users set KUBECONFIG that way, and their commands
- * would otherwise hit another cluster, possibly a shared one. The generated rc files go in
- * `folder`, and `binDir` is put first on the PATH. With `showsNotices`, it prints its notice file.
+ * Writes startup files that run the user's own, then connect the shell and reconnect it at each
+ * prompt, after tools such as direnv. Returns undefined if we can't do that in this shell.
  */
-export function prepareShell(
-  shell: string,
-  variables: Readonly<Record<string, string>>,
-  folder: string,
-  binDir?: string,
-  showsNotices = false,
-): ShellInvocation {
-  const exports = Object.entries(variables).map(
-    ([name, value]) => `export ${name}=${quoteShellArg(value)}`,
-  );
-  const restoreFunction = `__course_keep() { local code=$?; ${exports.join('; ')}; return $code; }`;
-  const path = binDir ? prependPath(binDir) : '';
-  const name = basename(shell);
-  const noticeHook = showsNotices ? formatNoticeHook(name, getNoticePath(folder)) : '';
-  if (name === 'bash') {
-    const file = join(folder, 'bashrc');
-    writeFileSync(
-      file,
-      ['[ -f ~/.bashrc ] && . ~/.bashrc', path, restoreFunction, bashHook, noticeHook].join('\n'),
-    );
-    return { args: ['--rcfile', file], env: variables };
-  }
-  if (name === 'zsh') {
-    writeFileSync(join(folder, '.zshenv'), sourceUserZshFile('.zshenv', folder));
-    writeFileSync(
-      join(folder, '.zshrc'),
-      [
-        sourceUserZshFile('.zshrc'),
-        'unset COURSE_ZDOTDIR',
-        // The commands in tasks and manuals are pasted together with their comments.
-        'setopt interactive_comments',
-        path,
-        restoreFunction,
-        zshHook,
-        noticeHook,
-      ].join('\n'),
-    );
-    const userZdotdir = process.env.ZDOTDIR;
-    return {
-      args: [],
-      env: { ...variables, ZDOTDIR: folder, ...(userZdotdir && { COURSE_ZDOTDIR: userZdotdir }) },
-    };
-  }
-  if (name === 'fish') {
-    const events = '--on-event fish_prompt --on-event fish_preexec --on-variable PWD';
-    const fishInit = `function __course_keep ${events}; ${exports.join('; ')}; end; __course_keep; ${path}; ${noticeHook}`;
-    return { args: ['-C', fishInit], env: variables };
-  }
-  return {
-    args: [],
-    env: {
-      ...variables,
-      ...(binDir && { PATH: `${binDir}:${process.env.PATH}` }),
-      ...(noticeHook && { PS1: noticeHook }),
-    },
-  };
+export function prepareShell(program: string, setup: ShellSetup): ShellInvocation | undefined {
+  const name = basename(program);
+  if (name === 'zsh') return prepareZsh(setup);
+  if (name === 'fish') return prepareFish(setup);
+  if (!/^(ba|da|a|m?k)?sh$/.test(name)) return undefined;
+  const file = join(setup.folder, 'rc');
+  const userFile = name === 'bash' ? '~/.bashrc' : '"$ENV"';
+  const load = `[ ! -f ${userFile} ] || . ${userFile} <${quoteShellArg(setup.input)}`;
+  const lines = [
+    restoreVariable('ENV'),
+    terminalFunctions,
+    // With its default limits, the shell would truncate the user's history file.
+    setup.skipsUserFiles ? 'HISTSIZE= HISTFILESIZE=' : load,
+    formatConnect(setup, name === 'bash' ? bashHook : ''),
+  ];
+  writeFileSync(file, lines.join('\n'));
+  // With piped commands, bash reads BASH_ENV instead of our file.
+  return { args: name === 'bash' ? ['--rcfile', file] : [], env: { ENV: file, BASH_ENV: '' } };
 }
 
-export function getNoticePath(folder: string): string {
-  return join(folder, 'notice');
+/** Startup files often call these two, which expect the terminal on their standard input. */
+const terminalFunctions =
+  'stty() { command stty "$@" </dev/tty; }; tty() { command tty "$@" <&2; }';
+
+/** PROMPT_COMMAND can be an array in newer versions of bash, and is a string in older ones. */
+const bashHook = `if [ -n "\${PROMPT_COMMAND[1]+set}" ]; then PROMPT_COMMAND+=(__course_keep)
+else PROMPT_COMMAND="\${PROMPT_COMMAND:-:}"$'\\n'__course_keep; fi`;
+
+/** As in bash, a pasted command may have a comment, or brackets that match no file. */
+const zshHook = `setopt interactive_comments no_nomatch
+precmd_functions+=(__course_keep); chpwd_functions+=(__course_keep); preexec_functions+=(__course_keep)`;
+
+/** Returns code that connects any shell but fish, or exits it if a variable is read-only. */
+function formatConnect({ variables, path, onConnected }: ShellSetup, hook: string): string {
+  const exports = [...formatExports(variables), prependPath(path)].join(' && ');
+  return `(${exports}) || exit
+${exports}
+__course_keep() {
+  local code=$?
+  ${formatPin(variables)}
+  case $PATH in ${quoteShellArg(path)}:*) ;; *) ${prependPath(path)}; esac
+  return $code
+}
+unalias kubectl helm etcdctl 2>/dev/null || :
+unset -f kubectl helm etcdctl stty tty 2>/dev/null || :
+case $({ alias k || typeset -f k; } 2>/dev/null) in *kube*) alias k=kubectl; esac
+${hook}
+${onConnected}
+`;
 }
 
 /**
- * Returns code that prints and empties a file before each prompt, and on SIGWINCH, which is harmless
- * to any program. The shell does the printing, because only it knows whether a command such as an
- * editor is running, and how to redraw a half-typed line. Plain sh can only do it from its prompt.
+ * ZDOTDIR is restored at once, because other files derive paths such as HISTFILE from it. `sched`
+ * runs just before the first prompt, and unlike a hook, it can't be overwritten by accident.
  */
-function formatNoticeHook(shell: string, path: string): string {
-  const file = quoteShellArg(path);
-  const hasNotice = `[ -s ${file} ]`;
-  const print = `${hasNotice} && command cat ${file} && command rm -f ${file}`;
-  const printFunction = `__course_notice() { local code=$?; ${print}; return $code; }`;
-  // In bash, only a key binding can redraw the line. So if readline is active, the trap requests a
-  // status report from the terminal, whose reply acts as the key. Old versions can't bind it.
-  if (shell === 'bash')
-    return `${printFunction}; PROMPT_COMMAND+=$'\\n'__course_notice
-__course_wake() { ${hasNotice} && [[ $(stty -a) = *-icanon* ]] && printf '\\e[5n'; }
-if [ "$BASH_VERSINFO" -ge 5 ]; then
-  for __course_map in emacs vi vi-insert; do bind -m $__course_map -x '"\\e[0n": __course_notice'; done
-  trap __course_wake WINCH
-fi`;
-  if (shell === 'zsh')
-    return `${printFunction}; precmd_functions+=(__course_notice)
-TRAPWINCH() { ${hasNotice} && zle && zle -I && __course_notice; return 0; }`;
-  // fish repaints over anything printed near its prompt, so the notice becomes part of that.
-  if (shell === 'fish')
-    return `function fish_greeting; end
-functions -c fish_prompt __course_prompt
-function __course_notice; set -l code $status; ${hasNotice} && command cat ${file}; return $code; end
-function fish_prompt; __course_notice; __course_prompt; end
-function __course_seen --on-event fish_preexec; command rm -f ${file}; end
-function __course_wake --on-signal WINCH; commandline -f repaint; end`;
-  return `$(${print}; printf '$ ')`;
+function prepareZsh(setup: ShellSetup): ShellInvocation {
+  const script = `${restoreVariable('ZDOTDIR')}
+__course_connect() {
+exec <&$__course_stdin {__course_stdin}<&-
+${formatConnect(setup, zshHook)}
+}
+${terminalFunctions}
+exec {__course_stdin}<&0 <${quoteShellArg(setup.input)}
+[ ! -f "\${ZDOTDIR:-$HOME}/.zshenv" ] || . "\${ZDOTDIR:-$HOME}/.zshenv"
+if [[ -o interactive ]]; then sched +0 __course_connect; else __course_connect; fi`;
+  writeFileSync(join(setup.folder, '.zshenv'), script);
+  return { env: { ZDOTDIR: setup.folder } };
 }
 
-/**
- * Runs the hook after all other prompt commands. PROMPT_COMMAND can be an array in newer versions
- * of bash, and is a string in older ones.
- */
-const bashHook = `if [ "\${#PROMPT_COMMAND[@]}" -gt 1 ]; then PROMPT_COMMAND+=(__course_keep)
-else PROMPT_COMMAND="\${PROMPT_COMMAND:-:}"$'\\n'__course_keep; fi
-__course_keep`;
+/** fish gets a directory of its own, because `--no-config` would also disable its history. */
+function prepareFish({ folder, variables, path, input, onConnected }: ShellSetup): ShellInvocation {
+  const userDir = join(process.env.XDG_CONFIG_HOME || join(homedir(), '.config'), 'fish');
+  mkdirSync(join(folder, 'fish'));
+  for (const name of ['fish_variables', 'functions', 'completions'])
+    symlinkSync(join(userDir, name), join(folder, 'fish', name));
+  const script = `${restoreVariable('XDG_CONFIG_HOME', 'set -eg')}
+set -g __fish_config_dir ${quoteShellArg(userDir)}
+function stty; command stty $argv </dev/tty; end
+for file in $__fish_config_dir/conf.d/*.fish $__fish_config_dir/config.fish
+  [ -f $file ] && source $file <${quoteShellArg(input)}
+end
+function __course_keep --on-event fish_prompt --on-event fish_preexec --on-variable PWD
+  ${formatPin(variables, 'fish')}
+  string match -q ${quoteShellArg(`${path}:*`)} "$PATH" || ${prependPath(path)}
+end
+export KUBECONFIG=; __course_keep
+for name in kubectl helm etcdctl stty; functions -q $name && functions -e $name; end
+functions k | string match -q '*kube*' && alias k=kubectl
+${onConnected}`;
+  writeFileSync(join(folder, 'fish', 'config.fish'), script);
+  return { env: { XDG_CONFIG_HOME: folder } };
+}
 
-/** In zsh, the hook also runs on directory changes and before each command. */
-const zshHook = `precmd_functions+=(__course_keep); chpwd_functions+=(__course_keep); preexec_functions+=(__course_keep)
-__course_keep`;
-
-/**
- * Returns zsh code that sources the user's own startup file, then continues with the files in
- * `next`, if given.
- */
-function sourceUserZshFile(file: string, next?: string): string {
-  return [
-    'ZDOTDIR="$COURSE_ZDOTDIR"; [ -n "$ZDOTDIR" ] || ZDOTDIR="$HOME"',
-    `[ -f "$ZDOTDIR/${file}" ] && . "$ZDOTDIR/${file}"`,
-    ...(next ? [`COURSE_ZDOTDIR="$ZDOTDIR"; ZDOTDIR=${quoteShellArg(next)}`] : []),
-    '',
-  ].join('\n');
+function restoreVariable(name: string, unset = 'unset'): string {
+  const value = process.env[name];
+  return value === undefined ? `${unset} ${name}` : `export ${name}=${quoteShellArg(value)}`;
 }

@@ -1,0 +1,42 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { quoteShellArg } from '../../../../platform/index.ts';
+import { t } from '../../../../text/messages.ts';
+import { formatExports, type Variables } from '../environment.ts';
+import { isInstalled } from '../installed-programs.ts';
+import { execWrappedProgram } from '../wrap-etcdctl.ts';
+
+/**
+ * Returns code that sets the variables again. It allows the two changes to KUBECONFIG that lessons
+ * ask for: adding another workspace's cluster, and switching to the real apiserver.
+ */
+export function formatPin({ KUBECONFIG = '', ...others }: Variables, shell = 'sh'): string {
+  const own = quoteShellArg(KUBECONFIG);
+  const [added, real] = [':*/.course/cluster/kubeconfig', '*/.course/cluster/real.kubeconfig'];
+  const pin =
+    shell === 'fish'
+      ? `switch "$KUBECONFIG"; case ${own}'${added}' '${real}'; case '*'; export KUBECONFIG=${own}; end`
+      : `case \${KUBECONFIG-} in ${own}${added}|${real}) ;; *) export KUBECONFIG=${own}; esac`;
+  return [pin, ...formatExports(others)].join('; ');
+}
+
+/**
+ * Writes wrappers that set the variables again on each call, because a shell started inside ours
+ * reads the user's files without our hooks. Returns their directory. If cluster shells are nested,
+ * COURSE_SHELL is the innermost one's folder, and only its wrappers apply.
+ */
+export function pinTools(variables: Variables, folder: string): string {
+  const note = t('This shell ignores your KUBECONFIG. To use another file, pass --kubeconfig.');
+  const script = `#!/bin/sh
+if [ "$COURSE_SHELL" = ${quoteShellArg(folder)} ]; then
+  given=$KUBECONFIG
+  ${formatPin(variables)}
+  [ "$KUBECONFIG" = "$given" ] || echo ${quoteShellArg(note)} >&2
+fi
+${execWrappedProgram}`;
+  const binDir = join(folder, 'bin');
+  mkdirSync(binDir);
+  for (const tool of ['kubectl', 'helm', 'etcdctl'].filter(isInstalled))
+    writeFileSync(join(binDir, tool), script, { mode: 0o755 });
+  return binDir;
+}
