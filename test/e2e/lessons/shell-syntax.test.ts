@@ -1,7 +1,7 @@
 // Other tests run the commands that we print in bash. This one checks that zsh and fish would pass
 // the same arguments and input to the same programs, which are all fakes.
 import { spawnSync } from 'node:child_process';
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { isInstalled } from '../../../bin/commands/cluster/installed-programs.ts';
@@ -9,7 +9,11 @@ import { createTempDir } from '../../support/create-temp-dir.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const pages = ['lessons/*/*/en.md', 'cluster/goals/*/goal.md', 'docs/{cluster,goals}.md'];
+const pages = ['lessons', 'cluster/goals', 'docs'].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .map((path) => join(folder, path))
+    .filter((path) => /\/(en|goals?|cluster)\.md$/.test(path)),
+);
 const programs =
   'kubectl etcdctl helm curl wget dig npx openssl sh awk base64 cut grep head sed sort tail tr uniq wc mkdir gunzip pgrep pkill ps xargs'.split(
     ' ',
@@ -58,7 +62,7 @@ it.runIf(hasShells)('every printed command means the same in bash, zsh and fish'
   for (const folder of ['bin', 'base', 'wedding']) mkdirSync(join(cwd, folder));
   writeFileSync(join(cwd, 'nora.csr'), '');
   for (const name of programs) writeFileSync(join(cwd, 'bin', name), fake, { mode: 0o755 });
-  const commands = [...new Set(globSync(pages, { cwd: root }).flatMap(listCommands))];
+  const commands = [...new Set(pages.flatMap(listCommands))];
   expect(commands.length).toBeGreaterThan(100);
   const bash = runAll('bash', commands, cwd);
   expect.soft(commands.filter((_, index) => !bash[index]?.endsWith(' exit 0'))).toEqual([]);
