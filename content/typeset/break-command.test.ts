@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { courseRoot } from '../../grader/index.ts';
 import { readLessons } from '../lessons.ts';
 import { breakCommand } from './break-command.ts';
@@ -37,4 +38,14 @@ it('keeps every lesson command valid after wrapping', () => {
   });
   expect(stderr.toString()).toBe('');
   expect(status).toBe(0);
+});
+
+it('keeps the meaning of every piped manifest at any width', () => {
+  const read = (command: string): unknown =>
+    parse(/(['"])(.*)\1/s.exec(command)![2]!.replaceAll('\\n', '\n'));
+  const piped = commands.filter((command) => /^printf .*\| kubectl/.test(command));
+  expect(piped).not.toEqual([]);
+  for (const command of piped)
+    for (let width = 40; width <= 120; width += 4)
+      expect(read(breakCommand(command, width).join('\n'))).toEqual(read(command));
 });
