@@ -25,7 +25,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .showHelpAfterError('(run course --help to list the commands)')
     .addHelpText(
       'after',
-      '\nExit codes: 0 success, 1 not passed, 2 usage error, 70 internal error.\nTo get started:  npx course launch',
+      '\nExit codes: 0 success, 1 not passed, 2 usage error, 70 internal error,\n130 cancelled.\nTo get started:  npx course launch',
     );
 
   // A clone lacks .course/, and an old backup has an outdated one. Fix that before any command.

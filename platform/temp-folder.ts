@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { onExit } from 'signal-exit';
 
 const folders = new Set<string>();
-let hasExitHook = false;
+let removeExitHook: (() => void) | undefined;
 
 /** Creates a private directory that lasts until `removeTempFolder`, or until the process exits. */
 export function createTempFolder(prefix: string, parent: string = tmpdir()): string {
@@ -13,9 +13,7 @@ export function createTempFolder(prefix: string, parent: string = tmpdir()): str
 
 /** Deletes a directory even if a signal ends the process, which skips `finally`. Returns its path. */
 export function removeAtExit(folder: string): string {
-  // The hook stays for good, because removing it drops a signal that Node hasn't delivered yet.
-  if (!hasExitHook) onExit(removeAll);
-  hasExitHook = true;
+  removeExitHook ??= onExit(removeAll);
   folders.add(folder);
   return folder;
 }
@@ -23,6 +21,15 @@ export function removeAtExit(folder: string): string {
 export function removeTempFolder(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   folders.delete(folder);
+  // Let the event loop deliver a waiting signal first, or it would be lost with the hook.
+  setImmediate(() => setImmediate(releaseSignals));
+}
+
+/** While the hook is installed, Ctrl+C has to wait for the event loop. */
+function releaseSignals(): void {
+  if (folders.size > 0) return;
+  removeExitHook?.();
+  removeExitHook = undefined;
 }
 
 function removeAll(): void {

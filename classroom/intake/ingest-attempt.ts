@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import type { LocatedAttempt } from './attempt.ts';
 import type { CommitHistory } from './commit-history.ts';
@@ -55,6 +56,8 @@ export function ingestAttempt(
   history?: CommitHistory,
 ): Promise<AttemptContents> {
   const read = async (triesLeft: number, imported = noImports): Promise<AttemptContents> => {
+    // Reading a folder never waits, so a large class would otherwise keep Ctrl+C from being handled.
+    await setImmediate();
     mkdirSync(trees, { recursive: true });
     const archiveDir = removeAtExit(join(trees, `.new-${randomUUID()}`));
     const files = new FileCollector(archiveDir, imported, history);

@@ -44,12 +44,13 @@ export async function unpack(
     renameSync(tempFolder, to);
     return wallTimes;
   } catch (error) {
-    removeTempFolder(tempFolder);
     if (error instanceof ClassInputError) throw error;
     throw new ClassInputError(
       `Can't unpack ${archive}: ${describeUnpackError(error as Error)}.`,
       'Download it again, or unpack it yourself and pass the path of the new folder.',
     );
+  } finally {
+    removeTempFolder(tempFolder);
   }
 }
 

@@ -1,4 +1,3 @@
-import { constants } from 'node:os';
 import { findCluster } from '../../../cluster/index.ts';
 import { issuesUrl, type ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
@@ -23,7 +22,6 @@ import { builtWords, findDueEnding, type LearnerContext } from '../../../present
 import { line, renderLines, wrapLine } from '../../../text/index.ts';
 import { joinSentences, t } from '../../../text/messages.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
-import { exitWithSighup } from '../../exit-with-sighup.ts';
 import { getLaunchCommand } from '../../npx-warning.ts';
 import { getTerminalInfo, printText } from '../../terminal.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
@@ -61,10 +59,8 @@ export function printExitSummary(
   if (context.session?.notices.notice)
     printText(`${context.session.notices.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.success;
-  if ('signal' in reason) {
-    if (reason.signal === constants.signals.SIGHUP) exitWithSighup();
-    process.exit(128 + reason.signal);
-  }
+  // An editor or a shell may still be running, and would keep this process alive.
+  if ('exitCode' in reason) process.exit(reason.exitCode);
   printText(
     t(
       'The UI crashed: {reason}\nYour work is safe. Please report this bug and include the last lines of\n  {logPath}\n',

@@ -41,7 +41,7 @@ export class TerminalHost {
   private readonly frameBuffer: FrameBuffer;
   private instance: Instance | null = null;
   /** Whether another program currently has the terminal. */
-  isHandedOver = false;
+  private isHandedOver = false;
   private isClosed = false;
   /** The number of SIGCONT signals received. */
   private resumeCount = 0;

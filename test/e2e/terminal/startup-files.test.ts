@@ -157,8 +157,22 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
     await terminal.waitFor('Warning');
     terminal.send('kubectl', 'Enter');
     expect(await terminal.waitFor("uses /it's ours")).not.toContain('Connected');
+    expect(terminal.screen()).toMatch(/^Not connected yet/);
     terminal.send('exit', 'Enter');
     await terminal.waitFor(/ended with|plain bash/);
+  });
+
+  it.each([
+    ['student', 'student'],
+    ['work', 'admin'],
+    ['student:work', 'admin'],
+  ])('only allows other files for the same server: KUBECONFIG=%s uses %s', (given, used) => {
+    const [ours, work] = ['course', 'work'].map((name) => `    server: https://${name}.invalid`);
+    const cwd = createHome({ admin: ours, student: ours, work });
+    const line = `echo 'KUBECONFIG=${given} kubectl' | ${formatCommand('bash', cwd)} admin`;
+    expect(spawnSync('sh', ['-c', line], { cwd, encoding: 'utf8' }).stdout).toContain(
+      `uses ${used}: .`,
+    );
   });
 
   it('uses the innermost cluster if shells are nested', async () => {

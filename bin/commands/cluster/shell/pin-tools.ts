@@ -23,15 +23,20 @@ export function formatPin({ KUBECONFIG = '', ...others }: Variables, shell = 'sh
 /**
  * Writes wrappers that set the variables again on each call, because a shell started inside ours
  * reads the user's files without our hooks. Returns their directory. If cluster shells are nested,
- * COURSE_SHELL is the innermost one's folder, and only its wrappers apply.
+ * COURSE_SHELL is the innermost one's folder, and only its wrappers apply. Another kubeconfig for
+ * the same server, such as one for testing RBAC, is left alone.
  */
 export function pinTools(variables: Variables, folder: string): string {
   const note = t('This shell ignores your KUBECONFIG. To use another file, pass --kubeconfig.');
   const script = `#!/bin/sh
+list_servers() (IFS=:; cat /dev/null $1 2>/dev/null | tr -d ' "' | sort -u | grep server:)
 if [ "$COURSE_SHELL" = ${quoteShellArg(folder)} ]; then
   given=$KUBECONFIG
   ${formatPin(variables)}
-  [ "$KUBECONFIG" = "$given" ] || echo ${quoteShellArg(note)} >&2
+  if [ "$KUBECONFIG" != "$given" ]; then
+    ours=$(list_servers "$KUBECONFIG") && [ "$(list_servers "$given")" = "$ours" ] &&
+      KUBECONFIG=$given || echo ${quoteShellArg(note)} >&2
+  fi
 fi
 ${execWrappedProgram}`;
   const binDir = join(folder, 'bin');

@@ -1,10 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { quoteShellArg } from '../../../../platform/index.ts';
+import { onExit } from 'signal-exit';
+import { createTempFolder, quoteShellArg, removeTempFolder } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
+import { handOverTerminal } from '../../../interrupt.ts';
 import { formatColored, printText } from '../../../terminal.ts';
 import type { Variables } from '../environment.ts';
 import { isInstalled } from '../installed-programs.ts';
@@ -38,6 +39,8 @@ export function getUserShell(): string {
  * with it, as after `exec zsh`, we try that shell, and then one without their files.
  */
 export async function runShell(program: string, options: ShellOptions): Promise<void> {
+  // If a startup file takes over the terminal, this is the last line before its prompt.
+  if (process.stdin.isTTY) printText(`${t('Not connected yet: loading your startup files …')}\n`);
   let failure = await tryShell(program, options);
   if (failure?.successor) failure = await tryShell(failure.successor, options);
   if (!failure) return;
@@ -55,7 +58,7 @@ async function tryShell(
   { variables, defaults, wrapTools, greeting, cwd, notices }: ShellOptions,
   skipsUserFiles = false,
 ): Promise<{ readonly successor: string | undefined } | undefined> {
-  const folder = mkdtempSync(join(tmpdir(), 'course-shell-'));
+  const folder = createTempFolder('course-shell-');
   const [input, versionsFile] = [join(folder, 'input'), join(folder, 'versions')];
   const greetingFile = join(folder, 'greeting');
   let timer: NodeJS.Timeout | undefined;
@@ -77,7 +80,9 @@ command cat ${quoteShellArg(greetingFile)}; command rm -f ${quoteShellArg(greeti
     const env = { ...process.env, ...defaults, ...pins, ...invocation?.env };
     const child = spawn(program, invocation?.args ?? [], { cwd, stdio: 'inherit', env });
     notices?.attach(folder, () => child.kill('SIGWINCH'));
-    const [, signal] = await once(child, 'exit');
+    // Otherwise, it would fight the user's own shell for the terminal.
+    const removeExitHook = onExit(() => void child.kill('SIGHUP'));
+    const [, signal] = await handOverTerminal(() => once(child, 'exit')).finally(removeExitHook);
     if (signal || !isStarting()) return undefined;
     return {
       successor: readFileSync(versionsFile, 'utf8')
@@ -87,7 +92,7 @@ command cat ${quoteShellArg(greetingFile)}; command rm -f ${quoteShellArg(greeti
   } finally {
     clearTimeout(timer);
     notices?.detach();
-    rmSync(folder, { recursive: true, force: true });
+    removeTempFolder(folder);
   }
 }
 

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { execa } from 'execa';
 import { expect, onTestFinished } from 'vitest';
@@ -9,6 +10,7 @@ import { findCluster } from '../../../../cluster/daemon/running-cluster.ts';
 import { goalLabel } from '../../../../cluster/goals/engine/goal-label.ts';
 import { saveSnapshot } from '../../../../cluster/servers/etcd/snapshot/save-snapshot.ts';
 import { builtFile } from '../../../../grader/bundle/built-file.ts';
+import { listDescendants } from '../../../../grader/sandbox/process-tree.ts';
 import { findKubernetesBinary } from '../../../support/find-kubernetes-binary.ts';
 import { reportSkipped } from '../../../support/report-skipped.ts';
 import type { TestHome } from './test-home.ts';
@@ -18,7 +20,7 @@ export interface Row {
   readonly command: string;
   readonly setUp?: (home: TestHome) => unknown;
   /** Text on the screen, or a condition. By default, it's when the command has started a process. */
-  readonly when?: string | ((home: TestHome) => boolean | Promise<boolean>);
+  readonly when?: string | RegExp | ((home: TestHome, pid: number) => boolean);
   /** Whether it reads lines, so that Ctrl+D cancels it too. */
   readonly isPrompt?: boolean;
   /** The line that ends a program to which the command has given the terminal, and so Ctrl+C. */
@@ -40,6 +42,12 @@ const writeEndless = (home: TestHome) => home.write(warmUp, endless);
 const keepsDraft = (home: TestHome) => expect(home.read(warmUp)).toBe(draft);
 const startCluster = (home: TestHome) => home.startCluster();
 const hasDaemon = (home: TestHome) => home.listProcesses().join().includes('cluster-program');
+
+/** Returns whether a process that the command has started has used a second of CPU time. */
+function hasBusyChild(_: TestHome, pid: number): boolean {
+  const args = ['-o', 'time=', '-p', listDescendants(pid).join()];
+  return /[1-9]/.test(spawnSync('ps', args, { encoding: 'utf8' }).stdout);
+}
 
 function passWarmUp(home: TestHome): void {
   home.write(warmUp, home.course('solution start/warm-up --unlock'));
@@ -122,7 +130,8 @@ const questions: readonly Row[] = [
       home.write('other.json', JSON.stringify({ title: 'Other', exercises: { 'etcd/watch': 1 } }));
     },
     when: 'Replace those grades?',
-    check: (home) => expect(home.course('class export --out results')).toContain('warm-up'),
+    check: (home) =>
+      expect(home.course('class export --out results --format json')).toContain('warm-up'),
   },
 ];
 
@@ -147,7 +156,7 @@ const learnerCommands: readonly Row[] = [
     'hint start/warm-up',
     'hand-in --from Student',
     'scene start/warm-up',
-  ].map((command) => ({ command, setUp: writeEndless })),
+  ].map((command) => ({ command, setUp: writeEndless, when: hasBusyChild })),
   ...[
     'trace etcd/raft-leader-election',
     'simulate etcd/mvcc-store --references',
@@ -165,7 +174,7 @@ const learnerCommands: readonly Row[] = [
 
 const clusterCommands: readonly Row[] = [
   { command: 'cluster up', when: hasDaemon },
-  { command: 'cluster blame --with controllers/replicaset' },
+  { command: 'cluster blame --with controllers/replicaset', when: hasBusyChild },
   { command: 'cluster check --references', when: ' checks', code: 130 },
   { command: 'cluster check --fresh', when: hasDaemon, code: 130 },
   {
@@ -196,8 +205,27 @@ const clusterCommands: readonly Row[] = [
       expect(items).toEqual([]);
     },
   },
-  { command: 'cluster shell', setUp: startCluster, when: 'connected', leaveWith: 'exit', code: 0 },
-  { command: 'cluster logs --follow', when: () => true, setUp: startCluster, code: 130 },
+  {
+    command: 'cluster shell',
+    setUp: startCluster,
+    when: /Run `exit`.*\n.*[$#]/s,
+    leaveWith: 'exit',
+    code: 0,
+  },
+  {
+    command: 'cluster logs --follow',
+    async setUp(home) {
+      const containers = [
+        { name: 'main', image: 'busybox', command: ['sh', '-c', 'echo Hello; sleep 600'] },
+      ];
+      await (await home.startCluster()).request('POST', '/api/v1/namespaces/default/pods', {
+        metadata: { name: 'talker' },
+        spec: { containers },
+      });
+    },
+    when: 'Hello',
+    code: 130,
+  },
   {
     command: 'cluster join --kubeconfig my-cluster/.course/cluster/kubeconfig',
     async setUp(home) {
@@ -220,7 +248,7 @@ const classCommands: readonly Row[] = [
   { command: gradeClass, setUp: writeClass, when: 'of 300 graded' },
   {
     command: `${gradeClass} --dry-run`,
-    setUp: (home) => writeClass(home, 2000),
+    setUp: (home) => writeClass(home, 1000),
     when: (home) => home.listTempFiles().length > 0,
   },
   {
@@ -237,6 +265,7 @@ const classCommands: readonly Row[] = [
       gradeSmallClass(home);
       home.write('late/start/warm-up.ts', endless);
     },
+    when: hasBusyChild,
   },
   { command: 'class mark --out results', setUp: gradeSmallClass, when: 'Ctrl+C', code: 0 },
   {

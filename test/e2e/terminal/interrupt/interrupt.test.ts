@@ -25,7 +25,7 @@ const ways = {
 type Way = keyof typeof ways;
 
 /** Every command is interrupted with Ctrl+C. The other ways run nightly, except for these. */
-const sample = ['quiz etcd/revisions', 'hand-in --out work.zip', 'cluster check --fresh'];
+const sample = ['quiz etcd/revisions', 'hand-in --out work.zip', 'cluster check --references'];
 
 function listWays({ isPrompt, leaveWith }: Row): Way[] {
   const all = Object.keys(ways) as Way[];
@@ -64,8 +64,8 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       const terminal = await start(home, row);
       const pid = Number(home.read('pid'));
       const { when = () => listDescendants(pid).length > 0 } = row;
-      if (typeof when === 'string') await terminal.waitFor(when);
-      else await expect.poll(async () => (await when(home)) || !isAlive(pid)).toBe(true);
+      if (typeof when !== 'function') await terminal.waitFor(when);
+      else await expect.poll(() => when(home, pid) || !isAlive(pid)).toBe(true);
       const children = listDescendants(pid);
       if (process.env.SHOW && !isAlive(pid)) console.log('TOO LATE');
 
@@ -94,7 +94,8 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
           return [...children.filter(isAlive), ...home.listProcesses()];
         })
         .toEqual([]);
-      if (way !== 'kill -9') expect(home.listTempFiles()).toEqual([]);
+      // After `kill -9`, only a running temporary cluster can still remove its files.
+      if (way !== 'kill -9' || row.when === ' checks') expect(home.listTempFiles()).toEqual([]);
     });
   }
 });
