@@ -1,5 +1,6 @@
 import * as kitModule from 'course/kit';
 import { passByValue } from './by-value/pass-by-value.ts';
+import { Transfer } from './by-value/transfer.ts';
 import { narrowExports } from './declared/narrow-exports.ts';
 import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
 import type { CompiledFunction, RealmHost } from './realm/realm-host.ts';
@@ -10,7 +11,17 @@ type Exports = Record<string, unknown>;
  * A plain copy is faster than the module namespace, which has a getter for each export. Without
  * `__esModule`, compiled code would give the kit a default export.
  */
-const kit = Object.freeze(Object.defineProperty({ ...kitModule }, '__esModule', { value: true }));
+function toModule(exported: Exports): Exports {
+  return Object.freeze(Object.defineProperty({ ...exported }, '__esModule', { value: true }));
+}
+
+const courseKit = toModule(kitModule);
+
+/** A solution gets its own copy of the kit's constants, because the course reads them too. */
+function copyKit(): Exports {
+  const entries = new Transfer('out', (live) => live).copy(Object.entries(courseKit));
+  return toModule(Object.fromEntries(entries as [string, unknown][]));
+}
 
 type Compile = RealmHost['compile'];
 
@@ -32,17 +43,17 @@ export function createModuleLoader(
   const loaded = new Map<string, { exports: Exports }>();
 
   function load({ file, code, types }: ModuleFile): Exports {
-    const exported = run(file, code);
+    const exported = run(file, code, types ? copyKit() : courseKit);
     return types ? narrowExports(exported, types) : exported;
   }
 
-  function run(file: string, code: string): Exports {
+  function run(file: string, code: string, kit: Exports): Exports {
     const cached = loaded.get(file);
     if (cached) return cached.exports;
     const module = { exports: {} as Exports };
     loaded.set(file, module);
     const body = compileModule(code, file);
-    body(module.exports, (specifier: unknown) => requireFrom(file, String(specifier)), module);
+    body(module.exports, (specifier: unknown) => requireFrom(file, String(specifier), kit), module);
     return module.exports;
   }
 
@@ -55,11 +66,11 @@ export function createModuleLoader(
     }
   }
 
-  function requireFrom(from: string, specifier: string): unknown {
+  function requireFrom(from: string, specifier: string, kit: Exports): unknown {
     if (specifier === 'course/kit') return kit;
     const response = query({ queryType: 'module', from, specifier }) as ModuleResponse;
     if ('rejected' in response) throw new ImportError(response.rejected);
-    const exported = run(response.file, response.code);
+    const exported = run(response.file, response.code, response.types ? copyKit() : kit);
     // Only an exercise's file has types, and only the course's code requires it with them. Their
     // calls stay inside this sandbox, so the channel doesn't copy the values.
     return response.types ? passByValue(exported, response.types) : exported;

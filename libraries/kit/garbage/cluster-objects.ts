@@ -47,6 +47,8 @@ export class ClusterObjects {
   readonly #cache = new Map<string, CacheEntry>();
   readonly #types: ApiResource<ResourceName>[] = Object.values(apiResources);
   #changes: ObjectChange[] = [];
+  /** The copies handed out since the last `takeChanges`, so that an object keeps its identity during a sync. */
+  #copies = new WeakMap<Stored, Stored>();
 
   constructor({ client, queue, informers, defined }: ClusterObjectsParts) {
     bindMethods(this, ClusterObjects);
@@ -64,12 +66,15 @@ export class ClusterObjects {
   takeChanges(): readonly ObjectChange[] {
     const changes = this.#changes;
     this.#changes = [];
+    this.#copies = new WeakMap();
     return changes;
   }
 
-  /** Returns the cached object, or undefined if it's gone or hasn't been seen yet. It's shared, so don't modify it. */
+  /** Returns a copy of the cached object, or undefined if it's gone or hasn't been seen yet. */
   get(uid: string): Stored | undefined {
-    return this.#cache.get(uid)?.object;
+    const object = this.#cache.get(uid)?.object;
+    if (object && !this.#copies.has(object)) this.#copies.set(object, copyForReader(object));
+    return object && this.#copies.get(object);
   }
 
   /**
@@ -90,7 +95,7 @@ export class ClusterObjects {
       entry.object.metadata.name === name &&
       (entry.object.metadata.namespace ?? '') === ownerNamespace;
     return isCachedOwner
-      ? entry.object
+      ? this.get(uid)
       : unlessGone(() => this.#client.get(type.resource, ownerNamespace, name) as Stored);
   }
 
@@ -143,7 +148,7 @@ export class ClusterObjects {
 
   #store(entry: CacheEntry): void {
     const { metadata } = entry.object;
-    const before = this.get(metadata.uid);
+    const before = this.#cache.get(metadata.uid)?.object;
     this.#cache.set(metadata.uid, entry);
     if (deepEqual(pickGcFields(before), pickGcFields(entry.object))) return;
     this.#recordChange(metadata.uid, metadata.ownerReferences);
@@ -158,6 +163,14 @@ export class ClusterObjects {
     this.#changes.push({ uid, owners: references.map((each) => each.uid) });
     this.#queue.add(uid);
   }
+}
+
+/** Copies only what garbage collection depends on, because one sync may read thousands of Pods. */
+function copyForReader(object: Stored): Stored {
+  const metadata = { ...object.metadata };
+  metadata.finalizers &&= [...metadata.finalizers];
+  metadata.ownerReferences &&= metadata.ownerReferences.map((each) => ({ ...each }));
+  return { ...object, metadata };
 }
 
 /** Returns the fields that affect garbage collection. */

@@ -22,7 +22,7 @@ function readyCondition({ status }: Pod) {
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less.
  */
 export function comparePodWorth(a: Pod, b: Pod, others: readonly Pod[], now: number): number {
-  const podsOnSameNode = (pod: Pod) => countByNode(others).get(nodeOf(pod)) ?? 0;
+  const podsOnSameNode = (pod: Pod) => countByNode(others, now).get(nodeOf(pod)) ?? 0;
   return (
     deletionCost(a) - deletionCost(b) ||
     podsOnSameNode(b) - podsOnSameNode(a) ||
@@ -32,15 +32,15 @@ export function comparePodWorth(a: Pod, b: Pod, others: readonly Pod[], now: num
   );
 }
 
-/** Cached, because a sort passes the same Pods repeatedly. */
-const nodeCountCache = new WeakMap<readonly Pod[], ReadonlyMap<string, number>>();
+/** Cached, because a sort passes the same Pods repeatedly. By a later `now`, the caller may have refilled the array. */
+const nodeCountCache = new WeakMap<readonly Pod[], { now: number; counts: Map<string, number> }>();
 
-function countByNode(pods: readonly Pod[]): ReadonlyMap<string, number> {
+function countByNode(pods: readonly Pod[], now: number): ReadonlyMap<string, number> {
   const cached = nodeCountCache.get(pods);
-  if (cached) return cached;
+  if (cached && cached.now === now) return cached.counts;
   const counts = new Map<string, number>();
   for (const pod of pods) counts.set(nodeOf(pod), (counts.get(nodeOf(pod)) ?? 0) + 1);
-  nodeCountCache.set(pods, counts);
+  nodeCountCache.set(pods, { now, counts });
   return counts;
 }
 

@@ -238,9 +238,18 @@ export const mutants: Mutant[] = [
     find: 'this.#objects.setOwners(dependent, others);',
     replace:
       'dependent.metadata.ownerReferences = others;\n      this.#objects.setOwners(dependent, others);',
-    fails: [
-      'Orphans > leaves the cached reference in place when removing it fails (rules 7 and 13)',
-    ],
+    fails: [],
+    equivalent: 'ClusterObjects hands out copies, so the cache stays intact',
+  },
+  {
+    name: 'remembers-an-orphan-before-the-write',
+    find: 'this.#objects.setOwners(dependent, others);',
+    replace: `const { get } = this.#objects;
+      const orphan = { ...dependent, metadata: { ...dependent.metadata, ownerReferences: others } };
+      this.#objects.get = (each) => (each === orphan.metadata.uid ? orphan : get(each));
+      this.#objects.setOwners(dependent, others);
+      this.#objects.get = get;`,
+    fails: ['Orphans > still counts a reference after removing it fails (rules 7 and 13)'],
   },
   {
     name: 'swallows-a-refusal-of-the-last-step',
@@ -280,7 +289,8 @@ export const mutants: Mutant[] = [
     name: 'changes-the-references-in-the-cache',
     find: 'return { ...reference, blockOwnerDeletion: false };',
     replace: 'reference.blockOwnerDeletion = false;\n  return reference;',
-    fails: ['Foreground > deletes a whole cycle of three objects'],
+    fails: [],
+    equivalent: 'ClusterObjects hands out copies, so the cache stays intact',
   },
   {
     name: 'keeps-dependents-that-are-gone',
@@ -351,7 +361,20 @@ export const mutants: Mutant[] = [
       object.metadata.ownerReferences = solid;
       this.#objects.setOwners(object, solid);
     }`,
-    fails: ['Absent owners > leaves the cached references unmodified when a write fails (rule 7)'],
+    fails: [],
+    equivalent: 'ClusterObjects hands out copies, so the cache stays intact',
+  },
+  {
+    name: 'removes-absent-owners-only-once',
+    find: 'if (solid.length > 0) this.#objects.setOwners(object, solid);',
+    replace: `const key = object.metadata.uid + object.metadata.resourceVersion;
+    this.tried ??= new Set();
+    if (solid.length > 0) {
+      if (this.tried.has(key)) return;
+      this.tried.add(key);
+      this.#objects.setOwners(object, solid);
+    }`,
+    fails: ['Absent owners > tries again to remove an absent owner after a write fails (rule 7)'],
   },
   {
     name: 'looks-for-a-cycle-in-the-first-dependent',

@@ -70,7 +70,7 @@ export function testAbsentOwners(): void {
     ).toEqual([]);
   });
 
-  it('leaves the cached references unmodified when a write fails (rule 7)', () => {
+  it('tries again to remove an absent owner after a write fails (rule 7)', () => {
     const world = createWorld({ b: {}, x: { owners: ['a', 'b'] } });
     world.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: serverError });
     world.trySync('x');

@@ -288,9 +288,7 @@ export function testForeground(): void {
     world.settle();
     world.delete('a', 'Foreground');
     world.settle();
-    expectRemaining(world, 'Rules 12 and 7: The three objects block each other in a cycle').toEqual(
-      [],
-    );
+    expectRemaining(world, 'Rule 12: The three objects block each other in a cycle').toEqual([]);
   });
 }
 

@@ -102,7 +102,7 @@ export function testOrphans(): void {
     }
   });
 
-  it('leaves the cached reference in place when removing it fails (rules 7 and 13)', () => {
+  it('still counts a reference after removing it fails (rules 7 and 13)', () => {
     const world = createWorld({ a: orphaning, x: { owners: ['a', 'gone'] } });
     world.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: serverError });
     world.trySync('a');

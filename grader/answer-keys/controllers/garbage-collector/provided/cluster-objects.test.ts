@@ -75,3 +75,28 @@ describe('ClusterObjects writes', () => {
     expect(cluster.writes.map(({ refused }) => refused)).toEqual([404, 404]);
   });
 });
+
+describe.each<[string, () => Stored]>([
+  ['get', () => get('a')],
+  ['findOwner', () => objects.findOwner(parseOwner('a'), get('a')) as Stored],
+])('an object from ClusterObjects.%s', (_, read) => {
+  beforeEach(() => {
+    store(createObject('a', { owners: ['!b'], finalizers: ['x/y'] }));
+    objects.takeChanges();
+  });
+
+  it('can be modified and written back without hiding the change', () => {
+    const references = read().metadata.ownerReferences!;
+    references[0]!.blockOwnerDeletion = false;
+    objects.setOwners(read(), references);
+    cluster.deliver();
+    expect(objects.takeChanges()).toHaveLength(1);
+  });
+
+  it('is the same during a sync, and fresh in the next one', () => {
+    expect(read()).toBe(get('a'));
+    read().metadata.finalizers!.pop();
+    objects.takeChanges();
+    expect(read().metadata.finalizers).toEqual(['x/y']);
+  });
+});
