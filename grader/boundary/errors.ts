@@ -12,7 +12,7 @@ export function rebuildError(
   data: Record<string, unknown>,
   className: string,
 ): Error {
-  const error = createStacklessError(message);
+  const error = createStacklessError(name === 'TypeError' ? rewordTypeError(message) : message);
   const prototype = errorPrototypes.get(className);
   if (prototype) Object.setPrototypeOf(error, prototype);
   define(error, 'stack', `${name}: ${message}`, false);
@@ -20,6 +20,18 @@ export function rebuildError(
     if (shouldCopyField(key, value)) define(error, key, value, true);
   if (error.name !== name) define(error, 'name', name, false);
   return error;
+}
+
+/**
+ * Removes what the learner never wrote from a runtime error: the variable that a compiler adds for
+ * an import, and the proxy that rejected a write to a frozen value.
+ */
+export function rewordTypeError(message: string): string {
+  return message
+    .replace(/\b(?:import_\w+|__module\d+)\./g, '')
+    .replace(/\(0 ?, ?([\w$]+)\)/g, '$1')
+    .replace(/'deleteProperty' on proxy: trap returned falsish for/, 'Cannot delete')
+    .replace(/'\w+' on proxy: trap returned falsish for/, 'Cannot assign to read only');
 }
 
 /**

@@ -27,14 +27,18 @@ export function getStepTarget(step: BatchStep): StepTarget {
 
 /**
  * Runs all steps in one round trip to the sandbox. Returns undefined if any target isn't in the
- * sandbox.
+ * sandbox. With a `description`, the call log shows that and none of the steps.
  */
-export function runRemoteBatch(steps: readonly BatchStep[]): BatchOutcome[] | undefined {
+export function runRemoteBatch(
+  steps: readonly BatchStep[],
+  description?: string,
+): BatchOutcome[] | undefined {
   const remotes = resolveTargets(steps);
   if (!remotes) return undefined;
   const { sender, message, labels } = prepareBatch(steps, remotes);
-  const summary = formatBatchSummary(steps, remotes);
-  const { frame: outcomes, text } = sender.sendBatch(message, { ...labels, summary });
+  const summary = description ?? formatBatchSummary(steps, remotes);
+  const hidesSteps = description !== undefined;
+  const { frame: outcomes, text } = sender.sendBatch(message, { ...labels, summary, hidesSteps });
   return outcomes.map((outcome, i) =>
     trackReads(decodeStepOutcome(outcome, text, sender), i, labels.readTracker),
   );

@@ -20,6 +20,7 @@ export interface Sender {
 
 /** Describes how a batch appears in the call log. */
 export interface BatchLabels {
+  readonly hidesSteps?: boolean;
   /** One line for the whole batch. Without it, each step is logged as a separate call. */
   readonly summary?: string;
   /** Returns a label for each step. Only called if a failure is about this batch. */

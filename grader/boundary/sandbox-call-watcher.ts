@@ -38,11 +38,11 @@ export class CallWatcher {
   /**
    * Runs and records a call. Nested calls that the suite makes during another call aren't recorded.
    */
-  watchCall(step: Call, args: readonly unknown[], work: () => unknown): unknown {
+  watchCall(step: Call, target: unknown, args: readonly unknown[], work: () => unknown): unknown {
     if (this.isInCall) return work();
     this.calls += 1;
     const method = step.op === 'call' ? step.method : null;
-    const callee = method ?? ('export' in step.on ? step.on.export : 'the returned function');
+    const callee = method ?? ('export' in step.on ? step.on.export : getName(target));
     const snapshots = snapshotArguments(args);
     this.depth += 1;
     try {
@@ -88,6 +88,11 @@ export class CallWatcher {
       return;
     }
   }
+}
+
+/** A method that's a class field is read first, and then called as a function. */
+function getName(target: unknown): string {
+  return String(Object(target).name).replace('bound ', '');
 }
 
 function describeValue(value: unknown): string {

@@ -113,12 +113,12 @@ class LearnerFile {
       case 'construct': {
         const args = this.decode(step.args, isPlain) as unknown[];
         const construct = () => new (target as Constructor)(...args);
-        return this.watcher ? this.watcher.watchCall(step, args, construct) : construct();
+        return this.watcher ? this.watcher.watchCall(step, target, args, construct) : construct();
       }
       case 'call': {
         const args = this.decode(step.args, isPlain) as unknown[];
         const value = this.watcher
-          ? this.watcher.watchCall(step, args, () => callTarget(target, step, args))
+          ? this.watcher.watchCall(step, target, args, () => callTarget(target, step, args))
           : callTarget(target, step, args);
         return step.copyBack ? { value, args } : value;
       }

@@ -199,13 +199,16 @@ export class Session implements Sender, CallbackSession {
     labelResult(this.labels, label, frame);
     call.threw = 'threw' in frame;
     call.returned = this.unwrapOutcome(frame, text);
+    // A method that's a class field is read first, and then called as a function.
+    if (request.op === 'read' && typeof call.returned === 'function')
+      this.labels.set(this.side.getRemoteId(call.returned) ?? 0, label);
     return call.returned;
   }
 
   /** Sends a batch and returns one encoded outcome per step, along with the reply's raw text. */
   sendBatch(
     batch: Batch,
-    { summary, getStepLabels, readTracker }: BatchLabels,
+    { summary, getStepLabels, readTracker, hidesSteps }: BatchLabels,
   ): ReceivedFrame<Outcome[]> {
     const { steps } = batch;
     const message = stringify(batch);
@@ -218,6 +221,7 @@ export class Session implements Sender, CallbackSession {
         throw new WireError('a batch returned the wrong number of results');
       return results.map(parseOutcome);
     });
+    if (hidesSteps) return { frame: outcomes, text };
     const texts = { message, text };
     const size = summary ? steps.length : countExecutedSteps(outcomes);
     const calls = () => createStepCalls(steps.slice(0, size), getStepLabels(), outcomes, texts);

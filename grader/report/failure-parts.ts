@@ -25,7 +25,7 @@ export interface FailureParts {
 
 /** The engine puts a diagnosed cause on the first line of a message. */
 const causePattern =
-  /^(?:Your file remembers|Your code (?:returned|gave) a Promise|`[^`]+` (?:changed its argument|threw |returned an error)).*/;
+  /^(?:Your file remembers|Your code (?:returned|gave) a Promise|Your code .*, but here it must throw|`[^`]+` (?:changed its argument|threw |returned an error)).*/;
 const randomInputPattern = /^Found with random input\./m;
 
 /**

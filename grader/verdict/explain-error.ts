@@ -120,6 +120,11 @@ function explainByType(error: unknown, context: FailureContext): Explanation {
 
 function explainLearnerError(error: Error, thrower: string | undefined): Explanation {
   if (isMissingMemberError(error)) return { ...noValues, message: formatAsSentence(error) };
+  if (error.name === 'WireError')
+    return {
+      ...noValues,
+      message: `The test can't read a value from your code: ${error.message}.`,
+    };
   const received = `${error.name}: ${error.message}`;
   const subject = thrower === undefined ? 'Your code' : `Your code called ${thrower}, which`;
   const message = toSentence(`${subject} threw ${received}`);

@@ -265,3 +265,46 @@ it.each([
   expect(lastRun.map(({ status }) => status)).toEqual(expected);
   expect(record.tests.at(-1)!.status).not.toBe('not-run');
 });
+
+describe('a failure names only what the learner can see', () => {
+  const warmUpWith = (code: string): Mistake => [
+    'const [best]',
+    `${code};\nconst [best]`,
+    "import { noResource } from 'course/kit';",
+  ];
+
+  it.each([
+    ['noResource()', 'TypeError: noResource is not a function'],
+    ['noResource.map()', 'TypeError: noResource.map is not a function'],
+    ['nodes.push(nodes); return nodes', "The test can't read a value from your code"],
+  ])('after %s', async (code, message) => {
+    expect((await findFailure('start/warm-up', warmUpWith(code))).message).toContain(message);
+  });
+
+  it('if a method is a class field', async () => {
+    const { message, did } = await findFailure('controllers/garbage-collector', [
+      'setOwners(uid: string, owners: readonly string[]): void {',
+      'setOwners = (uid, owners) => { owners.pop();',
+    ]);
+    expect(message).toContain('`setOwners` changed its argument `owners`');
+    expect(did.join()).not.toContain('returned function');
+  });
+
+  it("if the suite's helper passed the object that changed", async () => {
+    const { message } = await findFailure('controllers/garbage-collector', [
+      'this.#queue = parts.queue;',
+      `this.#queue = parts.queue;
+      this.sync = () => {};
+      parts.informers.configmaps.addEventHandler({ onAdd: (object) => { object.seen = true; } });`,
+    ]);
+    expect(message).not.toContain('argument');
+  });
+
+  it("if the suite's helper made the call", async () => {
+    const { tests } = await grade('controllers/garbage-collector', [
+      'return [...(this.#dependents',
+      'throw [...(this.#dependents',
+    ]);
+    expect(tests.flatMap(({ did }) => did).join('\n')).not.toMatch(/\.constructor|^it\(/m);
+  });
+});

@@ -13,8 +13,10 @@ export function addCauseToFailure(test: RawTest, cause: Cause, glossary: Glossar
     case 'memory':
       return prependMessage(test, describeLeftoverState(cause.variables));
     case 'error':
-      return replaceMessage(test, describeWrongError(cause.actual, cause.expected));
+      return replaceMessage(test, describeWrongError(cause.actual, cause.expected, glossary));
     case 'argument':
+      // The arguments of a suite's helper mean nothing to the learner, who may not have changed them.
+      if (!glossary.declares(cause.change.callee)) return test;
       return cause.isChecked
         ? replaceMessage(
             test,
@@ -84,16 +86,17 @@ const advice: Record<ChangedArgument['how'], string> = {
   deleted: deepCopyAdvice,
 };
 
-function describeWrongError(actual: CallError, expected: CallError): string {
+function describeWrongError(actual: CallError, expected: CallError, glossary: Glossary): string {
+  const subject = glossary.declares(actual.callee) ? `\`${actual.callee}\`` : 'Your code';
   const code = expected.code === null ? '' : ` with code ${expected.code}`;
   const expectedText = `${withArticle(`${expected.name}`)}${code}`;
   if (actual.how === 'returned')
-    return `\`${actual.callee}\` returned an error, but here it must throw ${expectedText}. Use \`throw\` instead of \`return\`.`;
+    return `${subject} returned an error, but here it must throw ${expectedText}. Use \`throw\` instead of \`return\`.`;
   if (actual.name === expected.name)
-    return `\`${actual.callee}\` threw an error that is only named \`${actual.name}\`, but here it must throw the one from \`course/kit\`. Callers check the error's class.`;
+    return `${subject} threw an error that is only named \`${actual.name}\`, but here it must throw the one from \`course/kit\`. Callers check the error's class.`;
   const detail = actual.message && ` (${actual.message})`;
   const actualText = actual.name === null ? actual.message : `${withArticle(actual.name)}${detail}`;
-  return `\`${actual.callee}\` threw ${actualText}, but here it must throw ${expectedText}. Callers check the error's class.`;
+  return `${subject} threw ${actualText}, but here it must throw ${expectedText}. Callers check the error's class.`;
 }
 
 function withArticle(name: string): string {

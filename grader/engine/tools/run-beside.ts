@@ -20,7 +20,7 @@ export function runBeside<Args extends unknown[], Result>(
     { on: 2 },
     { on: 3, args },
   ];
-  const outcome = (runRemoteBatch(steps) ?? runBatchLocally(steps)).at(-1)!;
+  const outcome = (runRemoteBatch(steps, '(steps not shown)') ?? runBatchLocally(steps)).at(-1)!;
   if ('error' in outcome) throw outcome.error;
   return outcome.value as Result;
 }

@@ -21,6 +21,12 @@ export class Glossary {
     );
   }
 
+  /** Returns whether the stub has this function, class or method, as opposed to a suite's helper. */
+  declares(name: string): boolean {
+    const names: string[] = this.texts.stub.match(/(?<=^export \w+ |^ {2}(?:static )?)\w+/gm) ?? [];
+    return names.includes(name);
+  }
+
   /**
    * Returns the stub's parameter names for `parse`, `new Store` or `store.put`. Returns undefined
    * if the stub has no such signature, or several that conflict.
