@@ -33,9 +33,9 @@ const [isolatedUnit, integration, isolatedIntegration] = [
  * directory that a school can replace.
  */
 const answerKeyEtcdTests = 'grader/answer-keys/*/*/etcd.test.ts';
-const siteTests = 'test/e2e/{site/**/*,differential/differential}.test.ts';
+const siteTests = 'test/e2e/{site/**/*,differential/*}.test.ts';
 /** These use no browser, or always Chromium. */
-const singleRunSiteTests = 'test/e2e/**/{differential,in-node,links}.test.ts';
+const singleRunSiteTests = 'test/e2e/**/{differential,frozen-arguments,in-node,links}.test.ts';
 const alwaysExcluded = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
 /**

@@ -89,11 +89,13 @@ class Boundary {
 
   private wrapFunction(target: Callable, type: FunctionType, direction: Direction): Callable {
     const boundary = this;
-    return function (...args) {
+    function wrapper(...args: unknown[]): unknown {
       boundary.passArguments(args, type, opposite[direction]);
       const result = new.target ? construct(target, args) : target(...args);
       return boundary.pass(result, type.result, direction);
-    };
+    }
+    // As under the grader, a callback has no `prototype`, whose cycle would trap a deep freeze.
+    return direction === 'in' ? (...args) => wrapper(...args) : wrapper;
   }
 
   private wrapObject(target: Data, members: DeclaredExports, fields: Transfer): object {
@@ -152,17 +154,14 @@ function toFunctionType(type: DeclaredType): FunctionType {
   return type?.kind === 'function' ? type : anyMethod;
 }
 
-/** An assignment replaces the getter with the assigned value. */
-function defineGetter(wrapper: object, name: string, get: () => unknown): void {
+/** An assignment replaces the getter with the assigned value, or its result if it's sealed. */
+function defineGetter(wrapper: object, name: string, read: () => unknown): void {
+  let get = read;
   function set(this: object, value: unknown) {
-    Object.defineProperty(this, name, {
-      value,
-      writable: true,
-      enumerable: true,
-      configurable: true,
-    });
+    const property = { value, writable: true, enumerable: true, configurable: true };
+    if (!defineProperty(this, name, property)) get = () => value;
   }
-  defineProperty(wrapper, name, { get, set, enumerable: true, configurable: true });
+  defineProperty(wrapper, name, { get: () => get(), set, enumerable: true, configurable: true });
 }
 
 function trackWrites(wrapper: object, group: CopyGroup): object {

@@ -47,7 +47,7 @@ export class Transfer implements CopyGroup {
     if (isArray(value)) return isOutput && value.length === 0 ? [] : this.copyData(value);
     if (getPrototypeOf(value) !== objectPrototype) return this.copyInstance(value);
     const contents = scanFields(value);
-    if (contents === 'methods') return this.wrap(value, this.direction);
+    if (contents === 'methods') return this.remember(value, this.wrap(value, this.direction));
     // An output without children can't be part of a cycle, so there's no need to remember it.
     return isOutput && contents === 'primitives' ? { ...value } : this.copyData(value);
   }
@@ -88,7 +88,7 @@ export class Transfer implements CopyGroup {
     }
     const { methods, getters } = getShape(value);
     const isLive = methods.length + getters.length > 0 || scanFields(value) === 'methods';
-    return isLive ? this.wrap(value, this.direction) : this.copyData(value);
+    return isLive ? this.remember(value, this.wrap(value, this.direction)) : this.copyData(value);
   }
 
   private copyBuiltIn(value: object): object | undefined {

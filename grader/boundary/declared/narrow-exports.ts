@@ -24,10 +24,11 @@ import {
   mapItems,
   mapList,
 } from './plain-values.ts';
-import { wrapProvidedObject } from './provided-object.ts';
+import { createViewProxy, type Key } from './view-proxy.ts';
 
 const { apply, construct, get, ownKeys, set } = Reflect;
-const { assign, create, getPrototypeOf, hasOwn, is, isExtensible } = Object;
+const { create, hasOwn, is } = Object;
+const { bind } = Function.prototype;
 const { isArray } = Array;
 
 type Method = () => unknown;
@@ -128,17 +129,14 @@ export class Narrower {
     if (!this.proxies.has(type)) this.proxies.set(type, new WeakMap());
     const cache = this.proxies.get(type)!;
     if (cache.has(value)) return cache.get(value)!;
-    const proxy = this.wrap(value, type, direction);
+    const proxy =
+      type.kind === 'function'
+        ? this.wrapFunction(value as Method, type, direction)
+        : this.wrapObject(value, type, direction);
     cache.set(value, proxy);
     this.originals[direction].set(proxy, value);
     if (isRemoteProxy(value)) registerProxy(proxy, getProxyShape(value));
     return proxy;
-  }
-
-  private wrap(value: object, type: FunctionType | LiveType, direction: Direction): object {
-    if (type.kind === 'function') return this.wrapFunction(value as Method, type, direction);
-    if (!type.isProvided) return this.wrapObject(value, type, direction);
-    return wrapProvidedObject(value, type, this.convert.bind(this));
   }
 
   private wrapFunction(target: Method, type: FunctionType, direction: Direction): object {
@@ -163,32 +161,55 @@ export class Narrower {
     return proxy;
   }
 
-  private wrapObject(target: object, { members, item }: LiveType, direction: Direction): object {
-    const typeOf = (name: string | symbol, value: unknown): DeclaredType => {
-      if (isArray(target)) return name in Array.prototype ? null : (item ?? null);
-      const isMethod = typeof value === 'function' && name !== 'constructor';
-      return lookUpType(members, name) ?? (isMethod ? anyMethod : null);
-    };
-    const isShown = (name: string | symbol) =>
-      direction === 'in' || isArray(target) || hasOwn(members, name);
-    return new Proxy(toExtensible(target), {
-      get: (_, name) => {
-        const value = get(target, name);
-        return this.convert(value, typeOf(name, value), direction);
+  /**
+   * An object that the course provides behaves like an object literal of arrow functions.
+   * `const { now } = clock` and `{ ...client }` then work the same on a suite's fake, the cluster's
+   * real object and an instance of another exercise's class.
+   */
+  private wrapObject(target: object, type: LiveType, direction: Direction): object {
+    const { members, isProvided = false } = type;
+    /** What the file last read or wrote, so that a property keeps its identity. */
+    const seen: Record<Key, { original: unknown; converted: unknown }> = create(null);
+    const isExposed = (name: Key) => isProvided && hasOwn(members, name) && name in target;
+    const isShown = (name: Key) => direction === 'in' || isArray(target) || hasOwn(members, name);
+    return createViewProxy(target, {
+      preview: direction === 'in' ? target : {},
+      isExposed,
+      listKeys: () => [...ownKeys(target).filter(isShown), ...ownKeys(members).filter(isExposed)],
+      read: (name) => {
+        const original = get(target, name);
+        if (direction === 'out') return this.convertMember(target, name, original, type, 'out');
+        if (!seen[name] || seen[name].original !== original)
+          seen[name] = {
+            original,
+            converted: this.convertMember(target, name, original, type, 'in'),
+          };
+        return seen[name].converted;
       },
-      set: (_, name, value) => set(target, name, this.convert(value, null, opposite[direction])),
-      ownKeys: (extensible) => ownKeys(extensible).filter(isShown),
+      write: (name, converted) => {
+        seen[name] = { original: this.convert(converted, null, opposite[direction]), converted };
+        return set(target, name, seen[name].original);
+      },
     });
   }
-}
 
-/**
- * Copies a non-extensible object, because a proxy for a frozen object must return its real property
- * values.
- */
-function toExtensible(target: object): object {
-  if (isExtensible(target)) return target;
-  return assign(isArray(target) ? [] : create(getPrototypeOf(target)), target);
+  private convertMember(
+    owner: object,
+    name: Key,
+    value: unknown,
+    type: LiveType,
+    to: Direction,
+  ): unknown {
+    if (isArray(owner))
+      return this.convert(value, name in Array.prototype ? null : (type.item ?? null), to);
+    const declared = lookUpType(type.members, name) ?? null;
+    if (typeof value !== 'function' || name === 'constructor')
+      return this.convert(value, declared, to);
+    if (!type.isProvided) return this.convert(value, declared ?? anyMethod, to);
+    return name in Object.prototype
+      ? value
+      : apply(bind, this.convert(value, declared, to), [owner]);
+  }
 }
 
 export function lookUpType(

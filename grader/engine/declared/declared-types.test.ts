@@ -157,6 +157,12 @@ describe('an object that the course provides', () => {
     expect(use((counter) => Object.is(counter.add, counter.add))).toBe(true);
   });
 
+  it('keeps updating its fields after the file has frozen it', () => {
+    const literal = { count: 0, add: () => ++literal.count };
+    const add = (counter: Counter) => [Object.freeze(counter).add(), counter.count];
+    expect(use(add, literal as Counter)).toEqual([1, 1]);
+  });
+
   it('can be given a new property', () => {
     const define = (counter: Counter) => Object.defineProperty(counter, 'id', { value: 7 });
     expect(use((counter) => Reflect.get(define(counter), 'id'))).toBe(7);
