@@ -1,4 +1,3 @@
-import { onExit } from 'signal-exit';
 import { isWindows } from '../platform/index.ts';
 
 /**
@@ -6,7 +5,7 @@ import { isWindows } from '../platform/index.ts';
  * restore the closed terminal, which makes Node 20 abort and leave a 100 MB core file.
  */
 export function exitWithSighup(): void {
-  if (!isWindows) onExit(hangUp, { alwaysLast: true });
+  if (!isWindows) process.off('exit', hangUp).on('exit', hangUp);
 }
 
 function hangUp(): void {

@@ -1,5 +1,6 @@
 // The public API for operating system and runtime differences.
 
+export { atExit } from './at-exit.ts';
 export { readBuildStamp } from './build-stamp.ts';
 export { enableCompileCache, getCompileCacheEnv } from './compile-cache.ts';
 export { addToGroup, groupBy } from './group-by.ts';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { onExit } from 'signal-exit';
+import { atExit } from './at-exit.ts';
 
 const folders = new Set<string>();
 let removeExitHook: (() => void) | undefined;
@@ -13,7 +13,7 @@ export function createTempFolder(prefix: string, parent: string = tmpdir()): str
 
 /** Deletes a directory even if a signal ends the process, which skips `finally`. Returns its path. */
 export function removeAtExit(folder: string): string {
-  removeExitHook ??= onExit(removeAll);
+  removeExitHook ??= atExit(removeAll);
   folders.add(folder);
   return folder;
 }

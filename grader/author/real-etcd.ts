@@ -4,8 +4,7 @@ import { Agent, type IncomingMessage, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
-import { onExit } from 'signal-exit';
-import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
+import { atExit, createTempFolder, removeTempFolder } from '../../platform/index.ts';
 
 /**
  * A real etcd server for tests. It listens on free loopback ports, and its data directory is
@@ -38,7 +37,7 @@ export async function startRealEtcd([clientPort, peerPort]: readonly number[]): 
     child.once('exit', () => resolve());
     child.once('error', () => resolve());
   });
-  const removeExitHook = onExit(() => void child.kill('SIGKILL'));
+  const removeExitHook = atExit(() => void child.kill('SIGKILL'));
   const agent = new Agent({ keepAlive: true, maxSockets: 8, noDelay: true });
 
   async function stop(): Promise<void> {

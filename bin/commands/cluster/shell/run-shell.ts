@@ -2,8 +2,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { onExit } from 'signal-exit';
-import { createTempFolder, quoteShellArg, removeTempFolder } from '../../../../platform/index.ts';
+import {
+  atExit,
+  createTempFolder,
+  quoteShellArg,
+  removeTempFolder,
+} from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { handOverTerminal } from '../../../interrupt.ts';
 import { formatColored, printText } from '../../../terminal.ts';
@@ -81,7 +85,7 @@ command cat ${quoteShellArg(greetingFile)}; command rm -f ${quoteShellArg(greeti
     const child = spawn(program, invocation?.args ?? [], { cwd, stdio: 'inherit', env });
     notices?.attach(folder, () => child.kill('SIGWINCH'));
     // Otherwise, it would fight the user's own shell for the terminal.
-    const removeExitHook = onExit(() => void child.kill('SIGHUP'));
+    const removeExitHook = atExit(() => void child.kill('SIGHUP'));
     const [, signal] = await handOverTerminal(() => once(child, 'exit')).finally(removeExitHook);
     if (signal || !isStarting()) return undefined;
     return {
