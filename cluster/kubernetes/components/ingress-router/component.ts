@@ -5,6 +5,7 @@ import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { findCertificate } from './find-certificate.ts';
 import { type GatewayObject, translateRoutes } from './http-routes.ts';
+import { withClassName } from './ingress-classes.ts';
 import type { CertificateQuery, RouteQuery } from './queries.ts';
 import { routeRequest } from './route-request.ts';
 
@@ -47,7 +48,8 @@ export const component = defineController({
     const sync = (key: string): undefined => {
       const { namespace, name } = splitKey(key);
       const ingress = ingresses.get(namespace, name);
-      if (ingress) updateAddress(client, ingress, router.isOwn(ingress, classes.list()));
+      if (ingress)
+        updateAddress(client, ingress, router.isOwn(withClassName(ingress), classes.list()));
     };
     const list = (plural: string): GatewayObject[] =>
       discovery

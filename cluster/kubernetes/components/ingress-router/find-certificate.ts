@@ -1,6 +1,7 @@
 import { byAge, type Client } from 'course/kit';
 import { findObject } from '#kubernetes-logic';
 import type { ClusterParts } from '../../parts.ts';
+import { withClassName } from './ingress-classes.ts';
 import type { CertificateQuery, CertificateResult } from './queries.ts';
 
 /**
@@ -14,7 +15,9 @@ export function findCertificate(
   { serverName }: CertificateQuery,
 ): CertificateResult {
   const classes = client.list('ingressclasses').items;
-  const served = client.list('ingresses').items.filter((each) => isOwn(each, classes));
+  const served = client
+    .list('ingresses')
+    .items.filter((each) => isOwn(withClassName(each), classes));
   const candidates = served
     .sort(byAge)
     .flatMap(({ metadata: { namespace = '' }, spec }) =>

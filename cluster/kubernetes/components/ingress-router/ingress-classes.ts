@@ -1,5 +1,8 @@
-import type { Client, IngressClass, Lister } from 'course/kit';
-import { defaultClassAnnotation } from '../../apiserver/defaults-and-validation/network/ingresses.ts';
+import type { Client, Ingress, IngressClass, Lister } from 'course/kit';
+import {
+  classAnnotation,
+  defaultClassAnnotation,
+} from '../../apiserver/defaults-and-validation/network/ingresses.ts';
 import { ignoreApiError } from '../../ignore-api-error.ts';
 
 const spec = { controller: 'course.example/router' };
@@ -17,4 +20,10 @@ export const builtInIngressClasses: readonly IngressClass[] = [
 /** Recreates the class `nginx`, which uninstalling ingress-nginx deletes as if it were its own. */
 export function restoreNginxClass(classes: Lister<IngressClass>, client: Client): void {
   if (!classes.get('', 'nginx')) ignoreApiError(() => client.create('ingressclasses', nginxClass));
+}
+
+/** Honors the annotation with which older tutorials name a class, as ingress-nginx still does. */
+export function withClassName<T extends Ingress>(ingress: T): T {
+  const ingressClassName = ingress.metadata?.annotations?.[classAnnotation];
+  return ingressClassName ? { ...ingress, spec: { ingressClassName, ...ingress.spec } } : ingress;
 }

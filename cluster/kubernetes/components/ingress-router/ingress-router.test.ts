@@ -116,3 +116,15 @@ it('keeps serving the class nginx after uninstalling ingress-nginx has deleted i
   testCluster.advance(1);
   expect(queryRouter('shop.example')).toMatchObject({ service: 'default/web' });
 });
+
+it.each([
+  ['nginx', true],
+  ['traefik', false],
+])('serves an Ingress whose annotation names the class %s: %s', (name, isServed) => {
+  const metadata = { name: 'shop', annotations: { 'kubernetes.io/ingress.class': name } };
+  testCluster.you.create('ingresses', { ...shopIngress('web', { number: 80 }), metadata });
+  testCluster.advance(2);
+  const { status } = testCluster.you.get('ingresses', 'default', 'shop');
+  expect(status?.loadBalancer?.ingress ?? []).toHaveLength(isServed ? 1 : 0);
+  expect(queryRouter('shop.example')).toMatchObject(isServed ? { port: 80 } : { status: 404 });
+});

@@ -1,7 +1,7 @@
 import { type Client, type Ingress, keyOf, type Service } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
 import { gatewayClass, getBackendError } from './http-routes.ts';
-import { builtInIngressClasses } from './ingress-classes.ts';
+import { builtInIngressClasses, withClassName } from './ingress-classes.ts';
 import { resolvePathPatterns, rewritePath } from './path-patterns.ts';
 import type { RouteQuery, RouteResult, RuleOwner } from './queries.ts';
 
@@ -31,7 +31,7 @@ export function routeRequest(
 ): RouteResult {
   const services = client.list('services').items;
   const [ingresses, classes] = [
-    client.list('ingresses').items,
+    client.list('ingresses').items.map(withClassName),
     client.list('ingressclasses').items,
   ];
   const resolved = ingresses.map((each) => resolvePathPatterns(each, request.path));
