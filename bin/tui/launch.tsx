@@ -65,8 +65,7 @@ async function runUntilExit(ports: Ports, signal: AbortSignal): Promise<ExitSumm
   session.start();
   const reason = await exit.reason;
   session.close();
-  await terminal.backgroundQuery.pending;
-  terminal.close();
+  await terminal.closeAfterReply();
   removeListeners();
   restoreConsole();
   stdin.pause();

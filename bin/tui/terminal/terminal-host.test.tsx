@@ -144,6 +144,16 @@ it.each(['answers', 'stays silent'])(
   },
 );
 
+it('keeps the reply from the shell after a quick quit', async () => {
+  const type = openWithQuery();
+  const closed = host.closeAfterReply();
+  await vi.advanceTimersByTimeAsync(900);
+  expect(written).not.toContain('raw false');
+  type('\u001b[?62c');
+  await closed;
+  expect(written).toContain('raw false');
+});
+
 it('reopens the UI after the editor fails', async () => {
   host.open(session);
   const failing = host.handOver(session, () => Promise.reject(new Error('no vim')));

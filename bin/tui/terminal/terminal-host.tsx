@@ -48,7 +48,7 @@ export class TerminalHost {
   private onStop = () => {};
   private repaint = () => {};
   theme: Theme;
-  readonly backgroundQuery = new BackgroundQuery((background) => {
+  private readonly backgroundQuery = new BackgroundQuery((background) => {
     this.theme = detectTheme(this.options.env, background);
     this.repaint();
   });
@@ -128,6 +128,12 @@ export class TerminalHost {
       // stopped this process until `fg`.
       if (this.resumeCount === resumeCount) await stopJob('SIGTSTP');
     });
+  }
+
+  /** Closes once the terminal has answered, so that the shell doesn't read the reply as keys. */
+  async closeAfterReply(): Promise<void> {
+    await this.backgroundQuery.pending;
+    this.close();
   }
 
   /** Hands the terminal over to another program, and remounts the app afterwards. */

@@ -92,14 +92,6 @@ it('is readable on white and black, and obeys typed-ahead keys and Esc, without 
   expect(await terminal.finish()).toContain('ended with 0');
 });
 
-it('keeps the reply from the shell after a quick quit', async () => {
-  const terminal = start('launch');
-  terminal.send('q');
-  await terminal.waitFor(query);
-  setTimeout(() => terminal.send(formatReply(white)), 300);
-  await terminal.finish();
-});
-
 it("doesn't ask when the user has chosen a theme", async () => {
   const terminal = start('launch', { COURSE_THEME: 'light' });
   terminal.send('q');
