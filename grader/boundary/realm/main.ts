@@ -16,9 +16,10 @@ const { stringify, parse } = JSON;
 /** Serves requests for one learner's file. Returns when the trusted side resets the sandbox. */
 export function serve(host: RealmHost): void {
   installGlobals(host.functions);
-  const takeOutput = captureOutput(host.format, (text) =>
-    host.send(stringify({ output: text } satisfies OutputMessage)),
-  );
+  const takeOutput = captureOutput(host.format, (text) => {
+    requireStackSpace();
+    host.send(stringify({ output: text } satisfies OutputMessage));
+  });
   setCryptoLoader(host.crypto);
   const handleRequest = createRequestHandler(sendQuery, host.compile);
 
