@@ -41,6 +41,7 @@ export { type Paint, plainPaint } from './report/paint.ts';
 export { describeSkippedTests, describeWaitingTests } from './report/pending-tests.ts';
 export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';
+export { fitRows } from './report/rows.ts';
 export { describeOtherStep, formatStepReport } from './report/step-report.ts';
 export { parseStepNumber, translateAwaitedStep, translateStepTitle } from './report/step-title.ts';
 export { summarizeDifferences } from './report/summarize-differences.ts';

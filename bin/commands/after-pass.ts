@@ -1,6 +1,11 @@
 import { warmUpId } from '../../content/index.ts';
 import { type Exercise, readGuide } from '../../exercises/index.ts';
-import { type Grader, listSimulationParts, type ResultRecord } from '../../grader/index.ts';
+import {
+  fitRows,
+  type Grader,
+  listSimulationParts,
+  type ResultRecord,
+} from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
@@ -49,7 +54,7 @@ export async function formatSummary(
     throw error;
   }
   const suggestions = only ? formatSuggestions(only.record, only.exercise, session, options) : '';
-  return suggestions + formatAssignmentStatus(records, session, options);
+  return fitRows(suggestions + formatAssignmentStatus(records, session, options));
 }
 
 /**

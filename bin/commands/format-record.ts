@@ -1,6 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { readTextFile } from '../../exercises/index.ts';
 import {
+  fitRows,
   formatStepReport,
   formatTextReport,
   getExerciseSteps,
@@ -47,7 +48,7 @@ export function formatEarlyFailure(
     ...(code ? [`    ${code.split('\n')[0]!.trim()}`] : []),
     t('The other tests are still running.'),
   ];
-  return `${lines.join('\n')}\n`;
+  return `${fitRows(lines.join('\n'))}\n`;
 }
 
 /**
