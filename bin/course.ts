@@ -8,7 +8,7 @@ import {
   readBuildStamp,
 } from '../platform/index.ts';
 import { exitCode } from './exit-code.ts';
-import { exitWithSighup } from './exit-with-sighup.ts';
+import { exitWithSighupIfTerminalCloses } from './exit-with-sighup.ts';
 import { findRuntimeProblem } from './find-runtime-problem.ts';
 import { refreshBuild } from './refresh-build.ts';
 
@@ -16,9 +16,9 @@ import { refreshBuild } from './refresh-build.ts';
 // error, and the work continues.
 for (const stream of [process.stdout, process.stderr])
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EIO') exitWithSighup();
-    else if (error.code !== 'EPIPE') throw error;
+    if (error.code !== 'EIO' && error.code !== 'EPIPE') throw error;
   });
+exitWithSighupIfTerminalCloses();
 
 // Deprecation warnings are for the course's maintainers. Users can't act on them.
 process.noDeprecation = true;

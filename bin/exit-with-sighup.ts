@@ -1,14 +1,16 @@
+import { isatty } from 'node:tty';
 import { isWindows } from '../platform/index.ts';
 
 /**
- * Makes the process end as an unhandled SIGHUP would, once it has finished. A normal exit tries to
- * restore the closed terminal, which makes Node 20 abort and leave a 100 MB core file.
+ * Makes the process end as an unhandled SIGHUP would, if its terminal has closed by the time it
+ * exits. A normal exit tries to restore that terminal, which makes Node 20 abort and leave a 100 MB
+ * core file.
  */
-export function exitWithSighup(): void {
-  if (!isWindows) process.off('exit', hangUp).on('exit', hangUp);
-}
-
-function hangUp(): void {
-  process.removeAllListeners('SIGHUP');
-  process.kill(process.pid, 'SIGHUP');
+export function exitWithSighupIfTerminalCloses(): void {
+  const terminals = isWindows ? [] : [process.stdout.fd, process.stderr.fd].filter(isatty);
+  process.on('exit', () => {
+    if (terminals.every(isatty)) return;
+    process.removeAllListeners('SIGHUP');
+    process.kill(process.pid, 'SIGHUP');
+  });
 }

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { constants } from 'node:os';
 import { t } from '../text/messages.ts';
-import { exitWithSighup } from './exit-with-sighup.ts';
 import { printText } from './terminal.ts';
 
 /** Ends a command that the user has cancelled. It's the reason of `withInterrupt`'s signal. */
@@ -37,7 +36,6 @@ export async function withInterrupt<T>(work: (signal: AbortSignal) => Promise<T>
       );
   };
   const interrupt = (name: NodeJS.Signals): void => {
-    if (name === 'SIGHUP') exitWithSighup();
     if (signal.aborted || process.listeners(name).includes(leaveToProgram)) return;
     setTimeout(allowKill, repeatDelayMs).unref();
     controller.abort(new CancelledError(name));

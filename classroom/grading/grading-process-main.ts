@@ -9,7 +9,8 @@ const grader = Grader.open(sandbox);
 grader.warmUp();
 
 process.on('message', (request: GradingMessage) => {
-  grade(request).then((result) => process.send?.(result));
+  // Without the callback, a killed parent would make this print a stack trace.
+  grade(request).then((result) => process.send?.(result, () => {}));
 });
 // Never outlive the parent, however it exited.
 process.on('disconnect', () => {

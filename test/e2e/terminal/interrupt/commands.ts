@@ -193,7 +193,7 @@ const clusterCommands: readonly Row[] = [
     check: async (home) => expect(await home.listNamespaces()).toContain('bakery'),
   },
   { command: 'cluster goal town-hall', when: 'Not yet', isPrompt: true, code: 1 },
-  { command: 'cluster goal bookshop --references', when: hasDaemon },
+  { command: 'cluster goal bookshop --references', when: hasDaemon, code: 2 },
   {
     command: 'cluster drill --domain storage --goals 1 --seed 1',
     setUp: startCluster,

@@ -81,7 +81,7 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       if (process.env.SHOW) console.log(code, screen.trim().split('\n').slice(-7).join('\n'));
       expect(screen).not.toMatch(/Internal error|Usage: |^error: |^\s+at .*:\d+/m);
       if (row.code !== undefined && way.startsWith('Ctrl')) expect(code, screen).toBe(row.code);
-      else expect([0, 1, 2, 129, 130, 137, 143], screen).toContain(code);
+      else expect([row.code, 0, 1, 129, 130, 137, 143], screen).toContain(code);
       if (way !== 'kill -9') {
         if (screen) expect(home.read('modes-after')).toBe(home.read('modes-before'));
         await vi.waitFor(() => row.check?.(home), { timeout: 60_000 });
