@@ -8,6 +8,7 @@ let removeExitHook: (() => void) | undefined;
 
 /** Creates a private directory that lasts until `removeTempFolder`, or until the process exits. */
 export function createTempFolder(prefix: string, parent: string = tmpdir()): string {
+  removeExitHook ??= atExit(removeAll);
   return removeAtExit(mkdtempSync(join(parent, prefix)));
 }
 

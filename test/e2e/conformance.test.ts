@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { apiResources } from 'course/kit';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { conformanceAreas } from '../../cluster/conformance/areas.ts';
 import type { ConformanceArea } from '../../cluster/conformance/conformance-check.ts';
@@ -8,6 +9,7 @@ import {
   selectRunnableChecks,
 } from '../../cluster/conformance/host-requirements.ts';
 import { runConformanceChecks } from '../../cluster/conformance/run-checks.ts';
+import { resourceUrl } from '../../cluster/kubernetes/objects/resource-url.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
 import { LiveWorkspace } from '../support/live-workspace.ts';
 import { nightly } from '../support/nightly.ts';
@@ -68,4 +70,35 @@ async function runChecks(
   });
   const { components } = await cluster.view();
   return [...failed, ...components.filter(({ fault }) => fault)];
+}
+
+it('leaves nothing behind when each check is cancelled at its first wait', {
+  ...nightly,
+  timeout: 900_000,
+}, async () => {
+  const areas = conformanceAreas.map((area) => ({
+    ...area,
+    checks: area.checks.map((check) => ({
+      ...check,
+      run: (client) => check.run(Object.assign(client, { signal: AbortSignal.abort() })),
+    })),
+  }));
+  const pollOptions = { timeout: 120_000, interval: 1000 };
+  await expect.poll(listClusterScoped, pollOptions).not.toContain('check-');
+  const before = await listClusterScoped();
+  expect(await runChecks(areas, () => true)).not.toEqual([]);
+  await expect.poll(listClusterScoped, pollOptions).toBe(before);
+});
+
+/** Lists the names and labels of the objects that deleting a namespace doesn't remove. */
+async function listClusterScoped(): Promise<string> {
+  const resources = Object.values(apiResources).filter(({ namespaced }) => !namespaced);
+  const lists = await Promise.all(
+    resources.map((each) => workspace.api.get(resourceUrl(each, ''))),
+  );
+  return lists
+    .flatMap(({ kind, items }) =>
+      items.map(({ metadata }) => JSON.stringify([kind, metadata.name, metadata.labels])),
+    )
+    .join('\n');
 }

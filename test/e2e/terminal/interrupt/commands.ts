@@ -19,7 +19,7 @@ import type { TestHome } from './test-home.ts';
 export interface Row {
   readonly command: string;
   readonly setUp?: (home: TestHome) => unknown;
-  /** Text on the screen, or a condition. By default, it's when the command has started a process. */
+  /** Text on the screen, or a condition. By default, it's when the command has started a sandbox. */
   readonly when?: string | RegExp | ((home: TestHome, pid: number) => boolean);
   /** Whether it reads lines, so that Ctrl+D cancels it too. */
   readonly isPrompt?: boolean;
@@ -45,8 +45,16 @@ const hasDaemon = (home: TestHome) => home.listProcesses().join().includes('clus
 
 /** Returns whether a process that the command has started has used a second of CPU time. */
 function hasBusyChild(_: TestHome, pid: number): boolean {
-  const args = ['-o', 'time=', '-p', listDescendants(pid).join()];
-  return /[1-9]/.test(spawnSync('ps', args, { encoding: 'utf8' }).stdout);
+  return /[1-9]/.test(describeDescendants(pid, 'time'));
+}
+
+export function hasSandbox(_: TestHome, pid: number): boolean {
+  return /^\S*node .*--trace-sigint/m.test(describeDescendants(pid, 'args'));
+}
+
+function describeDescendants(pid: number, column: string): string {
+  const args = ['-ww', '-o', `${column}=`, '-p', listDescendants(pid).join()];
+  return spawnSync('ps', args, { encoding: 'utf8' }).stdout;
 }
 
 function passWarmUp(home: TestHome): void {
@@ -260,7 +268,7 @@ const classCommands: readonly Row[] = [
     when: (home) => home.listTempFiles().length > 0,
   },
   {
-    command: 'class add student0 late --out results --sandbox auto',
+    command: 'class add student0 late --submitted 2026-01-01T12:00Z --out results --sandbox auto',
     setUp(home) {
       gradeSmallClass(home);
       home.write('late/start/warm-up.ts', endless);

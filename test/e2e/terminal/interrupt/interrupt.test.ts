@@ -10,7 +10,7 @@ import { listDescendants } from '../../../../grader/sandbox/process-tree.ts';
 import { quoteShellArg } from '../../../../platform/index.ts';
 import { nightlyUnless } from '../../../support/nightly.ts';
 import { hasTmux, openShell, type Terminal } from '../../../support/tmux.ts';
-import { type Row, rows } from './commands.ts';
+import { hasSandbox, type Row, rows } from './commands.ts';
 import { TestHome } from './test-home.ts';
 
 const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
@@ -63,7 +63,7 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       await row.setUp?.(home);
       const terminal = await start(home, row);
       const pid = Number(home.read('pid'));
-      const { when = () => listDescendants(pid).length > 0 } = row;
+      const { when = hasSandbox } = row;
       if (typeof when !== 'function') await terminal.waitFor(when);
       else await expect.poll(() => when(home, pid) || !isAlive(pid)).toBe(true);
       const children = listDescendants(pid);
