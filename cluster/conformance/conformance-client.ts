@@ -32,6 +32,7 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
   readonly #stopWatches: (() => void)[] = [];
   /** The URLs of the cluster-scoped objects that the check has created, including namespaces. */
   readonly #created: string[] = [];
+  readonly #requests: Promise<unknown>[] = [];
 
   constructor(
     address: ClusterAddress,
@@ -52,7 +53,9 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
     url: string,
     options?: SendOptions,
   ): ReturnType<ClusterClient['send']> {
-    const response = await super.send(method, url, options);
+    const request = super.send(method, url, options);
+    this.#requests.push(request);
+    const response = await request;
     const { name, namespace } = response.body?.metadata ?? {};
     if (method === 'POST' && response.status === 201 && name && !namespace)
       this.#created.push(`${url.split('?')[0]}/${name}`);
@@ -194,10 +197,14 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
    * immediately, and the cluster empties its namespace.
    */
   async deleteCreatedObjects(): Promise<void> {
+    // A check that creates objects in parallel can fail before they all exist.
+    await Promise.allSettled(this.#requests);
     for (const url of this.#created.splice(0).reverse())
       await this.send('DELETE', url).catch(() => {});
-    const immediately = { body: { gracePeriodSeconds: 0 } };
-    await this.send('DELETE', this.url('pods'), immediately).catch(() => {});
+    const immediately = { body: { gracePeriodSeconds: 0, propagationPolicy: 'Background' } };
+    // A Job can hold on to a Pod until it's replaced, which a terminating namespace doesn't allow.
+    for (const resource of ['jobs', 'pods'] as const)
+      await this.send('DELETE', this.url(resource), immediately).catch(() => {});
   }
 
   /** Closes all open watches and connections. */

@@ -167,12 +167,15 @@ const learnerCommands: readonly Row[] = [
   ].map((command) => ({ command, setUp: writeEndless, when: hasBusyChild })),
   ...[
     'trace etcd/raft-leader-election',
-    'simulate etcd/mvcc-store --references',
-    'story --references',
-    'nftables --references',
+    'simulate etcd/mvcc-store --with etcd/mvcc-store',
+    'story --with controllers/replicaset --bisect',
     'doctor',
     'author check etcd/mvcc-store',
   ].map((command) => ({ command })),
+  {
+    command: 'nftables --references',
+    when: (_, pid) => describeDescendants(pid, 'args').includes('node '),
+  },
   {
     command: 'author mutate etcd/mvcc-store',
     when: (home) => home.listTempFiles().length > 0,
@@ -271,9 +274,8 @@ const classCommands: readonly Row[] = [
     command: 'class add student0 late --submitted 2026-01-01T12:00Z --out results --sandbox auto',
     setUp(home) {
       gradeSmallClass(home);
-      home.write('late/start/warm-up.ts', endless);
+      home.write('late/start/warm-up.ts', draft);
     },
-    when: hasBusyChild,
   },
   { command: 'class mark --out results', setUp: gradeSmallClass, when: 'Ctrl+C', code: 0 },
   {

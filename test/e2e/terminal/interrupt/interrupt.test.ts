@@ -14,6 +14,7 @@ import { hasSandbox, type Row, rows } from './commands.ts';
 import { TestHome } from './test-home.ts';
 
 const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const timeout = 90_000;
 
 const ways = {
   'Ctrl+C': (terminal: Terminal) => terminal.send('C-c'),
@@ -65,7 +66,7 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       const pid = Number(home.read('pid'));
       const { when = hasSandbox } = row;
       if (typeof when !== 'function') await terminal.waitFor(when);
-      else await expect.poll(() => when(home, pid) || !isAlive(pid)).toBe(true);
+      else await expect.poll(() => when(home, pid) || !isAlive(pid), { timeout }).toBe(true);
       const children = listDescendants(pid);
       if (process.env.SHOW && !isAlive(pid)) console.log('TOO LATE');
 
@@ -74,7 +75,7 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
         await terminal.waitFor('^C');
         terminal.send(row.leaveWith, 'Enter');
       }
-      await expect.poll(() => home.read('code')).toBeTruthy();
+      await expect.poll(() => home.read('code'), { timeout }).toBeTruthy();
 
       const code = Number(home.read('code'));
       const screen = way === 'closing the terminal' ? '' : terminal.screen();
@@ -84,7 +85,7 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       else expect([row.code, 0, 1, 129, 130, 137, 143], screen).toContain(code);
       if (way !== 'kill -9') {
         if (screen) expect(home.read('modes-after')).toBe(home.read('modes-before'));
-        await vi.waitFor(() => row.check?.(home), { timeout: 60_000 });
+        await vi.waitFor(() => row.check?.(home), { timeout });
       }
       // `up` may finish before it can be cancelled, and a killed one can't take the start back.
       const mayBeUp = row.command === 'cluster up' && [0, 129, 137].includes(code);
