@@ -68,7 +68,6 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       if (typeof when !== 'function') await terminal.waitFor(when);
       else await expect.poll(() => when(home, pid) || !isAlive(pid), { timeout }).toBe(true);
       const children = listDescendants(pid);
-      if (process.env.SHOW && !isAlive(pid)) console.log('TOO LATE');
 
       ways[way](terminal, pid);
       if (row.leaveWith && way === 'Ctrl+C') {
@@ -79,7 +78,6 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
 
       const code = Number(home.read('code'));
       const screen = way === 'closing the terminal' ? '' : terminal.screen();
-      if (process.env.SHOW) console.log(code, screen.trim().split('\n').slice(-7).join('\n'));
       expect(screen).not.toMatch(/Internal error|Usage: |^error: |^\s+at .*:\d+/m);
       if (row.code !== undefined && way.startsWith('Ctrl')) expect(code, screen).toBe(row.code);
       else expect([row.code, 0, 1, 129, 130, 137, 143], screen).toContain(code);
