@@ -175,6 +175,22 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
     );
   });
 
+  it("keeps our commands out of the history of a shell that the user's files start", async () => {
+    const terminal = open('zsh', { '.zshrc': 'exec bash -i' });
+    await run(terminal, 'exit', 'ended with');
+    expect(readFileSync(join(terminal.home, '.bash_history'), 'utf8')).toBe('exit\n');
+  });
+
+  it('starts fish without an error if it has never run before', async () => {
+    expect(await run(open('fish', {}), 'kubectl', /uses .*\./)).not.toContain('error');
+  });
+
+  it.for(['ksh', 'mksh'])('loads the default file of %s without ENV', async (shell, { skip }) => {
+    skip(!isInstalled(shell));
+    const terminal = open(`${shell} env -u ENV`, { [`.${shell}rc`]: theirs });
+    expect(await run(terminal, 'kubectl $COLOR', /uses .*\./)).toContain("/it's ours: green.");
+  });
+
   it('uses the innermost cluster if shells are nested', async () => {
     const line = `echo kubectl | ${process.execPath} open.mjs /inner`;
     expect(await run(open('bash', {}), line, /uses .*\./)).toContain('uses /inner');
@@ -207,6 +223,14 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
         expect(screen).toContain(`uses ${value.replace('$KUBECONFIG', "/it's ours")}:`);
       },
     );
+
+    it('connects after Ctrl+C in a slow startup file', async () => {
+      const terminal = open(shell, { [rcFile]: `${theirs}\nsh -c 'echo Slow; exec sleep 600'` });
+      await terminal.waitFor('Slow');
+      terminal.send('C-c');
+      const screen = await run(terminal, 'kubectl $COLOR "$KUBECONFIG"', /uses .*\./);
+      expect(screen).toContain("uses /it's ours: green /it's ours.");
+    });
 
     it('connects piped commands', () => {
       const cwd = createHome({ [rcFile]: theirs, '.zshenv': theirs });

@@ -35,13 +35,17 @@ export function prepareShell(program: string, setup: ShellSetup): ShellInvocatio
   if (name === 'fish') return prepareFish(setup);
   if (!/^(ba|da|a|m?k)?sh$/.test(name)) return undefined;
   const file = join(setup.folder, 'rc');
-  const userFile = name === 'bash' ? '~/.bashrc' : '"$ENV"';
+  const fallback = name.endsWith('ksh') ? `$HOME/.${name}rc` : '';
+  const userFile = name === 'bash' ? '~/.bashrc' : `"\${ENV:-${fallback}}"`;
   const load = `[ ! -f ${userFile} ] || . ${userFile} <${quoteShellArg(setup.input)}`;
   const lines = [
     restoreVariable('ENV'),
     terminalFunctions,
+    // Ctrl+C would otherwise skip the rest of our file too.
+    "trap 'return 2>/dev/null' INT",
     // With its default limits, the shell would truncate the user's history file.
     setup.skipsUserFiles ? 'HISTSIZE= HISTFILESIZE=' : load,
+    'trap - INT',
     formatConnect(setup, name === 'bash' ? bashHook : ''),
   ];
   writeFileSync(file, lines.join('\n'));
@@ -106,10 +110,11 @@ function prepareFish({ folder, variables, path, input, onConnected }: ShellSetup
     symlinkSync(join(userDir, name), join(folder, 'fish', name));
   const script = `${restoreVariable('XDG_CONFIG_HOME', 'set -eg')}
 set -g __fish_config_dir ${quoteShellArg(userDir)}
+command mkdir -p $__fish_config_dir 2>/dev/null
 function stty; command stty $argv </dev/tty; end
-for file in $__fish_config_dir/conf.d/*.fish $__fish_config_dir/config.fish
-  [ -f $file ] && source $file <${quoteShellArg(input)}
-end
+# The event is for when Ctrl+C skips the rest of this file.
+function __course_connect --on-event fish_prompt
+functions -e __course_connect
 function __course_keep --on-event fish_prompt --on-event fish_preexec --on-variable PWD
   ${formatPin(variables, 'fish')}
   string match -q ${quoteShellArg(`${path}:*`)} "$PATH" || ${prependPath(path)}
@@ -117,7 +122,12 @@ end
 export KUBECONFIG=; __course_keep
 for name in kubectl helm etcdctl stty; functions -q $name && functions -e $name; end
 functions k | string match -q '*kube*' && alias k=kubectl
-${onConnected}`;
+${onConnected}
+end
+for file in $__fish_config_dir/conf.d/*.fish $__fish_config_dir/config.fish
+  [ -f $file ] && source $file <${quoteShellArg(input)}
+end
+__course_connect`;
   writeFileSync(join(folder, 'fish', 'config.fish'), script);
   return { env: { XDG_CONFIG_HOME: folder } };
 }

@@ -69,7 +69,9 @@ async function tryShell(
   try {
     // A shell that reads this identifies itself. A question in a startup file only gets the `#`.
     const versions = 'bash=$BASH_VERSION zsh=$ZSH_VERSION fish=$FISH_VERSION';
-    writeFileSync(input, `#\necho "${versions}" >>${quoteShellArg(versionsFile)}\n`);
+    const hideFromHistory = `export HISTFILE=${quoteShellArg(join(folder, 'history'))}`;
+    const identify = `echo "${versions}" >>${quoteShellArg(versionsFile)}`;
+    writeFileSync(input, `#\n${hideFromHistory}; ${identify}\n`);
     writeFileSync(versionsFile, '');
     writeFileSync(greetingFile, greeting);
     const path = [pinTools(variables, folder), wrapTools(folder)].filter(Boolean).join(':');
