@@ -191,6 +191,11 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
     expect(await run(terminal, 'kubectl $COLOR', /uses .*\./)).toContain("/it's ours: green.");
   });
 
+  it('connects bash if standard error is redirected', async () => {
+    const terminal = open('bash 2>errors', { '.bashrc': theirs });
+    expect(await run(terminal, 'kubectl $COLOR', /uses .*\./)).toContain("/it's ours: green.");
+  });
+
   it('uses the innermost cluster if shells are nested', async () => {
     const line = `echo kubectl | ${process.execPath} open.mjs /inner`;
     expect(await run(open('bash', {}), line, /uses .*\./)).toContain('uses /inner');

@@ -84,7 +84,9 @@ command cat ${quoteShellArg(greetingFile)}; command rm -f ${quoteShellArg(greeti
     timer = setTimeout(() => isStarting() && warnAboutSlowStartup(), startupTimeMs);
     const pins = { ...variables, COURSE_SHELL: folder, PATH: `${path}:${process.env.PATH}` };
     const env = { ...process.env, ...defaults, ...pins, ...invocation?.env };
-    const child = spawn(program, invocation?.args ?? [], { cwd, stdio: 'inherit', env });
+    // With its standard error redirected, bash would skip our file and show no prompt.
+    const stdio = process.stdin.isTTY && process.stdout.isTTY ? [0, 1, 1] : 'inherit';
+    const child = spawn(program, invocation?.args ?? [], { cwd, stdio, env });
     notices?.attach(folder, () => child.kill('SIGWINCH'));
     // Otherwise, it would fight the user's own shell for the terminal.
     const removeExitHook = atExit(() => void child.kill('SIGHUP'));
