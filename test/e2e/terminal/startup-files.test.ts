@@ -167,7 +167,8 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
     ['work', 'admin'],
     ['student:work', 'admin'],
   ])('only allows other files for the same server: KUBECONFIG=%s uses %s', (given, used) => {
-    const [ours, work] = ['course', 'work'].map((name) => `    server: https://${name}.invalid`);
+    const ours = '    server: https://course.invalid';
+    const work = '    server: https://work.invalid';
     const cwd = createHome({ admin: ours, student: ours, work });
     const line = `echo 'KUBECONFIG=${given} kubectl' | ${formatCommand('bash', cwd)} admin`;
     expect(spawnSync('sh', ['-c', line], { cwd, encoding: 'utf8' }).stdout).toContain(
