@@ -3,7 +3,7 @@ import { ApiError } from '../api-error.ts';
 import { manualClock } from '../clock.ts';
 import type { KubernetesObject, Stored } from '../kubernetes.ts';
 import type { ListWatcher, Watch, WatchEvent } from '../list-watch.ts';
-import { Reflector } from './reflector.ts';
+import { Reflector, type ReflectorStore } from './reflector.ts';
 
 const apiError = (code: number) => new ApiError({ code, reason: 'InternalError' });
 const createObject = (name: string, revision: number) =>
@@ -61,12 +61,13 @@ function createReflector(resyncMs?: number) {
   const record = (label: string) => (objects: readonly KubernetesObject[]) =>
     void log.push([label, ...objects.map(({ metadata }) => metadata?.name)].join(' '));
   const options = { clock, ...(resyncMs !== undefined && { resyncMs }) };
-  const reflector = new Reflector(server, options, {
+  const store: ReflectorStore = {
     fill: record('fill'),
     replace: record('replace'),
     apply: ({ type, object }) => record(type)([object]),
     list: () => server.objects,
-  });
+  };
+  const reflector = new Reflector(server, options, store);
   /** Polls `times` times and returns the new log entries, including errors. */
   const poll = (times = 1) => {
     for (let i = 0; i < times; i++)
@@ -77,7 +78,7 @@ function createReflector(resyncMs?: number) {
       }
     return log.splice(0);
   };
-  return { server, clock, reflector, poll };
+  return { server, clock, store, reflector, poll };
 }
 
 it('the first poll lists at any revision and starts a watch, and later polls only drain it', () => {
@@ -97,6 +98,14 @@ describe('a watch', () => {
     expect(poll(2)).toEqual(['MODIFIED a', 'watch 2']);
     server.closeWatch(bookmark(7), { type: 'ERROR', object: apiError(500).status });
     expect(poll(2)).toEqual(['watch 7']);
+  });
+
+  it("is reopened at an event's revision even if the store modifies the object", () => {
+    const { server, store, poll } = createReflector();
+    store.apply = ({ object }) => void Reflect.deleteProperty(object.metadata, 'resourceVersion');
+    poll();
+    server.closeWatch(modified('a', 2));
+    expect(poll(2)).toEqual(['watch 2']);
   });
 
   it('is retried without a relist after the request fails', () => {

@@ -110,8 +110,10 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
       this.#mustList = event.object.code === 410;
       return;
     }
+    // Read this first, because the store may modify the object.
+    const { resourceVersion } = event.object.metadata;
     if (event.type !== 'BOOKMARK') this.#store.apply(event);
-    this.#revision = event.object.metadata.resourceVersion;
+    this.#revision = resourceVersion;
   }
 
   /** Resyncs from the cache, without contacting the server. */
