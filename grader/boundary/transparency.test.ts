@@ -31,6 +31,7 @@ const values: Record<string, [create: () => object, type: DeclaredType]> = {
   'a Date': [() => new Date(5), null],
   'a callback': [() => () => createPod(), method],
   'a list of callbacks': [() => [() => 1, () => 2], listOf(method)],
+  'an event handler': [() => ({ onAdd: () => 1 }), { kind: 'live', members: { onAdd: null } }],
   'a plugin': [createPlugin, plugin],
   'a list of plugins': [createPlugins, listOf(plugin)],
   'a record of plugins': [() => ({ a: createPlugin() }), { kind: 'record', item: plugin }],

@@ -170,7 +170,9 @@ export class Narrower {
     const { members, isProvided = false } = type;
     /** What the file last read or wrote, so that a property keeps its identity. */
     const seen: Record<Key, { original: unknown; converted: unknown }> = create(null);
-    const isExposed = (name: Key) => isProvided && hasOwn(members, name) && name in target;
+    // The channel hides the methods of a suite's object, so `{ ...handler }` would lose them.
+    const exposesMembers = isProvided || (direction === 'in' && isRemoteProxy(target));
+    const isExposed = (name: Key) => exposesMembers && hasOwn(members, name) && name in target;
     const isShown = (name: Key) => direction === 'in' || isArray(target) || hasOwn(members, name);
     return createViewProxy(target, {
       preview: direction === 'in' ? target : {},

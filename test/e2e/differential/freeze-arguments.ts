@@ -19,8 +19,8 @@ function isEntryPoint(node: ts.Node): boolean {
 /** This function is added to the solution as source text, so it can't use anything else here. */
 function freezeDeeply(value: unknown): void {
   if (Object.isFrozen(value) || ArrayBuffer.isView(value)) return;
-  // Event handlers and controllers are the caller's own objects, and may keep state.
-  if (['onAdd', 'onUpdate', 'onDelete', 'sync'].some((name) => name in Object(value))) return;
-  for (const key in value as object) freezeDeeply(Reflect.get(value as object, key));
+  // Freezing the state of a handler or a controller would break it without a boundary too.
+  if (!['onAdd', 'onUpdate', 'onDelete', 'sync'].some((name) => name in Object(value)))
+    for (const key in value as object) freezeDeeply(Reflect.get(value as object, key));
   Object.freeze(value);
 }

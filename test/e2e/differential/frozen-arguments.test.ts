@@ -14,7 +14,12 @@ import { Source } from './source.ts';
 import { listCalledFiles, runDeployment } from './workload.ts';
 
 const catalog = readCatalog(courseRoot).filter(({ id }) => id !== 'start/warm-up');
-const sampleIds = ['apiserver/admission', 'etcd/watch', 'scheduler/scheduling-cycle'];
+const sampleIds = [
+  'apiserver/admission',
+  'controllers/informer-workqueue',
+  'etcd/watch',
+  'scheduler/scheduling-cycle',
+];
 const browserBinary = findBrowserBinary(chromium);
 const runs = [
   { title: 'the sample', exercises: catalog.filter(({ id }) => sampleIds.includes(id)), tier: {} },
