@@ -81,16 +81,18 @@ it('switches to a saved file that passes, and reports its errors with line numbe
   const text = readFileSync(join(answerKeyFolder, 'reference.ts'), 'utf8');
   const broken = text.replace(
     /\n {2}sync\((\w+): string[^{]*\{/,
-    (head, key) => `${head}\n    if (${key}.includes('odd')) throw new TypeError('how odd');`,
+    (head, key) => `${head}\n    if (${key}.includes('odd')) splitKey(${key}).howOdd();`,
   );
-  const line = broken.split('\n').findIndex((each) => each.includes('how odd')) + 1;
+  const line = broken.split('\n').findIndex((each) => each.includes('howOdd')) + 1;
   writeFileSync(learnerFile(), broken);
   await expect.poll(() => cluster.core.learnerIds, pollOptions).toEqual([part]);
   const readSavedParts = () => JSON.parse(readFileSync(new ClusterFolder(root).ownParts, 'utf8'));
   await expect.poll(readSavedParts, pollOptions).toEqual([part]);
   await deploy('odd', 1);
   const lastError = () => cluster.faults.lastOf('replicaset controller')?.message;
-  await expect.poll(lastError, pollOptions).toBe(`TypeError: how odd in ${part}.ts, line ${line}`);
+  await expect
+    .poll(lastError, pollOptions)
+    .toBe(`TypeError: splitKey(...).howOdd is not a function in ${part}.ts, line ${line}`);
 });
 
 it('excludes a file that hangs the whole cluster, and keeps running', async () => {

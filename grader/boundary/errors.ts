@@ -1,5 +1,7 @@
 import * as kit from 'course/kit';
 
+const { apply, set } = Reflect;
+
 /**
  * Rebuilds an error that was sent between the grader and the learner's sandbox, in either
  * direction, with its name, message and own properties. `className` comes from
@@ -32,6 +34,18 @@ export function rewordTypeError(message: string): string {
     .replace(/\(0 ?, ?([\w$]+)\)/g, '$1')
     .replace(/'deleteProperty' on proxy: trap returned falsish for/, 'Cannot delete')
     .replace(/'\w+' on proxy: trap returned falsish for/, 'Cannot assign to read only');
+}
+
+/** Like `Reflect.apply`, but rewords a TypeError for a caller in the same sandbox. */
+export function applyAndReword(target: CallableFunction, self: unknown, args: unknown[]): unknown {
+  try {
+    return apply(target, self, args);
+  } catch (error) {
+    if (error instanceof TypeError)
+      for (const key of ['stack', 'message'] as const)
+        set(error, key, String(error[key]).replace(error.message, rewordTypeError));
+    throw error;
+  }
 }
 
 /**

@@ -2,6 +2,7 @@ import * as kitModule from 'course/kit';
 import { passByValue } from './by-value/pass-by-value.ts';
 import { Transfer } from './by-value/transfer.ts';
 import { narrowExports } from './declared/narrow-exports.ts';
+import { applyAndReword } from './errors.ts';
 import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
 import type { CompiledFunction, RealmHost } from './realm/realm-host.ts';
 
@@ -52,8 +53,8 @@ export function createModuleLoader(
     if (cached) return cached.exports;
     const module = { exports: {} as Exports };
     loaded.set(file, module);
-    const body = compileModule(code, file);
-    body(module.exports, (specifier: unknown) => requireFrom(file, String(specifier), kit), module);
+    const requireFile = (specifier: unknown) => requireFrom(file, String(specifier), kit);
+    applyAndReword(compileModule(code, file), undefined, [module.exports, requireFile, module]);
     return module.exports;
   }
 

@@ -11,12 +11,15 @@ import {
 } from '../declared/declared-type.ts';
 import { anyMethod, lookUpType, Narrower } from '../declared/narrow-exports.ts';
 import { isObject } from '../declared/plain-values.ts';
+import { applyAndReword } from '../errors.ts';
 import { getShape } from '../shape.ts';
 import type { CopyGroup, Data } from './lazy-copy.ts';
 import { Transfer, type Wrap } from './transfer.ts';
 
 const { apply, construct, defineProperty, deleteProperty, getOwnPropertyDescriptor } = Reflect;
 const { isArray } = Array;
+/** A call to the course adds no frame, which could push the learner's line off a stack trace. */
+const invoke: Record<Direction, typeof applyAndReword> = { in: apply, out: applyAndReword };
 
 type Callable = (...args: unknown[]) => unknown;
 
@@ -91,7 +94,9 @@ class Boundary {
     const boundary = this;
     function wrapper(...args: unknown[]): unknown {
       boundary.passArguments(args, type, opposite[direction]);
-      const result = new.target ? construct(target, args) : target(...args);
+      const result = new.target
+        ? applyAndReword(construct, undefined, [target, args])
+        : invoke[direction](target, undefined, args);
       return boundary.pass(result, type.result, direction);
     }
     // As under the grader, a callback has no `prototype`, whose cycle would trap a deep freeze.
@@ -102,6 +107,7 @@ class Boundary {
     const { direction } = fields;
     const wrapper: Data = {};
     const { methods, getters } = getShape(target);
+    const read = (name: string) => invoke[direction](() => target[name], undefined, []);
     const declared = Object.keys(members).filter((name) => name in target);
     for (const name of new Set([...methods, ...getters, ...Object.keys(target), ...declared])) {
       const type = lookUpType(members, name) ?? null;
@@ -110,7 +116,7 @@ class Boundary {
         wrapper[name] = this.wrapMethod(target, name, toFunctionType(type), direction);
       else if (direction === 'in' && own && !own.get)
         defineGetter(wrapper, name, this.readField(target, name, type, fields));
-      else defineGetter(wrapper, name, () => this.pass(target[name], type, direction));
+      else defineGetter(wrapper, name, () => this.pass(read(name), type, direction));
     }
     return direction === 'in' ? trackWrites(wrapper, fields) : wrapper;
   }
@@ -136,7 +142,8 @@ class Boundary {
     const argumentDirection = opposite[direction];
     return (...args) => {
       this.passArguments(args, type, argumentDirection);
-      return this.pass(apply(target[name] as Callable, target, args), type.result, direction);
+      const result = invoke[direction](target[name] as Callable, target, args);
+      return this.pass(result, type.result, direction);
     };
   }
 
