@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { apiResources } from 'course/kit';
+import { apiResources, type Stored } from 'course/kit';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { conformanceAreas } from '../../cluster/conformance/areas.ts';
 import type { ConformanceArea } from '../../cluster/conformance/conformance-check.ts';
@@ -76,7 +76,7 @@ it('leaves nothing behind when each check is cancelled at its first wait', {
   ...nightly,
   timeout: 900_000,
 }, async () => {
-  const areas = conformanceAreas.map((area) => ({
+  const areas: ConformanceArea[] = conformanceAreas.map((area) => ({
     ...area,
     checks: area.checks.map((check) => ({
       ...check,
@@ -98,7 +98,7 @@ async function listClusterScoped(): Promise<string> {
   );
   return lists
     .flatMap(({ kind, items }) =>
-      items.map(({ metadata }) => JSON.stringify([kind, metadata.name, metadata.labels])),
+      items.map(({ metadata }: Stored) => JSON.stringify([kind, metadata.name, metadata.labels])),
     )
     .join('\n');
 }

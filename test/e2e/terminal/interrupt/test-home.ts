@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Stored } from 'course/kit';
 import { expect, onTestFinished } from 'vitest';
 import { course } from '../../../../bin/testing/course-process.ts';
 import { ClusterClient } from '../../../../cluster/client/cluster-client.ts';
@@ -68,7 +69,7 @@ export class TestHome {
 
   async listNamespaces(): Promise<string> {
     const { items } = await this.api!.get('/api/v1/namespaces');
-    return items.map(({ metadata }) => metadata.name).join(' ');
+    return items.map(({ metadata }: Stored) => metadata.name).join(' ');
   }
 
   listTempFiles(): string[] {
