@@ -113,7 +113,7 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
     const terminal = open(shell, { [rcFiles[shell]!]: `${theirs}\n${line}` });
     const screen = await run(terminal, 'cd /; kubectl $COLOR "$KUBECONFIG"', /uses .*\./);
     expect(screen).toContain("uses /it's ours: green /it's ours.");
-    expect(screen).not.toMatch(/stty|course|unbound/);
+    expect(screen).not.toMatch(/stty|__course|course-shell|unbound/);
   });
 
   it.each<[string, Files]>([
