@@ -7,6 +7,7 @@ import {
   TestPostgres,
 } from '../../../../classroom/store/postgres/testing/start-postgres.ts';
 import { findCluster } from '../../../../cluster/daemon/running-cluster.ts';
+import { getThrowawayRoot } from '../../../../cluster/daemon/throwaway-info.ts';
 import { goalLabel } from '../../../../cluster/goals/engine/goal-label.ts';
 import { saveSnapshot } from '../../../../cluster/servers/etcd/snapshot/save-snapshot.ts';
 import { builtFile } from '../../../../grader/bundle/built-file.ts';
@@ -29,12 +30,14 @@ export interface Row {
   readonly code?: number;
   /** Checks what the command has left. It's retried, and isn't called after `kill -9`. */
   readonly check?: (home: TestHome) => unknown;
+  readonly isNightly?: boolean;
   readonly canRun?: () => boolean;
 }
 
 const warmUp = 'my-cluster/start/warm-up.ts';
 const draft = 'export function chooseNode() { return "draft"; }\n';
 const endless = 'export function chooseNode() { for (;;); }\n';
+const bookshopJobs = '/apis/batch/v1/namespaces/bookshop/jobs';
 const gradeClass = 'class grade class --out results --assignment week.json --sandbox auto --jobs 1';
 
 const writeDraft = (home: TestHome) => home.write(warmUp, draft);
@@ -205,6 +208,21 @@ const clusterCommands: readonly Row[] = [
   },
   { command: 'cluster goal town-hall', when: 'Not yet', isPrompt: true, code: 1 },
   { command: 'cluster goal bookshop --references', when: hasDaemon, code: 2 },
+  {
+    command: 'cluster goal bookshop --check',
+    isNightly: true,
+    async setUp(home) {
+      home.course('cluster goal bookshop --references --no-wait');
+      const api = await home.connect(getThrowawayRoot(home.workspace));
+      await api.request('DELETE', `${bookshopJobs}?propagationPolicy=Background`);
+      await expect
+        .poll(() => home.course('cluster goal bookshop --check'), { timeout: 180_000 })
+        .toMatch(/start\s+the\s+test/);
+    },
+    when: /Starting the test.*\n+\S/,
+    code: 1,
+    check: async (home) => expect((await home.api!.get(bookshopJobs)).items).toEqual([]),
+  },
   {
     command: 'cluster drill --domain storage --goals 1 --seed 1',
     setUp: startCluster,

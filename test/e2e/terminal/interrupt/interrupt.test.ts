@@ -25,7 +25,7 @@ const ways = {
 };
 type Way = keyof typeof ways;
 
-/** Every command is interrupted with Ctrl+C. The other ways run nightly, except for these. */
+/** The ways other than Ctrl+C run nightly, except for these commands. */
 const sample = ['quiz etcd/revisions', 'hand-in --out work.zip', 'cluster check --references'];
 
 function listWays({ isPrompt, leaveWith }: Row): Way[] {
@@ -57,7 +57,9 @@ echo $code > code
 
 describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('%s', (_, row) => {
   for (const way of listWays(row)) {
-    const options = nightlyUnless(way === 'Ctrl+C' || sample.includes(row.command));
+    const options = nightlyUnless(
+      (way === 'Ctrl+C' && !row.isNightly) || sample.includes(row.command),
+    );
     it(`leaves no stack trace or stray process after ${way}`, options, async ({ skip }) => {
       skip(row.canRun?.() === false);
       const home = new TestHome();
@@ -89,7 +91,8 @@ describe.runIf(hasTmux()).each(rows.map((row) => [row.command, row] as const))('
       const mayBeUp = row.command === 'cluster up' && [0, 129, 137].includes(code);
       await expect
         .poll(async () => {
-          if (home.api || mayBeUp) await stopCluster(home.workspace);
+          const root = mayBeUp ? home.workspace : home.clusterRoot;
+          if (root) await stopCluster(root);
           return [...children.filter(isAlive), ...home.listProcesses()];
         })
         .toEqual([]);

@@ -24,7 +24,8 @@ export class TestHome {
     XDG_STATE_HOME: this.path('state'),
     SHELL: '/bin/bash',
   };
-  /** A client for the workspace's own cluster, once `startCluster` has run. */
+  /** The cluster that the test has started, which is meant to outlive the command. */
+  clusterRoot: string | undefined;
   api: ClusterClient | undefined;
 
   constructor() {
@@ -59,8 +60,13 @@ export class TestHome {
 
   async startCluster(): Promise<ClusterClient> {
     this.course('cluster up --references');
-    const { apiserver } = (await findCluster(this.workspace))!;
-    const { certificates } = new ClusterFolder(this.workspace).readSettings()!;
+    return this.connect(this.workspace);
+  }
+
+  async connect(root: string): Promise<ClusterClient> {
+    this.clusterRoot = root;
+    const { apiserver } = (await findCluster(root))!;
+    const { certificates } = new ClusterFolder(root).readSettings()!;
     const backend = new HttpsBackend(apiserver, certificates);
     onTestFinished(() => backend.close());
     this.api = new ClusterClient(backend);
