@@ -52,7 +52,7 @@ export const rules = [
   { paths: /^grader\/(?:boundary|engine|sandbox)\//, tests: ['grader/boundary/threats.test.ts'] },
   { paths: /^web\/(?:grading|worker)\//, tests: ['test/e2e/site/points.test.ts'] },
   {
-    paths: /^(?:bin\/(?:interrupt|prompt)|platform\/temp-folder)\.ts/,
+    paths: /^(?:bin\/(?:exit-with-sighup|interrupt|prompt)|platform\/(?:at-exit|temp-folder))\.ts/,
     tests: ['test/e2e/terminal/interrupt/'],
   },
   // Any exercise's points may depend on these.
