@@ -8,6 +8,7 @@ let removeExitHook: (() => void) | undefined;
 
 /** Creates a private directory that lasts until `removeTempFolder`, or until the process exits. */
 export function createTempFolder(prefix: string, parent: string = tmpdir()): string {
+  // Install the hook first, or a signal could arrive just after the directory is created.
   removeExitHook ??= atExit(removeAll);
   return removeAtExit(mkdtempSync(join(parent, prefix)));
 }

@@ -18,7 +18,7 @@ export function paintText(text: string, meanings: readonly TextStyle[], theme: T
 }
 
 function resolveStyle(meanings: readonly TextStyle[], theme: Theme): Style {
-  // A selection lies under the other styles, so that it doesn't replace their colors.
+  // Apply the selection first, so that it doesn't replace the other styles' colors.
   const base = meanings.includes('selected') ? theme.styles.selected : undefined;
   const others = meanings.filter((each) => each !== 'selected').map((each) => theme.styles[each]);
   const style: Style = Object.assign({}, base, ...others);
