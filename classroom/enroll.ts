@@ -1,6 +1,9 @@
 import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
-import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
+import {
+  describeMissedOverrides,
+  describeOutdatedOverrides,
+} from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isSameZone } from './assignment/time-zone.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
@@ -65,6 +68,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       learner: change.getCurrentId(work.learner),
     }));
   await input.accept?.({ learners, works, findings, previousWorks });
+  const previousLearners = await store.data.learners();
   await store.queue.put(jobs);
   await change.save(store.data);
   await store.data.enroll(learners, works);
@@ -77,7 +81,11 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await saveQuestions(store.data, findings.questions);
   await store.data.facts.set('not matched', findings.notMatched);
   const overrides = await store.data.adjustments.list('overrides');
-  const notes = [...findings.notes, ...describeOutdatedOverrides(overrides, previousWorks, works)];
+  const notes = [
+    ...findings.notes,
+    ...describeOutdatedOverrides(overrides, previousWorks, works),
+    ...describeMissedOverrides(overrides, previousLearners, learners),
+  ];
   await store.data.facts.set('notes', notes);
   return { learners: learners.length, ...findings, notes };
 }

@@ -1,6 +1,7 @@
 // The classroom's public API.
 
 export type { EarlyRequest } from './adjustments/early-requests.ts';
+export type { Recipients } from './adjustments/teams.ts';
 export type { Assignment } from './assignment/assignment.ts';
 export { ClassInputError, NoClassError } from './assignment/class-input-error.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
@@ -9,7 +10,8 @@ export type { Findings } from './discovery/findings.ts';
 export type { Preview } from './discovery/preview.ts';
 export { archiveFormats, type ExportFormat, exportFormats } from './export/formats.ts';
 export type { GradeChange } from './gradebook/changes.ts';
-export type { Gradebook } from './gradebook/gradebook.ts';
+export { findOverride, getCell } from './gradebook/get-cell.ts';
+export type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 export type { Penalties, Penalty } from './gradebook/penalties.ts';
 export { roundPoints, scalePoints } from './gradebook/points.ts';
 export { graderVersion } from './grading/grader-version.ts';
@@ -23,7 +25,7 @@ export {
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';
 export type { MergeReport } from './merge/class-merge.ts';
-export { formatLearnerName } from './people/learner-name.ts';
+export { formatLearnerName, formatLearners } from './people/learner-name.ts';
 export type { ClassRun } from './setup/class-run.ts';
 export { readInputBytes } from './setup/input-files.ts';
 export type { RunRequest } from './setup/run-request.ts';

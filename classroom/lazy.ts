@@ -22,6 +22,16 @@ export const findLearnerCell = lazy(
   async () => (await import('./adjustments/find-learner-row.ts')).findLearnerCell,
 );
 
+/** Finds the student or the team that a teacher names. Throws ClassInputError. */
+export const findRecipients = lazy(
+  async () => (await import('./adjustments/teams.ts')).findRecipients,
+);
+
+/** Lists the members who get a team's extension. Throws ClassInputError. */
+export const listExtendedMembers = lazy(
+  async () => (await import('./adjustments/teams.ts')).listExtendedMembers,
+);
+
 /** Serves a class on this machine for marking in a browser. Port 0 picks any free port. */
 export const openMarking = lazy(
   async () => (await import('./marking/marking-server.ts')).MarkingServer.open,

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { exportFormats } from '../../classroom/index.ts';
-import { databaseOption, outOption, sandboxOption } from './class-options.ts';
+import { databaseOption, outOption, sandboxOption, teamOption } from './class-options.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups, helpGroups } from './help-groups.ts';
 import type { LazyAction } from './lazy-action.ts';
@@ -113,6 +113,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     .helpGroup(classGroups.start)
     .description('grant an extension, before or after grading: 48h, 2d or a date (none removes it)')
     .addOption(outOption())
+    .addOption(teamOption())
     .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
     .action(run(async () => (await import('../commands/class/class-extend.ts')).classExtend));

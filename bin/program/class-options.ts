@@ -13,3 +13,6 @@ export const sandboxOption = (): Option =>
   new Option('--sandbox <how>', 'required: bubblewrap only; auto: the best available sandbox')
     .choices(['required', 'auto'])
     .default('required');
+
+export const teamOption = (): Option =>
+  new Option('--team', "apply this to the student's whole team; naming the team does too");

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { outOption, sandboxOption } from './class-options.ts';
+import { outOption, sandboxOption, teamOption } from './class-options.ts';
 import { classGroups } from './help-groups.ts';
 import type { LazyAction } from './lazy-action.ts';
 import { collect } from './option-parsers.ts';
@@ -11,6 +11,7 @@ export function addMarkingCommands(classCommand: Command, run: LazyAction): void
     .helpGroup(classGroups.manual)
     .description('set points manually (none removes the override); survives regrading')
     .addOption(outOption())
+    .addOption(teamOption())
     .option('--reason <text>', 'the reason, shown to the student; required except with none')
     .option(
       '--group <name>',
@@ -38,6 +39,7 @@ export function addMarkingCommands(classCommand: Command, run: LazyAction): void
     .helpGroup(classGroups.manual)
     .description('comment on a line or on the whole submission (none removes the comment)')
     .addOption(outOption())
+    .addOption(teamOption())
     .addHelpText(
       'after',
       '\nExample:\n  npx course class comment ada "Clear and well tested." --out results\n  npx course class comment ada etcd/mvcc-store 12 "A Map keeps this sorted for you." --out results',

@@ -1,13 +1,19 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseExtension } from '../assignment/parse-extension.ts';
+import { getCell } from '../gradebook/get-cell.ts';
+import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { OpenedClass } from '../opened-class.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
+import type { NewAdjustment } from '../store/adjustment-log.ts';
+import type { AdjustmentTable } from '../store/adjustments.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
+import { CommentedFiles } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
 import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 import { type HistoryEntry, readHistory } from './history.ts';
 import { createOverride, type SetPointsOptions } from './set-points.ts';
+import { findRecipients } from './teams.ts';
 
 /** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */
 type Request<Fields> = Readonly<
@@ -18,16 +24,19 @@ type Request<Fields> = Readonly<
   }
 >;
 
+/** With `recipients`, the same change is stored for each of them. They should include the learner. */
+type TeamRequest<Fields> = Request<Fields & { recipients?: readonly GradebookRow[] }>;
+
 /**
  * A class with the teacher's manual adjustments, which survive a regrade. Each method throws
  * ClassInputError for an unknown name or an invalid value.
  */
 export class AdjustableClass extends OpenedClass {
-  /** Sets or removes a manual override of points and returns the learner's id. */
-  async override(request: Request<SetPointsOptions>): Promise<string> {
+  /** Sets or removes a manual override of points, and returns what was stored. */
+  async override(request: TeamRequest<SetPointsOptions>): Promise<NewAdjustment<'overrides'>> {
     const override = await createOverride(this, request);
-    await this.store.data.adjustments.append('overrides', override, request.since);
-    return override.learner;
+    await this.#append('overrides', override, request);
+    return override;
   }
 
   /**
@@ -35,26 +44,22 @@ export class AdjustableClass extends OpenedClass {
    * This overrides the roster and the assignment.
    */
   async excuse(request: Request<{ excused: boolean; reason: string }>): Promise<string> {
-    const { excused, reason, since } = request;
+    const { excused, reason } = request;
     const learner = await this.#findId(request.learner);
     const decision = { learner, about: 'excused', value: Number(excused), reason } as const;
-    await this.store.data.adjustments.append('decisions', decision, since);
+    await this.#append('decisions', decision, request);
     return learner;
   }
 
   /**
-   * Grants an extension and returns the learner's id and deadline. `text` is a duration such as
-   * `48h` or `2d`, a date or a timestamp. Null restores the roster's value.
+   * Grants an extension. `text` is a duration such as `48h` or `2d`, a date or a timestamp. Null
+   * restores the roster's value.
    */
-  async extend(
-    request: Request<{ text: string | null; reason: string }>,
-  ): Promise<{ id: string; deadline: string | null }> {
-    const { text, reason, since } = request;
+  async extend(request: TeamRequest<{ text: string | null; reason: string }>): Promise<void> {
+    const { text, reason } = request;
     const learner = await this.#findId(request.learner);
     const extension = text === null ? null : parseExtension(text, this.rules());
-    const fields = { learner, extension, text, reason };
-    await this.store.data.adjustments.append('extensions', fields, since);
-    return { id: learner, deadline: this.formatDeadline(await findLearnerRow(this, learner)) };
+    await this.#append('extensions', { learner, extension, text, reason }, request);
   }
 
   /**
@@ -64,7 +69,7 @@ export class AdjustableClass extends OpenedClass {
   async chooseAttempt(
     request: Request<{ attempt: number | null; reason: string }>,
   ): Promise<string> {
-    const { attempt, reason, since } = request;
+    const { attempt, reason } = request;
     const learner = await this.#findId(request.learner);
     const attempts = await this.listAttempts(learner);
     if (attempt !== null && !attempts.includes(attempt))
@@ -75,7 +80,7 @@ export class AdjustableClass extends OpenedClass {
           : `The attempts are ${attempts.join(', ')}, oldest first.`,
       );
     const decision = { learner, about: 'attempt', value: attempt, reason } as const;
-    await this.store.data.adjustments.append('decisions', decision, since);
+    await this.#append('decisions', decision, request);
     return learner;
   }
 
@@ -84,9 +89,9 @@ export class AdjustableClass extends OpenedClass {
    * and a null `text` removes the comment.
    */
   async comment(
-    request: Request<{ exercise: string; line: number; text: string | null }>,
+    request: TeamRequest<{ exercise: string; line: number; text: string | null }>,
   ): Promise<string> {
-    const { line, text, since } = request;
+    const { line, text } = request;
     const { cell, row, id } = await findLearnerCell(this, request.learner, request.exercise);
     const { exercise, job } = cell;
     if (job === null)
@@ -101,18 +106,28 @@ export class AdjustableClass extends OpenedClass {
         `The file has no line ${line}: it ends at line ${lines.length}.`,
         'Line numbers start at 1, as in an editor.',
       );
-    const comment = { learner: id, exercise, job, line, text };
-    await this.store.data.adjustments.append('comments', comment, since);
+    await this.#append('comments', { learner: id, exercise, job, line, text }, request);
     return code;
   }
 
+  /** Returns the comment that a learner sees on a line of the file that counts. */
+  async findComment(
+    row: GradebookRow,
+    exercise: string,
+    line: number,
+  ): Promise<string | undefined> {
+    const files = await CommentedFiles.read(this);
+    const comments = await files.place(row.learner.id, getCell(row, exercise));
+    return comments.find((comment) => comment.line === line)?.text;
+  }
+
   /** Comments on a learner's whole submission and returns their id. A null `text` removes it. */
-  async commentOverall(request: Request<{ text: string | null }>): Promise<string> {
+  async commentOverall(request: TeamRequest<{ text: string | null }>): Promise<string> {
     const learner = await this.#findId(request.learner);
     // Normalize the text as a browser's text field does, so that merely viewing it doesn't count as
     // a change.
     const text = request.text?.replace(/\r\n?/g, '\n').trim() || null;
-    await this.store.data.adjustments.append('overall_comments', { learner, text }, request.since);
+    await this.#append('overall_comments', { learner, text }, request);
     return learner;
   }
 
@@ -131,9 +146,23 @@ export class AdjustableClass extends OpenedClass {
     return describeAttempts(this, await findLearnerRow(this, learner));
   }
 
-  /** Returns who adjusted grades manually and when, for one learner or for all. */
-  async history(learner?: string): Promise<HistoryEntry[]> {
-    return readHistory(this, learner && (await this.#findId(learner)));
+  /** Returns who adjusted grades manually and when, for one learner, a team or everyone. */
+  async history(name?: string): Promise<HistoryEntry[]> {
+    if (!name) return readHistory(this);
+    const { recipients } = await findRecipients(this, name);
+    return readHistory(
+      this,
+      recipients.map(({ learner }) => learner.id),
+    );
+  }
+
+  #append<Table extends AdjustmentTable>(
+    table: Table,
+    fields: NewAdjustment<Table>,
+    { recipients, since }: TeamRequest<object>,
+  ): Promise<void> {
+    const copies = recipients?.map(({ learner }) => ({ ...fields, learner: learner.id }));
+    return this.store.data.adjustments.append(table, copies ?? fields, since);
   }
 
   async #findId(name: string): Promise<string> {

@@ -10,13 +10,18 @@ import type { DateRules } from '../assignment/parse-date-time.ts';
 import { parseExtension, validateExtension } from '../assignment/parse-extension.ts';
 import { parseValidatedJson } from '../assignment/parse-validated-json.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import { type LearnerNames, resolveLearner } from '../matching/resolve-learner.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
+import {
+  type LearnerNames,
+  resolveLearner,
+  resolveLearnerOrTeam,
+} from '../matching/resolve-learner.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import { formatLearnerName, formatLearners } from '../people/learner-name.ts';
 import { shortenPath } from '../setup/input-files.ts';
 import { listChildren } from '../setup/other-weeks.ts';
-import type { AdjustmentLog } from '../store/adjustment-log.ts';
 import { getAuthorName } from '../store/author.ts';
 import { hasClass } from '../store/open-store.ts';
+import { findRecipients, listExtendedMembers } from './teams.ts';
 
 const format = 'course/early-requests/v1';
 
@@ -24,6 +29,8 @@ const RequestSchema = v.object({
   learner: v.string(),
   /** Null excuses the student instead. */
   extension: v.nullable(v.string()),
+  /** Whether the extension is for the student's whole team. */
+  team: v.optional(v.boolean()),
   reason: v.string(),
   atMs: v.number(),
   author: v.nullable(v.string()),
@@ -35,8 +42,8 @@ export type EarlyRequest = Omit<StoredRequest, 'atMs' | 'author'> & { readonly u
 
 /** A request whose student and date have been worked out. */
 export interface ResolvedRequest {
-  readonly description: string;
-  apply(adjustments: AdjustmentLog): Promise<void>;
+  /** Applies it to the enrolled class, and describes what it did. */
+  apply(course: OpenedClass): Promise<string>;
 }
 
 export function hasEarlyRequests(out: string): boolean {
@@ -78,7 +85,7 @@ export function resolveEarlyRequests(
       return resolveRequest(request, learners, rules);
     } catch (error) {
       if (!(error instanceof ClassInputError)) throw error;
-      const name = quoteShellArg(request.learner);
+      const name = `${quoteShellArg(request.learner)}${request.team ? ' --team' : ''}`;
       const undo = request.extension === null ? `excuse ${name} --undo` : `extend ${name} none`;
       throw new ClassInputError(
         `Can't apply what you entered before grading (${describe(request)}). ${error.message}`,
@@ -107,16 +114,35 @@ function resolveRequest(
   learners: readonly LearnerNames[],
   rules: DateRules,
 ): ResolvedRequest {
-  const student = resolveLearner(learners, (one) => one, request.learner);
-  const { extension: text, reason, atMs, author } = request;
-  const fields = { learner: student.id, reason, atMs, author };
-  const extension = text === null ? null : parseExtension(text, rules);
+  const { extension: text, team = false, reason, atMs, author } = request;
+  const fields = { reason, atMs, author };
+  if (text === null) {
+    const student = resolveLearner(learners, (one) => one, request.learner);
+    const excuse = { ...fields, learner: student.id, about: 'excused', value: 1 } as const;
+    return {
+      async apply({ store }) {
+        await store.data.adjustments.append('decisions', excuse);
+        return describe(request, formatLearnerName(student));
+      },
+    };
+  }
+  const { learner, isTeam } = resolveLearnerOrTeam(learners, (one) => one, request.learner, team);
+  const extension = parseExtension(text, rules);
   return {
-    description: describe(request, formatLearnerName(student)),
-    apply: (adjustments) =>
-      extension
-        ? adjustments.append('extensions', { ...fields, extension, text })
-        : adjustments.append('decisions', { ...fields, about: 'excused', value: 1 }),
+    async apply(course) {
+      const found = await findRecipients(course, learner.id);
+      const members = listExtendedMembers(
+        isTeam ? found.team : found.recipients,
+        text,
+        course.rules(),
+      );
+      const rows = members.map((row) => ({ ...fields, learner: row.learner.id, extension, text }));
+      await course.store.data.adjustments.append('extensions', rows);
+      const others = found.team.filter((row) => !members.includes(row));
+      const exception =
+        others.length > 0 ? `, but not for ${formatLearners(others)} in the same team` : '';
+      return describe(request, formatLearners(members)) + exception;
+    },
   };
 }
 
@@ -144,12 +170,15 @@ function listOtherSpellings(out: string): string[] {
   ].filter((folder) => folder !== out && normalize(folder) === normalize(out));
 }
 
-function describe({ learner, extension }: StoredRequest, name: string = learner): string {
+function describe(
+  { learner, extension, team }: StoredRequest,
+  name: string = team ? `${learner} --team` : learner,
+): string {
   return `${name}: ${extension === null ? 'excused' : `extension "${extension}"`}`;
 }
 
-function getKey({ learner, extension }: Omit<EarlyRequest, 'undo'>): string {
-  return `${normalizeId(learner)} ${extension === null}`;
+function getKey({ learner, extension, team = false }: Omit<EarlyRequest, 'undo'>): string {
+  return `${normalizeId(learner)} ${extension === null} ${team}`;
 }
 
 function readRequests(out: string): StoredRequest[] {

@@ -1,6 +1,7 @@
 import { listMatchingIds } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
+import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { resolveLearner } from '../matching/resolve-learner.ts';
@@ -21,9 +22,12 @@ export async function findLearnerRow(
   return resolveLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
 }
 
-interface FoundCell {
+/** A student's grade for an exercise, and its context. */
+export interface FoundCell {
   readonly cell: GradebookCell;
   readonly row: GradebookRow;
+  /** The whole class. */
+  readonly rows: readonly GradebookRow[];
   readonly id: string;
   /** The open questions about this student. */
   readonly questions: readonly Question[];
@@ -42,8 +46,14 @@ export async function findLearnerCell(
   const { rows, questions } = await course.gradebook();
   const row = await findLearnerRow(course, learner, rows);
   const { id } = row.learner;
-  const cell = row.cells.find((candidate) => candidate.exercise === exercise)!;
-  return { cell, row, id, questions: questions.filter(({ learners }) => learners.includes(id)) };
+  const cell = getCell(row, exercise);
+  return {
+    cell,
+    row,
+    rows,
+    id,
+    questions: questions.filter(({ learners }) => learners.includes(id)),
+  };
 }
 
 /** Like a student, an exercise can be named by any unique part of its name. */

@@ -16,6 +16,64 @@ describe('findLine', () => {
   });
 });
 
+// In both versions, `@` marks the line that the comment is on.
+it.each([
+  [
+    'a deleted line that has a twin',
+    'if (a) {|  return null;|}|if (b) {|  @return null;|}',
+    'if (a) {|  return null;|}',
+  ],
+  [
+    'the twin of a deleted line',
+    'if (a) {|  @return null;|}|if (b) {|  return null;|}',
+    'if (a) {|  @return null;|}',
+  ],
+  [
+    'a twin under a new condition',
+    'if (a) {|  @return null;|}|if (b) {|  return null;|}',
+    'if (c) {|  return null;|}',
+  ],
+  [
+    'a line whose text recurs in new code',
+    'x();|if (b) {|  @return null;|}',
+    'if (a) {|  return null;|}|x();',
+  ],
+  ['a line in a replaced block', 'x();|if (b) {|  @continue;|}', 'x();|if (a) {|  continue;|}'],
+  ['the brace of a replaced block', 'if (b) {|  x();|@}', 'if (a) {|  y();|}'],
+  [
+    'a line that went to the other branch',
+    'if (a) {|  @n++;|} else {|  x();|}',
+    'if (a) {|  x();|} else {|  n++;|}',
+  ],
+  [
+    'swapped functions',
+    'f() {|  @return 1;|}|g() {|  return 1;|}',
+    'g() {|  return 1;|}|f() {|  @return 1;|}',
+  ],
+  [
+    'a line with new neighbors',
+    'if (a) {|  @n++;|}|n++;',
+    'if (a) {|  x();||  @n++;|  y();|}|n++;',
+  ],
+  ['twins in one block', 'a();|n++;|b();|@n++;', 'c();|a();|n++;|b();|@n++;'],
+  ['one of two twins that is deleted', 'a();|@n++;|b();|n++;', 'a();|b();|n++;'],
+  [
+    'a block in a renamed function',
+    'f() {|  if (a) {|    @n++;|  }|}',
+    'g() {|  if (a) {|    @n++;|  }|}',
+  ],
+  [
+    'a long line that went to a helper',
+    'f() {|  @const ready = nodes.filter(isReady);|}',
+    'f() {|}|g() {|  @const ready = nodes.filter(isReady);|}',
+  ],
+  ['a blank line', 'a();|@|b();', '|a();|@|b();'],
+])('keeps a comment on its own line or on none, given %s', (_, old, current) => {
+  const toCode = (text: string) => text.replace('@', '').replaceAll('|', '\n');
+  const findMark = (text: string) => text.split('|').findIndex((row) => row.includes('@')) + 1;
+  expect(findLine(toCode(old), toCode(current), findMark(old))).toBe(findMark(current) || null);
+});
+
 describe('placeComments', () => {
   const base = { learner: 'ada', exercise: 'etcd/watch', job: 'old', atMs: 1 };
   const place = (comments: { line: number; text: string | null }[], file: string) =>

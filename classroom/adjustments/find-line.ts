@@ -1,4 +1,12 @@
-import { diffArrays } from 'diff';
+/** A line this long rarely recurs by chance, unlike `return null;` or `count += 1;`. */
+const minDistinctiveLength = 30;
+
+interface Line {
+  /** The line without its indentation. */
+  readonly text: string;
+  /** The lines that open its enclosing blocks, followed by its own text. */
+  readonly path: string;
+}
 
 /** Splits text into lines, accepting any line ending. */
 export function splitLines(text: string): string[] {
@@ -6,22 +14,48 @@ export function splitLines(text: string): string[] {
 }
 
 /**
- * Maps a 1-based line number to a later version of the file, or returns null if the line is gone.
- * Indentation is ignored, and a moved line is found if it's unique.
+ * Maps a 1-based line number to another version of the file. Returns null if the line is gone, or
+ * can't be told from another one. A diff won't do, because it pairs up any lines that look alike.
+ *
+ * If the line itself isn't recognizable, the nearest line above it that is serves as an anchor, and
+ * the lines in between must be unchanged.
  */
 export function findLine(before: string, after: string, line: number): number | null {
-  const [oldLines, newLines] = [before, after].map((text) =>
-    splitLines(text).map((row) => row.trim()),
-  );
-  let [oldLine, newLine] = [1, 1];
-  for (const { added, removed, count } of diffArrays(oldLines!, newLines!)) {
-    if (!added && !removed && line >= oldLine && line < oldLine + count)
-      return newLine + line - oldLine;
-    if (!added) oldLine += count;
-    if (!removed) newLine += count;
-  }
-  const identical = newLines!.flatMap((text, index) =>
-    text === oldLines![line - 1] ? [index + 1] : [],
-  );
-  return identical.length === 1 && oldLines![line - 1] !== '' ? identical[0]! : null;
+  if (before === after) return line;
+  const [oldLines, newLines] = [parseLines(before), parseLines(after)];
+  const upToLine = oldLines.slice(0, line);
+  const anchor = upToLine.findLast((one) => recognize(one, oldLines, newLines));
+  const passage = upToLine.slice(anchor ? upToLine.indexOf(anchor) : 0);
+  const start = anchor ? newLines.indexOf(recognize(anchor, oldLines, newLines)!) : 0;
+  const isUnchanged = passage.every(({ text }, index) => newLines[start + index]?.text === text);
+  return isUnchanged ? start + passage.length : null;
+}
+
+/** Recognizes a line that's unique within its block, or distinctive and unique in the file. */
+function recognize(
+  line: Line,
+  oldLines: readonly Line[],
+  newLines: readonly Line[],
+): Line | undefined {
+  const findOnly = (key: keyof Line): Line | undefined => {
+    const isSame = (other: Line): boolean => other[key] === line[key];
+    const matches = newLines.filter(isSame);
+    return matches.length === 1 && oldLines.filter(isSame).length === 1 ? matches[0] : undefined;
+  };
+  if (line.text === '') return undefined;
+  const isDistinctive = line.text.length >= minDistinctiveLength || /\(.*\{$/.test(line.text);
+  return findOnly('path') ?? (isDistinctive ? findOnly('text') : undefined);
+}
+
+/** Blocks are told by their indentation, because a student's file may not parse. */
+function parseLines(source: string): Line[] {
+  let blocks: { readonly indent: number; readonly text: string }[] = [];
+  return splitLines(source).map((row) => {
+    const [text, indent] = [row.trim(), row.search(/\S/)];
+    if (text === '') return { text, path: '' };
+    // A line such as `} else {` continues the statement above it.
+    const depth = /^[{})\]]/.test(text) ? indent + 1 : indent;
+    blocks = [...blocks.filter((block) => block.indent < depth), { indent, text }];
+    return { text, path: blocks.map((block) => block.text).join('\n') };
+  });
 }

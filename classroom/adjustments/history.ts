@@ -1,3 +1,4 @@
+import { groupBy } from '../../platform/index.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { getShownPoints, isFinal } from '../gradebook/overrides.ts';
@@ -26,16 +27,24 @@ const tables = ['overrides', 'decisions', 'extensions', 'additions', 'time_corre
 type Change = Adjustment<(typeof tables)[number]>;
 
 /**
- * Lists manual grade changes with their author and time, oldest first. Pass a student's id as
- * `learner` to list only theirs.
+ * Lists manual grade changes with their author and time, oldest first. Pass students' ids as
+ * `learners` to list only theirs.
  */
-export async function readHistory(course: OpenedClass, learner?: string): Promise<HistoryEntry[]> {
+export async function readHistory(
+  course: OpenedClass,
+  learners?: readonly string[],
+): Promise<HistoryEntry[]> {
   const rules = course.rules();
   const log = await course.store.data.adjustments.listAll(tables);
-  const changes = sortByTime(log.filter((one) => learner === undefined || one.learner === learner));
+  const changes = sortByTime(log.filter(({ learner }) => learners?.includes(learner) ?? true));
   const previousByTarget = new Map<string, Change>();
+  const drafts = new Set(
+    [...groupBy(changes, ({ learner }) => learner).values()].flatMap((own) =>
+      own.filter((change, index) => isSuperseded(change, own[index + 1])),
+    ),
+  );
   return changes
-    .filter((change, index) => !isSuperseded(change, changes[index + 1]))
+    .filter((change) => !drafts.has(change))
     .map((change) => {
       const previous = previousByTarget.get(getTargetKey(change));
       previousByTarget.set(getTargetKey(change), change);

@@ -16,8 +16,8 @@ export function listExcused(
     try {
       return resolveLearner(learners, (learner) => rosterById.get(learner.id) ?? learner, name).id;
     } catch (error) {
-      const { message, fix } = error as ClassInputError;
-      throw new ClassInputError(`The assignment excuses "${name}". ${message}`, fix);
+      if (!(error instanceof ClassInputError)) throw error;
+      throw new ClassInputError(`The assignment excuses "${name}". ${error.message}`, error.fix);
     }
   });
 }

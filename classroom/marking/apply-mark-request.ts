@@ -1,87 +1,36 @@
-import * as v from 'valibot';
+import { getUploadId } from '../adjustments/add-marking.ts';
 import type { AdjustableClass } from '../adjustments/adjustable-class.ts';
+import { findLearnerCell } from '../adjustments/find-learner-row.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { getCell } from '../gradebook/get-cell.ts';
+import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
+import type { MarkRequest } from './mark-request.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
+import { listReachedTeammates } from './team-marks.ts';
 
-const textSchema = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));
-const pointsSchema = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
-const workFields = { learner: v.string(), exercise: v.string() };
-
-/**
- * A change submitted from the page on which teachers mark work by hand. `do` is the kind of change.
- * Saving is a compare-and-swap: `was` is the value that the marker last saw, and the change is only
- * applied if the current value still equals it or `sent`.
- */
-export const markSchema = v.variant('do', [
-  v.strictObject({
-    do: v.literal('comment'),
-    ...workFields,
-    line: v.pipe(v.number(), v.integer(), v.minValue(1)),
-    text: v.nullable(textSchema),
-    was: v.nullable(v.string()),
-    /** A value that this page sent earlier and hasn't had a response to yet. */
-    sent: v.optional(v.nullable(v.string())),
-  }),
-  v.strictObject({
-    do: v.literal('overall'),
-    ...workFields,
-    text: v.nullable(textSchema),
-    was: v.nullable(v.string()),
-    sent: v.optional(v.nullable(v.string())),
-  }),
-  // `was` identifies the upload that the marker saw.
-  v.strictObject({ do: v.literal('marked'), ...workFields, marked: v.boolean(), was: v.string() }),
-  v.strictObject({
-    do: v.literal('points'),
-    ...workFields,
-    group: v.nullable(v.string()),
-    points: pointsSchema,
-    reason: textSchema,
-    bonus: v.optional(v.boolean()),
-    latePenalty: v.optional(v.boolean()),
-    was: pointsSchema,
-    wasReason: v.optional(v.string()),
-    sent: v.optional(pointsSchema),
-  }),
-  v.strictObject({
-    do: v.literal('excuse'),
-    ...workFields,
-    excused: v.boolean(),
-    reason: textSchema,
-    was: v.boolean(),
-  }),
-  v.strictObject({
-    do: v.literal('extend'),
-    ...workFields,
-    text: v.nullable(textSchema),
-    was: v.nullable(v.string()),
-  }),
-  v.strictObject({
-    do: v.literal('attempt'),
-    ...workFields,
-    attempt: v.nullable(v.number()),
-    reason: textSchema,
-    was: v.nullable(v.number()),
-  }),
-]);
-
-export type MarkRequest = v.InferOutput<typeof markSchema>;
+/** The outcome of a request, and the student's exercise as it is now. */
+export interface SaveResult {
+  /** False if someone else changed the same value after the marker saw it. */
+  readonly saved: boolean;
+  /** `savedFor` has the ids of the students who got the change. */
+  readonly work: WorkView & { readonly savedFor?: readonly string[] };
+}
 
 /** How many times to try if concurrent changes keep getting in first. */
 const maxTries = 20;
 
 /**
- * Saves a change and returns the updated view of the student's exercise. `saved` is false if
- * someone else changed the same value after the marker saw it. The write fails if any other change
- * lands between the check and the write, in which case both are retried. Throws ClassInputError for
- * an invalid change.
+ * Saves a change. The write fails if any other change lands between the check and the write, in
+ * which case both are retried. Throws ClassInputError for an invalid change.
  */
 export async function applyMarkRequest(
   course: AdjustableClass,
   request: MarkRequest,
-): Promise<{ readonly saved: boolean; readonly work: WorkView }> {
+): Promise<SaveResult> {
   for (let attempt = 1; ; attempt++) {
     const before = await getWorkView(course, request.learner, request.exercise);
+    rejectOutdatedCode(before, request);
     const expectedValues = [
       request.was,
       ...('sent' in request && request.sent !== undefined ? [request.sent] : []),
@@ -91,13 +40,30 @@ export async function applyMarkRequest(
       hasReasonChanged(before, request)
     )
       return { saved: false, work: before };
+    const found = await findLearnerCell(course, before.learner, request.exercise);
+    const teammates = request.team ? await listReachedTeammates(course, found, request) : [];
+    const recipients = [found.row, ...teammates];
     try {
-      await saveChange(course, { ...request, learner: before.learner, since: before.version });
-      return { saved: true, work: await getWorkView(course, request.learner, request.exercise) };
+      await saveChange(course, { ...request, recipients, since: before.version });
+      const work = await getWorkView(course, request.learner, request.exercise);
+      return {
+        saved: true,
+        work: { ...work, savedFor: recipients.map(({ learner }) => learner.id) },
+      };
     } catch (error) {
       if (!(error instanceof ConcurrentChangeError) || attempt === maxTries) throw error;
     }
   }
+}
+
+/** After a regrade, a line number on the page could mean any line of the new file. */
+function rejectOutdatedCode(view: WorkView, request: MarkRequest): void {
+  const isAboutCode = request.do === 'comment' || request.do === 'points';
+  if (isAboutCode && (request.upload ?? view.upload) !== view.upload)
+    throw new ClassInputError(
+      `Another upload now counts for ${view.name}. Copy what you typed, and reload the page.`,
+      'Then mark the new code.',
+    );
 }
 
 /** Returns the current value of the field that a request would change. */
@@ -134,7 +100,7 @@ function findOverride(view: WorkView, group: string | null): ManualPoints | null
 
 function saveChange(
   course: AdjustableClass,
-  request: MarkRequest & { readonly since: number },
+  request: MarkRequest & { readonly since: number; readonly recipients: readonly GradebookRow[] },
 ): Promise<unknown> {
   switch (request.do) {
     case 'comment':
@@ -142,12 +108,12 @@ function saveChange(
     case 'overall':
       return course.commentOverall(request);
     case 'marked': {
-      const { learner, exercise, marked, was: upload, since } = request;
-      return course.store.data.adjustments.append(
-        'marks',
-        { learner, exercise, upload, marked },
-        since,
-      );
+      const { exercise, marked, recipients, since } = request;
+      const marks = recipients.map((row) => {
+        const upload = getUploadId(row, getCell(row, exercise));
+        return { learner: row.learner.id, exercise, upload, marked };
+      });
+      return course.store.data.adjustments.append('marks', marks, since);
     }
     case 'points':
       return course.override({ ...request, group: request.group ?? undefined, unit: 'assignment' });

@@ -27,6 +27,7 @@ import { words } from '../pages/wording.ts';
 import { createNameLookup } from '../people/known-names.ts';
 import type { LineComment } from '../store/adjustments.ts';
 import { describeCauses } from './describe-causes.ts';
+import { getTeamView, type TeamView } from './team-marks.ts';
 
 /** Summary of one student's exercise, for the student list on the marking page. */
 export interface CellSummary {
@@ -54,6 +55,7 @@ export interface ClassView {
     readonly hasNamesake: boolean;
     /** Falls back to the student's group if the roster has no section for them. */
     readonly section: string;
+    readonly team: string;
     readonly excused: boolean;
     readonly total: number;
     readonly cells: readonly CellSummary[];
@@ -77,13 +79,14 @@ export interface ManualPoints {
 export interface WorkView {
   readonly learner: string;
   readonly name: string;
+  readonly team: TeamView;
   readonly exercise: string;
   readonly status: string;
   readonly points: number;
   readonly of: number;
   readonly isDecided: boolean;
   readonly percentOff: number;
-  /** Explains a missing grade, tests that didn't run, or points that are ignored. */
+  /** Explains a missing grade, tests that didn't run, or points and comments that are ignored. */
   readonly causes: readonly string[];
   /** Identifies the submission that counts. */
   readonly upload: string;
@@ -152,6 +155,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
       name: row.learner.name,
       hasNamesake: namesakes.get(getNameKey(row))!.length > 1,
       section: knownNamesOf(row.learner).section || (knownNamesOf(row.learner).group ?? ''),
+      team: row.learner.group,
       excused: row.excused,
       total: row.total,
       cells: row.cells.map((cell) => ({
@@ -186,12 +190,15 @@ export async function getWorkView(
   exercise: string,
 ): Promise<WorkView> {
   const version = await course.store.data.adjustments.count();
-  const { row, cell, questions } = await findLearnerCell(course, learner, exercise);
-  const comments = await (await CommentedFiles.read(course)).place(row.learner.id, cell);
+  const found = await findLearnerCell(course, learner, exercise);
+  const { row, cell, questions } = found;
+  const files = await CommentedFiles.read(course);
+  const comments = await files.place(row.learner.id, cell);
+  const lostComments = await files.listLost([{ ...row, cells: [cell] }]);
   const fullRecord = cell.job === null ? null : await course.store.data.getRecord(cell.job);
   const part = { exercise: course.exercise(exercise), cell, record: fullRecord };
   const stub = readFileSync(join(part.exercise.dir, publicFiles.stub), 'utf8');
-  const history = await readHistory(course, row.learner.id);
+  const history = await readHistory(course, [row.learner.id]);
   const record = getVisibleRecord(part);
   const code = cell.job === null ? [] : await readCode(course, cell.job);
   const withheld = explainWithheldPoints(part);
@@ -199,6 +206,7 @@ export async function getWorkView(
   return {
     learner: row.learner.id,
     name: row.learner.name,
+    team: await getTeamView(course, found, files),
     exercise,
     status: describeProblem(cell) || words.status[cell.status],
     points: cell.points,
@@ -209,6 +217,7 @@ export async function getWorkView(
       ...describeCauses(row, cell, fullRecord),
       ...(code ? [] : [codeMissingMessage]),
       ...(cell.override && cell.ignoredGroups ? [groupPointsIgnoredMessage] : []),
+      ...lostComments.map(({ text }) => words.lostComment(text)),
     ],
     upload: getUploadId(row, cell),
     marked: cell.marked ?? false,

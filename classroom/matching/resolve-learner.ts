@@ -2,6 +2,7 @@
 
 import { distance } from 'fastest-levenshtein';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { joinName, listNameVariants, normalizeId, splitName } from './normalize.ts';
@@ -11,6 +12,7 @@ export interface LearnerNames {
   readonly id: string;
   readonly name: string;
   readonly email: string;
+  readonly group?: string | undefined;
   readonly logins?: readonly string[] | undefined;
   /** In a term, the student's names in all weeks. */
   readonly aliases?: readonly string[] | undefined;
@@ -41,10 +43,48 @@ export function resolveLearner<T>(
   const matches = listMatchingLearners(learners, namesOf, query);
   if (matches.length === 1) return matches[0]!;
   if (matches.length > 1) throw ambiguousLearnerError(matches.map(namesOf), query);
+  const members = listMembers(learners, namesOf, query).map(namesOf);
+  if (members.length > 0)
+    throw new ClassInputError(
+      `"${query}" is a group, not a student.`,
+      `Name one of its members: ${formatNameList(members.map(formatLearnerName))}.`,
+    );
   throw new ClassInputError(
     `The class has no student "${query}".`,
     `${suggestLearners(learners.map(namesOf), query)}Use an id, name or email address from the roster. If you've changed the roster, run \`class grade\` first.`,
   );
+}
+
+/**
+ * Like `resolveLearner`, but also accepts a team's name, and then returns its first member. A name
+ * that fits a student means that student, unless the teacher has asked for a `wholeTeam`.
+ */
+export function resolveLearnerOrTeam<T>(
+  learners: readonly T[],
+  namesOf: (one: T) => LearnerNames,
+  query: string,
+  wholeTeam: boolean,
+): { readonly learner: T; readonly isTeam: boolean } {
+  const members = listMembers(learners, namesOf, query);
+  const students = listMatchingLearners(learners, namesOf, query);
+  if (members.length === 0 || (students.length > 0 && !wholeTeam))
+    return { learner: resolveLearner(learners, namesOf, query), isTeam: wholeTeam };
+  const candidates = [...new Set([...members, ...students])].map(namesOf);
+  if (new Set(candidates.map(({ group }) => group)).size > 1)
+    throw new ClassInputError(
+      `"${query}" could mean more than one team.`,
+      `Add --team, and use a member's full name: ${formatNameList(candidates.map(formatLearnerName))}.`,
+    );
+  return { learner: members[0]!, isTeam: true };
+}
+
+function listMembers<T>(
+  learners: readonly T[],
+  namesOf: (one: T) => LearnerNames,
+  group: string,
+): T[] {
+  const name = joinName(group);
+  return learners.filter((one) => name !== '' && joinName(namesOf(one).group ?? '') === name);
 }
 
 /** Lists the students that match a query best. */

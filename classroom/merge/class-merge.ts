@@ -1,3 +1,5 @@
+import { groupBy } from '../../platform/index.ts';
+import { formatList } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
 import type { Question } from '../gradebook/questions.ts';
@@ -12,7 +14,7 @@ import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
 import { type Conflict, type LogMerge, listLatest, mergeLogs, type Side } from './merge-logs.ts';
 import { askAboutRenamed, listCaveats, listMissingWork, listOwnCaveats } from './merge-warnings.ts';
-import { type Entry, readEntries } from './read-entries.ts';
+import { type Entry, hashRow, readEntries } from './read-entries.ts';
 import { describeSubject, describeValue } from './wording.ts';
 
 /** One side of a conflict, and the code that picks it. */
@@ -104,7 +106,7 @@ export class ClassMerge {
   /** Appends the planned rows in one transaction. `takeChanges` then lists the changed grades. */
   async apply(): Promise<void> {
     const { course, copy } = this;
-    const { rows, version, added, repeated, discarded, settledCount } = this.#plan;
+    const { rows, version, added, repeated, discarded, settled } = this.#plan;
     const jobs = await importCommentedFiles(rows, course, copy);
     const baseline = await course.gradebook();
     try {
@@ -122,7 +124,7 @@ export class ClassMerge {
     }
     for (const entry of added) this.#merged.set(entry.subject, entry);
     for (const { subject } of [...repeated, ...discarded]) this.#merged.delete(subject);
-    this.#settledCount += settledCount;
+    this.#settledCount += groupConflicts(settled).length;
   }
 
   /** Call this last, since added work changes which code the adjustments apply to. */
@@ -131,10 +133,12 @@ export class ClassMerge {
     const { conflicts, skipped } = this.#plan;
     return {
       isShared: shareStore(this.course.out, this.copy.out),
-      mergedCount: this.#merged.size,
+      mergedCount: new Set(Array.from(this.#merged.values(), ({ row }) => hashRow(row))).size,
       authors: [...new Set(Array.from(this.#merged.values(), formatAuthor))],
       settledCount: this.#settledCount,
-      conflicts: await Promise.all(conflicts.map((conflict) => describeConflict(pair, conflict))),
+      conflicts: await Promise.all(
+        groupConflicts(conflicts).map((same) => describeConflict(pair, same)),
+      ),
       warnings: await this.#listWarnings(pair),
       questions: await askAboutRenamed(pair),
       skipped: [...skipped, ...(await listMissingWork(pair))],
@@ -161,18 +165,24 @@ function toRemoval({ row, ...entry }: Entry): Entry {
 }
 
 /**
- * A code stops working if the other side's value changes, so that it never discards a value that
- * the teacher hasn't seen.
+ * A code stops working if either side's value changes, so that it never discards a value that
+ * the teacher hasn't seen. It doesn't depend on the student, so one code settles a whole team.
  */
 function getCode({ mine, theirs }: Conflict<Entry>, side: Side): string {
-  const discarded = (side === 'mine' ? theirs : mine).map(({ id }) => id);
-  return hashBytes(side + discarded.join()).slice(0, codeLength);
+  const rows = [...mine, ...theirs].map(({ row }) => hashRow(row));
+  return hashBytes(side + rows.join()).slice(0, codeLength);
+}
+
+/** If both sides marked a whole team, its members have the same conflict. */
+function groupConflicts(conflicts: readonly Conflict<Entry>[]): Conflict<Entry>[][] {
+  return [...groupBy(conflicts, (conflict) => getCode(conflict, 'mine')).values()];
 }
 
 async function describeConflict(
   pair: ClassPair,
-  conflict: Conflict<Entry>,
+  same: readonly Conflict<Entry>[],
 ): Promise<MergeReport['conflicts'][number]> {
+  const conflict = same[0]!;
   const entries = [...conflict.mine, ...conflict.theirs];
   const main = entries.find(({ parent }) => !parent) ?? entries[0]!;
   const rules = pair.mine.course.rules();
@@ -186,12 +196,21 @@ async function describeConflict(
     const texts = await Promise.all(conflict[side].map((entry) => describeEntry(entry, side)));
     return { text: texts.join(', and '), code: getCode(conflict, side) };
   };
-  const subject = formatSubject(pair, main);
+  const subject = formatSubject(
+    pair,
+    main,
+    same.map(({ theirs }) => theirs[0]!),
+  );
   return { subject, mine: await describe('mine'), theirs: await describe('theirs') };
 }
 
-function formatSubject({ mine }: ClassPair, entry: Entry): string {
-  return `${formatStudent(mine, entry.row.learner)}, ${describeSubject(entry)}`;
+function formatSubject(
+  { mine }: ClassPair,
+  entry: Entry,
+  members: readonly Entry[] = [entry],
+): string {
+  const students = members.map(({ row }) => formatStudent(mine, row.learner));
+  return `${formatList(students)}, ${describeSubject(entry)}`;
 }
 
 function formatAuthor({ row }: Entry): string {

@@ -18,7 +18,8 @@ export async function placeComment(
   if (current === job) return line;
   const source = (await mine.course.store.data.raw.getJob(job)) ? mine.course : copy;
   const read = (course: OpenedClass, id: string) =>
-    course.readSubmittedFile(id).catch(() => {
+    course.readSubmittedFile(id).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT') throw error;
       throw new ClassInputError(
         `${learner}'s code for ${exercise} has a comment, but is missing from ${course === copy ? 'the copy' : course.out}.`,
         'Restore its submissions folder, and merge again.',

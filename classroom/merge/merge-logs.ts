@@ -26,7 +26,7 @@ export interface LogMerge<Entry> {
   readonly repeated: readonly Entry[];
   /** The losers that no winner replaces. Each needs a new entry that removes it. */
   readonly discarded: readonly Entry[];
-  readonly settledCount: number;
+  readonly settled: readonly Conflict<Entry>[];
   /** Nothing is appended for these, so the next merge finds them again. */
   readonly conflicts: readonly Conflict<Entry>[];
 }
@@ -63,7 +63,8 @@ export function mergeLogs<Entry extends LogEntry>(
     repeated.push(...won.filter((entry) => !isNew(entry) || unreplaced.length > 0));
   }
   const added = theirs.filter((entry) => accepted.has(entry.subject) && isNew(entry));
-  return { added, repeated, discarded, conflicts, settledCount: found.length - conflicts.length };
+  const settled = found.filter((conflict) => !conflicts.includes(conflict));
+  return { added, repeated, discarded, conflicts, settled };
 }
 
 /** Returns the entries that count, which are the last one about each subject. */

@@ -172,7 +172,12 @@ export class ClassRun {
     let requests: ResolvedRequest[] = [];
     const check = async (found: EnrollmentData) => {
       this.#checkOptions(found.findings);
-      const learners = this.#roster ?? found.learners;
+      // Only now is it known which of the roster's groups are teams.
+      const teams = new Map(found.learners.map(({ id, group }) => [id, group]));
+      const learners = (this.#roster ?? found.learners).map((one) => ({
+        ...one,
+        group: teams.get(one.id),
+      }));
       if (!preview) {
         requests = resolveEarlyRequests(out, learners, this.assignment);
         await this.#checkEarlierWork(found);
@@ -188,13 +193,14 @@ export class ClassRun {
       this.#answers,
       { check, relation: this.#relation },
     );
-    for (const { apply } of requests) await apply(course.store.data.adjustments);
+    const applied: string[] = [];
+    for (const { apply } of requests)
+      applied.push(`Entered before grading for ${await apply(course)}.`);
     if (!preview) clearEarlyRequests(out);
     if (!preview) emptyRosterCopies(this.#rosterCopies);
     if (requests.length === 0)
       return addNotes(this.#checkOptions(enrolled), describeMisplacedRequests(out));
     // Read the class again, because an extension can settle a question.
-    const applied = requests.map(({ description }) => `Entered before grading for ${description}.`);
     return addNotes(await this.enroll(course), applied);
   }
 

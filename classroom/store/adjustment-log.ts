@@ -21,6 +21,13 @@ export const adjustmentTables = [
   'time_corrections',
 ] as const;
 
+/** An adjustment whose author and time can be left out. */
+export type NewAdjustment<Table extends AdjustmentTable> = Omit<
+  AdjustmentsByTable[Table],
+  keyof Attribution
+> &
+  Partial<Attribution>;
+
 /**
  * Thrown when someone else made an adjustment first, so the write may be based on stale data.
  * Nothing was written.
@@ -46,14 +53,16 @@ export class AdjustmentLog {
   /**
    * Records an adjustment, by default as made now by the current user. For optimistic concurrency,
    * pass the `count()` you last saw as `since`. The write then rejects with ConcurrentChangeError if
-   * there's been another adjustment.
+   * there's been another adjustment. Pass a list to record several as one change.
    */
   async append<Table extends AdjustmentTable>(
     table: Table,
-    fields: Omit<AdjustmentsByTable[Table], keyof Attribution> & Partial<Attribution>,
+    fields: NewAdjustment<Table> | NewAdjustment<Table>[],
     since?: number,
   ): Promise<void> {
-    const adjustments = [{ table, atMs: this.now(), author: getAuthorName(), ...fields }] as never;
+    const defaults = { table, atMs: this.now(), author: getAuthorName() };
+    const list = Array.isArray(fields) ? fields : [fields];
+    const adjustments = list.map((one) => ({ ...defaults, ...one })) as never;
     if (since === undefined) return this.appendAll(adjustments);
     await this.database.exclusiveTransaction(async (database) => {
       const log = new AdjustmentLog(database, this.now);

@@ -1,8 +1,8 @@
-import { ClassInputError } from '../../../classroom/index.ts';
+import { ClassInputError, findRecipients, formatLearners } from '../../../classroom/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal, readClass } from './change-class.ts';
-import { describeLearner } from './describe-learner.ts';
+import { describeLearner, describeUnaffected } from './describe-learner.ts';
 
 /** The options of `course class attempt`. */
 export interface ClassAttemptOptions {
@@ -30,12 +30,13 @@ export async function classAttempt(
   }
   const attempt =
     number === 'none' ? null : parseNumber(number, "none to follow the assignment's rule");
-  const { name, total } = await changeClass(out, async (course) => {
+  const { found, total } = await changeClass(out, async (course) => {
     const id = await course.chooseAttempt({ learner, attempt, reason });
-    return { name: await describeLearner(course, id), total: await describeTotal(course, id) };
+    return { found: await findRecipients(course, id), total: await describeTotal(course, id) };
   });
   const outcome = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
-  printText(`${outcome} for ${name}, who now has ${total}.\n`);
+  printText(`${outcome} for ${formatLearners(found.recipients)}, who now has ${total}.\n`);
+  printText(describeUnaffected(found, 'To include them, repeat this for each.'));
 }
 
 async function setTime(

@@ -1,9 +1,21 @@
-import { ClassInputError } from '../../../classroom/index.ts';
+import {
+  ClassInputError,
+  findLearnerCell,
+  findRecipients,
+  formatLearners,
+  getCell,
+} from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass } from './change-class.ts';
-import { describeLearner } from './describe-learner.ts';
+import { describeReplaced, describeUnaffected } from './describe-learner.ts';
+
+/** The options of `course class comment`. */
+export interface ClassCommentOptions {
+  readonly out: string;
+  readonly team?: boolean;
+}
 
 /** A line comment's raw command-line arguments. */
 interface LineCommentArgs {
@@ -20,31 +32,41 @@ interface LineCommentArgs {
 export async function classComment(
   learner: string,
   args: readonly string[],
-  { out }: { readonly out: string },
+  options: ClassCommentOptions,
 ): Promise<void> {
   const [first = '', line = '', text = ''] = args;
-  if (args.length === 3) return commentLine({ learner, exercise: first, line, text }, out);
+  if (args.length === 3) return commentLine({ learner, exercise: first, line, text }, options);
   if (args.length === 1 && !readCatalog(courseRoot).some(({ id }) => id === first))
-    return commentOverall(learner, first, out);
+    return commentOverall(learner, first, options);
   throw new ClassInputError(
     `The comment is incomplete: ${JSON.stringify([learner, ...args].join(' '))}.`,
     'For a line comment, pass the exercise, the line number and the text. For an overall comment, pass only the text. Put the text in quotes.',
   );
 }
 
-async function commentOverall(learner: string, rawText: string, out: string): Promise<void> {
+async function commentOverall(
+  learner: string,
+  rawText: string,
+  { out, team }: ClassCommentOptions,
+): Promise<void> {
   const text = rawText === 'none' ? null : rawText.trim() || null;
-  const name = await changeClass(out, async (course) =>
-    describeLearner(course, await course.commentOverall({ learner, text })),
-  );
-  printText(
-    `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${name}.\n`,
-  );
+  const lines = await changeClass(out, async (course) => {
+    const found = await findRecipients(course, learner, team);
+    const { recipients } = found;
+    await course.commentOverall({ learner: recipients[0]!.learner.id, recipients, text });
+    const oldTexts = recipients.map(({ comment }) => comment);
+    return [
+      `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${formatLearners(recipients)}.\n`,
+      describeReplaced(recipients, oldTexts, text),
+      describeUnaffected(found),
+    ];
+  });
+  printText(lines.join(''));
 }
 
 async function commentLine(
-  { learner, exercise, line, text }: LineCommentArgs,
-  out: string,
+  { learner, exercise, line, text: rawText }: LineCommentArgs,
+  { out, team }: ClassCommentOptions,
 ): Promise<void> {
   const number = Number(line);
   if (!(Number.isInteger(number) && number > 0))
@@ -52,12 +74,26 @@ async function commentLine(
       `${JSON.stringify(line)} isn't a valid line number.`,
       "Pass a line number in the student's file, counting from 1.",
     );
-  const comment = { learner, exercise, line: number, text: text === 'none' ? null : text };
-  const { code, name } = await changeClass(out, async (course) => ({
-    code: await course.comment(comment),
-    name: await describeLearner(course, learner),
-  }));
-  printText(
-    `${text === 'none' ? 'No comment' : 'Your comment'} for ${name} appears next to line ${number}: ${code.trim()}\n`,
-  );
+  const text = rawText === 'none' ? null : rawText;
+  const lines = await changeClass(out, async (course) => {
+    const found = await findRecipients(course, learner, team);
+    const { recipients } = found;
+    const { id, cell } = await findLearnerCell(course, recipients[0]!.learner.id, exercise);
+    const others = recipients.filter((row) => getCell(row, cell.exercise).job !== cell.job);
+    if (others.length > 0)
+      throw new ClassInputError(
+        `Another version of ${cell.exercise} counts for ${formatLearners(others)}, so line ${number} isn't the same for the whole team.`,
+        'Comment for each student separately, or use `class attempt` to choose one attempt for all.',
+      );
+    const oldTexts = await Promise.all(
+      recipients.map((row) => course.findComment(row, cell.exercise, number)),
+    );
+    const code = await course.comment({ learner: id, recipients, exercise, line: number, text });
+    return [
+      `${text === null ? 'No comment' : 'Your comment'} for ${formatLearners(recipients)} appears next to line ${number}: ${code.trim()}\n`,
+      describeReplaced(recipients, oldTexts, text),
+      describeUnaffected(found),
+    ];
+  });
+  printText(lines.join(''));
 }

@@ -1,36 +1,50 @@
-import { formatLearnerName } from '../../../classroom/index.ts';
+import {
+  findRecipients,
+  formatLearnerName,
+  listExtendedMembers,
+} from '../../../classroom/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { describeTotal } from './change-class.ts';
 import { changeOrSave } from './change-or-save.ts';
+import { describeUnaffected } from './describe-learner.ts';
 
 /** The options of `course class extend`. */
 export interface ClassExtendOptions {
   readonly out: string;
   readonly reason: string;
+  readonly team?: boolean;
 }
 
-/** Extends a learner's deadline. `none` restores the deadline from the roster. */
+/** Extends a learner's or a team's deadline. `none` restores the deadline from the roster. */
 export async function classExtend(
   learner: string,
   time: string,
-  { out, reason }: ClassExtendOptions,
+  { out, reason, team }: ClassExtendOptions,
 ): Promise<void> {
   const undo = time === 'none';
-  await changeOrSave(out, { learner, extension: time, reason, undo }, async (course) => {
+  await changeOrSave(out, { learner, extension: time, team, reason, undo }, async (course) => {
     const text = undo ? null : time;
-    const { id, deadline } = await course.extend({ learner, text, reason });
-    const { rows } = await course.gradebook();
-    const { learner: student, percentOff, cells } = rows.find((row) => row.learner.id === id)!;
-    const team = rows.filter((row) => student.group !== '' && row.learner.group === student.group);
-    const teammates = team.map((row) => row.learner.id).filter((other) => other !== id);
-    const lines = [
-      `Deadline for ${formatLearnerName(student)}: ${deadline ?? 'none'}.`,
-      percentOff > 0 && `The work was submitted after that, so the late penalty is ${percentOff}%.`,
-      `${student.name} has ${await describeTotal(course, id)}.`,
-      cells.some(({ held }) => held) &&
+    const found = await findRecipients(course, learner, team);
+    const recipients = await listExtendedMembers(found.recipients, text, course.rules());
+    await course.extend({ learner: recipients[0]!.learner.id, recipients, text, reason });
+    const { recipients: rows } = await findRecipients(course, learner, team);
+    const lines: string[] = [];
+    for (const row of rows) {
+      const { id, name } = row.learner;
+      const note = recipients.some((one) => one.learner.id === id)
+        ? ''
+        : ' Their own, longer extension stays.';
+      lines.push(
+        `Deadline for ${formatLearnerName(row.learner)}: ${course.formatDeadline(row) ?? 'none'}.${note}`,
+      );
+      if (row.percentOff > 0)
+        lines.push(`The work was submitted after that, so the late penalty is ${row.percentOff}%.`);
+      lines.push(`${name} has ${await describeTotal(course, id)}.`);
+    }
+    if (rows.some(({ cells }) => cells.some(({ held }) => held)))
+      lines.push(
         `If this resolves the open question, run: npx course class grade --out ${quoteShellArg(out)}`,
-      teammates.length > 0 && `The rest of the team isn't affected: ${teammates.join(', ')}.`,
-    ];
-    return `${lines.filter(Boolean).join('\n')}\n`;
+      );
+    return `${lines.join('\n')}\n${describeUnaffected(found)}`;
   });
 }

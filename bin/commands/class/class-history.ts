@@ -1,6 +1,6 @@
+import { findRecipients, formatLearners } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { readClass } from './change-class.ts';
-import { describeLearner } from './describe-learner.ts';
 import { logStatus } from './log-status.ts';
 
 /** Lists the manual grade changes, with their authors and times. */
@@ -9,7 +9,10 @@ export async function classHistory(
   { out }: { readonly out: string },
 ): Promise<void> {
   const entries = await readClass(out, async (course) => {
-    if (learner) logStatus(`Changes for ${await describeLearner(course, learner)}:`);
+    if (learner)
+      logStatus(
+        `Changes for ${formatLearners((await findRecipients(course, learner)).recipients)}:`,
+      );
     return course.history(learner);
   });
   const lines = entries.map(({ when, author, learner, exercise, text }) => {

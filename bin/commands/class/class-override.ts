@@ -1,32 +1,38 @@
 import {
   ClassInputError,
+  type CourseClass,
   findLearnerCell,
+  findOverride,
+  findRecipients,
   formatLearnerName,
   parsePoints,
   scalePoints,
 } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
+import { describeReplaced, describeUnaffected } from './describe-learner.ts';
 
 /** The options of `course class override`. */
 export interface ClassOverrideOptions {
   readonly out: string;
   readonly reason?: string;
   readonly group?: string;
+  readonly team?: boolean;
   readonly bonus?: boolean;
   readonly latePenalty?: boolean;
 }
 
 /**
- * Overrides a learner's points for an exercise or one test group. `none` removes the override.
- * Regrading preserves it.
+ * Overrides a learner's or a team's points for an exercise or one test group. `none` removes the
+ * override. Regrading preserves it.
  */
 export async function classOverride(
   learner: string,
   exerciseName: string,
   points: string,
-  { out, reason, group, bonus, latePenalty }: ClassOverrideOptions,
+  options: ClassOverrideOptions,
 ): Promise<void> {
+  const { out, reason, group, team, bonus, latePenalty } = options;
   const { points: number = null, unit } = parsePoints(points) ?? {};
   if (number === null && points !== 'none')
     throw new ClassInputError(
@@ -43,9 +49,12 @@ export async function classOverride(
       `${bonus ? '--bonus' : '--no-late-penalty'} has no effect with none, which removes the override.`,
       'Remove the option, or pass a number of points.',
     );
-  const { name, total, cell } = await changeClass(out, async (course) => {
-    const id = await course.override({
-      learner,
+  const lines = await changeClass(out, async (course) => {
+    const found = await findRecipients(course, learner, team);
+    const { recipients } = found;
+    const saved = await course.override({
+      learner: recipients[0]!.learner.id,
+      recipients,
       exercise: exerciseName,
       group,
       points: number,
@@ -54,9 +63,27 @@ export async function classOverride(
       bonus,
       latePenalty,
     });
-    const { row, cell } = await findLearnerCell(course, id, exerciseName);
-    return { name: formatLearnerName(row.learner), total: await describeTotal(course, id), cell };
+    const outcomes: string[] = [];
+    for (const row of recipients)
+      outcomes.push(await describeOutcome(course, row.learner.id, exerciseName, points, options));
+    const oldPoints = recipients.map((row) => formatPoints(findOverride(row, saved)));
+    const replaced = describeReplaced(recipients, oldPoints, formatPoints(saved));
+    return [...outcomes, replaced, describeUnaffected(found)];
   });
+  printText(lines.join(''));
+}
+
+/** Teammates' outcomes can differ, because each has their own deadline. */
+async function describeOutcome(
+  course: CourseClass,
+  id: string,
+  exerciseName: string,
+  points: string,
+  { reason, group, latePenalty }: ClassOverrideOptions,
+): Promise<string> {
+  const { points: number = null, unit } = parsePoints(points) ?? {};
+  const { row, cell } = await findLearnerCell(course, id, exerciseName);
+  const [name, total] = [formatLearnerName(row.learner), await describeTotal(course, id)];
   const { exercise, percentOff, of } = cell;
   const target = group === undefined ? exercise : `"${group}" of ${exercise}`;
   const penalty =
@@ -69,11 +96,15 @@ export async function classOverride(
     cell.override && cell.ignoredGroups
       ? "Points for test groups don't count while the whole exercise has manual points.\n"
       : '';
-  printText(
-    number === null
-      ? `${name} is back to the automatic score for ${target}. Total: ${total}.\n`
-      : `${name} has ${unit ? `${points} of the` : number} points for ${target}: ${reason}\n${scaleNote}${ignoredNote}${penalty}Total: ${total}.\n`,
-  );
+  return number === null
+    ? `${name} is back to the automatic score for ${target}. Total: ${total}.\n`
+    : `${name} has ${unit ? `${points} of the` : number} points for ${target}: ${reason}\n${scaleNote}${ignoredNote}${penalty}Total: ${total}.\n`;
+}
+
+function formatPoints(
+  override: { points: number | null; reason: string } | null,
+): string | undefined {
+  return override ? `${override.points} points (${override.reason})` : undefined;
 }
 
 function describeLatePenalty(

@@ -1,6 +1,38 @@
-import { type CourseClass, findLearnerRow, formatLearnerName } from '../../../classroom/index.ts';
+import {
+  type CourseClass,
+  findLearnerRow,
+  formatLearnerName,
+  formatLearners,
+  type GradebookRow,
+  type Recipients,
+} from '../../../classroom/index.ts';
 
 /** Returns a student's full name and id, so that the teacher can see whom a command chose. */
 export async function describeLearner(course: CourseClass, learner: string): Promise<string> {
   return formatLearnerName((await findLearnerRow(course, learner)).learner);
+}
+
+/** Returns a line that names the teammates whom a change leaves alone, if there are any. */
+export function describeUnaffected(
+  { recipients, team }: Recipients,
+  advice: string = 'To include them, add --team.',
+): string {
+  const others = team.filter((row) => !recipients.includes(row));
+  if (others.length === 0) return '';
+  return `The rest of the team isn't affected: ${formatLearners(others)}.\n${advice && `${advice}\n`}`;
+}
+
+/** Quotes the values that a change for a team replaces, unless all members had the same one. */
+export function describeReplaced(
+  recipients: readonly GradebookRow[],
+  oldValues: readonly (string | undefined)[],
+  newValue: string | null | undefined,
+): string {
+  if (new Set(oldValues).size === 1) return '';
+  const lines = recipients.map(({ learner }, index) =>
+    oldValues[index] && oldValues[index] !== newValue
+      ? `For ${formatLearnerName(learner)}, this replaces: ${oldValues[index]}\n`
+      : '',
+  );
+  return lines.join('');
 }

@@ -1,5 +1,6 @@
 // The marking page's client for the HTTP API of `class mark`.
-import type { MarkRequest } from '../apply-mark-request.ts';
+import type { SaveResult } from '../apply-mark-request.ts';
+import type { MarkRequest } from '../mark-request.ts';
 import type { ClassView, WorkView } from '../marking-view.ts';
 
 /** A change to the submission on screen, such as points or a comment. */
@@ -8,12 +9,6 @@ export type Decision = MarkRequest extends infer Each
     ? Omit<Each, 'learner' | 'exercise'>
     : never
   : never;
-
-/** `saved` is false if someone else changed the same value first. */
-export interface SaveResult {
-  readonly saved: boolean;
-  readonly work: WorkView;
-}
 
 /** Saves a decision. Resolves to an Error if the server rejects it or doesn't respond. */
 export type SaveDecision = (decision: Decision) => Promise<SaveResult | Error>;

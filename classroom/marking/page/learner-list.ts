@@ -43,7 +43,7 @@ export class LearnerList {
     const { selectedIndex, value } = this.#sections;
     return this.#learners
       .filter(({ section }) => selectedIndex === 0 || section === value)
-      .filter(({ id, name }) => `${id} ${name}`.toLowerCase().includes(query));
+      .filter(({ id, name, team }) => `${id} ${name} ${team}`.toLowerCase().includes(query));
   }
 
   /** The current student's index in `visible`, or -1. */
@@ -119,11 +119,11 @@ function formatGrade({ isDecided, points, of }: CellSummary): string {
 }
 
 function formatDetails(
-  { id, hasNamesake }: Learner,
+  { id, hasNamesake, team }: Learner,
   { trouble, comments, byHand }: CellSummary,
 ): string {
   const commented = comments > 0 && `${comments} comment${comments > 1 ? 's' : ''}`;
-  return [hasNamesake && id, trouble, commented, byHand && 'manual points']
+  return [hasNamesake && id, team, trouble, commented, byHand && 'manual points']
     .filter(Boolean)
     .join(', ');
 }

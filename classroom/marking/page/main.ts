@@ -2,20 +2,16 @@
 // (a "work") at a time, with the student list, the code and a panel of points. Every change (a
 // "decision") goes straight to the server, and the page polls for other markers' changes. Drafts
 // are inputs that may not be saved yet, and the page won't leave a work until they are.
+
+import type { SaveResult } from '../apply-mark-request.ts';
 import type { ClassView, WorkView } from '../marking-view.ts';
-import {
-  type Decision,
-  fetchClass,
-  fetchVersion,
-  fetchWork,
-  type SaveResult,
-  sendMark,
-} from './api-client.ts';
+import { type Decision, fetchClass, fetchVersion, fetchWork, sendMark } from './api-client.ts';
 import { CodeView } from './code-view.ts';
 import type { Draft } from './comment-box.ts';
 import { createButton, createElement } from './dom.ts';
 import { type Binding, Keyboard } from './keyboard.ts';
 import { LearnerList } from './learner-list.ts';
+import { describeRecipients, TeamChoice } from './team-choice.ts';
 import { WorkPanel } from './work-panel.ts';
 
 /** How often to poll for other markers' changes. */
@@ -30,6 +26,7 @@ const exerciseSelect = createElement('select', {
   aria: { label: 'Exercise' },
   onchange: () => void open(learner, exerciseSelect.value),
 });
+const teamChoice = new TeamChoice(() => codeView.focusLine());
 const codeView = new CodeView({
   phrases: () => classView.phrases,
   createCommentSaver: (work, line) => async (text, was, sent) => {
@@ -66,7 +63,11 @@ const bindings: readonly Binding[] = [
     run: () => codeView.editComment() || workPanel?.overall.field.focus(),
   },
   { keys: ['o'], help: 'overall comment', run: () => workPanel?.overall.field.focus() },
-  { keys: ['g'], help: 'points', run: () => panel.querySelector('input')?.select() },
+  {
+    keys: ['g'],
+    help: 'points',
+    run: () => panel.querySelector<HTMLInputElement>('table input')?.select(),
+  },
   {
     keys: ['m'],
     help: 'mark and continue',
@@ -172,7 +173,8 @@ async function saveDrafts(): Promise<boolean> {
 
 function show(work: WorkView): void {
   workPanel = new WorkPanel(work, (decision) => saveDecision(work, decision));
-  panel.replaceChildren(workPanel.element);
+  teamChoice.show(work);
+  panel.replaceChildren(teamChoice.element, workPanel.element);
   codeView.show(work);
   showMarked(work);
 }
@@ -203,11 +205,12 @@ function update(work: WorkView): void {
 async function saveDecision(work: WorkView, decision: Decision): Promise<SaveResult | Error> {
   if (decision.do === 'attempt' && !(await saveDrafts())) return new Error(statusLine.textContent!);
   try {
-    const { learner, exercise } = work;
-    const result = await sendMark({ ...decision, learner, exercise });
+    const { learner, exercise, upload } = work;
+    const team = teamChoice.checked;
+    const result = await sendMark({ ...decision, learner, exercise, upload, team });
     update(result.work);
     statusLine.textContent = result.saved
-      ? `Saved for ${formatName(result.work)}.`
+      ? describeRecipients(formatName(result.work), result.work)
       : "Someone else just changed this, so your change wasn't saved.";
     void refresh().catch(showError);
     return result;
