@@ -7,7 +7,7 @@ import { formatLearnerName } from '../people/learner-name.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
 import type { AdjustmentTable } from '../store/adjustments.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
-import { CommentedFiles } from './commented-files.ts';
+import { CommentedFiles, type LostComment } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
 import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
@@ -119,6 +119,11 @@ export class AdjustableClass extends OpenedClass {
     const files = await CommentedFiles.read(this);
     const comments = await files.place(row.learner.id, getCell(row, exercise));
     return comments.find((comment) => comment.line === line)?.text;
+  }
+
+  /** Lists the comments that students no longer see, because their line has changed. */
+  async listLostComments(): Promise<LostComment[]> {
+    return (await CommentedFiles.read(this)).listLost((await this.gradebook()).rows);
   }
 
   /** Comments on a learner's whole submission and returns their id. A null `text` removes it. */

@@ -27,6 +27,11 @@ export async function printGradeChanges(course: CourseClass, isPreview: boolean)
       `\n${pluralize(changes.length, 'grade')} ${verb}:\n${formatChanges(changes.slice(0, maxPrintedChanges))}${omitted > 0 ? `  and ${omitted} more.\n` : ''}Full list: ${file}\n`,
     );
   }
+  const lost = new Set((await course.listLostComments()).map(({ learner }) => learner));
+  if (lost.size > 0 && !isPreview)
+    printWrapped(
+      `Some of your comments are hidden from ${pluralize(lost.size, 'student')}, because the code that they're about has changed. The class report lists them.\n`,
+    );
   if (isPreview && changes.length > 0)
     printText(
       "These changes haven't been applied. To apply them, run the same command without --preview.\n",

@@ -131,6 +131,12 @@ it("keeps a team's comment on its line after a resubmission", async () => {
   expect((await run('comment', 'quorum', exercise, '2', 'No')).err).toContain('counts for Cy Cole');
 });
 
+it('says when a resubmission hides a comment', async () => {
+  await run('comment', 'quorum', exercise, '2', 'Why?');
+  writeFiles(folder, { [`in/Quorum/${exercise}.ts`]: code.replace('nowhere', 'elsewhere') });
+  expect((await grade('week')).out).toContain('comments are hidden from 3 students');
+});
+
 it("says that a new member lacks the team's points", async () => {
   await setPoints('quorum', '7');
   writeFiles(folder, { 'roster.csv': `${roster}1007,Gus Gray,Quorum,\n` });
