@@ -1,3 +1,4 @@
+import { pluralize } from '../../text/words.ts';
 import { normalizeLetters } from '../matching/normalize.ts';
 import type { Extension } from './late-policy.ts';
 
@@ -93,4 +94,24 @@ export function findDurationUnit(label: string): DurationUnit | undefined {
   // Most headers that mention a week name an assignment.
   if (/(?:\(|\bin )weeks\b/.test(words)) return 'weeks';
   return patterns.find(({ unit, word }) => unit !== 'weeks' && word.test(words))?.unit;
+}
+
+/**
+ * Formats a duration as `1 day 2 minutes`, or as `1 d 2 min` if it's `short`. A partial second is
+ * rounded up and no unit is dropped, because one second can cost another day's penalty.
+ */
+export function formatDuration(ms: number, style: 'long' | 'short' = 'long'): string {
+  const seconds = Math.ceil(ms / 1000);
+  const parts = [
+    [Math.floor(seconds / 86_400), 'day', 'd'],
+    [Math.floor(seconds / 3600) % 24, 'hour', 'h'],
+    [Math.floor(seconds / 60) % 60, 'minute', 'min'],
+    [seconds % 60, 'second', 's'],
+  ] as const;
+  return parts
+    .filter(([count]) => count > 0)
+    .map(([count, long, short]) =>
+      style === 'long' ? pluralize(count, long) : `${count} ${short}`,
+    )
+    .join(' ');
 }

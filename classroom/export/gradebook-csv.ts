@@ -26,7 +26,7 @@ export function exportGradebookCsv(
       learner.email,
       learner.group,
       learner.submittedMs === null ? '' : new Date(learner.submittedMs).toISOString(),
-      Math.round((lateMs / 3_600_000) * 100) / 100,
+      roundHoursLate(lateMs / 3_600_000),
       percentOff,
       typeof outcome === 'number' ? outcome : '',
       of,
@@ -41,4 +41,10 @@ export function exportGradebookCsv(
   });
   const header = [...leadingColumns, 'total', 'of', ...exerciseColumns, ...noteColumns];
   return createExportResult(formatCsv([header, ...lines]), listUngraded(rows, zeros));
+}
+
+/** Rounds to two decimals, but never down to a whole hour: 0 or 24 would contradict the penalty. */
+function roundHoursLate(hours: number): number {
+  const round = hours % 1 < 0.01 ? Math.ceil : Math.round;
+  return round(hours * 100) / 100;
 }

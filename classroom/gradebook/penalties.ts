@@ -1,5 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
+import { formatDuration } from '../assignment/duration.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { SubmissionTime } from '../times/wording.ts';
@@ -111,19 +112,7 @@ function describeLateness(
 ): string {
   if (ms === null) return `No time is known, only ${detail ?? 'a late mark'}`;
   const source = detail ? `from ${detail}` : 'source not recorded (grade again to see it)';
-  return `${formatDateTime(ms, rules)}, ${formatDelay(lateMs)} late, ${source}`;
-}
-
-function formatDelay(ms: number): string {
-  const minutes = Math.ceil(ms / 60_000);
-  const parts = {
-    d: Math.floor(minutes / 1440),
-    h: Math.floor(minutes / 60) % 24,
-    min: minutes % 60,
-  };
-  return Object.entries(parts)
-    .flatMap(([unit, count]) => (count > 0 ? `${count} ${unit}` : []))
-    .join(' ');
+  return `${formatDateTime(ms, rules)}, ${formatDuration(lateMs, 'short')} late, ${source}`;
 }
 
 function getPointsIfOnTime({ override, earned }: GradebookCell): number {

@@ -1,5 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { pluralize } from '../../text/words.ts';
+import { formatDuration } from '../assignment/duration.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { type GradebookCell, isDecided } from '../gradebook/cell.ts';
 import {
@@ -171,7 +172,7 @@ function renderLearnerTable({
     (
       row,
     ) => markup`<tr><td class="name">${renderLearnerLink(row, links)}</td>${hasGroups && markup`<td class="group">${row.learner.group}</td>`}${renderTotal(row, of)}
-<td class="number" data-sort="${row.lateMs}">${hasLatePenalty(row) && `${row.lateMs > 0 ? formatLateness(row.lateMs) : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => renderCell(row, cell, inProgressJobs.has(cell.job ?? '')))}</tr>`,
+<td class="number" data-sort="${row.lateMs}">${hasLatePenalty(row) && `${row.lateMs > 0 ? formatDuration(row.lateMs, 'short') : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => renderCell(row, cell, inProgressJobs.has(cell.job ?? '')))}</tr>`,
   );
   return renderTable(headers, body);
 }
@@ -193,9 +194,4 @@ function renderCell({ excused }: GradebookRow, cell: GradebookCell, isInProgress
   const tone =
     cell.status === 'passed' ? 'good' : cell.status === 'failed' && !isInProgress ? 'bad' : 'quiet';
   return markup`<td class="number" data-sort="${cell.points}" title="${tooltip}">${!excused && isDecided(cell) && `${cell.points} `}<span class="${tone}" aria-label="${tooltip}">${sign}</span>${(cell.override || cell.groups.length > 0) && '*'}</td>`;
-}
-
-function formatLateness(ms: number): string {
-  const lateHours = ms / 3_600_000;
-  return lateHours < 48 ? `${lateHours.toFixed(1)} h` : `${(lateHours / 24).toFixed(1)} d`;
 }

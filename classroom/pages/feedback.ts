@@ -79,8 +79,7 @@ export function listGeneralNotes(row: GradebookRow): string[] {
 /** Describes the late penalty: one sentence overall, or one per exercise if they differ. */
 export function describeLatePenalties(row: GradebookRow): string[] {
   const late = row.excused ? [] : row.cells.filter(isPenalized);
-  const describe = ({ lateMs, percentOff }: GradebookCell) =>
-    words.late(lateMs / 3_600_000, percentOff);
+  const describe = ({ lateMs, percentOff }: GradebookCell) => words.late(lateMs, percentOff);
   return hasUniformLateness(row)
     ? late.slice(0, 1).map(describe)
     : late.map((cell) => `${cell.exercise}: ${describe(cell)}`);
@@ -112,7 +111,7 @@ export function listExerciseNotes(
   if (row.excused) return notes;
   if (!cell.override) notes.push(...explainWithheldPoints({ cell, exercise, record }));
   if (isPenalized(cell) && !hasUniformLateness(row))
-    notes.push(words.lateExercise(cell.lateMs / 3_600_000, cell.percentOff));
+    notes.push(words.lateExercise(cell.lateMs, cell.percentOff));
   for (const groupOverride of cell.groups)
     notes.push(
       endSentence(words.group(groupOverride, exercise.points[groupOverride.group] ?? 0, cell.of)),

@@ -1,4 +1,5 @@
 import { wording as reportWords, type TestResult } from '../../grader/index.ts';
+import { formatDuration } from '../assignment/duration.ts';
 import {
   type CellStatus,
   type GradebookCell,
@@ -28,10 +29,10 @@ export const words = {
     'not-submitted': '–',
     waiting: '…',
   } satisfies Record<CellStatus, string>,
-  late: (hours: number, percentOff: number) =>
-    `Submitted ${formatDelay(hours)}late: a ${percentOff}% penalty applies.`,
-  lateExercise: (hours: number, percentOff: number) =>
-    `This exercise was submitted ${formatDelay(hours)}late: a ${percentOff}% penalty applies to it.`,
+  late: (lateMs: number, percentOff: number) =>
+    `Submitted ${describeDelay(lateMs)}: a ${percentOff}% penalty applies.`,
+  lateExercise: (lateMs: number, percentOff: number) =>
+    `This exercise was submitted ${describeDelay(lateMs)}: a ${percentOff}% penalty applies to it.`,
   total: (points: number, of: number) => `${points} of ${of} points`,
   totalSoFar: (points: number, of: number, undecided: number) =>
     `${points} of ${of} points so far. Another ${undecided} points are still pending.`,
@@ -84,13 +85,9 @@ export function describeManualPenalty(cell: GradebookCell): string[] {
   ];
 }
 
-/**
- * Formats a delay with a trailing space, such as `3.5 hours `. Returns an empty string if the
- * platform didn't say how late the work was.
- */
-function formatDelay(hours: number): string {
-  if (hours === 0) return '';
-  return hours < 48 ? `${hours.toFixed(1)} hours ` : `${(hours / 24).toFixed(1)} days `;
+/** `lateMs` is 0 if the platform didn't say how late the work was. */
+function describeDelay(lateMs: number): string {
+  return lateMs > 0 ? `${formatDuration(lateMs)} late` : 'late';
 }
 
 /**

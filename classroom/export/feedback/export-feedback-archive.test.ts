@@ -224,7 +224,7 @@ describe('a class with a late penalty, an override, a comment and an excuse', ()
     await course.excuse({ learner: 'ben', excused: true, reason: 'in hospital' });
   });
   const notes = [
-    'Submitted 3.0 hours late: a 10% penalty applies.',
+    'Submitted 3 hours late: a 10% penalty applies.',
     'etcd/lease: Manually set to 7: for ada alone',
     'etcd/lease, line 2: Why <b>?',
   ];

@@ -52,7 +52,7 @@ it("run_autograder grades a single uploaded file using Gradescope's submission t
     late: { percentPerDay: 20 },
   });
   expect(score).toBe(8);
-  expect(output).toContain('Submitted 14.4 hours late: a 20% penalty applies.');
+  expect(output).toContain('Submitted 14 hours 22 minutes 33 seconds late: a 20% penalty applies.');
   const fractions = (tests as { score: number; max_score: number }[]).map(
     (test) => test.score / test.max_score,
   );
