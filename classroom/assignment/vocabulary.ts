@@ -120,6 +120,9 @@ export function parseLateMark(text: string): boolean | undefined {
   return mentions(text, 'late') || undefined;
 }
 
+/** A column in our exports. It's never read back, because an export can be another week's roster. */
+export const extensionColumn = 'extension days (read only)';
+
 /**
  * Returns whether a field's label shows that it can't affect a grade. "Enrollment status" and "Late
  * days (total)" can.
@@ -127,7 +130,7 @@ export function parseLateMark(text: string): boolean | undefined {
 export function isIrrelevantField(label: string, value = ''): boolean {
   if (mentions(value, 'noGrade', 'extension')) return false;
   const isFileType = /^\.?(?:ts|js|json|md|txt|pdf|docx|zip|gz)$/.test(value);
-  if (isFileType || mentions(label, 'platformColumn')) return true;
+  if (isFileType || label.endsWith(extensionColumn) || mentions(label, 'platformColumn')) return true;
   const isAboutTime =
     mentions(label, 'extension', 'deadline', 'allowance', 'submitted', 'late') ||
     findDurationUnit(label) === 'days';
