@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { LateRule } from './assignment.ts';
+import type { Assignment, LateRule } from './assignment.ts';
 import { addDays, dayMs } from './time-zone.ts';
 
 export const ExtensionSchema = v.union([
@@ -35,6 +35,21 @@ export function getExtendedDueMs(
   if ('untilMs' in extension) return Math.max(dueMs, extension.untilMs);
   if ('days' in extension) return addDays(dueMs, extension.days, timeZone);
   return dueMs + extension.hours * hourMs;
+}
+
+/** Returns how many days an extension adds to the deadline, to six significant digits. */
+export function getExtensionDays(
+  extension: Extension | null,
+  { dueMs, timeZone }: Pick<Assignment, 'dueMs' | 'timeZone'>,
+): number {
+  if (dueMs === null || extension === null) return 0;
+  const round = (days: number) => Number(days.toPrecision(6));
+  if ('days' in extension) return round(extension.days);
+  if ('hours' in extension) return round(extension.hours / 24);
+  const days = Math.round((extension.untilMs - dueMs) / dayMs);
+  // A date lasts until 23:59:59, which should be whole days after a deadline at 23:59.
+  const minutes = Math.trunc((extension.untilMs - addDays(dueMs, days, timeZone)) / minuteMs);
+  return Math.max(0, round(days + (minutes * minuteMs) / dayMs));
 }
 
 /**
