@@ -1,3 +1,5 @@
+import { getExtensionDays } from '../assignment/late-policy.ts';
+import { extensionColumn } from '../assignment/vocabulary.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { formatCsv } from '../tables/format-csv.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
@@ -6,7 +8,7 @@ import { getExportedPoints, getOutcome, listUngraded } from './outcome.ts';
 
 /**
  * Exports the gradebook as CSV with one row per student: identity, submission time, lateness,
- * total, each exercise's points and status, and notes. Ungraded points are left empty.
+ * total, each exercise's points and status, notes and extension. Ungraded points are left empty.
  */
 export function exportGradebookCsv(
   { rules, rows, of }: Gradebook,
@@ -15,7 +17,7 @@ export function exportGradebookCsv(
 ): ExportResult {
   const leadingColumns = ['id', 'name', 'email', 'group', 'submitted', 'hours late', 'percent off'];
   const exerciseColumns = rules.exercises.flatMap(({ id }) => [`${id} points`, `${id} status`]);
-  const noteColumns = ['lateness', 'reasons', 'comment', 'comments on lines'];
+  const lastColumns = ['lateness', 'reasons', 'comment', 'comments on lines', extensionColumn];
   const lines = rows.map((row) => {
     const { learner, lateMs, percentOff, cells } = row;
     const outcome = getOutcome(row, zeros);
@@ -37,9 +39,10 @@ export function exportGradebookCsv(
       ...[notes.lateness, notes.reasons, notes.comment, notes.lines].map((sentences) =>
         sentences.join('\n'),
       ),
+      getExtensionDays(learner.extension, rules),
     ];
   });
-  const header = [...leadingColumns, 'total', 'of', ...exerciseColumns, ...noteColumns];
+  const header = [...leadingColumns, 'total', 'of', ...exerciseColumns, ...lastColumns];
   return createExportResult(formatCsv([header, ...lines]), listUngraded(rows, zeros));
 }
 

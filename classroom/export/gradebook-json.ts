@@ -1,3 +1,4 @@
+import { getExtensionDays } from '../assignment/late-policy.ts';
 import { listAllGroups } from '../gradebook/cell.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { ReportedGoals } from '../gradebook/reported-goals.ts';
@@ -48,6 +49,7 @@ export function exportGradebookJson(
       comment: row.comment ?? '',
       lineComments: lineNotes?.get(learner.id) ?? [],
       ...(goals && { selfReportedGoals: Object.fromEntries(goals.get(learner.id)!) }),
+      extensionDays: getExtensionDays(learner.extension, rules),
     };
   });
   const { title, exercises } = rules;

@@ -116,7 +116,8 @@ for (const [seed, options] of textSeeds)
         const moodle = readCsvRecords((await exportTerm(term, 'moodle')).data);
         const json = JSON.parse(readText((await exportTerm(term, 'json')).data));
         expect(rows.map(({ total }) => Number(total))).toEqual(percents);
-        expectCell(Object.keys(rows[0]!).at(-1), `${texts.title} status`);
+        expectCell(Object.keys(rows[0]!).at(-2), `${texts.title} status`);
+        expectCell(Object.keys(rows[0]!).at(-1), `${texts.title} extension days (read only)`);
         expect([moodle.length, json.learners.length, json.title]).toEqual([3, 3, texts.title]);
         for (const [index, student] of texts.students.entries()) {
           expectCell(moodle[index]!['ID number'], student.id);

@@ -1,6 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { getExtensionDays } from '../assignment/late-policy.ts';
+import { extensionColumn } from '../assignment/vocabulary.ts';
 import { createExportResult, type ExportResult } from '../export/export-result.ts';
 import { fillCanvas, noCanvasGradebookError } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';
@@ -10,7 +12,7 @@ import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { formatCsv } from '../tables/format-csv.ts';
 import type { TermFormat } from './formats.ts';
-import type { Term, TermRow } from './term.ts';
+import type { Term, TermCell, TermRow } from './term.ts';
 
 /**
  * Exports the grades of a term (a series of weekly assignments). With `options.into`, the table
@@ -70,8 +72,14 @@ function formatTermCsv({ weeks, tables, rows }: Term): string {
       percent === null ? '' : roundPoints(percent),
       status,
     ]),
+    ...cells.map((cell) => getWeekExtension(cell) ?? ''),
   ]);
-  return formatCsv([[...learnerColumns, ...partColumns], ...lines]);
+  const extensionColumns = weeks.map(({ title }) => `${title} ${extensionColumn}`);
+  return formatCsv([[...learnerColumns, ...partColumns, ...extensionColumns], ...lines]);
+}
+
+function getWeekExtension({ week, row }: Pick<TermCell, 'week' | 'row'>): number | null {
+  return row && getExtensionDays(row.learner.extension, week.grades!.rules);
 }
 
 /**
@@ -105,6 +113,7 @@ function formatTermJson({
           ...{ folder: week.folder, status, dropped },
           points: percent === null ? null : (row?.total ?? 0),
           percent: percent && roundPoints(percent),
+          extensionDays: getWeekExtension({ week, row }),
         })),
         ...(tables.length > 0 && {
           marks: marks.map(({ table: { source }, status, percent }) => ({
