@@ -57,7 +57,7 @@ export async function findLearnerCell(
 }
 
 /** Like a student, an exercise can be named by any unique part of its name. */
-function resolveExercise(course: OpenedClass, name: string): string {
+export function resolveExercise(course: OpenedClass, name: string): string {
   const ids = course.rules().exercises.map(({ id }) => id);
   const query = name.toLowerCase().replace(/\.ts$/, '');
   const hasAllWords = (id: string): boolean =>
