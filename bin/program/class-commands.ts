@@ -140,6 +140,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     .description("write a sheet with questions, model answers and a student's code")
     .addOption(outOption())
     .option('--sample <n>', 'pick this many students at random', parsePositiveInt)
+    .option('--exercise <name>', 'ask about this exercise instead of a random one')
     .option('--seed <n>', "repeat an earlier run's students and questions", parseNonNegativeInt)
     // No code runs, but teachers' scripts may pass this option.
     .addOption(sandboxOption().hideHelp())

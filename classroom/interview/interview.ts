@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { AuthorError, type Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
 import { type InterviewQuestions, readInterviewQuestions } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
-import { findLearnerRow } from '../adjustments/find-learner-row.ts';
+import { findLearnerRow, resolveExercise } from '../adjustments/find-learner-row.ts';
 import { parseAnswerKeysDir } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
@@ -36,10 +36,12 @@ export class Interviews {
     private readonly questions: ReadonlyMap<string, InterviewQuestions>,
     private readonly answerKeysDir: string | undefined,
     private readonly seed: number,
+    private readonly chosenExercise: string | null,
   ) {}
 
-  /** Throws ClassInputError if an exercise's questions are invalid. */
-  static async open(course: OpenedClass, seed: number): Promise<Interviews> {
+  /** Throws ClassInputError if `exerciseName` is unclear, or an exercise's questions are invalid. */
+  static async open(course: OpenedClass, seed: number, exerciseName?: string): Promise<Interviews> {
+    const chosen = exerciseName === undefined ? null : resolveExercise(course, exerciseName);
     const { rows } = await course.gradebook();
     const answerKeysDir = await findAnswerKeysDir(course);
     const questions = new Map<string, InterviewQuestions>();
@@ -47,7 +49,7 @@ export class Interviews {
       const written = await readQuestions(course.exercise(id), answerKeysDir);
       if (written) questions.set(id, written);
     }
-    return new Interviews(course, rows, questions, answerKeysDir, seed);
+    return new Interviews(course, rows, questions, answerKeysDir, seed, chosen);
   }
 
   /** Throws ClassInputError unless exactly one student matches. */
@@ -60,10 +62,10 @@ export class Interviews {
    * ClassInputError if there are too few.
    */
   sample(size: number): GradebookRow[] {
-    const eligible = this.rows.filter(({ excused, cells }) => !excused && cells.some(hasOwnCode));
+    const eligible = this.rows.filter((row) => !row.excused && this.chooseCell(row));
     if (size > eligible.length)
       throw new ClassInputError(
-        `Can't sample ${pluralize(size, 'student')}: only ${eligible.length} of ${this.rows.length} handed in code and can be interviewed.`,
+        `Can't sample ${pluralize(size, 'student')}: only ${eligible.length} of ${this.rows.length} handed in ${this.chosenExercise ?? 'code'} and can be interviewed.`,
         eligible.length > 0
           ? `Use --sample ${eligible.length} or less.`
           : "Check the class report, or name a student to see what's missing.",
@@ -76,7 +78,7 @@ export class Interviews {
     const { course, seed } = this;
     const { learner } = row;
     const cell = this.chooseCell(row);
-    if (!cell) return { sheet: null, notes: describeSkipped(row.cells) };
+    if (!cell) return { sheet: null, notes: describeSkipped(this.listCells(row)) };
     const { exercise } = cell;
     const page = renderInterviewPage({
       title: course.rules().title,
@@ -88,13 +90,19 @@ export class Interviews {
       files: await this.readFiles(cell),
     });
     const name = assignFileNames(this.rows.map((each) => each.learner.id)).get(learner.id);
-    const path = course.write(`interviews/${name}-${seed}.html`, page);
+    const suffix = this.chosenExercise ? `-${basename(exercise)}` : '';
+    const path = course.write(`interviews/${name}-${seed}${suffix}.html`, page);
     return { sheet: { exercise, path }, notes: this.describeMissingQuestions(exercise) };
   }
 
+  private listCells({ cells }: GradebookRow): GradebookCell[] {
+    return cells.filter(({ exercise }) => !this.chosenExercise || exercise === this.chosenExercise);
+  }
+
   /** Ignores the grades, since a student who struggled has as much to explain as one who passed. */
-  private chooseCell({ learner, cells }: GradebookRow): GradebookCell | undefined {
-    const own = this.shuffle(cells.filter(hasOwnCode), (cell) => `${learner.id} ${cell.exercise}`);
+  private chooseCell(row: GradebookRow): GradebookCell | undefined {
+    const cells = this.listCells(row).filter(hasOwnCode);
+    const own = this.shuffle(cells, (cell) => `${row.learner.id} ${cell.exercise}`);
     return own.find(({ exercise }) => this.questions.has(exercise)) ?? own[0];
   }
 

@@ -149,6 +149,10 @@ it.each([
   [[], 'Name a student or use --sample'],
   [['ada', '--sample', '1'], 'but not both'],
   [['--sample', '4'], 'only 3 of 5 handed in code'],
+  [['--sample', '2', '--exercise', 'affinity'], `only 1 of 5 handed in ${affinity}`],
+  [['ada', '--exercise', 'scheduler'], 'matches several exercises'],
+  [['ada', '--exercise', 'lease'], 'has no exercise "lease"'],
+  [['ada', '--exercise', ''], 'exercise'],
 ])('rejects the arguments %j', async (args, message) => {
   expect(await interview('out', ...args)).toMatchObject({
     code: 2,
@@ -163,6 +167,27 @@ it('samples everyone who handed in code, in an order that depends on the seed', 
   expect(first.toSorted()).toEqual(['ada', 'beginner', 'wrong']);
   expect(await sample('1')).toEqual(first);
   expect(await sample('2')).not.toEqual(first);
+});
+
+describe('with --exercise', () => {
+  it('keeps a sheet for each chosen exercise', async () => {
+    const names = ['warm-up', 'node-affinity', 'taints-tolerations'];
+    for (const name of names) await interview('out', 'ada', '--exercise', name, '--seed', '1');
+    for (const name of names)
+      expect(read(`out/interviews/ada-1-${name}.html`)).toContain(`/${name} · ada`);
+  });
+
+  it.each(['1', '2', '3'])('samples only those who worked on it (seed %s)', async (seed) => {
+    const { out } = await interview('out', '--sample', '2', '--exercise', 'Taints', '--seed', seed);
+    expect(out.match(/(?<=Lee \()\w+/g)!.sort()).toEqual(['ada', 'wrong']);
+  });
+
+  it("doesn't switch to another exercise for a student who skipped it", async () => {
+    expect(await interview('out', 'beginner', '--exercise', taints)).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(`Skipped ${taints}: nothing was submitted.`),
+    });
+  });
 });
 
 describe("with a teacher's own answer keys", () => {

@@ -9,6 +9,7 @@ import { printWrapped } from './print-wrapped.ts';
 export interface ClassInterviewOptions {
   readonly out: string;
   readonly sample?: number;
+  readonly exercise?: string;
   readonly seed?: number;
 }
 
@@ -18,7 +19,7 @@ export interface ClassInterviewOptions {
  */
 export async function classInterview(
   student: string | undefined,
-  { out, sample, seed = randomInt(100_000) }: ClassInterviewOptions,
+  { out, sample, exercise, seed = randomInt(100_000) }: ClassInterviewOptions,
 ): Promise<ExitCode> {
   if ((student === undefined) === (sample === undefined))
     throw new ClassInputError(
@@ -26,10 +27,10 @@ export async function classInterview(
       `For example: npx course class interview --sample 3 --out ${out}`,
     );
   return readClass(out, async (course) => {
-    const interviews = await openInterviews(course, seed);
+    const interviews = await openInterviews(course, seed, exercise);
     const rows = sample ? interviews.sample(sample) : [await interviews.find(student!)];
     printText(
-      `To get the same ${sample ? 'students and ' : ''}questions again, use --seed ${seed}.\n`,
+      `To get the same ${sample ? 'students and ' : ''}questions again, use --seed ${seed}${exercise ? ' and the same --exercise' : ''}.\n`,
     );
     let hasAllSheets = true;
     for (const row of rows) {
