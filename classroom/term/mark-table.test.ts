@@ -182,7 +182,7 @@ describe('marks in the term', () => {
       /no mark for Wei Li \(103\), Wei Li \(104\)\..*\nExcused from oral.csv: Ben/,
     );
     expect((await exportTerm(term, 'csv')).data).toMatch(
-      /oral.csv status\s+101.*,0,graded\s+102.*,,excused\s+103.*,,no-mark/,
+      /oral.csv status,.*\s+101.*,0,graded,0,0\s+102.*,,excused,0,0\s+103.*,,no-mark/,
     );
     const { tables, learners } = JSON.parse(String((await exportTerm(term, 'json')).data));
     expect(tables).toEqual([{ source: path, title: 'oral.csv', column: 'Oral (10)', weight: 1 }]);
