@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
@@ -41,7 +41,7 @@ export type InterviewQuestions = v.InferOutput<typeof questionsSchema>;
  */
 export function readInterviewQuestions(answerKey: string): InterviewQuestions | null {
   const path = join(answerKey, secretFiles.interview);
-  if (!existsSync(path)) return null;
+  if (!statSync(path, { throwIfNoEntry: false })) return null;
   const result = v.safeParse(questionsSchema, readYaml(path));
   if (result.success) return result.output;
   // A misspelled key is also a missing one, but the misspelling is easier to find.
