@@ -20,6 +20,7 @@ const systemErrors: Readonly<Record<string, readonly [problem: string, fix: stri
   SQLITE_CANTOPEN: ["Can't open the class database.", 'Change its owner or permissions'],
   SQLITE_IOERR: ['A disk I/O error occurred.', 'Check the disk and its free space'],
   ELOOP: ['This path is a symbolic link loop.', 'Choose another path'],
+  ENOTDIR: ['Part of this path is a file, not a directory.', 'Check the path'],
   ENAMETOOLONG: ['This file name is too long.', 'Choose a shorter one'],
   EIO: ['A disk I/O error occurred.', 'Check the disk'],
   EMFILE: ['Too many files are open.', 'Close other programs, or raise the limit (ulimit -n)'],
