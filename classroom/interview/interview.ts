@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { AuthorError, type Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
@@ -117,7 +117,7 @@ export class Interviews {
   private async readFiles({ job }: GradebookCell): Promise<Sheet['files']> {
     const { course } = this;
     const { root, file } = await course.locateSubmittedFile(job!);
-    if (!existsSync(join(root, file)))
+    if (!statSync(join(root, file), { throwIfNoEntry: false }))
       throw new ClassInputError(
         `The class's copy of a submitted file is missing: ${join(root, file)}`,
         `Copy the whole folder, or grade it again: npx course class grade --out ${course.out}`,
@@ -128,7 +128,7 @@ export class Interviews {
 
   private describeMissingQuestions(exercise: string): string[] {
     const notes: string[] = [];
-    if (this.answerKeysDir && !existsSync(this.answerKeysDir))
+    if (this.answerKeysDir && !statSync(this.answerKeysDir, { throwIfNoEntry: false }))
       notes.push(`${this.answerKeysDir} is missing, so any questions in it weren't used.`);
     if (!this.questions.has(exercise))
       notes.push(`${exercise} has no written questions, so the sheet only has the general ones.`);

@@ -1,3 +1,4 @@
+import { MachineFault } from '../../grader/index.ts';
 import { type CodePage, codePages } from './code-pages.ts';
 
 /** A file's text as decoded with one code page. */
@@ -56,8 +57,10 @@ export function decodeAs({ decoder }: CodePage, bytes: Uint8Array): string | nul
     const reader = new TextDecoder(decoder.label, { fatal: true });
     // Without `stream`, Node 20 decodes Windows-1252 as Latin-1, which lacks Š, œ and ’.
     return reader.decode(bytes, { stream: true }) + reader.decode();
-  } catch {
-    return null;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_ENCODING_INVALID_ENCODED_DATA') return null;
+    const fix = 'Install Node.js from nodejs.org, which supports all code pages.';
+    throw new MachineFault(`Node.js can't decode ${decoder.label}: ${error}`, fix);
   }
 }
 

@@ -45,6 +45,7 @@ export async function unpackWorkbook(bytes: Uint8Array, path: string): Promise<W
     return { path, bytes, parts, main: readMainPart(parts) };
   } catch (error) {
     if (error instanceof ClassInputError) throw error;
+    // The bytes are already in memory, so the disk can't be the cause.
     throw Object.assign(damagedWorkbookError(path, (error as Error).message), { cause: error });
   }
 }

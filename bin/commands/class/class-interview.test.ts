@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -229,6 +229,16 @@ ${Object.keys(JSON.parse(readCourseFile(`exercises/${taints}/exercise.json`)).po
     expect(await interview('custom', 'ada')).toMatchObject({
       code: 2,
       err: expect.stringMatching(/keys.*interview\.yaml: desing is not a known key/),
+    });
+  });
+
+  it("stops if it can't tell whether there are any", async () => {
+    // Unlike missing permissions, a link to itself also stops root.
+    rmSync(join(folder, 'keys/start'), { recursive: true });
+    symlinkSync('start', join(folder, 'keys/start'));
+    expect(await interview('custom', 'ada')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('symbolic link loop'),
     });
   });
 
