@@ -248,7 +248,7 @@ describe('a class with a late penalty, an override, a comment and an excuse', ()
         async (format) => `${(await course.exportAs(format, { learner: 'ada' })).data}`,
       ),
     );
-    expect(parse(table!)[1]!.slice(-4)).toEqual([notes[0], notes[1], '', notes[2]]);
+    expect(parse(table!)[1]!.slice(-5, -1)).toEqual([notes[0], notes[1], '', notes[2]]);
     expect(JSON.parse(json!).learners[0].lineComments).toEqual([
       { exercise, line: 2, text: 'Why <b>?' },
     ]);
