@@ -39,6 +39,11 @@ export async function createOverride(
   const { exercise } = cell;
   const group = options.group === undefined ? null : findGroup(course, exercise, options.group);
   const maxPoints = group === null ? cell.of : course.exercise(exercise).points[group]!;
+  if (cell.of === 0 && options.bonus && (group !== null || options.unit === 'percent'))
+    throw new ClassInputError(
+      `${exercise} is worth 0 points, so any share of it is 0 too.`,
+      'To award a bonus, set a number of points for the whole exercise.',
+    );
   const points = convertPoints(options, cell, group, maxPoints);
   const target = group === null ? exercise : `"${group}" of ${exercise}`;
   const [unit, maxLabel] = options.unit === 'percent' ? ['%', '100%'] : ['points', maxPoints];

@@ -93,6 +93,11 @@ it('counts a bonus beyond the maximum, in the week and in the term', async () =>
   expect(readColumn(await run(`term ${week} --format csv`))).toEqual([130, 80, 70]);
 });
 
+it('rejects a bonus that is a percentage of 0 points', async () => {
+  const args = `class override ben lease 50% --bonus --reason Bonus --out ${week}`.split(' ');
+  expect((await runCourseInProcess(dir, args)).err).toContain('etcd/lease is worth 0 points');
+});
+
 it("lifts the penalty for late days, and exports them along with Moodle's extensions", async () => {
   await follow('A budget of late days');
   expect(readColumn(read('term.csv'))).toEqual([130, 100, 70]);
