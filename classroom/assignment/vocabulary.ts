@@ -55,6 +55,11 @@ const vocabulary = {
     'on ?time|in time|not late|pünktlich|rechtzeitig|fristgerecht|nicht verspätet|à temps|a tiempo|no prazo|in tempo|op tijd',
     'вовремя|按时|准时|準時|期限内',
   ),
+  /** Folders that teachers sort work into, besides those for late work. */
+  sorting: words(
+    're ?(?:submi(?:ssions?|ts?|tted)|uploads?)|regrades?|retakes?|redos?|make ?ups?|extended|lates',
+    '(?:nach|neu)abgaben?|verlängerung|tutori(?:als?|um)|übungsgruppe|重交|重新提交|再提出|재제출',
+  ),
   excused: prefixes(
     '(?<!not )(?:excus|exempt|(?<!penalty )waive)|do(?:n.t| not) grade|^ex$|entschuldigt|befreit|dispens|(?<!避)免(?!费)',
   ),
@@ -104,11 +109,21 @@ type Topic = keyof typeof vocabulary;
  * `Due Date` are equivalent.
  */
 export function mentions(text: string, ...topics: readonly Topic[]): boolean {
-  const normalized = stripAccents(text)
+  const normalized = normalizeWords(text);
+  return topics.some((topic) => vocabulary[topic].test(normalized));
+}
+
+/** Returns what is left of `text`, in lowercase, without the keywords from these topics. */
+export function removeKeywords(text: string, ...topics: readonly Topic[]): string {
+  const keywords = topics.map((topic) => vocabulary[topic].source).join('|');
+  return normalizeWords(text).replace(new RegExp(`(?:${keywords})(?![a-z])`, 'gu'), ' ');
+}
+
+function normalizeWords(text: string): string {
+  return stripAccents(text)
     .replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\p{LC})(?=\p{Lo})|(?<=\p{Lo})(?=\p{LC})|[\s_-]+/gu, ' ')
     .trim()
     .toLowerCase();
-  return topics.some((topic) => vocabulary[topic].test(normalized));
 }
 
 /**
