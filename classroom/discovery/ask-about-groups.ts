@@ -19,6 +19,7 @@ import { formatLearner } from './format-learner.ts';
 export function areSections(learners: readonly MatchedLearner[]): boolean {
   const members = learners.filter(({ person }) => person.group && person.team !== 'by-answer');
   if (members.some(({ person }) => person.team || mentions(person.group, 'team'))) return false;
+  if (members.some(({ submissions }) => submissions.some((one) => one.assignedTeam))) return false;
   const groups = [...groupBy(members, ({ person }) => person.group)];
   const countOwners = (groupMembers: MatchedLearner[]) =>
     new Set(groupMembers.flatMap(({ ownSubmissions }) => ownSubmissions?.at(-1) ?? [])).size;

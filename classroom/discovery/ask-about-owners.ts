@@ -1,6 +1,7 @@
 import { quoteShellArg } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
+import { formatTeam } from '../matching/team-names.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { getContentKey, hasOnlyStubs, listStartedExercises } from './find-exercise-files.ts';
@@ -23,18 +24,24 @@ export function askAboutOwners(
     .filter(({ inRoster }) => !inRoster)
     .flatMap((stranger) =>
       stranger.attempts.flatMap((unmatched) => {
-        const named = findOwners(unmatched);
-        if (named.length > 0)
-          return named.flatMap((owner) => askAboutUpload(unmatched, owner, exercises));
+        const teams = new Set(stranger.namedTeams);
+        const named = findOwners(unmatched).filter(({ person }) => !teams.has(person.group));
+        const members = [...teams].map((team) => owners.find((one) => one.person.group === team));
+        if (teams.size + named.length > 0)
+          return [...members, ...named].flatMap((owner) =>
+            owner ? askAboutUpload(unmatched, owner, owners, teams, exercises) : [],
+          );
         return isIdentified(stranger) ? [] : askAboutStubs(unmatched, withStubs, exercises);
       }),
     );
 }
 
-/** Asks about an entry that names a student: `ada (1).zip`, `Late/ada.zip`. */
+/** Asks about an entry that names a student or a team: `ada (1).zip`, `More/ada.zip`. */
 function askAboutUpload(
   unmatched: LoadedAttempt,
   owner: LearnerSubmissions,
+  learners: readonly LearnerSubmissions[],
+  namedTeams: ReadonlySet<string>,
   exercises: readonly string[],
 ): Question[] {
   const affected = exercises.filter((id) => {
@@ -45,15 +52,17 @@ function askAboutUpload(
     );
   });
   if (affected.length === 0) return [];
-  const { id } = owner.person;
+  const { id, group } = owner.person;
+  const team = namedTeams.has(group) ? formatTeam(group) : undefined;
+  const members = group ? learners.filter(({ person }) => person.group === group) : [owner];
   return [
     {
       about: 'owner',
-      learners: [id],
+      learners: members.map(({ person }) => person.id),
       exercises: affected,
-      text: `Is "${formatAttempt(unmatched)}" another upload from ${formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`,
+      text: `Is "${formatAttempt(unmatched)}" another upload from ${team ?? formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`,
       remedy: owner.inRoster
-        ? formatRemedy(unmatched, id, 'it counts as one of their uploads')
+        ? formatRemedy(unmatched, team ?? id, 'it counts as one of their uploads')
         : `If so, put it in one folder with the student's other work and name that folder "${id}". If it belongs to another student, rename it. Then run \`class grade\` again. To skip it, add:\n  --answer ${quoteShellArg(`${unmatched.name}=ignore`)}`,
     },
   ];

@@ -3,17 +3,23 @@
 import type { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { resolveLearner } from '../matching/resolve-learner.ts';
+import type { Submission } from '../intake/submission.ts';
+import { normalizeId } from '../matching/normalize.ts';
+import { listMatchingLearners, resolveLearner } from '../matching/resolve-learner.ts';
+import { RosterIndex } from '../matching/roster-index.ts';
+import { formatTeam } from '../matching/team-names.ts';
 import { formatIdentity } from '../people/identity.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import { meanings } from '../unparsed/meanings.ts';
 
-/** Returns the student that the teacher has assigned an entry to, if any. */
-export function findAssignedLearner(
+/** A student, or the name of a team. */
+type Assignee = RosterLearner | string;
+
+/** Returns the student or team that the teacher has assigned an entry to, if any. */
+export function findAssignee(
   entry: string,
   roster: readonly RosterLearner[] | null,
   answers: Answers,
-): RosterLearner | undefined {
+): Assignee | undefined {
   return answers.tryParse(entry, (answer) => {
     if (Object.hasOwn(meanings, answer)) return undefined;
     if (!roster)
@@ -24,29 +30,54 @@ export function findAssignedLearner(
     // A part of a name could match someone else on a later roster, so remember the name and the id.
     const isNamed = (row: RosterLearner) =>
       [row, ...(row.former ?? [])].some((one) => formatIdentity(one) === answer);
-    const learner = roster.find(isNamed) ?? resolveLearner(roster, (one) => one, answer);
-    answers.restate(entry, formatIdentity(learner));
-    return learner;
+    const owner = roster.find(isNamed) ?? resolveAssignee(roster, answer);
+    answers.restate(entry, formatAssignee(owner));
+    return owner;
   });
 }
 
+/** An answer that fits exactly one student means that student, even if a team has the same name. */
+function resolveAssignee(roster: readonly RosterLearner[], answer: string): Assignee {
+  const learners = listMatchingLearners(roster, (one) => one, answer);
+  const members = [
+    roster.filter(({ group }) => formatTeam(group) === answer),
+    roster.filter(({ group }) => normalizeId(formatTeam(group)) === normalizeId(answer)),
+    [...new RosterIndex(roster, { withTeams: true }).findTeam(answer)],
+  ].find((found) => found.length > 0);
+  if (!members || learners.length === 1) return resolveLearner(roster, (one) => one, answer);
+  const candidates = [...new Set(members.map(({ group }) => group)), ...learners];
+  if (candidates.length === 1) return candidates[0]!;
+  throw new ClassInputError(
+    `"${answer}" could mean ${candidates.map(formatAssignee).join(' or ')}.`,
+    `Answer with one of these in full, such as "${formatAssignee(candidates[0]!)}".`,
+  );
+}
+
+function formatAssignee(owner: Assignee): string {
+  return typeof owner === 'string' ? formatTeam(owner) : formatIdentity(owner);
+}
+
 /**
- * Returns the id of the student that a submission's entries are assigned to. Throws ClassInputError
+ * Returns the student or team that a submission's entries are assigned to. Throws ClassInputError
  * if the answers disagree with each other or with the roster's `entry` column.
  */
-export function findAssignedId(
+export function findAssignment(
   entries: readonly string[],
   roster: readonly RosterLearner[] | null,
   answers: Answers,
-): string | undefined {
-  const assigned = entries.map((entry) => findAssignedLearner(entry, roster, answers));
+): Pick<Submission, 'assignedId' | 'assignedTeam'> {
+  const assigned = entries.map((entry) => findAssignee(entry, roster, answers));
   const answered = entries.find((_, index) => assigned[index]);
-  if (answered === undefined) return undefined;
+  if (answered === undefined) return {};
   const listed = roster!.filter(({ id, entry }) => entry !== id && entries.includes(entry));
-  const owners = [...new Set([...assigned, ...listed])].filter((one) => one !== undefined);
-  if (owners.length === 1) return owners[0]!.id;
+  const owners = [...new Set([...assigned, ...listed])]
+    .filter((one) => one !== undefined)
+    .filter((one) => typeof one === 'string' || !assigned.includes(one.group));
+  const owner = owners[0]!;
+  if (owners.length === 1)
+    return typeof owner === 'string' ? { assignedTeam: owner } : { assignedId: owner.id };
   throw new ClassInputError(
-    `The submission with "${answered}" is assigned to ${owners.map(formatLearnerName).join(' and to ')}.`,
+    `The submission with "${answered}" is assigned to ${owners.map(formatAssignee).join(' and to ')}.`,
     `Keep one answer or one cell in the roster's "entry" column. To remove an earlier answer, use --forget.`,
   );
 }

@@ -16,7 +16,7 @@ import { type MatchedLearner, matchLearners } from '../matching/match-learners.t
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
-import { findAssignedId, findAssignedLearner } from './assigned-entries.ts';
+import { findAssignee, findAssignment } from './assigned-entries.ts';
 import type {
   ClassSubmissions,
   GroupMeaning,
@@ -61,8 +61,16 @@ export async function discoverSubmissions(
   options: DiscoveryOptions,
   assignment: Assignment,
 ): Promise<ClassSubmissions> {
-  const { dir, roster, groups, answers = new Answers() } = options;
-  const { labels, skipped, ignored } = await labelAllEntries({ ...options, answers }, assignment);
+  const { dir, groups, answers = new Answers() } = options;
+  const ungroupedRoster =
+    options.roster?.map((person) =>
+      person.team === 'by-answer' ? person : { ...person, group: '' },
+    ) ?? null;
+  const roster = groups === 'sections' ? ungroupedRoster : options.roster;
+  const { labels, skipped, ignored } = await labelAllEntries(
+    { ...options, roster, answers },
+    assignment,
+  );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const { dueMs, late, clockZone: timeZone = null } = assignment;
   const onTimeMs = dueMs === null ? undefined : dueMs + (late?.graceMinutes ?? 0) * 60_000;
@@ -79,7 +87,7 @@ export async function discoverSubmissions(
     );
     allSubmissions.push({
       ...submission,
-      assignedId: findAssignedId(submission.names, roster, answers),
+      ...findAssignment(submission.names, roster, answers),
       signatures: [...new Set(allContents.flatMap(({ signatures }) => [...signatures]))],
       files: allContents.flatMap(({ files }) => [...files.keys()]),
       isDocument: submission.attempts.every((attempt) => uploadsByAttempt.get(attempt)!.isDocument),
@@ -88,12 +96,10 @@ export async function discoverSubmissions(
   const assignmentWords = [assignment.title, ...exercises].join(' ');
   const groupedMatches = matchLearners(allSubmissions, roster, assignmentWords);
   const assumesSections = !groups && areSections(groupedMatches);
-  const ungroupedRoster = roster?.map((person) =>
-    person.team === 'by-answer' ? person : { ...person, group: '' },
-  );
-  const usesSections = (assumesSections || groups === 'sections') && ungroupedRoster;
   const matchedLearners = attachDocuments(
-    usesSections ? matchLearners(allSubmissions, ungroupedRoster, assignmentWords) : groupedMatches,
+    assumesSections
+      ? matchLearners(allSubmissions, ungroupedRoster, assignmentWords)
+      : groupedMatches,
   );
   const strays = roster
     ? listStrayEntries(matchedLearners, (attempt) => uploadsByAttempt.get(attempt)!.isNotes)
@@ -103,7 +109,7 @@ export async function discoverSubmissions(
     dir,
     ({ attempts }) =>
       attempts.map((attempt) => fingerprint(uploadsByAttempt.get(attempt)!, exercises)).join(''),
-    { answers, groups: roster?.some(({ group }) => group) ? undefined : groups },
+    { answers, groups: options.roster?.some(({ group }) => group) ? undefined : groups },
   ).map((learner): LearnerSubmissions => {
     const uploads = listAttempts(learner).map((attempt) => uploadsByAttempt.get(attempt)!);
     const sorted = sortAttempts(uploads).map((attempt) => applyLateMark(attempt, learner));
@@ -147,7 +153,9 @@ async function labelAllEntries(
   }: DiscoveryOptions & { answers: Answers },
   { title, clockZone: timeZone = null }: Assignment,
 ): Promise<{ labels: EntryLabel[]; skipped: string[]; ignored: string[] }> {
-  const clues = createNameClues(roster, title, catalog);
+  const isAnswered = ({ name }: SubmissionEntry) =>
+    isIgnored(name, answers) || findAssignee(name, roster, answers) !== undefined;
+  const clues = { ...createNameClues(roster, title, catalog), isAnswered };
   const { findLearner } = clues;
   const exercises = new Set(catalog.map(({ file }) => normalizeFileName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));
@@ -157,7 +165,7 @@ async function labelAllEntries(
   for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
     const isWork = (entry: SubmissionEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
-      if (findAssignedLearner(entry.name, roster, answers)) return true;
+      if (findAssignee(entry.name, roster, answers)) return true;
       if (!directory.uncertain.includes(entry) && !isTeacherFile(entry.name, roster !== null))
         return true;
       return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;

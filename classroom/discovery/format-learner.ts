@@ -1,9 +1,13 @@
+import { basename, dirname } from 'node:path';
+import { isSortingFolder } from '../intake/folder-names.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Formats an attempt's location in the submissions directory. */
-export function formatAttempt({ name, upload }: LoadedAttempt): string {
-  return upload === '' || name.endsWith(upload) ? name : `${name}/${upload}`;
+export function formatAttempt({ name, upload, relativePath }: LoadedAttempt): string {
+  const folder = basename(dirname(relativePath));
+  const entry = isSortingFolder(folder) ? `${folder}/${name}` : name;
+  return upload === '' || name.endsWith(upload) ? entry : `${entry}/${upload}`;
 }
 
 /** Formats a student as `Name (id)`, or just the id if there's no name. */

@@ -7,9 +7,9 @@ import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
-import { listDirNames } from '../intake/entry.ts';
+import { readDirectory } from '../intake/file-name.ts';
 import type { EntryDirectory, NameClues } from '../intake/find-entries.ts';
-import { classifyFolder, type FolderKind } from '../intake/folder-names.ts';
+import { classifyFolder, type FolderKind, isSortingFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
@@ -45,8 +45,8 @@ export function labelSharedWork(
 ): readonly EntryLabel[] {
   const members = entries.filter((entry) => entry.kind === 'folder' && !isWorkspacePart(entry));
   const kind = classifyFolder(basename(dir));
-  const areEmpty = members.every(({ path }) => listDirNames(path).length === 0);
-  const mayBeTeam = dir === rootDir ? kind === 'team' && areEmpty : kind === 'team' || areEmpty;
+  const areEmpty = () => members.every(({ path }) => readDirectory(path).length === 0);
+  const mayBeTeam = dir === rootDir ? kind === 'team' && areEmpty() : kind === 'team' || areEmpty();
   if (!mayBeTeam || kind === 'section' || members.length === 0) return labels;
   const owners = [{ ids: [formatFolder(rootDir, dir)], name: basename(dir) }];
   return labels.map((label) => {
@@ -90,11 +90,12 @@ function listFolders(
   fingerprint: (submission: Submission) => string,
 ): GroupFolder[] {
   const present = learners.filter(({ submissions }) => submissions.length > 0);
-  const byFolder = groupBy(present, ({ submissions }) =>
-    dirname(submissions[0]!.attempts[0]!.path),
-  );
+  const byFolder = groupBy(present, ({ submissions }) => {
+    const dirs = submissions[0]!.attempts.map(({ path }) => dirname(path));
+    return dirs.find((dir) => !isSortingFolder(basename(dir))) ?? dirs[0]!;
+  });
   return [...byFolder].flatMap(([dir, group]) => {
-    const kind = classifyFolder(basename(dir));
+    const kind = isSortingFolder(basename(dir)) ? 'section' : classifyFolder(basename(dir));
     const members = group.filter(
       ({ inRoster, submissions }) => inRoster || !submissions[0]!.isShared,
     );

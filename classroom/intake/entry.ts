@@ -125,14 +125,16 @@ export function isOutputDir(path: string, stat: Stats): boolean {
 }
 
 /**
- * Lists the names in a directory. Returns an empty array if it's unreadable, which is reported
- * later during intake.
+ * Lists the names in a directory, or none if there is no such directory. A forbidden one has none
+ * either, so that the teacher can ignore it. Otherwise, reading it as a submission reports it.
  */
 export function listDirNames(folder: string): string[] {
   try {
     return readdirSync(encodePath(folder));
-  } catch {
-    return [];
+  } catch (error) {
+    const { code = '' } = error as NodeJS.ErrnoException;
+    if (['ENOENT', 'ENOTDIR', 'ELOOP', 'EACCES', 'EPERM'].includes(code)) return [];
+    throw error;
   }
 }
 

@@ -17,6 +17,7 @@ const findEntryNames = async (...learners: string[]) => {
   const clues = {
     hasRoster: true,
     findLearner: find,
+    findOwner: find,
     isGeneric: () => false,
     isWorkspacePart: () => false,
   };

@@ -10,9 +10,11 @@ import {
   readSubmissionsDir,
   type SubmissionEntry,
 } from './entry.ts';
-import { classifyFolder } from './folder-names.ts';
+import { readDirectory } from './file-name.ts';
+import { classifyFolder, isSortingFolder } from './folder-names.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { readArchiveEntries } from './readers/archive-entries.ts';
+import { handInFileName } from './signature.ts';
 
 /** A directory that directly contains students' entries. */
 export interface EntryDirectory extends EntryListing {
@@ -32,6 +34,10 @@ export type FindLearner = (
 export interface NameClues {
   readonly hasRoster: boolean;
   readonly findLearner: FindLearner;
+  /** Also finds a member of the team that an entry is named after. */
+  readonly findOwner: FindLearner;
+  /** Returns whether the teacher has assigned or ignored an entry. */
+  readonly isAnswered?: (entry: SubmissionEntry) => boolean;
   /**
    * Returns whether a name only describes what was submitted, such as "Week 1" or "Submissions".
    */
@@ -69,10 +75,37 @@ export async function findEntries(
     );
   const directories = expand(root, context, 1, true);
   rejectDuplicateLearners(directories, context);
-  return directories;
+  return directories.flatMap((directory) => openSortingFolders(directory, context));
 }
 
-/** Lists the top-level names in a zip archive. Returns an empty array if it can't be read. */
+/** Opens the remaining folders that are named like "Late", however few entries they contain. */
+function openSortingFolders(directory: EntryDirectory, context: SearchContext): EntryDirectory[] {
+  const { findOwner, isAnswered, isWorkspacePart } = context;
+  const isWork = (entry: SubmissionEntry) =>
+    isWorkspacePart(entry) || ['src', handInFileName].includes(entry.name);
+  const isDistinctive = (stem: string) =>
+    !context.isGeneric(stem) || /\d{4}/.test(stem) || classifyFolder(stem) || isSortingFolder(stem);
+  const namesOwner = (entry: SubmissionEntry) =>
+    findOwner(entry) || (entry.kind !== 'unknown' && isDistinctive(entry.stem));
+  const folders = directory.entries
+    .filter((one) => one.kind === 'folder' && isSortingFolder(one.name))
+    .filter((one) => !findOwner(one) && !isAnswered?.(one))
+    .map(({ path }) => readEntryDirectory(path, context))
+    .filter(
+      ({ entries }) => entries.length === 0 || (entries.some(namesOwner) && !entries.some(isWork)),
+    );
+  // The same name means a second attempt in "Late", but it may be someone else in "Tutorial B".
+  const stems = [directory, ...folders].flatMap(({ entries }) => entries.map(({ stem }) => stem));
+  const isUnique = ({ stem }: SubmissionEntry) =>
+    stems.indexOf(stem) === stems.lastIndexOf(stem) || isSortingFolder(stem);
+  const opened = folders.filter(
+    (one) => !classifyFolder(basename(one.dir)) || one.entries.every(isUnique),
+  );
+  const entries = directory.entries.filter(({ path }) => !opened.some(({ dir }) => dir === path));
+  return [{ ...directory, entries }, ...opened.flatMap((one) => openSortingFolders(one, context))];
+}
+
+/** Lists the top-level names in a zip archive. Returns an empty array if it's damaged. */
 async function listZip(path: string): Promise<string[]> {
   const names = new Set<string>();
   try {
@@ -80,8 +113,9 @@ async function listZip(path: string): Promise<string[]> {
       names.add(entry.getDecodedName().split('/')[0]!);
       if (names.size > intakeLimits.files) break;
     }
-  } catch {
-    // The error is reported later, when the archive is read.
+  } catch (error) {
+    // Damage is reported later, when the archive is read as a submission.
+    if ((error as NodeJS.ErrnoException).syscall) throw error;
   }
   return [...names];
 }
@@ -190,6 +224,8 @@ function containsSubmissions(
   if (!wrapsDownload) return false;
   const clones = entries.filter(({ kind }) => kind === 'clone' || kind === 'repository');
   const groups = entries.filter((entry) => classifyFolder(entry.name));
+  const named = entries.flatMap((entry) => context.findOwner(entry, entries) ?? []);
+  if (new Set(named).size > 1 && !entries.some(context.isWorkspacePart)) return true;
   if (owners > 0 || Math.max(iliasOwners, clones.length, groups.length) > 1) return true;
   return context.isGeneric(name) && entries.length > 1 && !entries.some(context.isWorkspacePart);
 }
@@ -214,7 +250,7 @@ function findTeams(siblings: readonly EntryDirectory[], context: SearchContext):
     .map(listMembers)
     .some(
       (members) =>
-        members.length > 1 && members.some(({ path }) => listDirNames(path).length === 0),
+        members.length > 1 && members.some(({ path }) => readDirectory(path).length === 0),
     );
   return hasPartner && new Set(names).size === names.length ? teams : [];
 }

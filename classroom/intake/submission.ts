@@ -14,8 +14,9 @@ export interface Submission {
   readonly rows?: readonly string[];
   /** True if it belongs to its enclosing folder, such as a team's. */
   readonly isShared?: boolean;
-  /** The id of the student that the teacher's answer assigns it to. */
-  readonly assignedId?: string | undefined;
+  /** The student or the team that the teacher's answer assigns it to. */
+  readonly assignedId?: string;
+  readonly assignedTeam?: string;
   /** True if it only has documents or notes. Set after reading. */
   readonly isDocument?: boolean;
   /** The paths of its TypeScript files. Set after reading. */
@@ -27,7 +28,9 @@ export interface Submission {
 /** Groups labeled entries into submissions by owner. */
 export function groupSubmissions(labels: readonly EntryLabel[]): Submission[] {
   return [...groupBy(labels, getOwnersKey).values()].map((ownerLabels) => {
-    const attempts = [...groupBy(ownerLabels, ({ attemptKey }) => attemptKey).values()]
+    const attempts = [
+      ...groupBy(ownerLabels, (one) => dirname(one.entry.path) + one.attemptKey).values(),
+    ]
       .flatMap(splitResubmissions)
       .map(toAttempt)
       .sort((a, b) => getSortTime(a) - getSortTime(b));

@@ -2,7 +2,7 @@ import type { Owner } from '../intake/downloads/label.ts';
 import type { RosterIndex } from './roster-index.ts';
 
 /**
- * Creates a function that picks the username out of a GitHub Classroom repository name. In
+ * Creates a function that picks the user or team out of a GitHub Classroom repository name. In
  * `week-1-ann-lee`, the user could be `ann-lee` or `lee`. Usernames start at the same position in
  * every entry, so the position with the most roster matches is used for all. A repository
  * without a known username follows another convention, so its name is treated like any other entry's.
@@ -14,11 +14,16 @@ export function createAccountResolver(
   const hits: number[] = [];
   for (const { accounts = [] } of owners.filter(isAmbiguous))
     accounts.forEach((account, position) => {
-      hits[position] = (hits[position] ?? 0) + Number(index.findAccount(account).size > 0);
+      const isKnown = index.findAccount(account).size + index.findTeam(account.name).size > 0;
+      hits[position] = (hits[position] ?? 0) + Number(isKnown);
     });
   const best = hits.indexOf(Math.max(...hits));
   return (owner) => {
     const name = getRepositoryName(owner);
+    const account = name === undefined ? undefined : owner.accounts![best];
+    const teams = new Set([...index.findTeam(account?.name ?? '')].map(({ group }) => group));
+    if (teams.size === 1 && index.findAccount(account!).size === 0)
+      return { ids: [], name: [...teams][0]! };
     if (name !== undefined && owner.accounts!.every((one) => index.findAccount(one).size === 0))
       return { ids: [name], name };
     return isAmbiguous(owner)

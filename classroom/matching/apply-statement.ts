@@ -38,7 +38,8 @@ export function applyStatement(
   const stated = statement.match?.learners ?? [];
   const common = match.learners.filter((one) => stated.includes(one));
   const reason = `${match.reason}, and ${statement.reason}`;
-  if (match.canBeConfirmed && statement.match?.isCertain && common.length === 1)
+  const isOneOwner = match.method === 'group' ? common.length > 0 : common.length === 1;
+  if (match.canBeConfirmed && statement.match?.isCertain && isOneOwner)
     return { learners: common, isCertain: true, method: match.method, reason };
   if (agrees([...match.learners, ...entry.partners], statement)) return match;
   return uncertainMatch(match, [...match.learners, ...stated], statement.reason);

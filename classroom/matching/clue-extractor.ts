@@ -7,13 +7,14 @@ import {
   splitWords,
   type Word,
 } from './find-mentions.ts';
-import { isGenericWord } from './name-words.ts';
+import { getNameWords, isGenericWord } from './name-words.ts';
 import { innerSeparators, listCommon, NamingPatterns } from './naming-patterns.ts';
 import type { RosterIndex } from './roster-index.ts';
+import { teamLabelPattern } from './team-names.ts';
 
 /**
  * Finds out which students a string such as a file name refers to. The string is split into words,
- * and each run of words that matches an id, login, email address or full name on the roster is a
+ * and each run of words that matches an id, login, email address, name or team on the roster is a
  * mention. Mentions of words that most strings share are dropped, and the rest become clues.
  *
  * A clue that could be a coincidence, such as an id that looks like a date, gets a caveat. To judge
@@ -40,7 +41,7 @@ export class ClueExtractor {
     // part of another's name.
     const isCoincidence = (text: string) =>
       all.length === 3 &&
-      index.fuzzyIds.find(text).size > 0 &&
+      index.fuzzyIds.find(text).size + index.findTeam(text).size > 0 &&
       terms.some((one) => !one.includes(text));
     const common = listCommon(terms).filter((text) => !isCoincidence(text));
     this.#commonWords = new Set([...common, ...splitWords(title).map(({ text }) => text)]);
@@ -56,15 +57,23 @@ export class ClueExtractor {
     const words = splitWords(text);
     const all = findMentions(this.index, words);
     const distinctive = all.filter((one) => !this.#isCommon(one));
-    const mentions =
-      distinctive.length > 0 ? distinctive : all.filter(({ kind }) => kind === 'name');
+    const names = all.filter(({ kind, isTeam }) =>
+      isTeam ? this.#listOtherWords(words, all).length === 0 : kind === 'name',
+    );
+    const mentions = distinctive.length > 0 ? distinctive : names;
     const otherWords = this.#listOtherWords(words, mentions);
     const hasFullName = mentions.some(({ kind }) => kind === 'name');
     const adjacentName = hasFullName ? '' : otherWords.map((one) => one.text).join(' ');
     const caveat = this.#findCaveat(mentions, words, otherWords);
-    const clues = mentions.map((mention): Clue => {
+    const team = mentions.find(({ isTeam }) => isTeam);
+    // Members confirm their team, and don't contradict each other.
+    const owners = mentions.filter(
+      ({ isTeam, learners }) => isTeam || ![...learners].some((one) => team?.learners.has(one)),
+    );
+    const clues = owners.map((mention): Clue => {
       const isId = mention.kind === 'id' || mention.kind === 'number';
-      const reason = `"${mention.text}" is in "${text}"`;
+      const reason = `${mention.isTeam ? 'the team name ' : ''}"${mention.text}" is in "${text}"`;
+      if (team) return { method: 'group', learners: mention.learners, reason, caveat };
       return {
         method: isId ? 'inner-id' : 'part',
         learners: mention.learners,
@@ -87,6 +96,9 @@ export class ClueExtractor {
 
   #listOtherWords(words: readonly Word[], mentions: readonly Mention[]): Word[] {
     const used = new Set(mentions.flatMap((one) => one.words));
+    const members = mentions.flatMap(({ isTeam, learners }) => (isTeam ? [...learners] : []));
+    const memberNames = members.flatMap(({ name }) => getNameWords(name));
+    for (const word of words) if (memberNames.includes(word.text)) used.add(word);
     // The letter of "Group A" is not an initial.
     const isLabel = (position: number) =>
       /^[a-z]$/.test(words[position]!.text) && isGenericWord(words[position - 1]?.text ?? '');
@@ -100,8 +112,10 @@ export class ClueExtractor {
     return this.#commonWords.has(text) || isGenericWord(text.replace(/\d{1,2}$/, ''));
   }
 
-  #isCommon({ text, words }: Mention): boolean {
-    return this.#commonWords.has(text) || words.every((one) => this.#isNoise(one));
+  #isCommon({ text, words, isTeam }: Mention): boolean {
+    if (this.#commonWords.has(text)) return true;
+    // In week 1, "Team 1" is still a name, although neither of its words is distinctive.
+    return !(isTeam && teamLabelPattern.test(text)) && words.every((one) => this.#isNoise(one));
   }
 
   /**
@@ -130,6 +144,7 @@ export class ClueExtractor {
    * compare, if a comma precedes it.
    */
   #couldBePartOfName(login: Mention, name: Mention, words: readonly Word[]): boolean {
+    if (login.isTeam || name.isTeam) return false;
     if (name.kind !== 'name' || login.kind !== 'word' || !areIndependent(login, name)) return false;
     if (/\d/.test(login.text) || /[a-z]/.test(login.text) !== /[a-z]/.test(name.text)) return false;
     return !(this.#patterns?.isUsualLoginSlot(login, name, words) ?? login.words[0]!.gap === ', ');
@@ -155,7 +170,7 @@ export class ClueExtractor {
     );
     const longerNameCaveat = isLonger ? 'it could be part of a longer name' : undefined;
     if (mention.kind === 'name')
-      return mention.words.some((one) => this.#isNoise(one)) ||
+      return (!mention.isTeam && mention.words.some((one) => this.#isNoise(one))) ||
         this.#patterns?.overlapsLoginSlot(mention, words)
         ? 'part of it could mean something else there'
         : longerNameCaveat;
@@ -164,7 +179,9 @@ export class ClueExtractor {
     if (mention.kind === 'id')
       return isUsualPosition || /[\d@]/.test(mention.text) ? undefined : longerNameCaveat;
     const isAmongWords = mention.kind === 'word' && otherWords.length > 0;
-    if (!isAmongWords && isUsualPosition !== false) return undefined;
+    // Teams' names vary in length, so their positions rarely form a pattern.
+    const isInPlace = isUsualPosition !== false || (mention.isTeam && mention.kind === 'word');
+    if (!isAmongWords && isInPlace) return undefined;
     return `that ${mention.kind} could mean something else there`;
   }
 
@@ -188,7 +205,7 @@ function hasTwoClues(mentions: readonly Mention[]): boolean {
  * for part of the assignment's title.
  */
 function listTerms(index: RosterIndex, words: readonly Word[]): string[] {
-  const names = findMentions(index, words).filter(({ kind }) => kind === 'name');
+  const names = findMentions(index, words).filter(({ kind, isTeam }) => kind === 'name' || isTeam);
   const others = words.filter((one) => !names.some((name) => name.words.includes(one)));
   return [...names, ...others].map(({ text }) => text);
 }

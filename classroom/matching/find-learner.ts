@@ -11,14 +11,15 @@ import { RosterIndex } from './roster-index.ts';
 
 /**
  * Creates a function that finds the student a single file or folder belongs to, before all entries
- * are known. Group matches don't count, because a group's folder may contain an entry for each
- * member.
+ * are known. A team's folder may contain an entry for each member, so it only counts `withTeams`,
+ * as its first member's.
  */
 export function createLearnerFinder(
   roster: readonly RosterLearner[] | null,
   title = '',
+  { withTeams = false } = {},
 ): FindLearner {
-  const index = new RosterIndex(roster ?? []);
+  const index = new RosterIndex(roster ?? [], { withTeams });
   const defaultExtractor = new ClueExtractor(index, title);
   const extractors = new WeakMap<readonly SubmissionEntry[], ClueExtractor>();
   const extractorFor = (entries: readonly SubmissionEntry[]) => {
@@ -35,7 +36,9 @@ export function createLearnerFinder(
   const find = (entry: SubmissionEntry, extractor: ClueExtractor) => {
     const [label] = labelEntries([entry], { dir: '', timeZone: null });
     const match = matchOwner(index, label!.owners[0]!, [entry.name], extractor);
-    return match?.isCertain && match.method !== 'group' ? match.learners[0]!.id : undefined;
+    return match?.isCertain && (withTeams || match.method !== 'group')
+      ? match.learners[0]!.id
+      : undefined;
   };
   return (entry, siblings) =>
     find(entry, defaultExtractor) ?? (siblings && find(entry, extractorFor(siblings)));
@@ -52,6 +55,7 @@ export function createNameClues(
   return {
     hasRoster: roster !== null,
     findLearner: createLearnerFinder(roster, title),
+    findOwner: createLearnerFinder(roster, title, { withTeams: true }),
     isGeneric: (name) =>
       /\p{L}{2}/u.test(name) &&
       getNameWords(name).every((word) => titleWords.has(word) || isGenericWord(word)),

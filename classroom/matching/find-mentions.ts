@@ -12,7 +12,7 @@ export interface Word {
   readonly gap: string;
 }
 
-/** A run of adjacent words that matches an id, login, email address or full name on the roster. */
+/** A run of adjacent words that matches an id, login, email address, name or team on the roster. */
 export interface Mention {
   /**
    * A `number` might also be a date or a platform's internal id, and a `word` might be an ordinary
@@ -22,6 +22,7 @@ export interface Mention {
   readonly text: string;
   readonly words: readonly Word[];
   readonly learners: LearnerSet;
+  readonly isTeam?: boolean;
 }
 
 /** Scripts without spaces can directly adjoin digits and Latin letters: `1025张三`. */
@@ -71,7 +72,7 @@ function isInside(inner: Mention, { words }: Mention): boolean {
  * her login `ott` looks like `Ann Lee-Ott`.
  */
 function isComposite(mention: Mention, all: readonly Mention[]): boolean {
-  const parts = all.filter((one) => isInside(one, mention));
+  const parts = all.filter((one) => !one.isTeam && isInside(one, mention));
   const covers = (learner: RosterLearner) =>
     mention.words.every((word) =>
       parts.some((one) => one.learners.has(learner) && one.words.includes(word)),
@@ -89,10 +90,16 @@ function matchWords(index: RosterIndex, words: readonly Word[]): Mention[] {
   const named = index.names.find(words.map((one) => one.text).join(''));
   const byName = new Set([...named].filter(({ id, name }) => id !== name || / /.test(name)));
   const isOneWord = [...byName].some(({ name }) => /^[a-z]+$/.test(normalizeId(name)));
+  const members = index.findTeam(text);
   const mentions: Mention[] = [
     { kind: classifyId(text, byId), text, words, learners: byId },
     { kind: isOneWord ? 'word' : 'name', text, words, learners: byName },
   ];
+  // `team (2).zip` is a copy of `team.zip`.
+  if (members.size > 0 && !/\(\d+$/.test(text)) {
+    const kind = getNameWords(text).length > 1 ? 'name' : /\p{L}/u.test(text) ? 'word' : 'number';
+    mentions.push({ kind, text, words, learners: members, isTeam: true });
+  }
   return mentions.filter(({ learners }) => learners.size > 0);
 }
 

@@ -40,6 +40,6 @@ export function listClaimsWithFormer(
   return claims;
 }
 
-function isSameOwner(a: Claim, b: Claim): boolean {
+export function isSameOwner(a: Claim, b: Claim): boolean {
   return a.submission === b.submission && getOwnerKey(a.owner) === getOwnerKey(b.owner);
 }

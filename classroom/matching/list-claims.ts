@@ -13,6 +13,8 @@ export interface Claim {
   readonly submission: Submission;
   readonly owner: Owner;
   readonly match: Match | null;
+  /** True if the match only holds if the group is a team, which the entry itself doesn't prove. */
+  readonly assumesTeam?: boolean;
 }
 
 /**
@@ -58,17 +60,19 @@ export function listClaims(
 
 /** The teacher's answer replaces all clues, but the partners in a joint submission keep it too. */
 function applyAssignment(claims: readonly Claim[], index: RosterIndex): readonly Claim[] {
-  const id = claims[0]?.submission.assignedId;
-  const learners = id === undefined ? [] : index.learners.filter((one) => one.id === id);
+  const { assignedId, assignedTeam } = claims[0]?.submission ?? {};
+  const learners = index.learners.filter(
+    (one) => one.id === assignedId || one.group === assignedTeam,
+  );
   if (learners.length === 0) return claims;
   const match: Match = {
     learners,
     isCertain: true,
-    method: 'entry',
+    method: assignedTeam ? 'group' : 'entry',
     reason: 'your answer says so',
   };
   const partners = claims.length > 1 ? claims.filter((one) => one.match?.isCertain) : [];
-  return [...partners, { ...claims[0]!, match }];
+  return [...partners, { ...claims[0]!, match, assumesTeam: assignedTeam !== undefined }];
 }
 
 /** Splits an owner such as "Team 1 - Ann Lee, Ben Ott" into its members. */
@@ -76,7 +80,9 @@ function listMembers(index: RosterIndex, owner: Owner, { names }: Submission): O
   const kind = classifyFolder(owner.name);
   if (!kind || kind === 'section' || !owner.ids.includes(owner.name)) return [owner];
   const isAssigned = [owner.name, ...names].some((name) => index.entries.find(name).size > 0);
-  const members = findMentions(index, splitWords(owner.name)).filter((one) => one.kind === 'name');
+  const members = findMentions(index, splitWords(owner.name)).filter(
+    (one) => one.kind === 'name' && !one.isTeam,
+  );
   if (isAssigned || members.length < 2) return [owner];
   return members.map(({ text }) => ({ ids: [], name: text }));
 }

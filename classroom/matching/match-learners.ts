@@ -6,10 +6,11 @@ import { formatNameList } from '../pages/format-name-list.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
-import { listClaimsWithFormer } from './former-claims.ts';
 import type { Claim } from './list-claims.ts';
 import { RosterIndex } from './roster-index.ts';
 import { findSimilarNames } from './similar-names.ts';
+import { listClaimsWithTeams } from './team-claims.ts';
+import { formatTeam } from './team-names.ts';
 
 /** A student and the submissions that were matched to them. */
 export interface MatchedLearner {
@@ -22,6 +23,8 @@ export interface MatchedLearner {
   readonly matchReasons: readonly string[];
   /** Entries that might be this student's, each with the reason it's uncertain. */
   readonly possibleMatches: readonly string[];
+  /** The teams that an unmatched entry seems to name. */
+  readonly namedTeams?: readonly string[];
   /** The folder that contains their entry, if it's unclear whether that folder is a team. */
   readonly possibleTeam?: string;
 }
@@ -39,7 +42,7 @@ export function matchLearners(
   title = '',
 ): MatchedLearner[] {
   const index = new RosterIndex(roster ?? []);
-  const claims = listClaimsWithFormer(index, submissions, title);
+  const claims = listClaimsWithTeams(index, submissions, title);
   const claimsByLearner = new Map(
     index.learners.map((person) => [person, getOwnClaims(person, claims)]),
   );
@@ -57,11 +60,14 @@ export function matchLearners(
   }));
   const enrolled = index.learners.map((person): MatchedLearner => {
     const learnerClaims = getGroupClaims(person, claimsByLearner);
+    const ownClaims = claimsByLearner.get(person)!.filter((one) => !one.assumesTeam);
+    const sharesWork = (one: RosterLearner) =>
+      one.group ? one.group === person.group : one === person;
     return {
       person,
       inRoster: true,
       submissions: [...new Set(learnerClaims.map(({ submission }) => submission))],
-      ownSubmissions: claimsByLearner.get(person)!.map(({ submission }) => submission),
+      ownSubmissions: ownClaims.map(({ submission }) => submission),
       matchReasons: [
         ...new Set(
           learnerClaims.map(({ submission, match }) => `${submission.names[0]}: ${match!.reason}`),
@@ -70,7 +76,7 @@ export function matchLearners(
       possibleMatches:
         learnerClaims.length > 0
           ? []
-          : ambiguities.filter(({ learners }) => learners.includes(person)).map(({ text }) => text),
+          : ambiguities.filter(({ learners }) => learners.some(sharesWork)).map(({ text }) => text),
     };
   });
   return [...enrolled, ...listUnknownOwners(ambiguities, index)];
@@ -157,7 +163,13 @@ function describeAmbiguity(
   const [entry] = submission.names;
   const similar = match?.isCertain ? [] : findSimilarNames(owner, missing);
   const learners = [...new Set([...(match?.learners ?? []), ...similar])];
-  const labels = learners.map(formatLearnerName);
+  const isTeam = ({ group }: RosterLearner) =>
+    group && (match?.method === 'group' || similar.filter((one) => one.group === group).length > 1);
+  const labels = [
+    ...new Set(
+      learners.map((one) => (isTeam(one) ? formatTeam(one.group) : formatLearnerName(one))),
+    ),
+  ];
   const reason = match?.reason ?? 'the names are very similar';
   if (!match?.isCertain)
     return { learners, text: `${entry} could be from ${labels.join(' or ')}: ${reason}` };
@@ -176,7 +188,7 @@ function listUnknownOwners(
 ): MatchedLearner[] {
   const taken = new Set(index.learners.map(({ id }) => id));
   return [...groupBy(unassigned, ({ owner }) => getOwnerKey(owner)).values()].map((claims) => {
-    const { owner, submission } = claims[0]!;
+    const { owner, submission, match } = claims[0]!;
     const ownerId = getOwnerId(owner);
     const id = taken.has(ownerId) ? `${ownerId} (${submission.names[0]})` : ownerId;
     taken.add(id);
@@ -185,6 +197,7 @@ function listUnknownOwners(
       inRoster: false,
       submissions: claims.map((claim) => claim.submission),
       matchReasons: [],
+      namedTeams: match?.method === 'group' ? match.learners.flatMap((one) => one.group || []) : [],
       possibleMatches: claims.flatMap(({ learners, text }) => (learners.length > 0 ? text : [])),
     };
   });

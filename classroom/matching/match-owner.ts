@@ -4,6 +4,7 @@ import type { MatchMethod } from './clue.ts';
 import type { ClueExtractor } from './clue-extractor.ts';
 import { listClues } from './list-clues.ts';
 import { couldBeSamePerson } from './name-words.ts';
+import { normalizeId } from './normalize.ts';
 import type { RosterIndex } from './roster-index.ts';
 
 /** The result of looking up a submission's owner in the roster. */
@@ -45,7 +46,8 @@ export function matchOwner(
   if (!candidates.some(({ name }) => couldBeSamePerson(adjacentName, name)))
     return uncertainMatch(first, candidates, `"${adjacentName.trim()}" doesn't match their name`);
   if (caveat) return { ...uncertainMatch(first, candidates, caveat), canBeConfirmed: true };
-  const isCertain = candidates.length === 1 || first.method === 'group';
+  const groups = new Set(candidates.map(({ group }) => normalizeId(group).replaceAll(' ', '')));
+  const isCertain = (first.method === 'group' ? groups.size : candidates.length) === 1;
   return {
     learners: candidates,
     isCertain,

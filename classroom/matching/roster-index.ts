@@ -2,6 +2,7 @@ import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getNameWords } from './name-words.ts';
 import { joinName, listNameVariants, normalizeId } from './normalize.ts';
+import { joinTeamName, listTeamAliases } from './team-names.ts';
 
 export type LearnerSet = ReadonlySet<RosterLearner>;
 
@@ -22,6 +23,7 @@ class LearnerLookup {
 
   /** Returns the students with this key. An empty key matches no one. */
   find(text: string): LearnerSet {
+    if (this.#learners.size === 0) return noLearners;
     return this.#learners.get(this.normalize(text)) ?? noLearners;
   }
 }
@@ -48,9 +50,18 @@ export class RosterIndex {
   readonly words = new LearnerLookup();
   readonly groups = new LearnerLookup();
   readonly #accounts = new LearnerLookup();
+  readonly #teams = new LearnerLookup(joinTeamName);
+  readonly #teamAliases = new LearnerLookup(joinTeamName);
 
-  constructor(readonly learners: readonly RosterLearner[]) {
+  constructor(
+    readonly learners: readonly RosterLearner[],
+    { withTeams = false } = {},
+  ) {
     for (const learner of learners) this.#add(learner);
+    for (const member of learners.filter(({ group }) => withTeams && group)) {
+      this.#teams.add(member, member.group);
+      this.#teamAliases.add(member, ...listTeamAliases(member.group));
+    }
   }
 
   /** Looks up students by their account on a platform. */
@@ -65,7 +76,13 @@ export class RosterIndex {
 
   findGroup(name: string): LearnerSet {
     const members = this.groups.find(name);
-    return members.size > 0 ? members : this.groups.find(joinName(name));
+    return members.size > 0 ? members : this.groups.find(joinTeamName(name));
+  }
+
+  /** Looks up a team's members by some of a text's words. Finds no one without `withTeams`. */
+  findTeam(name: string): LearnerSet {
+    const members = this.#teams.find(name);
+    return members.size > 0 ? members : this.#teamAliases.find(name);
   }
 
   #add(learner: RosterLearner): void {
@@ -79,7 +96,7 @@ export class RosterIndex {
     this.mailboxes.add(learner, ...mailboxes);
     this.names.add(learner, ...(learner.aliases ?? [name]).flatMap(listNameVariants));
     this.words.add(learner, ...getNameWords(name));
-    this.groups.add(learner, group, ...listNameVariants(group));
+    this.groups.add(learner, group, joinTeamName(group), ...listNameVariants(group));
     this.#accounts.add(learner, ...accounts.map(accountKey));
     // At many schools, students use their school login on GitHub.
     if (accounts.every(({ platform }) => platform !== 'GitHub'))

@@ -2,6 +2,7 @@ import { distance } from 'fastest-levenshtein';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { listNameVariants, normalizeId } from './normalize.ts';
+import { teamLabelPattern } from './team-names.ts';
 
 /** A name preprocessed for repeated comparison. */
 interface ParsedName {
@@ -12,8 +13,8 @@ interface ParsedName {
 }
 
 /**
- * Finds students whose name or id nearly matches an owner's, as with a typo or a middle name. These
- * are only suggestions for the teacher to confirm.
+ * Finds students whose name, id or team nearly matches an owner's, as with a typo or a middle name.
+ * These are only suggestions for the teacher to confirm.
  */
 export function findSimilarNames(
   owner: Owner,
@@ -31,7 +32,11 @@ export function findSimilarNames(
 const parsedNameCache = new WeakMap<RosterLearner, readonly ParsedName[]>();
 
 function getParsedNames(learner: RosterLearner): readonly ParsedName[] {
-  const parsed = parsedNameCache.get(learner) ?? [learner.name, learner.id].map(parseName);
+  const parsed =
+    parsedNameCache.get(learner) ??
+    [learner.name, learner.id, normalizeId(learner.group).replace(teamLabelPattern, '')].map(
+      parseName,
+    );
   parsedNameCache.set(learner, parsed);
   return parsed;
 }
