@@ -25,7 +25,7 @@ export function printFindings(
   printSection(
     'Not matched to the roster',
     notMatched,
-    'Put the entry\'s name in the right student\'s "entry" column, then run the same command again.',
+    'Put the entry\'s name in the right student\'s "entry" column, or add `--answer NAME=STUDENT` or `--answer NAME=TEAM`. Then run the same command again.',
   );
   printSection(
     'Not in the roster, so each gets its own row',
