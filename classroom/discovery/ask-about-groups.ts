@@ -76,7 +76,7 @@ export function askAboutGroups(
  * teams needs no answer. A small group is obviously a team if it or its column is called one, if
  * most students have no group, or if at least three small groups submitted and none did so more
  * than once, which isn't how tutorials behave. A name such as "Tutorial 2" or "Tue 10" outweighs
- * these statistics.
+ * these statistics. Two groups are enough if all entries were matched by a group's name.
  *
  * An entry that names the student or the group counts as the student's own. Identical files prove
  * nothing, because they may be copies.
@@ -90,7 +90,7 @@ function listRelyingOnGroup(
     .filter((members) => members.length > 1 && members[0]!.attempts.length > 0);
   const small = groups.filter((members) => members.length <= thresholds.maxTeamSize);
   const groupsSubmitOnce =
-    small.length >= 3 &&
+    small.length >= (learners.some(hasOwnWork) ? 3 : 2) &&
     groups.every(
       (members) => members.filter(hasOwnWork).length === 1 || members[0]!.submissions.length === 1,
     );

@@ -1,7 +1,9 @@
+import { dirname } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { parseLateMark } from '../assignment/vocabulary.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
 import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts';
@@ -226,7 +228,11 @@ function isEmpty({ contents }: LoadedAttempt): boolean {
 function sortAttempts(attempts: readonly AttemptUploads[]): LoadedAttempt[] {
   const withWork = attempts.filter(hasWork);
   const rest = attempts.filter(({ combined }) => !isEmpty(combined)).slice(-1);
+  // A copy in "Late" has the same times as the original, which must stay on time.
+  const isLate = ({ combined }: AttemptUploads) =>
+    parseLateMark(dirname(combined.relativePath)) === true;
   return (withWork.length > 0 ? withWork : rest)
     .toSorted((a, b) => (a.combined.evidence.found?.ms ?? 0) - (b.combined.evidence.found?.ms ?? 0))
+    .sort((a, b) => Number(isLate(a)) - Number(isLate(b)))
     .flatMap(({ uploads }) => uploads);
 }

@@ -103,7 +103,7 @@ it.each([
   ['export/week-1-quorum', 'export/week-1-paxos'],
 ])('finds teams in %s and %s', async (...paths) => {
   await write(...paths);
-  expect(await read(teams, 'teams')).toMatchObject({ owners: names, questions: [] });
+  expect(await read(teams)).toMatchObject({ owners: names, questions: [] });
 });
 
 it.each(['hw1_1002', 'Team 2'])('finds Late/%s without a roster', async (name) => {
@@ -138,6 +138,13 @@ describe.each([
     await write('Ben Brandt.zip', 'Resubmissions/Ben Brandt.zip');
     const { withWork } = await read(roster);
     expect(withWork).toMatchObject([{ attempts: [{ number: 1 }, { number: 2 }] }]);
+  });
+
+  it('puts a late attempt last, whatever its files say', async () => {
+    await write('Late/Ben Brandt.zip', 'Ben Brandt.zip');
+    const { withWork, questions } = await read(roster);
+    expect(withWork[0]!.attempts[0]!.relativePath).toBe('Ben Brandt.zip');
+    expect(questions[0]!.text).toContain('2 is "Late/Ben Brandt.zip');
   });
 
   it.each(['Tarde', 'tarde/src', 'tuttle/k8s.zip', 'zed late/k8s.zip', 'zed/Late/k8s.zip'])(
