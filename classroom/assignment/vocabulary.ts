@@ -145,7 +145,8 @@ export const extensionColumn = 'extension days (read only)';
 export function isIrrelevantField(label: string, value = ''): boolean {
   if (mentions(value, 'noGrade', 'extension')) return false;
   const isFileType = /^\.?(?:ts|js|json|md|txt|pdf|docx|zip|gz)$/.test(value);
-  if (isFileType || label.endsWith(extensionColumn) || mentions(label, 'platformColumn')) return true;
+  if (isFileType || label.endsWith(extensionColumn) || mentions(label, 'platformColumn'))
+    return true;
   const isAboutTime =
     mentions(label, 'extension', 'deadline', 'allowance', 'submitted', 'late') ||
     findDurationUnit(label) === 'days';

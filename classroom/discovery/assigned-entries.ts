@@ -4,9 +4,7 @@ import type { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Submission } from '../intake/submission.ts';
-import { normalizeId } from '../matching/normalize.ts';
-import { listMatchingLearners, resolveLearner } from '../matching/resolve-learner.ts';
-import { RosterIndex } from '../matching/roster-index.ts';
+import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
 import { formatTeam } from '../matching/team-names.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { meanings } from '../unparsed/meanings.ts';
@@ -39,12 +37,9 @@ export function findAssignee(
 /** An answer that fits exactly one student means that student, even if a team has the same name. */
 function resolveAssignee(roster: readonly RosterLearner[], answer: string): Assignee {
   const learners = listMatchingLearners(roster, (one) => one, answer);
-  const members = [
-    roster.filter(({ group }) => formatTeam(group) === answer),
-    roster.filter(({ group }) => normalizeId(formatTeam(group)) === normalizeId(answer)),
-    [...new RosterIndex(roster, { withTeams: true }).findTeam(answer)],
-  ].find((found) => found.length > 0);
-  if (!members || learners.length === 1) return resolveLearner(roster, (one) => one, answer);
+  const members = listMembers(roster, (one) => one, answer);
+  if (members.length === 0 || learners.length === 1)
+    return resolveLearner(roster, (one) => one, answer);
   const candidates = [...new Set(members.map(({ group }) => group)), ...learners];
   if (candidates.length === 1) return candidates[0]!;
   throw new ClassInputError(

@@ -6,6 +6,7 @@ import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { joinName, listNameVariants, normalizeId, splitName } from './normalize.ts';
+import { formatTeam, joinTeamName, listTeamAliases } from './team-names.ts';
 
 /** The ways a teacher can refer to a student. */
 export interface LearnerNames {
@@ -29,6 +30,13 @@ const matchers: readonly ((learner: LearnerNames, query: string) => boolean)[] =
   ({ name }, query) => listNameVariants(name).includes(joinName(query)),
   (learner, query) => normalizeId(formatIdentity(learner)) === normalizeId(query),
   fitsLearner,
+];
+
+const groupMatchers: readonly ((group: string, query: string) => boolean)[] = [
+  (group, query) => [group, formatTeam(group)].includes(query),
+  (group, query) => normalizeId(formatTeam(group)) === normalizeId(query),
+  (group, query) => joinTeamName(query) !== '' && joinTeamName(group) === joinTeamName(query),
+  (group, query) => listTeamAliases(group).map(joinTeamName).includes(joinTeamName(query)),
 ];
 
 /**
@@ -78,13 +86,17 @@ export function resolveLearnerOrTeam<T>(
   return { learner: members[0]!, isTeam: true };
 }
 
-function listMembers<T>(
+/** Lists the members of the groups whose name matches a query best. */
+export function listMembers<T>(
   learners: readonly T[],
   namesOf: (one: T) => LearnerNames,
-  group: string,
+  query: string,
 ): T[] {
-  const name = joinName(group);
-  return learners.filter((one) => name !== '' && joinName(namesOf(one).group ?? '') === name);
+  const grouped = learners.filter((one) => namesOf(one).group);
+  const found = groupMatchers.map((matches) =>
+    grouped.filter((one) => matches(namesOf(one).group!, query)),
+  );
+  return found.find((members) => members.length > 0) ?? [];
 }
 
 /** Lists the students that match a query best. */
