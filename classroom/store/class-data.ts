@@ -81,7 +81,7 @@ export class ClassData {
   }
 
   /** Applies all changes that `callback` makes to the data that's passed to it, or none. */
-  transaction(callback: (data: ClassData) => Promise<void>): Promise<void> {
+  transaction<T>(callback: (data: ClassData) => Promise<T>): Promise<T> {
     return this.#database.exclusiveTransaction((database) =>
       callback(new ClassData(database, this.#now)),
     );

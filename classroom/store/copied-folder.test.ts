@@ -1,7 +1,10 @@
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { type FileStore, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
+import { StoreFile } from './store-file.ts';
+
+afterEach(() => vi.restoreAllMocks());
 
 const mark = ({ data }: FileStore, points: number) =>
   data.adjustments.append('overrides', {
@@ -30,11 +33,44 @@ it('keeps a class in a single file between writes, even while it is open', async
   const store = openFileStore(out);
   for (const [index, points] of [3, 7].entries()) {
     await mark(store, points);
-    expect(readdirSync(out)).toEqual(['class.db']);
-    cpSync(out, copy, { recursive: true });
+    cpSync(getClassDbPath(out), getClassDbPath(copy));
     expect(await readMarks(openFileCopy(copy))).toEqual([3, 7].slice(0, index + 1));
   }
   await store.close();
+});
+
+describe.each([
+  ['read', openFileCopy],
+  ['changed', openFileStore],
+])('when a copy that was made during a write is %s', (_, open) => {
+  /** The copy is also what a killed process would leave behind. */
+  async function copyDuringWrite() {
+    const [out, copy] = [createTempDir('week '), createTempDir('week ')];
+    const store = openFileStore(out);
+    await mark(store, 3);
+    // With a tiny cache, SQLite changes the file before the commit.
+    await store.tables.run('pragma cache_size = 1');
+    await store.tables.transaction(async (tables) => {
+      await tables.run('update overrides set points = 5');
+      await tables.run("insert into facts values ('padding', ?)", 'x'.repeat(200_000));
+      cpSync(out, copy, { recursive: true });
+    });
+    await store.close();
+    return { out, copy };
+  }
+
+  it('undoes the unfinished write, and keeps an empty journal', async () => {
+    const { copy } = await copyDuringWrite();
+    expect(await readMarks(open(copy))).toEqual([3]);
+    expect(readFileSync(`${getClassDbPath(copy)}-journal`)).toHaveLength(0);
+  });
+
+  it('has the marks of a later copy to the same place', async () => {
+    const { out, copy } = await copyDuringWrite();
+    await open(out).close();
+    cpSync(out, copy, { recursive: true });
+    expect(await readMarks(open(copy))).toEqual([5]);
+  });
 });
 
 describe.each([
@@ -54,6 +90,19 @@ describe.each([
   it('has the marks in that log', async () => {
     const { store, copy } = await copyWhileOpen();
     await store.close();
+    expect(await readMarks(open(copy))).toEqual([3]);
+  });
+
+  it("keeps the log if there's no space to check it", async () => {
+    const { store, copy } = await copyWhileOpen();
+    await store.close();
+    const error = Object.assign(new Error('full'), { code: 'SQLITE_FULL' });
+    vi.spyOn(StoreFile.prototype, 'migrate')
+      .mockImplementationOnce(() => {})
+      .mockImplementationOnce(() => {
+        throw error;
+      });
+    expect(() => open(copy)).toThrow(error);
     expect(await readMarks(open(copy))).toEqual([3]);
   });
 

@@ -1,7 +1,8 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { openFileCopy, openFileStore } from './file-store.ts';
 import { type StoreFixture, testClassStore } from './testing/store-tests.ts';
 
@@ -34,6 +35,24 @@ describe('file store', () => {
     expect(await data.works()).toEqual([]);
     await close();
     rmSync(out, { recursive: true });
+  });
+
+  it('reports a full disk after SQLite has rolled back by itself', async () => {
+    const { tables, close } = openFileStore(createTempDir('week '));
+    await tables.all('pragma max_page_count = 1');
+    const write = tables.transaction((database) =>
+      database.run("insert into facts values ('padding', ?)", 'x'.repeat(200_000)),
+    );
+    await expect(write.finally(close)).rejects.toMatchObject({ code: 'SQLITE_FULL' });
+  });
+
+  it("names a file that it can't open", () => {
+    const out = createTempDir('week ');
+    const path = join(out, 'class.db');
+    mkdirSync(path);
+    expect(() => openFileStore(out)).toThrow(
+      expect.objectContaining({ code: 'SQLITE_CANTOPEN', path }),
+    );
   });
 
   it('leaves no files behind after a preview copy is closed', async () => {

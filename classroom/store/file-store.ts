@@ -8,7 +8,7 @@ import type { Database } from './database.ts';
 import { FileQueue } from './file-queue.ts';
 import { copyWithLog, hasLog, hasStaleLog } from './migration/write-ahead-log.ts';
 import { SqliteDatabase } from './sqlite-database.ts';
-import { StoreFile } from './store-file.ts';
+import { isDamaged, StoreFile } from './store-file.ts';
 
 /** A store in a SQLite file. */
 export interface FileStore extends ClassStore {
@@ -89,6 +89,7 @@ function copyFile(path: string, copy: string): void {
   }
   const original = new StoreFile(path);
   try {
+    original.switchToRollbackJournal();
     original.run('vacuum into ?', copy);
   } finally {
     original.close();
@@ -99,10 +100,9 @@ function explainErrors(path: string, open: () => FileStore): FileStore {
   try {
     return open();
   } catch (error) {
-    const { code = '', message } = error as NodeJS.ErrnoException;
-    if (!['SQLITE_CORRUPT', 'SQLITE_NOTADB'].includes(code)) throw error;
+    if (!isDamaged(error)) throw error;
     throw new ClassInputError(
-      `${path} is damaged: ${message}.`,
+      `${path} is damaged: ${(error as Error).message}.`,
       'If this folder is a copy, make a new one. Otherwise, restore the file from a backup, or grade into a new --out folder.',
     );
   }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -8,6 +8,7 @@ import { courseVersion } from '../../grader/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
 import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
+import { fileExists } from './missing-file.ts';
 import type { ClassDatabase } from './postgres/class-database.ts';
 
 const format = 'course/class-place/v1';
@@ -41,7 +42,7 @@ export function shareStore(a: string, b: string): boolean {
 
 /** Checks whether an output folder contains a class. */
 export function hasClass(out: string): boolean {
-  return existsSync(getClassDbPath(out)) || existsSync(getLocationPath(out));
+  return fileExists(getClassDbPath(out)) || fileExists(getLocationPath(out));
 }
 
 /**
@@ -59,7 +60,7 @@ export async function openStore(out: string, options: StoreOptions = {}): Promis
     if (!location)
       options.log?.(`The class is stored as "${id}" in the database ${database.address}.`);
     // Archive the file last, so that the class is still in it if the process exits earlier.
-    if (existsSync(getClassDbPath(out))) {
+    if (fileExists(getClassDbPath(out))) {
       const backupPath = await archiveClassFile(out);
       options.log?.(`It will stay there from now on. Its old file was kept: ${backupPath}`);
     }
@@ -154,7 +155,7 @@ async function openWithConnection(
 /** Creates a class in the database and imports the folder's SQLite file, if there is one. */
 async function createClass(database: ClassDatabase, out: string, title: string): Promise<string> {
   const id = await database.add(title);
-  if (!existsSync(getClassDbPath(out))) return id;
+  if (!fileExists(getClassDbPath(out))) return id;
   try {
     const copy = openFileCopy(out);
     await database.importFrom(id, copy.tables).finally(copy.close);
@@ -172,7 +173,7 @@ function getLocationPath(out: string): string {
 /** Returns null unless the folder's class is in a database. Throws ClassInputError. */
 export function readLocation(out: string): ClassLocation | null {
   const path = getLocationPath(out);
-  if (!existsSync(path)) return null;
+  if (!fileExists(path)) return null;
   const location = parseLocation(readFileSync(path, 'utf8'));
   if (!location)
     throw new ClassInputError(

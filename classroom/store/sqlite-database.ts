@@ -10,7 +10,10 @@ export class SqliteDatabase implements Database {
    */
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(file: StoreFile) {
+  constructor(
+    file: StoreFile,
+    private readonly isInTransaction = false,
+  ) {
     this.#file = file;
   }
 
@@ -32,15 +35,15 @@ export class SqliteDatabase implements Database {
   }
 
   transaction<T>(callback: (database: Database) => Promise<T>): Promise<T> {
+    if (this.isInTransaction) return callback(this);
     return this.#enqueue(async () => {
       this.#file.exec('begin immediate');
       try {
-        const result = await callback(new SqliteDatabase(this.#file));
+        const result = await callback(new SqliteDatabase(this.#file, true));
         this.#file.exec('commit');
         return result;
-      } catch (error) {
-        this.#file.exec('rollback');
-        throw error;
+      } finally {
+        this.#file.rollBack();
       }
     });
   }

@@ -1,3 +1,4 @@
+import { appendFileSync, existsSync } from 'node:fs';
 import type Database from 'libsql';
 import { requirePackage } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
@@ -22,20 +23,31 @@ export class StoreFile {
 
   /** `name` is how errors refer to the file. */
   constructor(
-    path: string,
+    private readonly path: string,
     private readonly name: string = path,
   ) {
     // Loaded lazily, and only here, because it's a native module that only classes need.
     const Sqlite = requirePackage('libsql') as typeof Database;
-    this.db = new Sqlite(path, { timeout: lockTimeoutMs });
+    try {
+      this.db = new Sqlite(path, { timeout: lockTimeoutMs });
+    } catch (error) {
+      // libsql sets no code for this error.
+      throw Object.assign(error as Error, { code: 'SQLITE_CANTOPEN', path });
+    }
   }
 
   /** Migrates the file to the current schema without losing data, or creates the tables. */
   migrate(): void {
-    this.exec('pragma synchronous = full');
-    if (this.getSchemaVersion() !== migrations.length)
-      this.transaction(() => this.applyMigrations());
     this.switchToRollbackJournal();
+    this.exec('pragma synchronous = full');
+    if (this.getSchemaVersion() === migrations.length) return;
+    this.exec('begin immediate');
+    try {
+      this.applyMigrations();
+      this.exec('commit');
+    } finally {
+      this.rollBack();
+    }
   }
 
   close(): void {
@@ -47,9 +59,9 @@ export class StoreFile {
     this.db.exec(sql);
   }
 
-  /** Runs `callback` in a transaction. */
-  private transaction<T>(callback: () => T): T {
-    return this.db.transaction(callback).immediate();
+  /** Undoes the open transaction, if any. On a full disk, SQLite may have done that already. */
+  rollBack(): void {
+    if (this.db.inTransaction) this.exec('rollback');
   }
 
   /** Runs a statement and returns the number of changed rows. */
@@ -89,15 +101,25 @@ export class StoreFile {
   }
 
   /**
-   * People copy, zip and sync a week's folder while it's open. Unlike a write-ahead log, a rollback
-   * journal only exists during a write.
+   * People copy a week's folder during a write, and later copy it to the same place again. SQLite
+   * would replay the first copy's journal over the newer file, so we keep an empty journal between
+   * writes, which overwrites it. Call this first on every connection.
    */
-  private switchToRollbackJournal(): void {
+  switchToRollbackJournal(): void {
+    const journal = `${this.path}-journal`;
+    const hadJournal = existsSync(journal);
     try {
-      this.exec('pragma journal_mode = delete');
+      this.exec('pragma journal_mode = truncate');
     } catch (error) {
       // The mode can't change while another command has the file open. The next one will do it.
       if ((error as NodeJS.ErrnoException).code !== 'SQLITE_BUSY') throw error;
     }
+    // After a crash, SQLite rolls back and deletes the journal before the mode takes effect.
+    if (hadJournal && !existsSync(journal)) appendFileSync(journal, '');
   }
+}
+
+/** Returns whether SQLite rejected a file's content, as opposed to failing to read or write it. */
+export function isDamaged(error: unknown): boolean {
+  return /^SQLITE_(?:CORRUPT|NOTADB)/.test((error as NodeJS.ErrnoException).code ?? '');
 }

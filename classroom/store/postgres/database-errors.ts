@@ -126,6 +126,8 @@ function explainMessage(error: DatabaseError): readonly [string, string] | null 
       `its certificate is not trusted (${message})`,
       'Add its CA certificate to the address: ?sslrootcert=FILE\nOn a trusted network, ?sslmode=no-verify connects without this check.',
     ];
+  // Class 53 is a lack of resources, and 58 an error of the server's operating system.
+  if (/^5[38]/.test(code)) return [message, "Check the server's disk, memory and log."];
   if (isTransientError(error) || /SSL|SASL|password|ENOENT/.test(message))
     return [message, 'Check the address: postgres://USER@HOST:PORT/DATABASE'];
   return null;
