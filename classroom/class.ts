@@ -163,10 +163,12 @@ export class CourseClass extends AdjustableClass {
       const excused = listExcused(assignment, input.learners, roster);
       await this.saveBaselineGrades();
       this.cachedRules = toGradingRules({ ...assignment, excused });
-      await data.facts.set('rules', this.cachedRules);
-      await data.facts.set('names', listKnownNames(roster ?? []));
-      if (groups) await data.facts.set('groups', groups);
-      if (setup) await data.facts.set('set-up', setup);
+      return async (data: ClassStore['data']) => {
+        await data.facts.set('rules', this.cachedRules);
+        await data.facts.set('names', listKnownNames(roster ?? []));
+        if (groups) await data.facts.set('groups', groups);
+        if (setup) await data.facts.set('set-up', setup);
+      };
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {

@@ -54,16 +54,18 @@ export async function enrollAdditions(
   const options = { ...inputs, data, enrolled, takenFrom: listTakenFrom(stored.uploads) };
   const rows = await keepResults(await createRows(changed, assignment), changed, options);
   await store.queue.put(rows.jobs);
-  await data.enroll(
-    learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
-    [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
-  );
-  const evidence = new Map(await data.facts.get('evidence'));
-  for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
-  await data.facts.set('evidence', [...evidence]);
-  await saveUploadHistory(data, changed, stored.uploads);
-  const asked = (await data.facts.get('questions')) ?? [];
-  await saveQuestions(data, replaceQuestions(asked, findings.questions, changed));
+  await data.transaction(async (data) => {
+    await data.enroll(
+      learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
+      [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
+    );
+    const evidence = new Map(await data.facts.get('evidence'));
+    for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
+    await data.facts.set('evidence', [...evidence]);
+    await saveUploadHistory(data, changed, stored.uploads);
+    const asked = (await data.facts.get('questions')) ?? [];
+    await saveQuestions(data, replaceQuestions(asked, findings.questions, changed));
+  });
   const notes = [
     ...changed.flatMap(describeOlderAddition),
     ...describeOutdatedOverrides(await data.adjustments.list('overrides'), works, rows.works),

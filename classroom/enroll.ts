@@ -32,8 +32,8 @@ import type { UploadTime } from './times/upload-time.ts';
 
 /** Where to find a class's submissions, and the assignment to grade them against. */
 export interface ClassInput extends ReadClassOptions {
-  /** Called after everything is read and before anything is stored. Throw to reject the input. */
-  readonly accept?: (data: EnrollmentData) => Promise<void>;
+  /** Called before anything is stored. Throws to reject the input, or returns how to save it. */
+  readonly accept?: (data: EnrollmentData) => Promise<(data: ClassData) => Promise<void>>;
 }
 
 /** Everything that an enrollment has read. */
@@ -67,27 +67,30 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       ...work,
       learner: change.getCurrentId(work.learner),
     }));
-  await input.accept?.({ learners, works, findings, previousWorks });
-  const previousLearners = await store.data.learners();
+  const saveInput = await input.accept?.({ learners, works, findings, previousWorks });
   await store.queue.put(jobs);
-  await change.save(store.data);
-  await store.data.enroll(learners, works);
-  const evidence = submitted.learners.map(
-    (learner) => [learner.person.id, collectEvidence(learner, assignment)] as const,
-  );
-  await store.data.facts.set('evidence', evidence);
-  await store.data.facts.set('entries', submitted.learners.map(listEntries));
-  await saveUploadHistory(store.data, submitted.learners, history);
-  await saveQuestions(store.data, findings.questions);
-  await store.data.facts.set('not matched', findings.notMatched);
-  const overrides = await store.data.adjustments.list('overrides');
-  const notes = [
-    ...findings.notes,
-    ...describeOutdatedOverrides(overrides, previousWorks, works),
-    ...describeMissedOverrides(overrides, previousLearners, learners),
-  ];
-  await store.data.facts.set('notes', notes);
-  return { learners: learners.length, ...findings, notes };
+  return store.data.transaction(async (data) => {
+    const previousLearners = await data.learners();
+    await saveInput?.(data);
+    await change.save(data);
+    await data.enroll(learners, works);
+    const evidence = submitted.learners.map(
+      (learner) => [learner.person.id, collectEvidence(learner, assignment)] as const,
+    );
+    await data.facts.set('evidence', evidence);
+    await data.facts.set('entries', submitted.learners.map(listEntries));
+    await saveUploadHistory(data, submitted.learners, history);
+    await saveQuestions(data, findings.questions);
+    await data.facts.set('not matched', findings.notMatched);
+    const overrides = await data.adjustments.list('overrides');
+    const notes = [
+      ...findings.notes,
+      ...describeOutdatedOverrides(overrides, previousWorks, works),
+      ...describeMissedOverrides(overrides, previousLearners, learners),
+    ];
+    await data.facts.set('notes', notes);
+    return { learners: learners.length, ...findings, notes };
+  });
 }
 
 /** What to store for some learners, and the jobs that grade their work. */
