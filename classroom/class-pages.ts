@@ -26,6 +26,7 @@ export class ClassPages {
   static async snapshot(course: OpenedClass): Promise<ClassPages> {
     if (!course.rules()) return new ClassPages(course);
     // A class may name an exercise that this version lacks, until `class grade` updates its rules.
+    // Any failure that remains is reported by `update`, which reads the same sources.
     return new ClassPages(course, await readPageSources(course).catch(() => null));
   }
 
@@ -113,6 +114,7 @@ export class ClassPages {
     try {
       return readFileSync(this.#path(file), 'utf8');
     } catch {
+      // A file that we can't read is written again.
       return null;
     }
   }

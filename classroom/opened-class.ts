@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { ResultRecord } from '../grader/index.ts';
@@ -29,6 +29,7 @@ import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
 import type { Staleness } from './setup/staleness.ts';
 import type { Override } from './store/adjustments.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { fileExists, ignoreMissing } from './store/missing-file.ts';
 import type { StoredWork } from './store/parse-rows.ts';
 import { readCorrectedUploads } from './times/corrections.ts';
 
@@ -131,8 +132,8 @@ export class OpenedClass {
   async readGradedJob(job: string): Promise<GradedJob> {
     const record = await this.store.data.getRecord(job);
     // Missing files must not prevent a report or an export.
-    const found = await this.locateSubmittedFile(job).catch(() => null);
-    const isStored = found && existsSync(join(found.root, found.file));
+    const found = await this.locateSubmittedFile(job).catch(ignoreMissing);
+    const isStored = found && fileExists(join(found.root, found.file));
     return {
       submission: isStored ? hashSolution(openSourceTree(found.root), found.file) : null,
       suite: (await this.store.data.raw.getJob(job))!.suite,
@@ -192,7 +193,13 @@ export class OpenedClass {
   write(file: string, text: string): string {
     const path = join(this.out, file);
     mkdirSync(join(path, '..'), { recursive: true });
-    writeFileSync(path, text);
+    try {
+      writeFileSync(path, text);
+    } catch (error) {
+      // Half a page would pass for a whole one.
+      if ((error as NodeJS.ErrnoException).syscall === 'write') rmSync(path);
+      throw error;
+    }
     return path;
   }
 

@@ -14,7 +14,8 @@ export async function fetchTree(
 ): Promise<void> {
   if (existsSync(join(trees, tree))) return;
   const packed = await submissions.get(tree);
-  if (!packed) throw new Error(`the database doesn't contain submission ${tree}`);
+  if (!packed)
+    throw Object.assign(new Error(`the database lacks submission ${tree}`), { code: 'ENOENT' });
   mkdirSync(trees, { recursive: true });
   unpackTree(packed, trees, tree);
 }

@@ -91,6 +91,7 @@ async function gradeSubmission(
   const waiting = new Set(jobs);
   const getRemainingIds = () => Array.from(waiting, ({ id }) => id);
   const renewal = setInterval(() => {
+    // If the lease expires, the jobs are graded again.
     options.queue.renew(getRemainingIds(), owner, leaseMs).catch(() => {});
   }, renewEveryMs);
   try {

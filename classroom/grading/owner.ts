@@ -30,8 +30,10 @@ function getStartTime(pid: number): string | null {
     // exited.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return fields[0] === 'Z' ? null : (fields[19] ?? null);
-  } catch {
-    return null;
+  } catch (error) {
+    // /proc may also hide other users' processes.
+    if (/ENOENT|ESRCH|EACCES|EPERM/.test((error as NodeJS.ErrnoException).code ?? '')) return null;
+    throw error;
   }
 }
 
@@ -40,6 +42,7 @@ function isRunning(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch {
+    // At worst, another user's job is graded twice.
     return false;
   }
 }

@@ -21,6 +21,7 @@ export function pollProgress(
   let isStopped = false;
   const poll = async () => {
     const started = Date.now();
+    // The count is only for display.
     const progress = await data.progress().catch(() => null);
     if (isStopped) return;
     if (progress) onProgress(progress);

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
@@ -6,6 +6,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
 import { unpack } from '../setup/unpack.ts';
+import { fileExists } from '../store/missing-file.ts';
 import { hasClass } from '../store/open-store.ts';
 
 const howToMerge = "Pass your colleague's copy of the week's folder, or a zip file of it.";
@@ -19,7 +20,7 @@ export async function withCopy<T>(
   catalog: readonly Exercise[],
   use: (copy: CourseClass) => Promise<T>,
 ): Promise<T> {
-  if (!existsSync(path))
+  if (!fileExists(path))
     throw new ClassInputError(`There is no file or folder ${path}.`, howToMerge);
   const temp = createTempFolder('course-merge-');
   const unpacked = join(temp, 'unpacked');
@@ -27,7 +28,9 @@ export async function withCopy<T>(
     const folder = await findClassFolder(path, basename(resolve(out)), unpacked);
     if (realpathSync(folder) === realpathSync(out))
       throw new ClassInputError(`${path} is the folder that you're merging into.`, howToMerge);
-    const copy = await CourseClass.read(resolve(folder), catalog).catch((error: Error) => {
+    const copy = await CourseClass.read(resolve(folder), catalog).catch((error) => {
+      // SQLITE_ERROR means that the file has other tables than a class.
+      if (!(error instanceof ClassInputError) && error.code !== 'SQLITE_ERROR') throw error;
       const fix = error instanceof ClassInputError ? error.fix : 'Ask for the whole folder again.';
       const message = `Can't read the class in ${path}: ${error.message}`;
       throw new ClassInputError(message.replaceAll(unpacked, path), fix.replaceAll(unpacked, path));

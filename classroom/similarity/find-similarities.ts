@@ -1,10 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, secretFiles } from '../../exercises/index.ts';
 import { addToGroup } from '../../platform/index.ts';
 import { isSameCode } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { fileExists } from '../store/missing-file.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
 import { countTeams, listJobs } from './copies.ts';
 
@@ -96,7 +97,7 @@ async function comparePairs(
 function readProvidedFiles(course: OpenedClass, id: string): { stub: string; reference: string } {
   const { dir, answerKey } = course.exercise(id);
   const read = (path: string) =>
-    existsSync(path) ? normalizeLineEndings(readFileSync(path, 'utf8')) : '';
+    fileExists(path) ? normalizeLineEndings(readFileSync(path, 'utf8')) : '';
   return {
     stub: read(join(dir, publicFiles.stub)),
     reference: read(join(answerKey, secretFiles.reference)),
