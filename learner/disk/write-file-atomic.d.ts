@@ -1,6 +1,7 @@
 declare module 'write-file-atomic' {
   interface Options {
     readonly mode?: number;
+    readonly tmpfileCreated?: (path: string) => void;
     /** True by default. */
     readonly fsync?: boolean;
     /** If omitted, an existing file keeps its owner. */
