@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
 import { describeSystemError } from './describe-system-error.ts';
 
@@ -29,4 +30,8 @@ it('returns undefined for other errors, which may be our own bugs', () => {
 it('explains that the current directory was deleted', () => {
   const error = Object.assign(createSystemError('ENOENT'), { syscall: 'uv_cwd' });
   expect(describeSystemError(error)).toContain('Run `cd ..`');
+});
+
+it("mentions the temporary directory if it's unknown which disk is full", () => {
+  expect(describeSystemError(createSystemError('SQLITE_FULL'))).toContain(tmpdir());
 });

@@ -1,4 +1,5 @@
-import { resolve } from 'node:path';
+import { tmpdir } from 'node:os';
+import { dirname, resolve } from 'node:path';
 import { MachineFault, toMissingPackageFault } from '../grader/index.ts';
 import { getPermissionFixCommand, isInUserOwnedDir } from '../learner/index.ts';
 import { isWindows, windowsAdvice } from '../platform/index.ts';
@@ -8,6 +9,8 @@ const systemErrors: Readonly<Record<string, readonly [problem: string, fix: stri
   ENOSPC: ['The disk is full.', 'Free up some space'],
   EDQUOT: ["You've exceeded your disk quota.", 'Free up some space'],
   SQLITE_FULL: ['The disk is full.', 'Free up some space'],
+  EFBIG: ['A file is too large.', 'Choose another disk, or raise the limit (ulimit -f)'],
+  SQLITE_CORRUPT: ['The class database is damaged.', 'Restore class.db from a backup'],
   EROFS: ['This disk is read-only.', 'Choose a directory on another disk'],
   EACCES: ['Permission denied for this file.', 'Change its permissions'],
   EPERM: ['Permission denied for this file.', 'Change its permissions'],
@@ -46,6 +49,8 @@ export function describeSystemError(error: unknown): string | undefined {
   const { code = '', path, syscall } = error as NodeJS.ErrnoException;
   if (code === 'ENOENT' && syscall === 'uv_cwd')
     return 'The current directory has been deleted.\nRun `cd ..`, then run the same command again.';
+  if (path && resolve(syscall === 'mkdtemp' ? dirname(path) : path) === resolve(tmpdir()))
+    return `Can't use the temporary directory ${tmpdir()} (${code}).\nSet ${isWindows ? 'TEMP' : 'TMPDIR'} to a writable directory with free space, then run the same command again.`;
   // SQLite's extended codes add a suffix to the primary code, as in SQLITE_IOERR_WRITE.
   const [primaryCode] = /^SQLITE_[A-Z]+/.exec(code) ?? [code];
   const explanation = systemErrors[primaryCode];
@@ -53,7 +58,9 @@ export function describeSystemError(error: unknown): string | undefined {
   const [problem, defaultFix] = explanation;
   const isForbidden = path !== undefined && (code === 'EACCES' || code === 'EPERM');
   const fix = isForbidden ? suggestPermissionFix(path) : defaultFix;
-  return `${problem} (${path ?? error.message})\n${fix}, then run the same command again.`;
+  // A failed write doesn't say which disk it was on.
+  const where = !path && fix.endsWith('space') ? ` (also check ${tmpdir()})` : '';
+  return `${problem} (${path ?? error.message})\n${fix}${where}, then run the same command again.`;
 }
 
 function suggestPermissionFix(path: string): string {

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { type CourseClass, openClass, openClassToRead } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { describeSystemError } from '../../describe-system-error.ts';
 import { logStatus } from './log-status.ts';
 
 type ClassPages = Awaited<ReturnType<CourseClass['snapshotPages']>>;
@@ -48,9 +49,17 @@ export async function changeClass<T>(
   change: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
   return withClass(out, async (course, pages) => {
-    const result = await change(course);
-    await pages.update();
-    return result;
+    const { adjustments } = course.store.data;
+    const countBefore = await adjustments.count();
+    try {
+      const result = await change(course);
+      await pages.update();
+      return result;
+    } catch (error) {
+      if (describeSystemError(error) && (await adjustments.count()) > countBefore)
+        logStatus("Your change was saved, but the command couldn't finish or update the pages.");
+      throw error;
+    }
   });
 }
 

@@ -12,6 +12,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
+import { describeSystemError } from '../../describe-system-error.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { confirmReplace } from './confirm-replace.ts';
@@ -62,6 +63,10 @@ export async function classGrade(
     });
     try {
       return await gradeClass(course, run, options);
+    } catch (error) {
+      if (describeSystemError(error) && !options.preview)
+        logStatus("The run didn't finish. Any results so far are saved, but the pages may be old.");
+      throw error;
     } finally {
       await course.close();
     }

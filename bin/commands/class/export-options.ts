@@ -1,5 +1,5 @@
 import { realpathSync, statSync, writeFileSync } from 'node:fs';
-import writeFileAtomic from 'write-file-atomic';
+import { Socket } from 'node:net';
 import {
   archiveFormats,
   ClassInputError,
@@ -8,6 +8,7 @@ import {
   isXlsx,
   readInputBytes,
 } from '../../../classroom/index.ts';
+import { replaceFile } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 
 /**
@@ -132,15 +133,19 @@ export function prepareOutput({ format, into: path, to }: OutputOptions) {
  * write is atomic, so that a full disk can't destroy it.
  */
 export function writeOutput({ to, into }: OutputOptions, data: string | Uint8Array): void {
-  if (to === undefined) return void process.stdout.write(data);
+  if (to === undefined && process.stdout instanceof Socket) return void process.stdout.write(data);
+  // When it's redirected to a file, `process.stdout` silently drops what doesn't fit on the disk.
+  if (to === undefined) return void writeFileSync(process.stdout.fd, data);
   try {
     const exists = statSync(to, { throwIfNoEntry: false })?.isFile();
     const overwritesInput = exists && into !== undefined && realpathSync(to) === realpathSync(into);
-    (overwritesInput ? writeFileAtomic.sync : writeFileSync)(to, data);
+    (overwritesInput ? replaceFile : writeFileSync)(to, data);
   } catch (error) {
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (syscall === 'write' || code === 'ENOSPC') throw Object.assign(error as Error, { path: to });
     throw new ClassInputError(
-      `Can't write ${to} (${(error as NodeJS.ErrnoException).code}).`,
-      'Set --to to a file in an existing folder. If the file is open in a spreadsheet program, close it.',
+      `Can't write ${to} (${code}).`,
+      'Set --to to a file in an existing, writable folder. If the file is open in a spreadsheet program, close it.',
     );
   }
 }
