@@ -21,7 +21,7 @@ const systemErrors: Readonly<Record<string, readonly [problem: string, fix: stri
     'Change its owner or permissions',
   ],
   SQLITE_CANTOPEN: ["Can't open the class database.", 'Change its owner or permissions'],
-  SQLITE_IOERR: ['A disk I/O error occurred.', 'Check the disk and its free space'],
+  SQLITE_IOERR: ['A disk I/O error occurred.', 'Check file permissions and disk space'],
   ELOOP: ['This path is a symbolic link loop.', 'Choose another path'],
   ENOTDIR: ['Part of this path is a file, not a directory.', 'Check the path'],
   ENAMETOOLONG: ['This file name is too long.', 'Choose a shorter one'],

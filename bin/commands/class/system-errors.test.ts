@@ -85,10 +85,10 @@ it.skipIf(isWindows).each(['--to table.csv', '> filled.csv'])(
   (destination) => {
     const table = `id,note,Week\n${`other,${'x'.repeat(1000)},\n`.repeat(600)}ada,,\n`;
     writeFiles(folder, { 'table.csv': table });
-    // Like a nearly full disk, the limit cuts a write short without an error.
-    const script = `ulimit -f 500; "$0" "$1" class export --out week --into table.csv --column Week 2>&1 ${destination}; echo $?`;
+    // Like a nearly full disk, the limit cuts a write short. Its signal can change the exit code.
+    const script = `ulimit -c 0; ulimit -f 500; "$0" "$1" class export --out week --into table.csv --column Week 2>&1 ${destination}; echo $?`;
     const args = ['-c', script, process.execPath, builtFile('course.js')];
-    expect(String(execFileSync('sh', args, { cwd: folder }))).toMatch(/too large.*\n2\n$/s);
+    expect(String(execFileSync('sh', args, { cwd: folder }))).toMatch(/too large.*\n[1-9]\d*\n$/s);
     expect(readFileSync(join(folder, 'table.csv'), 'utf8')).toBe(table);
     expect(readdirSync(folder).filter((name) => name.startsWith('table'))).toHaveLength(1);
   },
