@@ -50,8 +50,8 @@ it("keeps the old rules and students if a run can't store its questions", async 
   const before = await readGrades();
   writeFiles(folder, { 'in/ben/start/warm-up.ts': 'export {};', 'week.json': assignment(20) });
   const { set } = Facts.prototype;
-  vi.spyOn(Facts.prototype, 'set').mockImplementation(function (this: Facts, name, value) {
-    return name === 'questions' ? Promise.reject(diskFull) : set.call(this, name, value);
+  vi.spyOn(Facts.prototype, 'set').mockImplementation(function (this: Facts, ...args) {
+    return args[0] === 'questions' ? Promise.reject(diskFull) : set.apply(this, args);
   });
   expect(await run(grade)).toMatchObject(failure('The disk is full.'));
   expect(await readGrades()).toEqual(before);
