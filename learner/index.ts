@@ -13,7 +13,6 @@ export {
 export { createFile } from './disk/create-file.ts';
 export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
 export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/permissions.ts';
-export { replaceFile } from './disk/replace-file.ts';
 export { checkWorkspaceExists } from './disk/state-lock.ts';
 export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './editor.ts';
 export { findLineToEdit } from './find-line-to-edit.ts';

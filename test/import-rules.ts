@@ -53,6 +53,7 @@ const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   // These are imported by bundles that can't resolve Node's modules, which the layer's index
   // would pull in.
   'grader/compiler-options.ts': ['web'],
+  'platform/atomic-write.ts': ['classroom', 'learner', 'bin'],
   'text/language.ts': ['web'],
   'text/messages.ts': Object.keys(layers),
   'text/words.ts': Object.keys(layers),

@@ -11,6 +11,7 @@ const fileReplacements: Readonly<Record<string, string>> = {
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',
   'cluster/supervisor/core-process.ts': 'web/scenes/core-process.ts',
   'grader/hosting.ts': 'web/scenes/hosting.ts',
+  'platform/atomic-write.ts': 'web/node/atomic-write.ts',
   'platform/windows/retry-rename.ts': 'web/node/absent.cjs',
 };
 

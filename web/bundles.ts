@@ -22,7 +22,6 @@ const shared = {
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',
     chokidar: './web/node/chokidar.ts',
     execa: './web/node/absent.cjs',
-    'write-file-atomic': './web/node/write-file-atomic.ts',
   },
 } satisfies BuildOptions;
 

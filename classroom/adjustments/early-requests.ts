@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
-import writeFileAtomic from 'write-file-atomic';
+import { writeAtomically } from '../../platform/atomic-write.ts';
 import { quoteShellArg } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { DateRules } from '../assignment/parse-date-time.ts';
@@ -20,6 +20,7 @@ import { formatLearnerName, formatLearners } from '../people/learner-name.ts';
 import { shortenPath } from '../setup/input-files.ts';
 import { listChildren } from '../setup/other-weeks.ts';
 import { getAuthorName } from '../store/author.ts';
+import { fileExists } from '../store/missing-file.ts';
 import { hasClass } from '../store/open-store.ts';
 import { findRecipients, listExtendedMembers } from './teams.ts';
 
@@ -47,14 +48,11 @@ export interface ResolvedRequest {
 }
 
 export function hasEarlyRequests(out: string): boolean {
-  return existsSync(getPath(out));
+  return fileExists(getPath(out));
 }
 
 /** Saves a request or takes one back, and describes all that now wait. Throws ClassInputError. */
-export async function saveEarlyRequest(
-  out: string,
-  { undo, ...request }: EarlyRequest,
-): Promise<string[]> {
+export function saveEarlyRequest(out: string, { undo, ...request }: EarlyRequest): string[] {
   const saved = readRequests(out);
   const requests = saved.filter((one) => getKey(one) !== getKey(request));
   if (undo && requests.length === saved.length)
@@ -70,7 +68,7 @@ export async function saveEarlyRequest(
     requests.push({ ...request, atMs: Date.now(), author: getAuthorName() });
   }
   mkdirSync(out, { recursive: true });
-  await writeFileAtomic(getPath(out), `${JSON.stringify({ format, requests }, null, 2)}\n`);
+  writeAtomically(getPath(out), `${JSON.stringify({ format, requests }, null, 2)}\n`);
   return requests.map((one) => describe(one));
 }
 

@@ -2,7 +2,9 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
+import { readStoredFiles } from '../intake/pack-tree.ts';
 import type { Job, JobQueue, RecordOutcome } from '../store/job-queue.ts';
+import { fileExists } from '../store/missing-file.ts';
 import { GradingProcess } from './grading-process.ts';
 import { getOwnerId } from './owner.ts';
 import { pause } from './pause.ts';
@@ -97,10 +99,12 @@ async function gradeSubmission(
   try {
     for (const job of jobs) await options.validateJob?.(job);
     await options.fetchTree?.(jobs[0]!.tree);
+    const root = join(options.trees, jobs[0]!.tree);
+    // The grader would blame the student for a helper file that we can't read, so fail here instead.
+    if (fileExists(root)) readStoredFiles(root);
     for (const job of jobs) {
       if (options.signal?.aborted) return;
       const exercise = options.exercises.get(job.exercise)!;
-      const root = join(options.trees, job.tree);
       const { processor } = options;
       const result = await gradingProcess.grade({
         exercise,

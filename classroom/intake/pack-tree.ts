@@ -13,12 +13,17 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { toImportablePath } from './classify-path.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 
-/** Packs a submission's stored files into one buffer, for sending to another machine. */
-export function packTree(dir: string): Buffer {
-  const files = readdirSync(dir, { recursive: true, withFileTypes: true })
+/** Reads a submission's stored files, with their paths. */
+export function readStoredFiles(dir: string): [path: string, content: Buffer][] {
+  return readdirSync(dir, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
-    .map((path) => [relative(dir, path), readFileSync(path).toString('base64')] as const);
+    .map((path) => [relative(dir, path), readFileSync(path)]);
+}
+
+/** Packs a submission's stored files into one buffer, for sending to another machine. */
+export function packTree(dir: string): Buffer {
+  const files = readStoredFiles(dir).map(([path, content]) => [path, content.toString('base64')]);
   return gzipSync(JSON.stringify(Object.fromEntries(files)));
 }
 

@@ -3,8 +3,8 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
-import writeFileAtomic from 'write-file-atomic';
 import { courseVersion } from '../../grader/index.ts';
+import { writeAtomically } from '../../platform/atomic-write.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
 import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
@@ -195,5 +195,5 @@ function parseLocation(text: string): ClassLocation | null {
 
 async function writeLocation(out: string, location: ClassLocation): Promise<void> {
   await mkdir(out, { recursive: true });
-  await writeFileAtomic(getLocationPath(out), `${JSON.stringify(location, null, 2)}\n`);
+  writeAtomically(getLocationPath(out), `${JSON.stringify(location, null, 2)}\n`);
 }

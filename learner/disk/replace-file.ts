@@ -1,6 +1,6 @@
-import { chmodSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import writeFileAtomic from 'write-file-atomic';
+import { writeAtomically } from '../../platform/atomic-write.ts';
 import { ensureOwnedDir, getOwnerForNewFile } from './owner.ts';
 
 /**
@@ -18,12 +18,7 @@ export function replaceManagedFile(path: string, text: string): void {
  */
 export function replaceFile(path: string, text: string | Uint8Array, { fsync = true } = {}): void {
   ensureOwnedDir(dirname(path));
-  // On a nearly full disk, the library would write part of the text and report success.
-  const tmpfileCreated = (tempFile: string): void => {
-    if (!(statSync(tempFile).mode & 0o200)) chmodSync(tempFile, 0o600);
-    writeFileSync(tempFile, text);
-  };
-  writeFileAtomic.sync(path, '', { fsync, tmpfileCreated, chown: getOwnerForNewFile(path) });
+  writeAtomically(path, text, { fsync, chown: getOwnerForNewFile(path) });
 }
 
 /** write-file-atomic names its temporary files `<file>.<number>`. */

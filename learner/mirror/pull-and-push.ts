@@ -2,7 +2,7 @@
 // ever replaces the other: versions merge as a union, and progress as it does between two computers.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import writeFileAtomic from 'write-file-atomic';
+import { writeAtomically } from '../../platform/atomic-write.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { readIfExists } from '../disk/try-read.ts';
 import { mergeProgress } from '../progress/merge-progress.ts';
@@ -76,5 +76,5 @@ function copyText(
 ): void {
   const text = readIfExists(join(from, name));
   if (text === null || text === readIfExists(join(to, name)) || !isValid(text)) return;
-  writeFileAtomic.sync(join(to, name), text, { fsync: false });
+  writeAtomically(join(to, name), text, { fsync: false });
 }

@@ -8,7 +8,7 @@ import {
   isXlsx,
   readInputBytes,
 } from '../../../classroom/index.ts';
-import { replaceFile } from '../../../learner/index.ts';
+import { writeAtomically } from '../../../platform/atomic-write.ts';
 import { UsageError } from '../../../platform/index.ts';
 
 /**
@@ -139,7 +139,7 @@ export function writeOutput({ to, into }: OutputOptions, data: string | Uint8Arr
   try {
     const exists = statSync(to, { throwIfNoEntry: false })?.isFile();
     const overwritesInput = exists && into !== undefined && realpathSync(to) === realpathSync(into);
-    (overwritesInput ? replaceFile : writeFileSync)(to, data);
+    (overwritesInput ? writeAtomically : writeFileSync)(to, data);
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (syscall === 'write' || code === 'ENOSPC') throw Object.assign(error as Error, { path: to });

@@ -1,4 +1,6 @@
 import { writeFileSync } from 'node:fs';
 
 /** Writes to the in-memory file system are already atomic. */
-export default { sync: (path: string, data: string): void => writeFileSync(path, data) };
+export function writeAtomically(path: string, data: string): void {
+  writeFileSync(path, data);
+}
