@@ -2,12 +2,10 @@
 // it had been uploaded. That covers any extension, and one granted later can never lower a grade.
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { openSourceTree, SourceTree } from '../../grader/index.ts';
-import { decodeText } from '../../text/index.ts';
+import { openSourceTree } from '../../grader/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { classifyPath } from '../intake/classify-path.ts';
 import type { Snapshot } from '../intake/commit-history.ts';
-import { hasStarted, matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
+import { hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import { storeFiles } from '../intake/ingest-attempt.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
@@ -41,11 +39,8 @@ export async function readCommitAttempts(
   const commits: LoadedAttempt[] = [];
   const isUnchanged = async (next: UploadFiles) =>
     commits.length > 0 && (await compareWork(commits.at(-1)!, next, exercises)).every(Boolean);
-  let previous: { snapshot: Snapshot; paths: readonly string[] } | undefined;
   for (const snapshot of snapshots) {
-    if (previous && hasSameFiles(previous.snapshot, snapshot, previous.paths)) continue;
-    previous = { snapshot, paths: listSolutionFiles(snapshot, exercises, catalog) };
-    const version = toAttempt(upload, snapshot, previous.paths, exercises, catalog);
+    const version = toAttempt(upload, snapshot, exercises, catalog);
     if (!version || (await isUnchanged(version))) continue;
     if (commits.length === maxVersions) break;
     commits.push(version);
@@ -54,48 +49,21 @@ export async function readCommitAttempts(
   return { commits, unchangedAt: current?.evidence.found };
 }
 
-/** Most commits after a deadline are about another week, and don't need a closer look. */
-function hasSameFiles(
-  { files: a }: Snapshot,
-  { files: b }: Snapshot,
-  paths: readonly string[],
-): boolean {
-  return (
-    paths.length > 0 &&
-    [...b.keys()].every((path) => a.has(path)) &&
-    paths.every((path) => a.get(path)?.content === b.get(path)?.content)
-  );
-}
-
-function listSolutionFiles(
-  { files }: Snapshot,
-  exercises: readonly Exercise[],
-  catalog: readonly Exercise[],
-): string[] {
-  const read = (path: string) => files.get(path)!.content;
-  const tree = SourceTree.fromPaths([...files.keys()], read);
-  const candidates = [...files.keys()].filter((path) => 'keep' in classifyPath(path));
-  const matches = matchExerciseFiles(catalog, candidates, (path) => decodeText(read(path)), tree);
-  const entries = exercises.flatMap(({ id }) => matches.files.get(id) ?? []);
-  return [...new Set(entries.flatMap((entry) => [...tree.readSolution(entry).keys()]))];
-}
-
 /** Stores a commit's solutions. Returns undefined if it has no work on the assignment. */
 function toAttempt(
   { name, kind, path, relativePath, upload, trees }: UploadFiles,
   snapshot: Snapshot,
-  paths: readonly string[],
   exercises: readonly Exercise[],
   catalog: readonly Exercise[],
 ): LoadedAttempt | undefined {
   const { tree, files } = storeFiles(
-    new Map(paths.map((one) => [one, snapshot.files.get(one)!.content])),
+    new Map(snapshot.files.map((one) => [one.path, one.content])),
     trees,
   );
   const loaded = loadFiles(tree, files, trees, catalog);
   if (!exercises.some(({ id }) => hasStarted(loaded.matches, id))) return undefined;
   const commits = new Map(
-    paths.map((one) => [one, { time: snapshot.files.get(one)!.time, isModified: false }]),
+    snapshot.files.map((one) => [one.path, { time: snapshot.getTime(one.id), isModified: false }]),
   );
   const time = { ms: snapshot.committedMs, source: 'commit' } as const;
   const found = dateByCommits(

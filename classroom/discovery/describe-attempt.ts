@@ -100,7 +100,7 @@ function describeExerciseProblem(
     matches.invalid.get(id),
     otherBranches.get(id),
   ];
-  if (branch && !branch.texts)
+  if (branch && !branch.exercises)
     return [
       `The work on ${id} may be on the branch "${branch.name}", which can't be read. Check out that branch, or clone the repository again without --filter.`,
     ];

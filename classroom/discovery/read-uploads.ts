@@ -53,7 +53,8 @@ export async function readUploads(
   { dir, catalog, trees, timeZone, answers, onTimeMs }: ReadOptions,
   exercises: readonly string[],
 ): Promise<AttemptUploads> {
-  const history = onTimeMs === undefined ? undefined : new CommitHistory(onTimeMs);
+  const assigned = catalog.filter(({ id }) => exercises.includes(id));
+  const history = new CommitHistory(onTimeMs ?? Infinity, assigned, catalog);
   const ingested = await ingestAttempt(attempt, trees, timeZone, history);
   const ungradable = ingested.ungradable.filter(
     (name) => !isIgnored(toExtensionPattern(name), answers),
@@ -80,16 +81,16 @@ export async function readUploads(
     matches,
     otherBranches: findWorkOnOtherBranches(catalog, matches, contents.branches),
   };
-  const assigned = catalog.filter(({ id }) => exercises.includes(id));
   const uploads: LoadedAttempt[] = [];
   for (const upload of splitUploads(combined, exercises, find)) {
     const changedAt = dateByCommits(upload, tree, exercises);
     const files = exercises.flatMap((id) => upload.matches.files.get(id) ?? []);
-    const snapshots = (changedAt && history?.find(files)?.snapshots) ?? [];
+    const snapshots = (changedAt && history.find(files)?.snapshots) ?? [];
     const { commits, unchangedAt } = await readCommitAttempts(upload, snapshots, assigned, catalog);
     const gitTime = chooseGitTime(changedAt, unchangedAt);
     const dated = recordEvidence(attachRecordedScores(upload, catalog), attempt, gitTime);
-    const gaps = history ? findHistoryGaps(upload, tree, exercises, history, gitTime) : {};
+    const gaps =
+      onTimeMs === undefined ? {} : findHistoryGaps(upload, tree, exercises, history, gitTime);
     uploads.push({ ...addEvidence(dated, gaps), commits });
   }
   return {

@@ -1,14 +1,17 @@
+import type { Exercise } from '../../exercises/index.ts';
 import type { SourcedTime } from './sourced-time.ts';
 
-/** The TypeScript files in one commit, by path, each with the time when it was first committed. */
+/** The assignment's solutions in one commit. Each file has the id of its blob. */
 export interface Snapshot {
   readonly committedMs: number;
-  readonly files: ReadonlyMap<string, { readonly content: Buffer; readonly time: SourcedTime }>;
+  readonly files: readonly { path: string; id: string; content: Buffer }[];
+  /** Returns when a blob was first committed. */
+  getTime(id: string): SourcedTime;
 }
 
-/** A repository's last commit up to a deadline and all later ones, oldest first. */
-export interface Versions {
-  readonly snapshots: readonly Snapshot[];
+/** A repository's last commit up to a deadline and the later ones that matter, oldest first. */
+export interface Versions<Version = Snapshot> {
+  readonly snapshots: readonly Version[];
   /** The files that some commit lacks the content of. An empty path means that none could be read. */
   readonly missing: readonly string[];
 }
@@ -19,7 +22,12 @@ export class CommitHistory {
   readonly problems: Map<string, string> = new Map();
   readonly #repositories: (Versions & { paths: readonly string[] })[] = [];
 
-  constructor(readonly sinceMs: number) {}
+  /** Without a deadline, `sinceMs` is Infinity and no commits are collected. */
+  constructor(
+    readonly sinceMs: number,
+    readonly assigned: readonly Exercise[],
+    readonly catalog: readonly Exercise[],
+  ) {}
 
   /** `paths` are those under which the repository's current files were collected. */
   add(paths: readonly string[], versions: Versions): void {

@@ -16,8 +16,8 @@ export interface FileCommit {
 export interface Branch {
   /** For example, `origin/week-1`, or `HEAD` for a commit that wasn't checked out. */
   readonly name: string;
-  /** The text of those files, by path. Null if the branch can't be read. */
-  readonly texts: ReadonlyMap<string, string> | null;
+  /** The ids of the exercises with work in those files. Null if the branch can't be read. */
+  readonly exercises: readonly string[] | null;
 }
 
 /** What reading a submission reveals, apart from the contents of its TypeScript files. */

@@ -35,7 +35,7 @@ export function assignRoles(
   const solutions = new Map(paths.map((path) => [path, tree.readSolution(path)]));
   const imports = (from: string, path: string): boolean =>
     from !== path && solutions.get(from)!.has(path);
-  const isImported = (path: string): boolean => paths.some((from) => imports(from, path));
+  const imported = new Set([...solutions.values()].flatMap((files) => [...files.keys()].slice(1)));
   const isTest = (path: string): boolean =>
     isToolingFile(path) ||
     /['"](?:vitest|node:test)['"/]/.test(readText(path)) ||
@@ -50,7 +50,7 @@ export function assignRoles(
     ({ exercise, path, rank }) =>
       rank === matchRank.exactPath ||
       mayImplement(readText(path), exercise) ||
-      !(isImported(path) || isTest(path)),
+      !(imported.has(path) || isTest(path)),
   );
   const candidates = plausible.filter(
     (each) => each.rank === matchRank.exactPath || !plausible.some((one) => isHelperOf(one, each)),
@@ -61,7 +61,7 @@ export function assignRoles(
   for (const path of paths.filter((each) => !owners.includes(each))) {
     const owner = owners.find((from) => imports(from, path));
     if (owner) helpers.set(path, owner);
-    else if (!isImported(path) && !isTest(path)) unused.push(path);
+    else if (!imported.has(path) && !isTest(path)) unused.push(path);
   }
   const mentioned = new Set(unused.length > 0 ? paths.map(readText).flatMap(listMentions) : []);
   const unrecognized = unused.filter((path) => !mentioned.has(normalizeFileName(path)));

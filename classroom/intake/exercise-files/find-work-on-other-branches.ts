@@ -13,14 +13,17 @@ export function findWorkOnOtherBranches(
 ): ReadonlyMap<string, Branch> {
   const branchByExercise = new Map<string, Branch>();
   for (const branch of branches)
-    for (const id of listWork(catalog, branch))
-      if (!branchByExercise.get(id)?.texts && !hasStarted(matches, id))
+    for (const id of branch.exercises ?? catalog.map((exercise) => exercise.id))
+      if (!branchByExercise.get(id)?.exercises && !hasStarted(matches, id))
         branchByExercise.set(id, branch);
   return branchByExercise;
 }
 
-function listWork(catalog: readonly Exercise[], { texts }: Branch): string[] {
-  if (!texts) return catalog.map(({ id }) => id);
+/** Lists the exercises that have work in these files, which are keyed by path. */
+export function listWork(
+  catalog: readonly Exercise[],
+  texts: ReadonlyMap<string, string>,
+): string[] {
   const matches = matchExerciseFiles(catalog, [...texts.keys()], (path) => texts.get(path)!);
   return [...matches.files.keys(), ...matches.ambiguous.keys()].filter(
     (id) => !matches.untouched.has(id),

@@ -107,7 +107,7 @@ const names = new WeakMap<Exercise, string>();
  * Returns an exercise's normalized file name. Cached, because it's needed for every file of every
  * student.
  */
-function getNormalizedName(exercise: Exercise): string {
+export function getNormalizedName(exercise: Exercise): string {
   const name = names.get(exercise) ?? normalizeFileName(exercise.file);
   names.set(exercise, name);
   return name;

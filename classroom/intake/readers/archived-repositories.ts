@@ -1,4 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { isInIgnoredFolder } from '../classify-path.ts';
@@ -24,8 +25,8 @@ const unpackedFile =
   /^(?:HEAD|packed-refs|shallow|config|objects\/(?:[0-9a-f]{2}\/[0-9a-f]+|pack\/[\w-]+\.(?:pack|idx))|(?:refs|reftable)(?:\/[^./\\][^/\\]*)+)$/;
 
 /**
- * Handles git repositories inside a student's zip or tar archive. `sink` diverts git's internal
- * files to temporary directories and passes everything else on to the collector. Once the archive
+ * Handles git repositories inside a student's zip or tar archive. `sink` accepts git's internal
+ * files, which go to `unpack`, and passes everything else on to the collector. Once the archive
  * has been read, call `read` to get the commit times, and then `close`.
  */
 export class ArchivedRepositories {
@@ -52,8 +53,6 @@ export class ArchivedRepositories {
         this.#hasWorkingFiles ||= !isInIgnoredFolder(name);
         return sink.offer(name, bytes);
       },
-      add: (path, content, time) =>
-        isGitFile(path) ? this.#unpack(path, content) : sink.add(path, content, time),
     };
   }
 
@@ -97,21 +96,22 @@ export class ArchivedRepositories {
     return !this.#problem;
   }
 
-  #unpack(name: string, content: Buffer): false {
+  /** Writes one of git's files to a temporary directory, without holding it in memory. */
+  async unpack(name: string, content: AsyncIterable<Uint8Array>): Promise<void> {
     const [, gitDir = '', path = ''] = gitFile.exec(name)!;
     const target = join(this.#dirs.get(gitDir)!, path);
     try {
       mkdirSync(dirname(target), { recursive: true });
-      writeFileSync(target, content);
+      await writeFile(target, content);
     } catch (error) {
+      if (!(error as NodeJS.ErrnoException).syscall) throw error;
       this.#problem ??= `it can't be unpacked, because ${describeSystemError(error)}`;
     }
-    return false;
   }
 }
 
 /** Excludes repositories in folders such as `node_modules`, which aren't the student's. */
-function isGitFile(name: string): boolean {
+export function isGitFile(name: string): boolean {
   const [, gitDir] = gitFile.exec(name) ?? [];
   return gitDir !== undefined && !isInIgnoredFolder(gitDir);
 }

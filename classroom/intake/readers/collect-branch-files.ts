@@ -1,17 +1,17 @@
 import { toolFolders } from '../../../grader/index.ts';
 import { getFileKind } from '../entry.ts';
+import { listWork } from '../exercise-files/find-work-on-other-branches.ts';
 import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { assertUnreadable } from '../intake-problem.ts';
-import type { Branch } from '../inventory.ts';
 import type { Git } from './git.ts';
-import { listTree, readSmallObjects, type TreeEntry } from './read-tree.ts';
+import { listTree, readObject, readSizes, type TreeEntry } from './read-tree.ts';
 import type { Repository } from './repository.ts';
 
 const maxBranches = 100;
 
 /**
- * Records a repository's TypeScript files that won't be graded, because they're only on another
+ * Records the work in a repository that won't be graded, because it's only on another
  * branch or in a commit that wasn't checked out. `entries` are HEAD's, and `gradedIds` are the blob
  * ids of the graded files.
  */
@@ -22,35 +22,41 @@ export async function collectBranchFiles(
   files: FileSink,
 ): Promise<void> {
   const seen = new Set(gradedIds);
+  const isUnseen = (entry: TreeEntry) => !seen.has(entry.id) && isTypeScript(entry);
   const names = new Map([[head, 'HEAD']]);
   for (const { commit, name } of branches)
     if (commit !== head) names.set(commit, name.replace(/^refs\/\w+\//, ''));
   for (const [index, [commit, name]] of [...names].slice(0, maxBranches + 1).entries()) {
-    let texts: Branch['texts'] = null;
+    let texts: Map<string, string> | null = null;
     try {
       if (index < maxBranches)
-        texts = await readUnseen(git, index === 0 ? entries : await listTree(git, commit), seen);
+        texts = await readUnseen(
+          git,
+          index === 0 ? entries.filter(isUnseen) : await listTree(git, commit, isUnseen),
+          seen,
+        );
     } catch (error) {
       assertUnreadable(error);
     }
-    if (texts?.size !== 0) files.inventory.branches.push({ name, texts });
+    const exercises = texts && listWork(files.history?.catalog ?? [], texts);
+    if (texts?.size !== 0) files.inventory.branches.push({ name, exercises });
   }
 }
 
 /** Returns null if the clone lacks some of the files, or they're too many. */
 async function readUnseen(
   git: Git,
-  tree: readonly TreeEntry[],
+  unseen: readonly TreeEntry[],
   seen: Set<string>,
-): Promise<Branch['texts']> {
-  const unseen = tree.filter((entry) => isTypeScript(entry) && !seen.has(entry.id));
+): Promise<Map<string, string> | null> {
   if (unseen.length > intakeLimits.files) return null;
-  const ids = unseen.map(({ id }) => id);
-  const blobs = await readSmallObjects(git, ids);
-  if (!ids.every((id) => blobs.has(id))) return null;
-  for (const id of ids) seen.add(id);
-  const readable = unseen.filter(({ id }) => blobs.get(id));
-  return new Map(readable.map(({ path, id }) => [path, blobs.get(id)!.toString('utf8')]));
+  const sizes = await readSizes(git, unseen);
+  if (sizes.includes(undefined)) return null;
+  const texts = new Map<string, string>();
+  for (const { path, id } of unseen.filter((_, index) => sizes[index]! <= intakeLimits.fileBytes))
+    texts.set(path, (await readObject(git, id)).toString());
+  for (const { id } of unseen) seen.add(id);
+  return texts;
 }
 
 function isTypeScript({ kind, path }: TreeEntry): boolean {

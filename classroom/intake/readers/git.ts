@@ -1,5 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { StringDecoder } from 'node:string_decoder';
 import { execa, type Result } from 'execa';
 import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
@@ -7,7 +10,17 @@ import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 
 const timeoutMs = 60_000;
+/** `cat-file` keeps running while we work on its output. */
+const batchTimeoutMs = 10 * timeoutMs;
 const maxMessageLength = 200;
+
+export const tooLargeMessage = "it's too large for git to search";
+
+/** A `git cat-file` that waits for object ids. */
+interface Batch {
+  readonly input: PassThrough;
+  readonly output: AsyncGenerator<Buffer>;
+}
 
 /**
  * Runs git in a temporary repository of ours, which is given the data of an untrusted one. Git never
@@ -16,8 +29,9 @@ const maxMessageLength = 200;
  */
 export class Git {
   readonly dir: string = createTempFolder('course-git-');
-  /** All commands share one limit on output, so that a crafted history can't multiply it. */
-  #bytesLeft: number = intakeLimits.unpackedBytes;
+  /** All runs of a command share one limit on output, so that a crafted history can't multiply it. */
+  readonly #bytesRead = new Map<string | undefined, number>();
+  readonly #batches = new Map<string, Batch>();
 
   /** Sets up the repository for data in the given formats. Git rejects those it doesn't know. */
   init(objectFormat: string, refStorage = 'files'): void {
@@ -28,6 +42,11 @@ export class Git {
       // These caches are among the student's objects, and can contradict them.
       'commitGraph = false',
       'multiPackIndex = false',
+      // By default, git keeps whole packs and large files in memory.
+      'packedGitWindowSize = 4m',
+      'packedGitLimit = 32m',
+      'deltaBaseCacheLimit = 32m',
+      'bigFileThreshold = 4m',
       '[extensions]',
       `objectFormat = ${objectFormat}`,
       refStorage === 'files' ? '' : `refStorage = ${refStorage}`,
@@ -37,38 +56,79 @@ export class Git {
       mkdirSync(join(this.dir, name), { recursive: true });
   }
 
-  /** Runs git and returns its output as text. */
+  /** Runs git and returns its output as text. Throws IntakeProblem. */
   async text(args: readonly string[], input?: string): Promise<string> {
-    return (await this.run(args, input)).toString('utf8').trimEnd();
+    return (await text(this.#run(args, input))).trimEnd();
   }
 
-  /** Runs git and returns its raw output. Throws IntakeProblem or IntakeInterrupted. */
-  async run(args: readonly string[], input?: string): Promise<Buffer> {
-    const result = await execa('git', ['--no-pager', '--git-dir=.', ...args], {
+  /** Runs git and yields its output a few lines at a time. Throws IntakeProblem. */
+  async *lines(args: readonly string[], input?: string): AsyncGenerator<string[]> {
+    const decoder = new StringDecoder();
+    let rest = '';
+    for await (const chunk of this.#run(args, input)) {
+      const lines = decoder.write(chunk).split(args.includes('-z') ? '\0' : '\n');
+      lines[0] = rest + lines[0];
+      rest = lines.pop()!;
+      yield lines;
+    }
+  }
+
+  /**
+   * Sends ids to a running `git cat-file`, and passes its output to `receive` until that returns
+   * true. Throws IntakeProblem.
+   */
+  async request(
+    flag: string,
+    ids: readonly string[],
+    receive: (chunk: Buffer) => boolean,
+  ): Promise<void> {
+    const input = this.#batches.get(flag)?.input ?? new PassThrough();
+    const output = this.#batches.get(flag)?.output ?? this.#run(['cat-file', flag], input);
+    // If a damaged object stops git, the next request starts it again.
+    this.#batches.delete(flag);
+    input.write(`${ids.join('\n')}\n`);
+    for (let isDone = false; !isDone; ) isDone = receive((await output.next()).value);
+    this.#batches.set(flag, { input, output });
+  }
+
+  async close(): Promise<void> {
+    for (const { output } of this.#batches.values()) await output.return(undefined);
+    removeTempFolder(this.dir);
+  }
+
+  async *#run(args: readonly string[], input?: string | PassThrough): AsyncGenerator<Buffer> {
+    const child = execa('git', ['--no-pager', '--git-dir=.', ...args], {
       env: cleanEnvironment(),
       extendEnv: false,
       cwd: this.dir,
       encoding: 'buffer',
-      timeout: timeoutMs,
-      maxBuffer: Math.max(this.#bytesLeft, 1),
-      stripFinalNewline: false,
+      timeout: input instanceof PassThrough ? batchTimeoutMs : timeoutMs,
+      buffer: { stdout: false },
       reject: false,
       ...(input === undefined ? { stdin: 'ignore' as const } : { input }),
     });
-    this.#bytesLeft -= result.stdout?.length ?? 0;
-    if (result.failed) throw toProblem(result);
-    return Buffer.from(result.stdout);
-  }
-
-  close(): void {
-    removeTempFolder(this.dir);
+    try {
+      for await (const chunk of child.pid ? child.stdout : []) {
+        const bytes = (this.#bytesRead.get(args[0]) ?? 0) + chunk.length;
+        this.#bytesRead.set(args[0], bytes);
+        if (bytes > intakeLimits.unpackedBytes) throw new IntakeProblem(tooLargeMessage);
+        yield chunk;
+      }
+      const result = await child;
+      if (result.failed) throw toProblem(result);
+    } finally {
+      if (child.pid) child.kill();
+      await child;
+    }
   }
 }
 
-function toProblem(result: Result<{ encoding: 'buffer'; reject: false }>): IntakeProblem {
+function toProblem(
+  result: Omit<Result<{ encoding: 'buffer'; reject: false }>, 'stdout' | 'stdio'>,
+): Error {
   const { code, signal, stderr, timedOut, isMaxBuffer, shortMessage } = result;
   if (code === 'ENOENT') return new IntakeProblem("git isn't installed. Install it");
-  if (timedOut || isMaxBuffer) return new IntakeProblem("it's too large for git to search");
+  if (timedOut || isMaxBuffer) return new IntakeProblem(tooLargeMessage);
   if (signal) return new IntakeInterrupted(`git was killed by ${signal}`);
   const output = Buffer.from(stderr ?? '').toString('utf8');
   const message = escapeControlChars(output.trim().split('\n')[0]!, maxMessageLength);

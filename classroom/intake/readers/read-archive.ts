@@ -10,7 +10,7 @@ import { intakeLimits } from '../intake-limits.ts';
 import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime, toArchiveTime } from '../sourced-time.ts';
 import { type ArchiveEntry, readArchiveEntries } from './archive-entries.ts';
-import { ArchivedRepositories } from './archived-repositories.ts';
+import { ArchivedRepositories, isGitFile } from './archived-repositories.ts';
 import { detectArchiveFormat, toDamagedArchiveError } from './detect-archive-format.ts';
 import { readGit } from './read-git.ts';
 
@@ -35,7 +35,7 @@ export async function readArchive(
   if (kind === 'bundle') return readGit(path, kind, files);
   const repositories = new ArchivedRepositories(files);
   try {
-    const newest = await collectEntries(path, kind, repositories.sink, timeZone);
+    const newest = await collectEntries(path, kind, repositories, timeZone);
     const committed = await repositories.read();
     // A packed file can't be newer than its archive, even if a wrong clock says so.
     return newest ? { ...newest, ms: Math.min(newest.ms, mtimeMs) } : committed;
@@ -51,7 +51,7 @@ export async function readArchive(
 async function collectEntries(
   path: string,
   kind: EntryKind,
-  files: FileSink,
+  repositories: ArchivedRepositories,
   timeZone: string | null,
 ): Promise<SourcedTime | null> {
   const { unpackedBytes } = intakeLimits;
@@ -59,13 +59,15 @@ async function collectEntries(
   let bytes = 0;
   try {
     for await (const entry of readArchiveEntries(path, kind, unpackedBytes)) {
-      const storedPath = offerEntry(entry, files);
+      const storedPath = offerEntry(entry, repositories.sink);
       if (storedPath === null) continue;
       bytes += entry.size;
       if (bytes > unpackedBytes)
         throw new IntakeProblem(`it's more than ${unpackedBytes} bytes unpacked`);
       const time = toArchiveTime(getModifiedMs(entry, timeZone));
-      if (files.add(storedPath, await buffer(await entry.read()), time)) times.push(time);
+      if (isGitFile(storedPath)) await repositories.unpack(storedPath, await entry.read());
+      else if (repositories.sink.add(storedPath, await buffer(await entry.read()), time))
+        times.push(time);
     }
     return chooseTime(times);
   } catch (error) {

@@ -2,7 +2,7 @@ import type { FileSink } from '../file-collector.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { collectBranchFiles } from './collect-branch-files.ts';
-import { listTree, readObjects, readSizes } from './read-tree.ts';
+import { listTree, readObject, readSizes } from './read-tree.ts';
 import { type Repository, withRepository } from './repository.ts';
 import { WorkingCopies } from './working-copies.ts';
 
@@ -26,18 +26,13 @@ export async function readHead(repository: Repository, files: FileSink): Promise
   const checkout = new WorkingCopies(files);
   const entries = await listTree(git, head);
   const ids = entries.map(({ id }) => id);
-  const sizes = await readSizes(git, ids);
-  const wanted = entries.flatMap(({ path, kind, id }) => {
+  const sizes = await readSizes(git, entries);
+  const wanted = entries.flatMap(({ path, kind, id }, index) => {
     if (kind !== 'file') files.skip(path, linkAdvice);
-    const storedPath = kind === 'file' ? checkout.sink.offer(path, sizes.get(id) ?? 0) : null;
+    const storedPath = kind === 'file' ? checkout.sink.offer(path, sizes[index] ?? 0) : null;
     return storedPath === null ? [] : [{ storedPath, id }];
   });
-  const contents = await readObjects(
-    git,
-    wanted.map(({ id }) => id),
-  );
-  for (const [index, { storedPath }] of wanted.entries())
-    checkout.sink.add(storedPath, contents[index]!);
+  for (const { storedPath, id } of wanted) checkout.sink.add(storedPath, await readObject(git, id));
   const { time } = await checkout.recordCommits(repository, entries, '');
   await collectBranchFiles(repository, entries, ids, files);
   return time;

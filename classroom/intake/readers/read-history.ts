@@ -20,20 +20,23 @@ export interface CommitTimes {
 }
 
 /**
- * Finds when each blob was first committed, on any branch and under any path. Matching by content
+ * Finds when each of `ids` was first committed, on any branch and under any path. Matching by content
  * means that a rename, a merge or a revert doesn't count as a change. Throws IntakeProblem.
  */
-export async function readCommitTimes({ git, head, branches }: Repository): Promise<CommitTimes> {
+export async function readCommitTimes(
+  { git, head, branches }: Repository,
+  ids: ReadonlySet<string>,
+): Promise<CommitTimes> {
   // Unlike `git show`, this doesn't need the commit's parents.
   const line = await git.text(['rev-list', '--no-walk', '--timestamp', `${head}^{commit}`]);
   const time: SourcedTime = { ms: Number.parseInt(line, 10) * 1000, source: 'commit' };
   const tips = [head, ...branches.map(({ commit }) => commit)];
-  const fullLog = await listObjects(git, tips);
+  const fullLog = await listObjects(git, ids, tips);
   // A damaged branch must not hide the rest of the history, but it may have had any blob first.
   const log =
     fullLog ??
-    (await listObjects(git, tips, '--ignore-missing')) ??
-    (await listObjects(git, [head]));
+    (await listObjects(git, ids, tips, '--ignore-missing')) ??
+    (await listObjects(git, ids, [head]));
   const shallow = readSmallFile(join(git.dir, 'shallow')) ?? '';
   const times = parseObjects(log ?? '', (commit) => !fullLog || shallow.includes(commit));
   const bound = { ...time, detail: `commit ${head.slice(0, 7)}`, isUpperBound: true };
@@ -41,26 +44,36 @@ export async function readCommitTimes({ git, head, branches }: Repository): Prom
 }
 
 /**
- * Lists commits, oldest first, each followed by the objects that no earlier commit had. Git visits
+ * Lists commits, oldest first, each followed by those of `ids` that no earlier commit had. Git visits
  * each tree once and opens no blob, so a crafted history can't multiply the work as it could for a
  * diff. Returns null if the history is damaged.
  */
 async function listObjects(
   git: Git,
+  ids: ReadonlySet<string>,
   tips: readonly string[],
   ...flags: string[]
 ): Promise<string | null> {
   const walk = ['rev-list', '--objects', '--no-object-names', `--max-count=${maxCommits}`];
   const input = tips.map((id) => `${id}^{commit}\n`).join('');
-  const list = (...options: string[]) =>
-    git.text([...walk, ...flags, ...options, '--stdin'], input);
+  const order = ['--in-commit-order', '--date-order', '--reverse', '--format=%ct %at %as %P'];
+  const log: Buffer[] = [];
+  let isPartial = false;
   try {
-    const order = ['--in-commit-order', '--date-order', '--reverse', '--format=%ct %at %as %P'];
+    for await (const lines of git.lines(
+      [...walk, ...flags, ...order, '--missing=print', '--stdin'],
+      input,
+    )) {
+      isPartial ||= lines.some((line) => line.startsWith('?'));
+      const kept = lines.filter((line) => line.includes(' ') || ids.has(line));
+      // Copy the lines, because a substring keeps the whole text in memory.
+      if (kept.length > 0) log.push(Buffer.from(kept.join('\n')));
+    }
     // A partial clone may be missing old blobs, which is fine, but without a tree we can't know
     // what a commit contained.
-    const log = await list(...order, '--missing=print');
-    if (log.includes('\n?')) await list('--filter=blob:none', '--quiet');
-    return log;
+    if (isPartial)
+      await git.text([...walk, ...flags, '--filter=blob:none', '--quiet', '--stdin'], input);
+    return log.join('\n');
   } catch (error) {
     assertUnreadable(error);
     return null;

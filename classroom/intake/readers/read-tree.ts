@@ -1,4 +1,4 @@
-import { intakeLimits } from '../intake-limits.ts';
+import { toolFolders } from '../../../grader/index.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import type { Git } from './git.ts';
 
@@ -10,52 +10,56 @@ export interface TreeEntry {
   readonly id: string;
 }
 
-/** Recursively lists the entries of a commit or a tree. Throws IntakeProblem. */
-export async function listTree(git: Git, root: string): Promise<TreeEntry[]> {
-  const output = await git.text(['ls-tree', '-r', '-z', root]);
-  return [...output.matchAll(/(\d+) (\w+) (\w+)\t([^\0]*)\0/g)].map(([, mode, type, id, path]) => ({
-    path: path!,
-    kind: type === 'commit' ? 'submodule' : mode!.startsWith('100') ? 'file' : 'other',
-    id: id!,
-  }));
-}
-
-/** Returns the sizes of objects in bytes, by id. Omits those that are missing. */
-export async function readSizes(git: Git, ids: readonly string[]): Promise<Map<string, number>> {
-  if (ids.length === 0) return new Map();
-  const output = await git.text(['cat-file', '--batch-check'], `${ids.join('\n')}\n`);
-  return new Map([...output.matchAll(/^(\w+) \w+ (\d+)$/gm)].map(([, id, n]) => [id!, Number(n)]));
-}
-
-/** Reads the contents of objects, in the order requested. Throws IntakeProblem. */
-export async function readObjects(git: Git, ids: readonly string[]): Promise<Buffer[]> {
-  if (ids.length === 0) return [];
-  const output = await git.run(['cat-file', '--batch'], `${ids.join('\n')}\n`);
-  let offset = 0;
-  // Each object is printed as `<id> <type> <size>` and its content, both followed by a newline.
-  return ids.map((id) => {
-    const end = output.indexOf('\n', offset);
-    const [actualId, , size] = output.toString('utf8', offset, end).split(' ');
-    if (actualId !== id || !size)
-      throw new IntakeProblem(`git can't find ${id} in it. It's damaged, or a partial clone`);
-    const start = end + 1;
-    offset = start + Number(size) + 1;
-    return output.subarray(start, offset - 1);
-  });
-}
-
 /**
- * Reads objects by id. One that exceeds the limit for a file is null, and one that is missing, as
- * in a partial clone, is omitted.
+ * Recursively lists the entries of a commit. A folder such as `node_modules` is represented by its
+ * first entry. Throws IntakeProblem.
  */
-export async function readSmallObjects(
+export async function listTree(
   git: Git,
-  ids: readonly string[],
-): Promise<ReadonlyMap<string, Buffer | null>> {
-  const sizes = await readSizes(git, [...new Set(ids)]);
-  const small = [...sizes.keys()].filter((id) => sizes.get(id)! <= intakeLimits.fileBytes);
-  const objects = new Map<string, Buffer | null>([...sizes.keys()].map((id) => [id, null]));
-  for (const [index, content] of (await readObjects(git, small)).entries())
-    objects.set(small[index]!, content);
-  return objects;
+  commit: string,
+  isWanted: (entry: TreeEntry) => boolean = () => true,
+): Promise<TreeEntry[]> {
+  const entries: TreeEntry[] = [];
+  let toolFolder = '';
+  for await (const lines of git.lines(['ls-tree', '-r', '-z', commit]))
+    for (const line of lines) {
+      const [, mode, type, id = '', path = ''] = /^(\d+) (\w+) (\w+)\t(.*)/s.exec(line)!;
+      if (toolFolder && path.startsWith(`${toolFolder}/`)) continue;
+      const parts = path.split('/');
+      toolFolder = parts.slice(0, parts.findIndex((part) => toolFolders.has(part)) + 1).join('/');
+      const kind = type === 'commit' ? 'submodule' : mode!.startsWith('100') ? 'file' : 'other';
+      if (isWanted({ path, kind, id })) entries.push({ path, kind, id });
+    }
+  return entries;
+}
+
+/** Returns the sizes of objects in bytes, in order. That of a missing one is undefined. */
+export async function readSizes(
+  git: Git,
+  objects: readonly { id: string }[],
+): Promise<(number | undefined)[]> {
+  if (objects.length === 0) return [];
+  const lines = [''];
+  const ids = objects.map(({ id }) => id);
+  await git.request('--batch-check=%(objectsize)', ids, (chunk) => {
+    lines.push(...`${lines.pop()}${chunk}`.split('\n'));
+    return lines.length > ids.length;
+  });
+  return lines.slice(0, -1).map((line) => (/^\d+$/.test(line) ? Number(line) : undefined));
+}
+
+/** Reads an object's content. Throws IntakeProblem. */
+export async function readObject(git: Git, id: string): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let [header, bytes] = ['', 0];
+  // Git prints the size and the content, each followed by a newline, or else `<id> missing`.
+  await git.request('--batch=%(objectsize)', [id], (chunk) => {
+    chunks.push(chunk);
+    bytes += chunk.length;
+    if (!header.endsWith('\n')) header += chunk.subarray(0, chunk.indexOf('\n') + 1 || undefined);
+    return header.endsWith('missing\n') || bytes > header.length + Number(header);
+  });
+  if (header.endsWith('missing\n'))
+    throw new IntakeProblem(`git can't find ${id} in it. It's damaged, or a partial clone`);
+  return Buffer.concat(chunks).subarray(header.length, -1);
 }

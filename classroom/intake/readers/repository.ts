@@ -39,7 +39,7 @@ export async function withRepository<Result>(
     if (types.includes(' commit ')) throw new IntakeProblem('it has commits, but no branch');
     return null;
   } finally {
-    git.close();
+    await git.close();
   }
 }
 
@@ -53,7 +53,7 @@ async function openDirectory(git: Git, path: string): Promise<Ref[]> {
   const refs = await git.text(['for-each-ref', '--format=%(objectname) %(refname)']);
   const head = await git.text(['rev-parse', '--revs-only', headName]);
   // This fails if HEAD's branch is damaged, rather than still without a commit.
-  if (!head) await git.run(['symbolic-ref', headName]);
+  if (!head) await git.text(['symbolic-ref', headName]);
   return parseRefs(`${head} HEAD\n${refs}`);
 }
 
@@ -64,7 +64,7 @@ async function openBundle(git: Git, path: string): Promise<Ref[]> {
   const refs = parseRefs(await git.text(['bundle', 'list-heads', bundle]));
   git.init(getObjectFormat(refs[0]?.commit ?? ''));
   writeFileSync(join(git.dir, 'HEAD'), 'ref: refs/heads/main\n');
-  await git.run(['bundle', 'unbundle', bundle]);
+  await git.text(['bundle', 'unbundle', bundle]);
   return refs;
 }
 

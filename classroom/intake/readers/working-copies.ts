@@ -100,22 +100,27 @@ export class WorkingCopies {
     entries: readonly TreeEntry[],
     root: string,
   ): Promise<Status> {
-    const times = await readCommitTimes(repository);
     const blobs = entries.filter(({ kind }) => kind === 'file');
     const headIds = new Set(blobs.map(({ id }) => id));
     const files = this.#list(root);
     const ids = files.map(({ content }) => listBlobIds(content, getObjectFormat(repository.head)));
+    const isModified = ids.some((candidates) => !candidates.some((id) => headIds.has(id)));
+    const { history } = this.#files;
+    const { snapshots, missing } = await readSnapshots(repository, history, isModified);
+    const oldIds = snapshots.flatMap((one) => one.files.map(({ id }) => id));
+    const times = await readCommitTimes(
+      repository,
+      new Set([...ids.flat(), ...headIds, ...oldIds]),
+    );
     const { commits } = this.#files.inventory;
     files.forEach(({ name, path }, index) => {
       const committedId = ids[index]!.find((id) => times.has(id) || headIds.has(id));
       const id = committedId ?? blobs.find((entry) => root + entry.path === name)?.id;
       if (id) commits.set(path, { time: times.get(id), isModified: !committedId });
     });
-    const isModified = ids.some((candidates) => !candidates.some((id) => headIds.has(id)));
-    const { history } = this.#files;
     history?.add(
       files.map(({ path }) => path),
-      await readSnapshots(repository, times, history.sinceMs, isModified),
+      { snapshots: snapshots.map((one) => ({ ...one, getTime: times.get })), missing },
     );
     return { time: times.head, isModified, ids: ids.flat() };
   }
