@@ -14,6 +14,7 @@ const timeoutMs = 60_000;
 const batchTimeoutMs = 10 * timeoutMs;
 const maxMessageLength = 200;
 
+export const oldGitMessage = 'reading it needs git 2.17 or later. Upgrade git';
 export const tooLargeMessage = "it's too large for git to search";
 
 /** A `git cat-file` that waits for object ids. */
@@ -48,7 +49,8 @@ export class Git {
       'deltaBaseCacheLimit = 32m',
       'bigFileThreshold = 4m',
       '[extensions]',
-      `objectFormat = ${objectFormat}`,
+      // An older git rejects these keys even if they have their default values.
+      objectFormat === 'sha1' ? '' : `objectFormat = ${objectFormat}`,
       refStorage === 'files' ? '' : `refStorage = ${refStorage}`,
     ];
     writeFileSync(join(this.dir, 'config'), config.join('\n'));
@@ -135,7 +137,12 @@ function toProblem(
   // One of git's subprocesses, such as index-pack, was killed.
   if (/ died of signal \d+/.test(message)) return new IntakeInterrupted(`git reported: ${message}`);
   if (/unknown repository extension/.test(message))
-    return new IntakeProblem('its reftable format needs git 2.45 or later. Upgrade git');
+    return new IntakeProblem(
+      /objectformat\s*$/.test(output)
+        ? 'its SHA-256 format needs git 2.29 or later. Upgrade git'
+        : 'its reftable format needs git 2.45 or later. Upgrade git',
+    );
+  if (message.startsWith('usage: ')) return new IntakeProblem(oldGitMessage);
   return new IntakeProblem(`git can't read it (${message || shortMessage})`);
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { assertUnreadable } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
-import type { Git } from './git.ts';
+import { type Git, oldGitMessage } from './git.ts';
 import { readSmallFile } from './read-small-file.ts';
 import type { Repository } from './repository.ts';
 
@@ -54,9 +54,9 @@ async function listObjects(
   tips: readonly string[],
   ...flags: string[]
 ): Promise<string | null> {
-  const walk = ['rev-list', '--objects', '--no-object-names', `--max-count=${maxCommits}`];
+  const walk = ['rev-list', '--objects', '--date=short', `--max-count=${maxCommits}`];
   const input = tips.map((id) => `${id}^{commit}\n`).join('');
-  const order = ['--in-commit-order', '--date-order', '--reverse', '--format=%ct %at %as %P'];
+  const order = ['--in-commit-order', '--date-order', '--reverse', '--format=@%ct %at %ad %P'];
   const log: Buffer[] = [];
   let isPartial = false;
   try {
@@ -65,7 +65,7 @@ async function listObjects(
       input,
     )) {
       isPartial ||= lines.some((line) => line.startsWith('?'));
-      const kept = lines.filter((line) => line.includes(' ') || ids.has(line));
+      const kept = lines.filter((line) => /^(?:commit |@)/.test(line) || ids.has(line.slice(0, line.indexOf(' '))));
       // Copy the lines, because a substring keeps the whole text in memory.
       if (kept.length > 0) log.push(Buffer.from(kept.join('\n')));
     }
@@ -76,6 +76,7 @@ async function listObjects(
     return log.join('\n');
   } catch (error) {
     assertUnreadable(error);
+    if (error.message === oldGitMessage) throw error;
     return null;
   }
 }
@@ -87,7 +88,7 @@ function parseObjects(
   const times = new Map<string, SourcedTime>();
   const commits = new Set<string>();
   let time: SourcedTime | undefined;
-  for (const [, commit, header, object] of log.matchAll(/^commit (\w+)\n(.*)|^(\w+)$/gm)) {
+  for (const [, commit, header, object] of log.matchAll(/^commit (\w+)\n@(.*)|^(\w+) /gm)) {
     if (commit) {
       const [committed, authored, authorDay, ...parents] = header!.trimEnd().split(' ');
       const isRewritten = Number(committed) - Number(authored) > rewrittenAfterSeconds;
