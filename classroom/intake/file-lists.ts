@@ -28,7 +28,7 @@ export function readFileLists(
   );
 }
 
-/** A link or an unreadable file has no rows, because a list is only an extra hint. */
+/** A link or a huge file has no rows, because a list is only an extra hint. */
 function readRows({ name, path }: SubmissionEntry): string[][] {
   const bytes = /\.[ct]sv$/i.test(name) && readSmallBytes(path, intakeLimits.listBytes);
   if (!bytes) return [];

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, symlinkSync } from 'node:fs';
+import { readdirSync, statSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createTempFolder } from '../../platform/index.ts';
 
@@ -8,7 +8,7 @@ import { createTempFolder } from '../../platform/index.ts';
  */
 export function linkTrees(trees: string): string {
   const links = createTempFolder('course-submissions-');
-  for (const tree of existsSync(trees) ? readdirSync(trees) : [])
+  for (const tree of statSync(trees, { throwIfNoEntry: false }) ? readdirSync(trees) : [])
     symlinkSync(resolve(trees, tree), join(links, tree), 'junction');
   return links;
 }

@@ -1,6 +1,7 @@
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { assertBadPath } from '../intake/intake-problem.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { recordDownload } from './copied-work.ts';
@@ -37,7 +38,7 @@ export async function openDownload(
   const hash = await hashArchive(archive).catch(({ code }) => {
     throw new ClassInputError(`Can't read ${archive} (${code}).`, 'Check the path.');
   });
-  const isUnpacked = existsSync(downloadFolder(out, hash));
+  const isUnpacked = exists(downloadFolder(out, hash));
   const folder = downloadFolder(isUnpacked ? out : getUnpackRoot(), hash);
   if (!isUnpacked) saveWallTimes(folder, await unpack(archive, folder, print));
   await recordDownload(archive, folder);
@@ -48,7 +49,7 @@ export async function openDownload(
 export function findGradedFolder({ out, submissions, download }: ClassSetup): string {
   if (!download) return submissions;
   const folder = downloadFolder(out, download.hash);
-  return existsSync(folder) ? findSubmissionsRoot(folder, download.path) : folder;
+  return exists(folder) ? findSubmissionsRoot(folder, download.path) : folder;
 }
 
 /**
@@ -62,13 +63,10 @@ export async function findSavedDownload(
   const { submissions: path, download } = setup;
   if (!download) return undefined;
   const saved = { path, dir: findGradedFolder(setup), download };
-  if (!existsSync(path)) return !isRequested && existsSync(saved.dir) ? saved : undefined;
-  if (
-    !download.declined ||
-    download.declined !== (await hashArchive(download.path).catch(() => null))
-  )
+  if (!exists(path)) return !isRequested && exists(saved.dir) ? saved : undefined;
+  if (!download.declined || download.declined !== (await hashIfPresent(download.path)))
     return undefined;
-  if (existsSync(saved.dir)) return saved;
+  if (exists(saved.dir)) return saved;
   throw new ClassInputError(
     `${download.path} is another week's, and this week's copy in ${saved.dir} is gone.`,
     "Download this week's submissions again, and pass that file.",
@@ -77,13 +75,27 @@ export async function findSavedDownload(
 
 /** Returns the hash of the download's file, if that's a version that the class doesn't know. */
 export async function hashChangedDownload({ download }: ClassSetup): Promise<string | undefined> {
-  const hash = download && (await hashArchive(download.path).catch(() => undefined));
+  const hash = download && (await hashIfPresent(download.path));
   return hash === download?.hash || hash === download?.declined ? undefined : hash;
+}
+
+function hashIfPresent(path: string): Promise<string | undefined> {
+  return hashArchive(path).catch((error: unknown) => void assertBadPath(error));
+}
+
+/** Unlike `existsSync`, this throws if it can't tell. */
+function exists(path: string): boolean {
+  try {
+    return Boolean(statSync(path));
+  } catch (error) {
+    assertBadPath(error);
+    return false;
+  }
 }
 
 /** Returns true for a folder and false for an archive. Throws ClassInputError for anything else. */
 export function isFolder(path: string): boolean {
-  if (!existsSync(path))
+  if (!exists(path))
     throw new ClassInputError(
       `There is no ${isArchive(path) ? 'file' : 'folder'} ${path}.`,
       'Pass the download, or a folder with one entry per student.',

@@ -5,6 +5,7 @@ import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
+import { assertBadPath } from '../intake/intake-problem.ts';
 import { type ArchiveEntry, readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { checkDownload } from './check-download.ts';
 import type { WallTimes } from './download-times.ts';
@@ -27,7 +28,7 @@ export async function hashStream(stream: AsyncIterable<Uint8Array>): Promise<str
 
 /**
  * Unpacks a download into the new folder `to`, preserving modification times, and returns those that
- * have no zone. On failure, leaves nothing behind and throws ClassInputError.
+ * have no zone. On failure, leaves nothing behind. Throws ClassInputError for a bad archive.
  */
 export async function unpack(
   archive: string,
@@ -45,6 +46,7 @@ export async function unpack(
     return wallTimes;
   } catch (error) {
     if (error instanceof ClassInputError) throw error;
+    if ((error as NodeJS.ErrnoException).syscall) assertBadPath(error);
     throw new ClassInputError(
       `Can't unpack ${archive}: ${describeUnpackError(error as Error)}.`,
       'Download it again, or unpack it yourself and pass the path of the new folder.',

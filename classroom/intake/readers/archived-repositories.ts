@@ -5,7 +5,7 @@ import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { isInIgnoredFolder } from '../classify-path.ts';
 import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
+import { describeBadPath, IntakeProblem } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { bareAdvice } from './read-folder.ts';
 import { readGit } from './read-git.ts';
@@ -104,8 +104,7 @@ export class ArchivedRepositories {
       mkdirSync(dirname(target), { recursive: true });
       await writeFile(target, content);
     } catch (error) {
-      if (!(error as NodeJS.ErrnoException).syscall) throw error;
-      this.#problem ??= `it can't be unpacked, because ${describeSystemError(error)}`;
+      this.#problem = `it can't be unpacked, because ${describeBadPath(error)}`;
     }
   }
 }

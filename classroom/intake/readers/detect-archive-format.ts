@@ -56,9 +56,9 @@ export function detectArchiveFormat(path: string, kindByName: EntryKind): EntryK
   return kindByName;
 }
 
-/** Wraps an archive library's error, whose own message wouldn't help a teacher. */
-export function toDamagedArchiveError(error: unknown): IntakeProblem {
-  if (error instanceof IntakeProblem) return error;
+/** Wraps an archive library's error, whose own message wouldn't help a teacher, but no other. */
+export function toDamagedArchiveError(error: unknown): unknown {
+  if (error instanceof IntakeProblem || (error as NodeJS.ErrnoException).syscall) return error;
   return new IntakeProblem(
     "it's damaged or truncated, possibly from an interrupted upload. Download it again, or ask for a new copy",
     { cause: error },

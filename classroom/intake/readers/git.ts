@@ -1,9 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { StringDecoder } from 'node:string_decoder';
 import { execa, type Result } from 'execa';
+import { MachineFault } from '../../../grader/index.ts';
 import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { intakeLimits } from '../intake-limits.ts';
@@ -13,6 +15,9 @@ const timeoutMs = 60_000;
 /** `cat-file` keeps running while we work on its output. */
 const batchTimeoutMs = 10 * timeoutMs;
 const maxMessageLength = 200;
+/** How git reports a failure of this machine. Other lines can quote the student. */
+const machineFailure =
+  /^fatal: .*(?:No space left on device|Out of diskspace|quota exceeded|Input\/output error|Too many open files|File too large|temporarily unavailable)$|^error: (?:cannot (?:fork|create)|\S+ died of signal 2[45]).*/m;
 
 export const oldGitMessage = 'reading it needs git 2.17 or later. Upgrade git';
 export const tooLargeMessage = "it's too large for git to search";
@@ -129,13 +134,21 @@ function toProblem(
   result: Omit<Result<{ encoding: 'buffer'; reject: false }>, 'stdout' | 'stdio'>,
 ): Error {
   const { code, signal, stderr, timedOut, isMaxBuffer, shortMessage } = result;
-  if (code === 'ENOENT') return new IntakeProblem("git isn't installed. Install it");
+  // A missing program is reported as EACCES if the PATH has a forbidden folder.
+  if (code === 'ENOENT' || code === 'EACCES') return new IntakeProblem("git isn't installed. Install it");
   if (timedOut || isMaxBuffer) return new IntakeProblem(tooLargeMessage);
-  if (signal) return new IntakeInterrupted(`git was killed by ${signal}`);
   const output = Buffer.from(stderr ?? '').toString('utf8');
   const message = escapeControlChars(output.trim().split('\n')[0]!, maxMessageLength);
-  // One of git's subprocesses, such as index-pack, was killed.
-  if (/ died of signal \d+/.test(message)) return new IntakeInterrupted(`git reported: ${message}`);
+  const isMachine = (code && code !== 'EPIPE') || signal === 'SIGXFSZ' || signal === 'SIGXCPU';
+  const failure = isMachine ? (code ?? signal) : machineFailure.exec(output)?.[0];
+  if (failure)
+    return new MachineFault(
+      `git failed on this machine (${escapeControlChars(failure, maxMessageLength)}).`,
+      `Check the free space in ${tmpdir()} and your limits (ulimit -a), then run the same command again.`,
+    );
+  if (signal) return new IntakeInterrupted(`git was killed by ${signal}`);
+  // One of git's subprocesses, such as index-pack, was killed, or memory ran out.
+  if (/ died of signal \d+|Out of memory|Cannot allocate/.test(message)) return new IntakeInterrupted(`git reported: ${message}`);
   if (/unknown repository extension/.test(message))
     return new IntakeProblem(
       /objectformat\s*$/.test(output)

@@ -1,5 +1,7 @@
 // Gives git the refs and objects of a student's repository, and nothing that leads out of it.
 import {
+  accessSync,
+  constants,
   copyFileSync,
   lstatSync,
   mkdirSync,
@@ -9,7 +11,8 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { encodePath, readDirectory } from '../file-name.ts';
-import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
+import { assertBadPath, describeBadPath, IntakeProblem } from '../intake-problem.ts';
+import { isIrrelevantPath } from '../side-file.ts';
 import type { Git } from './git.ts';
 import { readSmallFile } from './read-small-file.ts';
 
@@ -32,8 +35,7 @@ export async function loadGitDirectory(git: Git, path: string): Promise<string> 
     if (isLinked) copyRefs(gitDir, join(git.dir, 'worktrees/linked'));
     return isLinked ? 'worktrees/linked/HEAD' : 'HEAD';
   } catch (error) {
-    if (!(error as NodeJS.ErrnoException).syscall) throw error;
-    throw new IntakeProblem(describeSystemError(error));
+    throw new IntakeProblem(describeBadPath(error));
   }
 }
 
@@ -61,7 +63,8 @@ function isLinkedWorktree(gitDir: string): boolean {
 function findRealPath(path: string): string | null {
   try {
     return realpathSync.native(encodePath(path));
-  } catch {
+  } catch (error) {
+    assertBadPath(error);
     return null;
   }
 }
@@ -103,11 +106,21 @@ function copyRefs(gitDir: string, target: string): void {
     throw new IntakeProblem('its reftable/tables.list names files in another folder');
 }
 
+/** Lists the branches whose files are damaged, as after a crash. Git leaves those out. */
+export function listDamagedBranches({ dir }: Git): string[] {
+  return listFiles(join(dir, 'refs'))
+    .filter((file) => !isIrrelevantPath(basename(file)))
+    .filter((file) => !/^(?:[\da-f]{40}|ref:)/.test(readSmallFile(file) ?? ''))
+    .map((file) => file.slice(dir.length + 1).replaceAll('\\', '/'));
+}
+
 /** Lists the files at or below a path. Git would follow a link, so one is an error. */
 function listFiles(path: string): string[] {
   const stat = lstatSync(encodePath(path), { throwIfNoEntry: false });
   if (stat?.isDirectory()) return readDirectory(path).flatMap((item) => listFiles(item.path));
   if (stat && !stat.isFile())
     throw new IntakeProblem(`${JSON.stringify(basename(path))} in it is a link or a device`);
+  // Git would treat a forbidden object as a missing one.
+  if (stat) accessSync(encodePath(path), constants.R_OK);
   return stat ? [path] : [];
 }

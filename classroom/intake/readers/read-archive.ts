@@ -1,4 +1,4 @@
-import { accessSync, constants, lstatSync, statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { wallClockToEpochMs } from '../../assignment/time-zone.ts';
@@ -7,7 +7,7 @@ import type { EntryKind } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { describeSystemError, IntakeProblem } from '../intake-problem.ts';
+import { IntakeProblem } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime, toArchiveTime } from '../sourced-time.ts';
 import { type ArchiveEntry, readArchiveEntries } from './archive-entries.ts';
 import { ArchivedRepositories, isGitFile } from './archived-repositories.ts';
@@ -27,7 +27,6 @@ export async function readArchive(
 ): Promise<SourcedTime | null> {
   if (kindByName === 'unknown') throw new IntakeProblem(describeUnsupportedEntry(path));
   const { size, mtimeMs } = statSync(encodePath(path));
-  requireReadable(path);
   if (size === 0) throw new IntakeProblem("it's empty, possibly from an interrupted upload");
   if (size > intakeLimits.archiveBytes)
     throw new IntakeProblem(`it's ${size} bytes, over the limit of ${intakeLimits.archiveBytes}`);
@@ -94,14 +93,6 @@ function rejectZipBomb({ size, packedSize = size }: ArchiveEntry): void {
 function getModifiedMs({ modifiedAt, isZoneless }: ArchiveEntry, timeZone: string | null): number {
   const ms = modifiedAt.getTime();
   return isZoneless && timeZone !== null ? wallClockToEpochMs(ms, timeZone) : ms;
-}
-
-function requireReadable(path: string): void {
-  try {
-    accessSync(encodePath(path), constants.R_OK);
-  } catch (error) {
-    throw new IntakeProblem(describeSystemError(error));
-  }
 }
 
 function describeUnsupportedEntry(path: string): string {

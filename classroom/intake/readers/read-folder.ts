@@ -1,10 +1,10 @@
-import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, constants, lstatSync, openSync, readFileSync } from 'node:fs';
 import { toolFolders } from '../../../grader/index.ts';
 import { isGitDirectory } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { describeSystemError, IntakeProblem, linkAdvice } from '../intake-problem.ts';
+import { assertUnreadable, describeBadPath, IntakeProblem, linkAdvice } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime } from '../sourced-time.ts';
 
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
@@ -44,7 +44,7 @@ interface ListedItem extends DirectoryItem {
   readonly isFile: boolean;
 }
 
-/** Lists a folder. Throws IntakeProblem if it can't be read. */
+/** Lists a folder. Throws IntakeProblem if its path can't be used. */
 export function listFolder(folder: string): ListedItem[] {
   try {
     return readDirectory(folder).map((item) => {
@@ -52,36 +52,29 @@ export function listFolder(folder: string): ListedItem[] {
       return { ...item, isFolder: stat.isDirectory(), isFile: stat.isFile() };
     });
   } catch (error) {
-    throw new IntakeProblem(describeSystemError(error));
+    throw new IntakeProblem(describeBadPath(error));
   }
 }
 
-/**
- * Lists a subfolder of a submission. If it can't be read, it's skipped without affecting the rest.
- */
+/** Lists a subfolder of a submission, or skips it if its path can't be used. */
 function listSubfolder(folder: string, name: string, files: FileSink): ListedItem[] {
   try {
     return listFolder(folder);
   } catch (error) {
-    files.skip(name, (error as Error).message);
+    assertUnreadable(error);
+    files.skip(name, error.message);
     return [];
   }
 }
 
 /** Collects one file as `name`. Returns its time, or null if it isn't stored. */
 export function readSingleFile(path: string, name: string, files: FileSink): SourcedTime | null {
-  let fd: number;
+  const stat = lstatSync(encodePath(path), { throwIfNoEntry: false });
+  if (!stat) throw new IntakeProblem('it changed while it was being read. Grade it again');
+  const storedPath = stat.isFile() ? files.offer(name, stat.size) : null;
+  if (storedPath === null) return null;
+  const fd = openSync(encodePath(path), openFlags);
   try {
-    fd = openSync(encodePath(path), openFlags);
-  } catch (error) {
-    files.skip(name, describeSystemError(error));
-    return null;
-  }
-  try {
-    const stat = fstatSync(fd);
-    if (!stat.isFile()) return null;
-    const storedPath = files.offer(name, stat.size);
-    if (storedPath === null) return null;
     const time: SourcedTime = { ms: stat.mtimeMs, source: 'files' };
     return files.add(storedPath, readFileSync(fd), time) ? time : null;
   } finally {

@@ -1,10 +1,12 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { groupBy } from '../../../platform/index.ts';
+import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
+import { assertBadPath } from '../intake-problem.ts';
 import { decodeIfText, isIrrelevantPath, type SideFile } from '../side-file.ts';
 
 /**
@@ -34,8 +36,9 @@ export async function readSideFiles(
         ...(await readSideFiles(item.path, `${name}${name && '/'}${item.name}`, excludedPaths)),
       );
     return files;
-  } catch {
-    // Report it as unreadable, like a binary file.
+  } catch (error) {
+    if (!(error instanceof ClassInputError)) assertBadPath(error);
+    // A damaged workbook is reported as unreadable, like a binary file.
     return [{ name, text: null }];
   }
 }

@@ -1,5 +1,6 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { encodePath } from '../file-name.ts';
+import { assertBadPath } from '../intake-problem.ts';
 
 const maxTextBytes = 1024 * 1024;
 
@@ -11,7 +12,8 @@ export function readSmallBytes(path: string, maxBytes: number): Buffer | null {
   try {
     const stat = lstatSync(encodePath(path));
     return stat.isFile() && stat.size <= maxBytes ? readFileSync(encodePath(path)) : null;
-  } catch {
+  } catch (error) {
+    assertBadPath(error);
     return null;
   }
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { encodePath } from '../file-name.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { Git } from './git.ts';
-import { loadGitDirectory } from './load-git-directory.ts';
+import { listDamagedBranches, loadGitDirectory } from './load-git-directory.ts';
 
 /** A git ref, such as `refs/heads/main`, and the commit that it points to. */
 interface Ref {
@@ -54,7 +54,8 @@ async function openDirectory(git: Git, path: string): Promise<Ref[]> {
   const head = await git.text(['rev-parse', '--revs-only', headName]);
   // This fails if HEAD's branch is damaged, rather than still without a commit.
   if (!head) await git.text(['symbolic-ref', headName]);
-  return parseRefs(`${head} HEAD\n${refs}`);
+  const damaged = listDamagedBranches(git).map((name) => ({ name, commit: '0'.repeat(40) }));
+  return [...parseRefs(`${head} HEAD\n${refs}`), ...damaged];
 }
 
 async function openBundle(git: Git, path: string): Promise<Ref[]> {
