@@ -42,7 +42,7 @@ function suggestFix(failure: string): string {
   if (/ENOSPC|EDQUOT|EROFS|EACCES|EPERM/.test(failure))
     return 'give Pods a writable directory: export XDG_STATE_HOME="$(mktemp -d)"';
   if (/EAGAIN|ENOMEM|EMFILE|did not respond/.test(failure))
-    return 'close other programs, then try again: npx course doctor';
+    return 'close other programs, and check your resource limits: ulimit -a';
   return 'use a Node build from https://nodejs.org, which depends on few system files: nvm install --lts';
 }
 

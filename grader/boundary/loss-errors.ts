@@ -2,7 +2,7 @@ import { msg, t } from '../../text/messages.ts';
 
 /** Why a sandbox is gone, as reported by the thread that owns it. */
 export interface SandboxLoss {
-  readonly reason: 'timed-out' | 'ended' | 'memory' | 'starved';
+  readonly reason: 'timed-out' | 'ended' | 'memory' | 'starved' | 'limited';
   /** A few words on how the process exited, or an empty string. */
   readonly detail: string;
   /** Where the learner's code was at the time, as reported by the sandbox. */
@@ -50,5 +50,6 @@ const lossMessages = {
   ended: msg('your code terminated its own process'),
   memory: msg('your code crashed, most likely because it ran out of memory'),
   starved: msg('this machine is too busy to grade your code; save again when the load has dropped'),
+  limited: msg('a resource limit on this machine may have stopped your code; raise it and try again'),
   broken: msg("your code returned a value that the grader can't read"),
 };

@@ -20,12 +20,27 @@ it.each([
   ],
   [
     { code: 152, signal: null },
-    { reason: 'timed-out', detail: 'CPU time limit exceeded' },
+    process.platform === 'linux'
+      ? { reason: 'timed-out', detail: 'CPU time limit exceeded' }
+      : { reason: 'limited', detail: 'ulimit -t' },
   ],
   [
     { code: null, signal: null },
     { reason: 'ended', detail: '' },
   ],
 ])('classifies the exit status %j', (exit, loss) => {
-  expect(classifyExit(exit)).toEqual(loss);
+  expect(classifyExit(exit, () => Infinity)).toEqual(loss);
+});
+
+it.each([
+  ['SIGKILL', 'cpu time', 60, 'limited'],
+  ['SIGKILL', 'cpu time', 3600, 'ended'],
+  ['SIGABRT', 'cpu time', 60, 'memory'],
+  ['SIGSEGV', 'stack size', 2 ** 19, 'limited'],
+  ['SIGABRT', 'data size', 2 ** 28, 'limited'],
+  ['SIGABRT', 'address space', 2 ** 30, 'limited'],
+  ['SIGABRT', 'address space', 2 ** 35, 'memory'],
+] as const)('classifies %s under an inherited %s of %d as %s', (signal, name, value, reason) => {
+  const getLimit = (wanted: string) => (wanted === name ? value : Infinity);
+  expect(classifyExit({ code: null, signal }, getLimit).reason).toBe(reason);
 });

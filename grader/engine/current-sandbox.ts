@@ -155,7 +155,7 @@ async function captureStackAndKill(
 }
 
 const startFailureMessage =
-  'the sandbox failed to start on this machine; run "npx course doctor" for details';
+  'The sandbox failed to start on this machine.\nClose other programs, and check your resource limits:  ulimit -a';
 
 function createUnavailableRejection(message: string): SandboxRejection {
   return { unavailable: 'no-box', message };

@@ -3,7 +3,7 @@
 // and Node. The grader talks to the sandbox over a pair of file descriptors, the channel.
 import type { StdioOptions } from 'node:child_process';
 import { realpathSync } from 'node:fs';
-import { findOnPath, getThreadLimit, hasSetpriv, isRoot, nextSandboxUid } from './host.ts';
+import { findOnPath, getHardLimit, hasSetpriv, isRoot, nextSandboxUid } from './host.ts';
 import { getLibraryMounts } from './libraries.ts';
 import { getCodeRangeMb, getNodeFlags, getPermissionFlags } from './node-flags.ts';
 
@@ -60,7 +60,8 @@ export function createSandboxEnv(): NodeJS.ProcessEnv {
  * reserves generously.
  */
 const dataMb = 1024;
-const otherLimits = ['--fsize=1048576', '--nofile=64', '--core=0', '--msgqueue=0', '--memlock=0'];
+/** The usual size. Each thread's stack counts as data, so we can't inherit a larger one. */
+const stackMb = 8;
 /**
  * The per-user thread limit. A Node process has about 11 threads, so a sandbox with a dedicated
  * user needs few. If it shares our user, all our other processes count too, and a low limit would
@@ -126,13 +127,26 @@ export function buildLimitCommand(
   isolates = 1,
 ): string[] {
   if (!findOnPath('prlimit')) return [];
-  const data = (dataMb + isolates * getCodeRangeMb()) * 2 ** 20;
-  // Shared hosts have a lower hard limit, which only root can raise.
-  const nproc = Math.min(
-    isRoot() ? maxThreads.dedicatedUser : maxThreads.sharedUser,
-    getThreadLimit(),
-  );
-  return ['prlimit', `--data=${data}`, ...otherLimits, `--nproc=${nproc}`, `--cpu=${cpuSeconds}`];
+  const limits = [
+    ['data', 'data size', getDataBytes(isolates)],
+    ['as', 'address space', Infinity],
+    ['stack', 'stack size', stackMb * 2 ** 20],
+    ['fsize', 'file size', 2 ** 20],
+    ['nofile', 'open files', 64],
+    ['nproc', 'processes', isRoot() ? maxThreads.dedicatedUser : maxThreads.sharedUser],
+    ['cpu', 'cpu time', cpuSeconds === 'unlimited' ? Infinity : cpuSeconds],
+  ] as const;
+  // Shared hosts have lower hard limits, which only root can raise.
+  const flags = limits.map(([flag, name, wanted]) => {
+    const value = Math.min(wanted, getHardLimit(name));
+    return `--${flag}=${value === Infinity ? 'unlimited' : value}`;
+  });
+  return ['prlimit', ...flags, '--core=0', '--msgqueue=0', '--memlock=0'];
+}
+
+/** Returns the memory that a sandbox may use. */
+export function getDataBytes(isolates = 1): number {
+  return (dataMb + isolates * getCodeRangeMb()) * 2 ** 20;
 }
 
 /** Before 0.8, as on Ubuntu 22.04, bubblewrap has no option to forbid nested user namespaces. */

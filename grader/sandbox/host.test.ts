@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getThreadLimit } from './host.ts';
+import { getHardLimit } from './host.ts';
 
 const limits = (
   processes: string,
@@ -13,9 +13,9 @@ it.each([
   ['1024                 2048    ', 2048],
   ['1024                 unlimited', Number.POSITIVE_INFINITY],
 ])('uses the hard limit, not the soft one: %s', (processes, expected) => {
-  expect(getThreadLimit(limits(processes))).toBe(expected);
+  expect(getHardLimit('processes', limits(processes))).toBe(expected);
 });
 
 it('returns Infinity if the kernel reports no limits', () => {
-  expect(getThreadLimit('')).toBe(Number.POSITIVE_INFINITY);
+  expect(getHardLimit('processes', '')).toBe(Number.POSITIVE_INFINITY);
 });

@@ -29,9 +29,9 @@ export function isRoot(): boolean {
   return process.getuid?.() === 0;
 }
 
-/** Returns the hard limit on our user's threads, or Infinity if there is none. */
-export function getThreadLimit(limits = readLimits()): number {
-  const [, hard = ''] = /^Max processes +\S+ +(\S+)/m.exec(limits) ?? [];
+/** Returns a hard limit by its name in /proc/self/limits, or Infinity if there is none. */
+export function getHardLimit(name: string, limits = readLimits()): number {
+  const [, hard = ''] = new RegExp(`^Max ${name} +\\S+ +(\\S+)`, 'm').exec(limits) ?? [];
   return /^\d+$/.test(hard) ? Number(hard) : Number.POSITIVE_INFINITY;
 }
 

@@ -18,7 +18,7 @@ export class NoSandboxError extends Error {
 }
 
 /** More than a whole grading can use, so that only the watchdog decides a verdict. */
-const cpuSeconds = 600;
+export const cpuSeconds = 600;
 /**
  * Limits how often one owner can reuse a sandbox, because its CPU limit counts from the start of
  * the process.

@@ -27,7 +27,7 @@ export function getAbortReason(error: unknown): { problem: RawProblem | null } |
   const cause = error instanceof PropertyFailure ? error.cause : error;
   if (cause instanceof SandboxUnavailableError)
     return { problem: cause.reason === 'over' ? null : createProblem('no-box', cause.message) };
-  if (cause instanceof SandboxLostError && cause.reason === 'starved')
+  if (cause instanceof SandboxLostError && ['starved', 'limited'].includes(cause.reason))
     return { problem: createProblem('overloaded', formatAsSentence(cause)) };
   return null;
 }
