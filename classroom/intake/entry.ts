@@ -47,7 +47,7 @@ const extensions: readonly (readonly [string, EntryKind])[] = [
  * commands.
  */
 export const systemFiles =
-  /^(?:\..*|~\$.*|Thumbs\.db|desktop\.ini|__MACOSX|node_modules|Icon\r|index\.html|assignment\.json|submission_metadata\.yml)$/i;
+  /^(?:\..*|~\$.*|Thumbs\.db|desktop\.ini|__MACOSX|lost\+found|node_modules|Icon\r|index\.html|assignment\.json|submission_metadata\.yml)$/i;
 
 /** Microsoft Teams puts these folders next to "Submitted files". */
 export const draftsFolderPattern =

@@ -19,7 +19,7 @@ export interface SideFile {
 const irrelevantFiles =
   /^(?:\.(?:_.*|DS_Store|localized|git\w*|keep|editorconfig|\w+(?:rc|ignore)(?:\.\w+)?|~lock.*)|~\$.*|thumbs\.db|desktop\.ini|Icon\r|package-lock\.json|tsconfig.*|.*\.(?:d\.ts|lock|map)|pnpm-lock\.yaml|biome\.json|license.*|assignment\.json|hand-in\.txt|submission_metadata\.yml)$/i;
 const irrelevantFolders =
-  /(?:^|\/)(?:node_modules|__MACOSX|dist|coverage|examples|feedback[^/]*|\.(?:git\w*|course(?:-progress|-bin)?|vscode|idea|cache|yarn|npm|devcontainer))(?:\/|$)/i;
+  /(?:^|\/)(?:node_modules|__MACOSX|lost\+found|dist|coverage|examples|feedback[^/]*|\.(?:git\w*|course(?:-progress|-bin)?|vscode|idea|cache|yarn|npm|devcontainer))(?:\/|$)/i;
 
 /** Returns whether a file or folder is known not to affect any grade. */
 export function isIrrelevantPath(path: string): boolean {
