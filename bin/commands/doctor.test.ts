@@ -35,12 +35,15 @@ it('grades a reference solution and names the sandbox it ran in', () => {
   expect(grading!.found).toContain(`"${sandbox!.found.split('.')[0]}"`);
 });
 
-it.runIf(findOnPath('prlimit'))("grades under hard limits that are lower than the sandbox's", () => {
-  const limits = ['--cpu=60', '--fsize=1000000', '--stack=4000000'];
-  const command = [...limits, process.execPath, builtFile('course.js'), 'doctor'];
-  const out = execFileSync('prlimit', command, { cwd: folder, encoding: 'utf8' });
-  expect(out).toMatch(/✓ grading/);
-});
+it.runIf(findOnPath('prlimit'))(
+  "grades under hard limits that are lower than the sandbox's",
+  () => {
+    const limits = ['--cpu=60', '--fsize=1000000', '--stack=4000000'];
+    const command = [...limits, process.execPath, builtFile('course.js'), 'doctor'];
+    const out = execFileSync('prlimit', command, { cwd: folder, encoding: 'utf8' });
+    expect(out).toMatch(/✓ grading/);
+  },
+);
 
 it.skipIf(process.platform === 'win32').each([
   [

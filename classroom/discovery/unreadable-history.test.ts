@@ -233,6 +233,56 @@ it('asks about late work if a damaged branch may have had it first', async () =>
   expect(await enroll()).toMatchObject(onHold(/shallow, damaged or too long/));
 });
 
+it('gives no zero if the work may be on a branch whose ref is empty', async () => {
+  gitOnDay(13, 'reset', '--hard', 'HEAD~2');
+  commit(9, { 'etcd/lease.ts': 'other;' });
+  cloneAndWrite({ 'refs/heads/desktop.ini': '[.ShellClassInfo]', 'refs/heads/main.lock': '' });
+  expect(await enroll()).toMatchObject({ status: 'not-submitted' });
+  writeFiles(inAda('.git'), { 'refs/heads/solution': '' });
+  expect(await enroll()).toMatchObject({ status: 'not-gradable' });
+});
+
+/** Runs a shell script before each git command. */
+function wrapGit(script: string): void {
+  const text = `#!/bin/sh\n${script}\nPATH='${process.env.PATH}' exec git "$@"`;
+  writeFileSync(join(root, 'git'), text, { mode: 0o755 });
+  vi.stubEnv('PATH', `${root}:${process.env.PATH}`);
+}
+
+it('reads an ordinary repository without the features of a newer git', async () => {
+  clone();
+  wrapGit(`grep -qs objectFormat config && exit 128
+case "$*" in *--no-object-names* | *%as*) exit 129 ;; esac`);
+  expect(await enroll()).toMatchObject(committedOn(12));
+});
+
+describe('a failure of this machine stops the run', () => {
+  it.each(['rev-list', 'cat-file'])('if git %s reports it', async (command) => {
+    clone();
+    wrapGit(`[ "$3" = ${command} ] && echo 'fatal: read: Input/output error' >&2 && exit 128`);
+    await expect(enroll()).rejects.toThrow(/git failed on this machine.*output error/);
+  });
+
+  it("if an archive's repository can't be unpacked", async () => {
+    await zip(readAll(repo, ''));
+    vi.stubEnv('TMPDIR', join(root, 'missing'));
+    await expect(enroll()).rejects.toMatchObject({ syscall: 'mkdtemp' });
+  });
+
+  it.for(['ada/timestamp.txt', 'ada/start/helper.ts', 'extensions.txt'])(
+    'if %s is forbidden',
+    async (path, context) => {
+      if (process.getuid?.() === 0) {
+        reportSkipped('No file is forbidden for root.');
+        context.skip();
+      }
+      copyFiles();
+      writeFileSync(join(dir, path), 'text', { mode: 0 });
+      await expect(enroll()).rejects.toMatchObject({ code: 'EACCES' });
+    },
+  );
+});
+
 it("doesn't take part of a folder's name for the path of other objects", async () => {
   const gitDir = inAda(`x\n${repo}/.git`);
   writeFiles(join(gitDir, '..'), { [file]: 'solved;' });

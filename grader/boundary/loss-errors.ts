@@ -50,6 +50,8 @@ const lossMessages = {
   ended: msg('your code terminated its own process'),
   memory: msg('your code crashed, most likely because it ran out of memory'),
   starved: msg('this machine is too busy to grade your code; save again when the load has dropped'),
-  limited: msg('a resource limit on this machine may have stopped your code; raise it and try again'),
+  limited: msg(
+    'a resource limit on this machine may have stopped your code; raise it and try again',
+  ),
   broken: msg("your code returned a value that the grader can't read"),
 };

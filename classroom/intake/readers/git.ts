@@ -135,7 +135,8 @@ function toProblem(
 ): Error {
   const { code, signal, stderr, timedOut, isMaxBuffer, shortMessage } = result;
   // A missing program is reported as EACCES if the PATH has a forbidden folder.
-  if (code === 'ENOENT' || code === 'EACCES') return new IntakeProblem("git isn't installed. Install it");
+  if (code === 'ENOENT' || code === 'EACCES')
+    return new IntakeProblem("git isn't installed. Install it");
   if (timedOut || isMaxBuffer) return new IntakeProblem(tooLargeMessage);
   const output = Buffer.from(stderr ?? '').toString('utf8');
   const message = escapeControlChars(output.trim().split('\n')[0]!, maxMessageLength);
@@ -148,7 +149,8 @@ function toProblem(
     );
   if (signal) return new IntakeInterrupted(`git was killed by ${signal}`);
   // One of git's subprocesses, such as index-pack, was killed, or memory ran out.
-  if (/ died of signal \d+|Out of memory|Cannot allocate/.test(message)) return new IntakeInterrupted(`git reported: ${message}`);
+  if (/ died of signal \d+|Out of memory|Cannot allocate/.test(message))
+    return new IntakeInterrupted(`git reported: ${message}`);
   if (/unknown repository extension/.test(message))
     return new IntakeProblem(
       /objectformat\s*$/.test(output)

@@ -65,7 +65,9 @@ async function listObjects(
       input,
     )) {
       isPartial ||= lines.some((line) => line.startsWith('?'));
-      const kept = lines.filter((line) => /^(?:commit |@)/.test(line) || ids.has(line.slice(0, line.indexOf(' '))));
+      const kept = lines.filter(
+        (line) => /^(?:commit |@)/.test(line) || ids.has(line.slice(0, line.indexOf(' '))),
+      );
       // Copy the lines, because a substring keeps the whole text in memory.
       if (kept.length > 0) log.push(Buffer.from(kept.join('\n')));
     }

@@ -29,15 +29,17 @@ export class SourceFolder {
   ) {}
 
   /** Lists the files in a tree, reading only what differs from the last one. Throws IntakeProblem. */
-  async list(tree: string): Promise<readonly SourceBlob[]> {
+  async list(tree: string, cache = new Map<string, Buffer>()): Promise<readonly SourceBlob[]> {
     if (tree === this.#id) return this.#files;
+    if (!cache.has(tree)) cache.set(tree, await readObject(this.git, tree));
     const files: SourceBlob[] = [];
     const names = new Set<string>();
     this.#pathCount = 1;
-    for (const [name, id] of parseTree(await readObject(this.git, tree), tree.length / 2)) {
+    for (const [name, id] of parseTree(cache.get(tree)!, tree.length / 2)) {
       let child = this.#children.get(name) ?? this.#createChild(name, id);
       if (!child) continue;
-      if (child instanceof SourceFolder) for (const file of await child.list(id)) files.push(file);
+      if (child instanceof SourceFolder)
+        for (const file of await child.list(id, cache)) files.push(file);
       else {
         if (child.id !== id) child = { path: child.path, id };
         files.push(child);
