@@ -67,5 +67,5 @@ function suggestPermissionFix(path: string): string {
   if (isWindows) return windowsAdvice.lockedFile;
   return isInUserOwnedDir(resolve(path))
     ? `Fix the permissions with ${getPermissionFixCommand(resolve(path))}`
-    : 'Choose a directory that you own';
+    : 'Ask its owner for access, or choose a directory that you own';
 }

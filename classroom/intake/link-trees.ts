@@ -1,6 +1,7 @@
-import { readdirSync, statSync, symlinkSync } from 'node:fs';
+import { readdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createTempFolder } from '../../platform/index.ts';
+import { fileExists } from '../store/missing-file.ts';
 
 /**
  * Returns a temporary directory with links to a class's stored submissions, which never change. New
@@ -8,7 +9,7 @@ import { createTempFolder } from '../../platform/index.ts';
  */
 export function linkTrees(trees: string): string {
   const links = createTempFolder('course-submissions-');
-  for (const tree of statSync(trees, { throwIfNoEntry: false }) ? readdirSync(trees) : [])
+  for (const tree of fileExists(trees) ? readdirSync(trees) : [])
     symlinkSync(resolve(trees, tree), join(links, tree), 'junction');
   return links;
 }

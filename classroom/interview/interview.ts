@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { AuthorError, type Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
@@ -14,6 +13,7 @@ import type { OpenedClass } from '../opened-class.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { readWeekInputs } from '../setup/graded-inputs.ts';
 import { readSavedCopy } from '../setup/input-files.ts';
+import { fileExists } from '../store/missing-file.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { renderInterviewPage, type Sheet } from './interview-page.ts';
 
@@ -117,7 +117,7 @@ export class Interviews {
   private async readFiles({ job }: GradebookCell): Promise<Sheet['files']> {
     const { course } = this;
     const { root, file } = await course.locateSubmittedFile(job!);
-    if (!statSync(join(root, file), { throwIfNoEntry: false }))
+    if (!fileExists(join(root, file)))
       throw new ClassInputError(
         `The class's copy of a submitted file is missing: ${join(root, file)}`,
         `Copy the whole folder, or grade it again: npx course class grade --out ${course.out}`,
@@ -128,7 +128,7 @@ export class Interviews {
 
   private describeMissingQuestions(exercise: string): string[] {
     const notes: string[] = [];
-    if (this.answerKeysDir && !statSync(this.answerKeysDir, { throwIfNoEntry: false }))
+    if (this.answerKeysDir && !fileExists(this.answerKeysDir))
       notes.push(`${this.answerKeysDir} is missing, so any questions in it weren't used.`);
     if (!this.questions.has(exercise))
       notes.push(`${exercise} has no written questions, so the sheet only has the general ones.`);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { assertBadPath } from '../intake/intake-problem.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
+import { fileExists } from '../store/missing-file.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { recordDownload } from './copied-work.ts';
 import { saveWallTimes } from './download-times.ts';
@@ -38,7 +39,7 @@ export async function openDownload(
   const hash = await hashArchive(archive).catch(({ code }) => {
     throw new ClassInputError(`Can't read ${archive} (${code}).`, 'Check the path.');
   });
-  const isUnpacked = exists(downloadFolder(out, hash));
+  const isUnpacked = fileExists(downloadFolder(out, hash));
   const folder = downloadFolder(isUnpacked ? out : getUnpackRoot(), hash);
   if (!isUnpacked) saveWallTimes(folder, await unpack(archive, folder, print));
   await recordDownload(archive, folder);
@@ -49,7 +50,7 @@ export async function openDownload(
 export function findGradedFolder({ out, submissions, download }: ClassSetup): string {
   if (!download) return submissions;
   const folder = downloadFolder(out, download.hash);
-  return exists(folder) ? findSubmissionsRoot(folder, download.path) : folder;
+  return fileExists(folder) ? findSubmissionsRoot(folder, download.path) : folder;
 }
 
 /**
@@ -63,10 +64,10 @@ export async function findSavedDownload(
   const { submissions: path, download } = setup;
   if (!download) return undefined;
   const saved = { path, dir: findGradedFolder(setup), download };
-  if (!exists(path)) return !isRequested && exists(saved.dir) ? saved : undefined;
+  if (!fileExists(path)) return !isRequested && fileExists(saved.dir) ? saved : undefined;
   if (!download.declined || download.declined !== (await hashIfPresent(download.path)))
     return undefined;
-  if (exists(saved.dir)) return saved;
+  if (fileExists(saved.dir)) return saved;
   throw new ClassInputError(
     `${download.path} is another week's, and this week's copy in ${saved.dir} is gone.`,
     "Download this week's submissions again, and pass that file.",
@@ -83,19 +84,9 @@ function hashIfPresent(path: string): Promise<string | undefined> {
   return hashArchive(path).catch((error: unknown) => void assertBadPath(error));
 }
 
-/** Unlike `existsSync`, this throws if it can't tell. */
-function exists(path: string): boolean {
-  try {
-    return Boolean(statSync(path));
-  } catch (error) {
-    assertBadPath(error);
-    return false;
-  }
-}
-
 /** Returns true for a folder and false for an archive. Throws ClassInputError for anything else. */
 export function isFolder(path: string): boolean {
-  if (!exists(path))
+  if (!fileExists(path))
     throw new ClassInputError(
       `There is no ${isArchive(path) ? 'file' : 'folder'} ${path}.`,
       'Pass the download, or a folder with one entry per student.',
