@@ -58,7 +58,7 @@ it('suggests chown on the topmost foreign directory if no directory is given', o
 it('never suggests taking ownership of a system directory', onlyAsRoot, () => {
   const error = Object.assign(new Error('denied'), { code: 'EACCES', path: '/usr/results' });
   const description = asUnprivilegedUser(() => describeSystemError(error));
-  expect(description).toContain('Choose a directory that you own');
+  expect(description).toContain('choose a directory that you own');
   expect(description).not.toContain('chown');
 });
 
