@@ -187,10 +187,11 @@ export class CourseClass extends AdjustableClass {
    */
   async enrollAdditions(
     add: () => Promise<void>,
+    mergedCopy?: CourseClass,
   ): Promise<EnrolledAdditions & { assignment: Assignment }> {
     const { readSavedInputs } = await import('./setup/saved-inputs.ts');
     const { enrollAdditions } = await import('./enroll-additions.ts');
-    const inputs = await readSavedInputs(this, this.catalog);
+    const inputs = await readSavedInputs(this, this.catalog, mergedCopy);
     const before = await this.gradebook();
     await add();
     await this.saveBaselineGrades(before);

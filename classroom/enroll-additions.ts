@@ -1,6 +1,10 @@
 import { dirname } from 'node:path';
 import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
+import type {
+  ClassSubmissions,
+  LearnerSubmissions,
+  LoadedAttempt,
+} from './discovery/class-submissions.ts';
 import { describeOlderAddition } from './discovery/list-notes.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
 import { listTakenFrom, rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
@@ -9,8 +13,10 @@ import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
 import { collectEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
+import { restoreCells } from './setup/saved-roster.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
+import { isLate } from './unparsed/grade-issues.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */
 export interface EnrolledAdditions {
@@ -45,12 +51,16 @@ export async function enrollAdditions(
     works.some(({ learner, job }) => learner === person.id && job !== null);
   if (changed.some(lacksEarlierWork)) throw olderClassError(dirname(trees));
 
+  await saveAskedCells(data, inputs, findings.questions);
+
   // Undated work has its student's time, which the addition is about to change.
   const times = new Map(learners.map(({ id, submittedMs }) => [id, submittedMs]));
   const enrolled = works.map((one) => ({
     ...one,
     submittedMs: one.submittedMs ?? times.get(one.learner) ?? null,
   }));
+  const isReplaced = (id: string, question: Question): boolean =>
+    changed.some((one) => one.person.id === id && canRecheck(question, one, submitted, inputs));
   const options = { ...inputs, data, enrolled, takenFrom: listTakenFrom(stored.uploads) };
   const rows = await keepResults(await createRows(changed, assignment), changed, options);
   await store.queue.put(rows.jobs);
@@ -64,7 +74,7 @@ export async function enrollAdditions(
     await data.facts.set('evidence', [...evidence]);
     await saveUploadHistory(data, changed, stored.uploads);
     const asked = (await data.facts.get('questions')) ?? [];
-    await saveQuestions(data, replaceQuestions(asked, findings.questions, changed));
+    await saveQuestions(data, replaceQuestions(asked, findings.questions, isReplaced));
   });
   const notes = [
     ...changed.flatMap(describeOlderAddition),
@@ -82,18 +92,39 @@ function hasNewAdditions({ attempts, history }: LearnerSubmissions): boolean {
   return format(attempts) !== format(history?.uploads ?? []);
 }
 
-/** Takes the `current` questions for the changed students, and the `asked` ones for the others. */
+/** An open question must not depend on the teacher's file. */
+async function saveAskedCells(
+  { facts }: ClassStore['data'],
+  { roster }: ReadClassOptions,
+  questions: readonly Question[],
+): Promise<void> {
+  if (!roster) return;
+  const setup = (await facts.get('set-up'))!;
+  const columns = new Set(questions.map(({ subject }) => subject));
+  await facts.set('set-up', { ...setup, roster: restoreCells(setup.roster!, roster, columns) });
+}
+
+/** Stored uploads lack the files around them, and don't say which teammate handed them in. */
+function canRecheck(
+  { about, subject }: Question,
+  learner: LearnerSubmissions,
+  { unparsed }: ClassSubmissions,
+  { assignment }: ReadClassOptions,
+): boolean {
+  const { attempts, isRestored } = learner;
+  if (!isRestored) return true;
+  if (about !== 'unread' || !subject) return about !== 'groups';
+  if (unparsed.some((one) => one.origin === 'roster' && one.subject === subject)) return true;
+  // Work that's on time settles why there was none.
+  return attempts.length > 0 && attempts.every((one) => one.origin) && !isLate(learner, assignment);
+}
+
+/** Takes the `current` questions where `isReplaced`, and otherwise the `asked` ones. */
 function replaceQuestions(
   asked: readonly Question[],
   current: readonly Question[],
-  changed: readonly LearnerSubmissions[],
+  isReplaced: (id: string, question: Question) => boolean,
 ): Question[] {
-  const isReplaced = (id: string, { about }: Question): boolean => {
-    const learner = changed.find(({ person }) => person.id === id);
-    // A question about the other files in an entry stays open if that entry can't be read again.
-    const isRestored = !learner?.submissions.length && learner?.attempts.some((one) => !one.origin);
-    return learner !== undefined && !(isRestored && about === 'unread');
-  };
   const isIn = (questions: readonly Question[], { text, learners }: Question): boolean =>
     learners.length > 1 &&
     questions.some((one) => one.text === text && `${one.learners}` === `${learners}`);

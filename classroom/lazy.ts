@@ -72,7 +72,7 @@ export async function prepareRun(
   request: RunRequest,
   catalog: readonly Exercise[],
 ): Promise<ClassRun> {
-  return (await import('./setup/class-run.ts')).ClassRun.prepare(request, catalog, readRoster);
+  return (await import('./setup/class-run.ts')).ClassRun.prepare(request, catalog);
 }
 
 /** Opens a colleague's copy of a class without changing it. Throws ClassInputError. */
@@ -124,9 +124,6 @@ export async function readAssignment(
 export const copyForLearners = lazy(
   async () => (await import('./assignment/copy-for-learners.ts')).copyForLearners,
 );
-
-/** Reads a roster for an assignment. Throws ClassInputError. */
-export const readRoster = lazy(async () => (await import('./assignment/roster.ts')).readRoster);
 
 /** Reads what a class was graded with, for `checkStaleness`. */
 export const readGradedInputs = lazy(

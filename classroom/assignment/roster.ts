@@ -60,7 +60,7 @@ const standardColumns = [
 ];
 
 /** The parts of an assignment that a roster's meaning depends on. */
-type RosterRules = DateRules & { readonly title?: string };
+export type RosterRules = DateRules & { readonly title?: string };
 
 /** Reads the roster in a text file or a workbook. Throws ClassInputError. */
 export async function readRoster(

@@ -1,4 +1,5 @@
 import type { Answers } from '../assignment/answers.ts';
+import type { Question } from '../gradebook/questions.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
@@ -70,6 +71,8 @@ export interface LearnerSubmissions extends MatchedLearner {
   readonly claim?: LearnerHistory['claim'];
   /** Files that came with the attempts but aren't graded. */
   readonly sideFiles: readonly SideFile[];
+  /** True if the attempts come from the store, because the entries are gone or have changed. */
+  readonly isRestored?: boolean;
 }
 
 /** Returns the time of each of a student's attempts. */
@@ -117,4 +120,6 @@ export interface ClassSubmissions {
   /** True if the groups were inferred to be sections. */
   readonly assumesSections: boolean;
   readonly answers: Answers;
+  /** The last run's questions, under this run's student ids. */
+  readonly asked?: readonly Question[] | undefined;
 }

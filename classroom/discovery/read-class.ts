@@ -1,5 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { applyManualExtensions, getActiveExtensions } from '../gradebook/extensions.ts';
+import type { Question } from '../gradebook/questions.ts';
 import type { Owner } from '../people/identity.ts';
 import { RosterChange, readStoredPeople, type StoredPeople } from '../people/roster-change.ts';
 import type { ManualExtension } from '../store/adjustments.ts';
@@ -16,6 +17,7 @@ export interface StoredClass {
   readonly people: StoredPeople;
   readonly uploads: UploadHistory;
   readonly extensions: readonly ManualExtension[];
+  readonly questions: readonly Question[];
 }
 
 export async function loadStoredClass(store: ClassStore, trees: string): Promise<StoredClass> {
@@ -23,6 +25,7 @@ export async function loadStoredClass(store: ClassStore, trees: string): Promise
     people: await readStoredPeople(store.data),
     uploads: await loadUploadHistory(store, trees),
     extensions: await store.data.adjustments.list('extensions'),
+    questions: (await store.data.facts.get('questions')) ?? [],
   };
 }
 
@@ -62,8 +65,12 @@ export async function readClass(
     getStoredTime,
   );
   const extensions = getActiveExtensions(change.follow('extensions', stored?.extensions ?? []));
+  const asked = (options.relation === 'replacement' ? [] : stored?.questions)?.map((question) => ({
+    ...question,
+    learners: question.learners.map((id) => change.getCurrentId(id)),
+  }));
   const findings = change.addFindings(
-    listFindings(applyManualExtensions(submitted, extensions), assignment),
+    listFindings(applyManualExtensions({ ...submitted, asked }, extensions), assignment),
     assignment.exercises.map(({ exercise }) => exercise.id),
     listOwnersOfUnusedWork(history, submitted),
   );

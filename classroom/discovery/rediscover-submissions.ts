@@ -65,6 +65,7 @@ async function discoverIfPossible(
   try {
     return existsSync(options.dir) ? await discoverSubmissions(options, assignment) : null;
   } catch (error) {
+    // The folder may hold anything by now. The questions that it raised stay open.
     if (error instanceof ClassInputError) return null;
     throw error;
   }
@@ -109,5 +110,5 @@ function restoreLearner(
   const row = roster?.find((one) => one.id === id) ?? { submittedMs: null, entry: id };
   const person = { ...row, id, name, email, group, extension, excused };
   const noEntries = { submissions: [], matchReasons: [], possibleMatches: [], sideFiles: [] };
-  return { ...noEntries, person, inRoster, attempts };
+  return { ...noEntries, person, inRoster, attempts, isRestored: true };
 }

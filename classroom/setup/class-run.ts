@@ -14,8 +14,8 @@ import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { readRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import type { RosterFile } from '../assignment/roster-sheet.ts';
 import type { CourseClass } from '../class.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
 import type { Findings } from '../discovery/findings.ts';
@@ -46,6 +46,7 @@ import {
 import { emptyRosterCopies, findRosterCopies, isSavedWhole } from './roster-copies.ts';
 import { checkGroups, checkRosterPath } from './run-checks.ts';
 import type { RunRequest } from './run-request.ts';
+import { readSavedRoster } from './saved-roster.ts';
 import {
   downloadFolder,
   findSavedDownload,
@@ -54,12 +55,6 @@ import {
   type SubmissionsLocation,
 } from './submissions.ts';
 import { trimRoster } from './trim-roster.ts';
-
-type ReadRoster = (
-  file: RosterFile,
-  assignment: Assignment,
-  answers: Answers,
-) => Promise<RosterLearner[]>;
 
 /**
  * The inputs for one run of `class grade`: the submissions, roster, assignment and the teacher's
@@ -81,11 +76,7 @@ export class ClassRun {
   readonly #savedSetup: ClassSetup | undefined;
 
   /** Combines the request with the saved setup and reads the inputs. Throws ClassInputError. */
-  static async prepare(
-    request: RunRequest,
-    catalog: readonly Exercise[],
-    readRoster: ReadRoster,
-  ): Promise<ClassRun> {
+  static async prepare(request: RunRequest, catalog: readonly Exercise[]): Promise<ClassRun> {
     rejectConflicts(new Answers(request.answer).list());
     const previous = await loadPreviousRun(request.out, request);
     if (!previous?.inputs) rejectSavedAnswers(request);
@@ -94,7 +85,7 @@ export class ClassRun {
       : null;
     const run = new ClassRun(request, catalog, previous && { ...previous, inputs });
     try {
-      await run.#read(readRoster);
+      await run.#read();
       return run;
     } catch (error) {
       run.close();
@@ -209,7 +200,7 @@ export class ClassRun {
     if (this.#tempFolder) removeTempFolder(this.#tempFolder);
   }
 
-  async #read(readRoster: ReadRoster): Promise<void> {
+  async #read(): Promise<void> {
     const readAssignmentAndRoster = async () => {
       this.#assignmentFile = chooseAssignment(
         this.request.assignment,
@@ -221,7 +212,10 @@ export class ClassRun {
       this.assignment = omitNewerExercises(parsed, this.#assignmentFile, this.previous);
       this.#omittedCount = parsed.exercises.length - this.assignment.exercises.length;
       const file = this.#rosterFile;
-      this.#roster = file ? await readRoster(file, this.assignment, this.#answers) : null;
+      if (!file) return;
+      this.#roster = file.trimmed
+        ? await readSavedRoster({ setup: this.#savedSetup!, rules: this.assignment }, this.#answers)
+        : await readRoster(file, this.assignment, this.#answers);
     };
     await this.#findSubmissions();
     await readAssignmentAndRoster();
@@ -314,7 +308,7 @@ export class ClassRun {
   async #toSetup(found: EnrollmentData): Promise<ClassSetup> {
     const [file, assignment] = [this.#rosterFile, this.#assignmentFile];
     const roster =
-      !file || file.trimmed || isSavedWhole(file, this.#savedSetup)
+      !file || isSavedWhole(file, this.#savedSetup)
         ? file
         : await trimRoster(file, this.#roster!, found, this.assignment, this.#answers);
     return {

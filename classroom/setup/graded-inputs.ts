@@ -1,5 +1,6 @@
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
+import type { Question } from '../gradebook/questions.ts';
 import type { Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
@@ -24,6 +25,7 @@ export interface GradedInputs extends WeekInputs {
   readonly learners: readonly StoredLearner[];
   readonly works: readonly StoredWork[];
   readonly decisions: readonly Decision[];
+  readonly questions: readonly Question[];
   /** The suites' hashes. Added work may have been graded with a newer suite than the rest. */
   readonly suites: readonly { readonly exercise: string; readonly suite: string }[];
 }
@@ -68,6 +70,7 @@ export async function readGradedInputs(
     ...week,
     learners: await data.learners(),
     decisions: await data.adjustments.list('decisions'),
+    questions: (await data.facts.get('questions')) ?? [],
     works: await data.works(),
     suites: await data.listSuites(),
   };

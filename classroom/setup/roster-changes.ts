@@ -39,13 +39,14 @@ export async function listRosterEdits(
   otherWeeks: readonly WeekInputs[],
   use: GradeUse = {},
 ): Promise<RosterEdit[]> {
-  const before = await readSavedRoster(inputs);
   const now = await parseForWeek(inputs, { path: shortenPath(inputs.setup.roster!.path), bytes });
+  const readSaved = (week: WeekInputs) => readSavedRoster(week, undefined, now);
+  const before = await readSaved(inputs);
   const [findBefore, findNow] = [createFinder(before), createFinder(now)];
   const others = await Promise.all(
     otherWeeks
       .filter(({ setup }) => setup.roster?.path === inputs.setup.roster!.path)
-      .map(async (week) => ({ week, find: createFinder(await readSavedRoster(week)) })),
+      .map(async (week) => ({ week, find: createFinder(await readSaved(week)) })),
   );
   // Whoever had joined or left by an earlier week had also done so by this one.
   const later = others.filter(({ week }) => isLaterWeek(week, inputs));
@@ -169,6 +170,7 @@ function createComparer(
     );
     const notes = (row.rosterNotes ?? []).filter(({ kind }) => kind !== 'uncalculated');
     const matters = (label: string, text: string) =>
+      inputs.questions.some((one) => one.subject === label && one.learners.includes(id)) ||
       couldAffectGrade(label, text, answers, isLate || own.length === 0);
     const cells = Object.entries(row.unparsedCells ?? {}).filter(
       ([label, text]) => columns.has(label) && matters(label, text),

@@ -1,3 +1,4 @@
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
@@ -5,19 +6,22 @@ import { checkSuites } from '../assignment/check-suites.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { olderClassError } from '../store/migration/unsaved-setup.ts';
+import { ignoreMissing } from '../store/missing-file.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import { readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy } from './input-files.ts';
-import { readSavedRoster } from './saved-roster.ts';
+import { readCurrentRoster, readSavedRoster } from './saved-roster.ts';
 import { findGradedFolder } from './submissions.ts';
 
 /**
  * Returns the inputs of a class's last run from its own copies, whatever has happened to the
- * teacher's files since. Throws ClassInputError.
+ * teacher's files since. A colleague's `copy` may have remarks that this class left out. Throws
+ * ClassInputError.
  */
 export async function readSavedInputs(
   { store: { data }, out }: OpenedClass,
   catalog: readonly Exercise[],
+  copy?: OpenedClass,
 ): Promise<ReadClassOptions> {
   const inputs = await readWeekInputs(data, out);
   if (!inputs) throw olderClassError(out);
@@ -31,10 +35,16 @@ export async function readSavedInputs(
   const assignment = { ...parsed, exercises };
   await checkSuites(assignment, catalog);
   const answers = new Answers(setup.answers);
+  const versions = await readCurrentRoster(inputs);
+  const theirs = copy && (await readWeekInputs(copy.store.data));
+  if (theirs?.setup.roster) versions.push(...(await readSavedRoster(theirs, undefined, [])));
+  const dir = findGradedFolder(setup);
+  // An unreadable folder must stop the command before it adds anything.
+  await readdir(dir).catch(ignoreMissing);
   return {
-    dir: findGradedFolder(setup),
+    dir,
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
-    roster: setup.roster && (await readSavedRoster(inputs, answers)),
+    roster: setup.roster && (await readSavedRoster(inputs, answers, versions)),
     groups: await data.facts.get('groups'),
     trees: join(out, 'submissions'),
     assignment,

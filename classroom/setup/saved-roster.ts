@@ -1,10 +1,12 @@
 import { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { readRoster } from '../assignment/roster.ts';
+import { type RosterRules, readRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { WeekInputs } from './graded-inputs.ts';
 import { type InputFile, readSavedCopy, readSavedFile } from './input-files.ts';
+
+type Week = Pick<WeekInputs, 'setup'> & { readonly rules: RosterRules };
 
 /** Identifies a cell that the class's copy of the roster leaves out. */
 export function hashCell(id: string, column: string, text: string): string {
@@ -13,40 +15,49 @@ export function hashCell(id: string, column: string, text: string): string {
 
 /**
  * Parses the roster that a week was graded with. Remarks that the class's copy leaves out are
- * restored from the teacher's file, if it still has them. Throws ClassInputError.
+ * restored from `versions`, or else from the teacher's file. Throws ClassInputError.
  */
 export async function readSavedRoster(
-  week: WeekInputs,
+  week: Week,
   answers?: Answers,
+  versions?: readonly RosterLearner[],
 ): Promise<RosterLearner[]> {
-  const saved = week.setup.roster!;
-  const roster = await parseForWeek(week, readSavedCopy(saved), answers);
-  const omitted = new Set(saved.trimmed?.omitted);
-  if (omitted.size === 0) return roster;
-  const current = new Map((await readCurrentRoster(week)).map((row) => [row.id, row]));
-  return roster.map((row) => {
-    const cells = Object.entries(current.get(row.id)?.unparsedCells ?? {}).filter(
-      ([column, text]) => omitted.has(hashCell(row.id, column, text)),
-    );
-    return { ...row, unparsedCells: { ...row.unparsedCells, ...Object.fromEntries(cells) } };
-  });
+  const saved = restoreCells(week.setup.roster!, versions ?? (await readCurrentRoster(week)));
+  return parseForWeek(week, readSavedCopy(saved), answers);
+}
+
+/** Puts the omitted cells that `rows` have back into a class's copy, by default in all columns. */
+export function restoreCells<File extends Pick<InputFile, 'trimmed'>>(
+  file: File,
+  rows: readonly RosterLearner[],
+  columns?: ReadonlySet<string | undefined>,
+): File {
+  if (!file.trimmed) return file;
+  const [omitted, extras] = [new Set(file.trimmed.omitted), [...file.trimmed.extras]];
+  for (const { id, unparsedCells = {} } of rows)
+    for (const [column, text] of Object.entries(unparsedCells))
+      if ((!columns || columns.has(column)) && omitted.delete(hashCell(id, column, text)))
+        extras.push({ id, cells: [[column, text]], notes: [] });
+  return { ...file, trimmed: { ...file.trimmed, extras, omitted: [...omitted] } };
 }
 
 /** Parses a version of a week's roster as that week would. Throws ClassInputError. */
 export function parseForWeek(
-  { setup, rules }: WeekInputs,
+  { setup, rules }: Week,
   file: InputFile,
   answers: Answers = new Answers(setup.answers),
 ): Promise<RosterLearner[]> {
   return readRoster({ ...file, sheet: setup.roster!.sheet }, rules, answers);
 }
 
-async function readCurrentRoster(week: WeekInputs): Promise<RosterLearner[]> {
-  try {
-    const file = readSavedFile({ ...week.setup.roster!, declined: undefined }, 'roster');
-    return await parseForWeek(week, file);
-  } catch (error) {
-    if (error instanceof ClassInputError) return [];
+/** Reads the teacher's file, if the class's copy leaves anything out. Throws ClassInputError. */
+export async function readCurrentRoster(week: Week): Promise<RosterLearner[]> {
+  const saved = week.setup.roster;
+  if (!saved?.trimmed?.omitted.length) return [];
+  const file = readSavedFile({ ...saved, declined: undefined }, 'roster');
+  return parseForWeek(week, file).catch((error: unknown) => {
+    // A file that has moved on to another week doesn't have to be valid for this one.
+    if (saved.declined && error instanceof ClassInputError) return [];
     throw error;
-  }
+  });
 }

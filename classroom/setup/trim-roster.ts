@@ -18,7 +18,7 @@ import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
 import { quoteCsvCell } from '../tables/format-csv.ts';
 import { listRelevantColumns } from '../unparsed/needed-columns.ts';
 import { hashOriginal, type RosterInput } from './input-files.ts';
-import { hashCell } from './saved-roster.ts';
+import { hashCell, restoreCells } from './saved-roster.ts';
 
 /** These headers identify a Moodle worksheet, but nothing reads the marks below them. */
 const markKinds: readonly ColumnKind[] = ['grade', 'highestGrade', 'graded', 'scale', 'comments'];
@@ -36,6 +36,7 @@ export async function trimRoster(
     ...findings.questions.flatMap(({ subject }) => subject ?? []),
     ...columns.needed,
   ]);
+  if (file.trimmed) return restoreCells(file, roster, needed);
   const neededCells = roster.map(
     ({ unparsedCells = {} }) =>
       new Map(Object.entries(unparsedCells).filter(([column]) => needed.has(column))),

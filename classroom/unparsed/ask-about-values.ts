@@ -8,6 +8,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
+import { formatLearner } from '../discovery/format-learner.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
@@ -114,11 +115,25 @@ function listFindings(submissions: ClassSubmissions, assignment: Assignment): Va
       const linked = listLinkedLearners(candidate, byId).map(([meaning, learner]) => {
         return { value, learner, offers: [meaning] };
       });
-      return [...linked, ...evaluateCandidate(candidate, submissions)].filter(
-        (one) => !one.learner.person.excused,
-      );
+      const found: ValueFinding[] = [...linked, ...evaluateCandidate(candidate, submissions)];
+      // Other students' work and values can make this one look ordinary, but that's no answer.
+      if (found.length === 0 && wasAsked(candidate, submissions)) {
+        const alone = profileColumn([value], submitterIds, learners.length);
+        found.push(...evaluateCandidate({ ...candidate, column: alone }, submissions));
+      }
+      return found.filter((one) => !one.learner.person.excused);
     });
   });
+}
+
+/** A long question doesn't quote every student's value, so the others' count as unchanged. */
+function wasAsked({ value, learner }: Candidate, { asked = [] }: ClassSubmissions): boolean {
+  const prefix = `${formatLearner(learner)} has `;
+  return asked
+    .filter(
+      ({ subject, learners }) => subject === value.subject && learners.includes(value.learner),
+    )
+    .some(({ text }) => text.includes(prefix + describeValue(value)) || !text.includes(prefix));
 }
 
 /**
