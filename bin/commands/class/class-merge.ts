@@ -43,7 +43,7 @@ async function mergeCopy(
   let plan = await merge.plan();
   let code: ExitCode = exitCode.success;
   if (plan.needsEnrollment) {
-    code = await gradeAdditions(course, { sandbox }, () => merge.apply());
+    code = await gradeAdditions(course, { sandbox }, () => merge.apply(), copy);
     // If the colleague chose added work as the attempt that counts, it only has a number now.
     plan = await merge.plan();
   }

@@ -16,9 +16,10 @@ export async function gradeAdditions(
   course: CourseClass,
   options: GradingOptions,
   add: () => Promise<void>,
+  mergedCopy?: CourseClass,
 ): Promise<ExitCode> {
   await requireGrader(options.sandbox);
-  const { assignment, ids, notes } = await course.enrollAdditions(add);
+  const { assignment, ids, notes } = await course.enrollAdditions(add, mergedCopy);
   if (!(await gradeSubmissions(course, assignment, { ...options, retry: false })))
     return exitCode.notPassed;
   await printGradeChanges(course, false);
