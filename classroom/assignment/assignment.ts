@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type ScoringMode, scoringModes } from '../../grader/index.ts';
 import { sum } from '../../platform/index.ts';
+import { fileExists } from '../store/missing-file.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
@@ -251,7 +251,7 @@ function findExercise(id: string, catalog: readonly Exercise[], path: string): E
 
 function resolveAnswerKeysDir(folder: string, path: string, canBeMissing: boolean): string {
   const dir = resolve(dirname(path), folder);
-  if (canBeMissing || existsSync(dir)) return dir;
+  if (canBeMissing || fileExists(dir)) return dir;
   throw new ClassInputError(
     `${path}: answerKeys points to ${dir}, which doesn't exist.`,
     'Set it to a folder that contains <component>/<exercise>/suite.test.ts, relative to the assignment file.',
@@ -261,7 +261,7 @@ function resolveAnswerKeysDir(folder: string, path: string, canBeMissing: boolea
 /** Switches to the custom answer key for an exercise, if there is one. */
 function withCustomAnswerKey(assigned: AssignedExercise, answerKeysDir: string): AssignedExercise {
   const answerKey = join(answerKeysDir, assigned.exercise.id);
-  if (!existsSync(join(answerKey, secretFiles.suite))) return assigned;
+  if (!fileExists(join(answerKey, secretFiles.suite))) return assigned;
   return { ...assigned, hasCustomSuite: true, exercise: { ...assigned.exercise, answerKey } };
 }
 

@@ -17,6 +17,7 @@ export async function checkSuites(
       const builtInKey = catalog.find(({ id }) => id === exercise.id)?.answerKey;
       // A built-in suite that fails to load is our bug, not the teacher's.
       if (builtInKey === exercise.answerKey) throw error;
+      if ((error as NodeJS.ErrnoException).syscall) throw error;
       throw new ClassInputError(
         `Your custom suite for ${exercise.id} failed to load: ${describeLoadError(error as Error)}`,
         `Fix ${join(exercise.answerKey, secretFiles.suite)}, then run the same command again. Nothing was graded.`,

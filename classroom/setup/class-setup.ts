@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import { TrimmedSchema } from '../assignment/roster-sheet.ts';
@@ -49,7 +49,7 @@ export type ClassSetup = Readonly<v.InferOutput<typeof ClassSetupSchema>>;
 export function relocateSetup(setup: ClassSetup, out: string): ClassSetup {
   const relocate = (path: string) => {
     const moved = resolve(out, relative(setup.out, path));
-    return existsSync(moved) ? moved : path;
+    return existsSync(moved) || isOutOfReach(path) ? moved : path;
   };
   const { submissions, download, roster, assignment } = setup;
   return {
@@ -60,4 +60,13 @@ export function relocateSetup(setup: ClassSetup, out: string): ClassSetup {
     roster: roster && { ...roster, path: relocate(roster.path) },
     assignment: assignment && { ...assignment, path: relocate(assignment.path) },
   };
+}
+
+/** A colleague's copy has to do without the files in the teacher's private folders. */
+function isOutOfReach(path: string): boolean {
+  try {
+    return !statSync(path);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EACCES';
+  }
 }

@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { quoteShellArg } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -6,6 +6,7 @@ import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import type { Addition } from '../store/adjustments.ts';
+import { fileExists } from '../store/missing-file.ts';
 import { shortenPath } from './input-files.ts';
 import { hashArchive, hashStream, shortHashLength } from './unpack.ts';
 
@@ -15,7 +16,7 @@ const getManifestPath = (folder: string) =>
 /** Records the hashes of the work in a download, to tell it from files that are copied in later. */
 export async function recordDownload(archive: string, folder: string): Promise<void> {
   const manifest = getManifestPath(folder);
-  if (existsSync(manifest)) return;
+  if (fileExists(manifest)) return;
   const hashes: string[] = [];
   for await (const entry of readArchiveEntries(archive)) {
     if (entry.kind !== 'file' || getFileKind(entry.name.toString()) === 'unknown') continue;
@@ -38,7 +39,7 @@ export async function assertNoCopiedWork(
   newDir: string,
   additions: readonly Addition[],
 ): Promise<void> {
-  if (!existsSync(folder)) return;
+  if (!fileExists(folder)) return;
   const known = new Set(
     additions.flatMap(({ work }) => [
       work!.source,
@@ -64,12 +65,12 @@ async function listCopiedFiles(folder: string, archive: string): Promise<string[
   // Older versions recorded nothing. If the archive is gone too, the only clue is that a file was
   // written well after the others.
   if (
-    !existsSync(manifest) &&
-    existsSync(archive) &&
+    !fileExists(manifest) &&
+    fileExists(archive) &&
     (await hashArchive(archive)) === basename(folder)
   )
     await recordDownload(archive, folder);
-  if (existsSync(manifest))
+  if (fileExists(manifest))
     return filterUnknown(files, new Set(readFileSync(manifest, 'utf8').split('\n')));
   const times = files.map((path) => lstatSync(encodePath(path)).ctimeMs);
   const unpackedMs = times.reduce((a, b) => Math.min(a, b), Infinity);

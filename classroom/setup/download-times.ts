@@ -2,10 +2,11 @@
 // assignment may be inside the download, or be edited later. So they're unpacked as UTC, and adjusted
 // once the zone is known.
 
-import { existsSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { wallClockToEpochMs } from '../assignment/time-zone.ts';
+import { fileExists } from '../store/missing-file.ts';
 
 /** Paths in an unpacked download, as latin1 strings, with their local times encoded as if in UTC. */
 export type WallTimes = readonly (readonly [path: string, wallMs: number])[];
@@ -19,7 +20,7 @@ export function saveWallTimes(folder: string, times: WallTimes, zone = 'UTC'): v
 
 /** Reads an unpacked download's times in `zone`. Files that have changed since keep theirs. */
 export function applyTimeZone(folder: string, zone: string): void {
-  if (!existsSync(getRecordPath(folder))) return;
+  if (!fileExists(getRecordPath(folder))) return;
   const saved: { zone: string; times: WallTimes } = JSON.parse(
     readFileSync(getRecordPath(folder), 'utf8'),
   );
@@ -31,7 +32,8 @@ export function applyTimeZone(folder: string, zone: string): void {
     ];
     for (const [name] of entries) {
       const path = Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(name, 'latin1')]);
-      if (existsSync(path) && statSync(path).mtimeMs === oldMs) utimesSync(path, time, time);
+      if (statSync(path, { throwIfNoEntry: false })?.mtimeMs === oldMs)
+        utimesSync(path, time, time);
     }
   }
   saveWallTimes(folder, saved.times, zone);

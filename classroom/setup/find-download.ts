@@ -71,8 +71,9 @@ async function listShallowNames(path: string): Promise<string[]> {
       bytes += size;
       if (names.size > 100 || bytes > 2 ** 28) break;
     }
-  } catch {
-    // The intake step reports unreadable archives.
+  } catch (error) {
+    // The intake step reports damaged archives.
+    if ((error as NodeJS.ErrnoException).syscall) throw error;
   }
   return [...names];
 }

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
+import { fileExists } from '../store/missing-file.ts';
 import type { ClassSetup, RememberedFile, SavedFile } from './class-setup.ts';
 
 /** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */
@@ -47,7 +48,7 @@ export function findAssignmentFile(
   folders: readonly string[],
   saved?: SavedFile | null,
 ): InputFile | undefined {
-  const path = folders.map((folder) => join(folder, 'assignment.json')).find(existsSync);
+  const path = folders.map((folder) => join(folder, 'assignment.json')).find(fileExists);
   return path ? readInputFile(shortenPath(path), 'assignment', saved) : undefined;
 }
 
@@ -60,7 +61,7 @@ export function readSavedCopy({ path, base64, trimmed }: SavedFile): InputFile {
 export function readSavedFile(saved: SavedFile, label: string): InputFile {
   const copy = readSavedCopy(saved);
   // A script may have passed it through a pipe.
-  if (!existsSync(saved.path) || !statSync(saved.path).isFile()) return { ...copy, change: 'gone' };
+  if (!fileExists(saved.path) || !statSync(saved.path).isFile()) return { ...copy, change: 'gone' };
   const file = readInputFile(copy.path, label, saved);
   return hashOriginal(copy) === hashOriginal(file) ? file : { ...file, change: 'changed' };
 }

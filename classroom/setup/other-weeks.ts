@@ -12,19 +12,29 @@ function listNearbyFolders(out: string): string[] {
   return [...listChildren(dirname(out)), ...cousins].filter((folder) => folder !== out);
 }
 
-/** Reads what the nearby weeks were graded with. A copy of this week isn't one of them. */
+/**
+ * Reads what the nearby weeks were graded with. A copy of this week isn't one of them. A class that
+ * can't be read is skipped, which can only make this week look out of date.
+ */
 export async function listOtherWeeks(
   week: WeekInputs,
   { database }: StoreOptions = {},
+  onUnreadable?: (folder: string, error: Error) => void,
 ): Promise<WeekInputs[]> {
   const { out } = week.setup;
   const weeks: WeekInputs[] = [];
   for (const folder of listNearbyFolders(out)) {
-    // Another folder's damage or permissions must not get in this week's way.
-    const other = await readOtherWeek(folder, out, { database }).catch(() => null);
+    const other = await readOtherWeek(folder, out, { database }).catch((error: Error) => {
+      // Anything else may be a stranger's folder, which must not get in this week's way.
+      if (isNamedAlike(folder, out)) onUnreadable?.(folder, error);
+    });
     if (other && !isCopy(other, week)) weeks.push(other);
   }
   return weeks;
+}
+
+function isNamedAlike(a: string, b: string): boolean {
+  return a.replace(/\d+/g, '') === b.replace(/\d+/g, '');
 }
 
 /** The teacher didn't name the folder, so no database is contacted except the one that `out` uses. */

@@ -1,6 +1,6 @@
 // Teachers keep one `roster.csv` all term, and save each week's download under the same name.
 // Grading an earlier week again must not take those changes for corrections.
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
@@ -8,6 +8,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
+import { fileExists } from '../store/missing-file.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';
@@ -28,6 +29,7 @@ const choices = {
   current: 'the file applies to this week too',
 };
 
+const runAgain = 'No grades were changed. Run the command again with your answer.';
 const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
 
 /**
@@ -48,10 +50,7 @@ export async function resolveReusedFiles(
     formatQuestion('download', await describeReusedDownload(inputs, request)),
   ].flat();
   if (questions.length === 0) return inputs;
-  throw new ClassInputError(
-    questions.join('\n'),
-    'No grades were changed. Run the command again with your answer.',
-  );
+  throw new ClassInputError(questions.join('\n'), runAgain);
 }
 
 /**
@@ -69,7 +68,7 @@ export async function assertNotRefilled(
   const present = new Set(learners.map(getWorkKey));
   const replaced = inputs.learners.filter((one) => one.tree && !present.has(getWorkKey(one)));
   if (replaced.length === 0) return;
-  const others = await listOtherWeeks(inputs, request);
+  const others = await requireOtherWeeks('download', inputs, request);
   const week = others.find(({ setup }) => setup.submissions === submissions);
   if (!week && !assignment?.declined) return;
   throw new ClassInputError(
@@ -114,7 +113,7 @@ async function applyAnswers(setup: ClassSetup, request: RunRequest): Promise<Cla
         name === 'download' ? passOwnSubmissions : 'Remove this --answer.',
       );
     if (!file || !answer) continue;
-    const isDeclined = answer === 'saved' && existsSync(file.path);
+    const isDeclined = answer === 'saved' && fileExists(file.path);
     const declined = isDeclined ? await hashArchive(file.path) : undefined;
     result = { ...result, [name]: { ...file, declined } };
   }
@@ -139,7 +138,7 @@ function wouldReplaceAssignment(
   catalog: readonly Exercise[],
 ): boolean {
   // A pipe can only be read once, and the run still needs it.
-  if (path && existsSync(path) && !statSync(path).isFile()) return false;
+  if (path && fileExists(path) && !statSync(path).isFile()) return false;
   const file = path
     ? readInputFile(path, 'assignment', saved)
     : saved && readSavedFile(saved, 'assignment');
@@ -154,7 +153,7 @@ async function describeReusedRoster(
   if (!saved || getAnswer(request, 'roster') || !isStillUsed(saved.path, request.roster)) return;
   const { path, bytes, change } = readSavedFile(saved, 'roster');
   if (change !== 'changed') return;
-  const others = await listOtherWeeks(inputs, request);
+  const others = await requireOtherWeeks('roster', inputs, request);
   // The run itself reports an invalid roster, and may have the answer or sheet that it needs.
   const edits = await listRosterEdits(inputs, bytes, others).catch((error: unknown) => {
     if (error instanceof ClassInputError) return [];
@@ -174,9 +173,20 @@ async function describeReusedDownload(
   if (getAnswer(request, 'download') || !isStillUsed(submissions, request.submissions)) return;
   const hash = await hashChangedDownload(inputs.setup);
   if (!hash) return;
-  const week = findWeekOfDownload(hash, await listOtherWeeks(inputs, request));
+  const week = findWeekOfDownload(hash, await requireOtherWeeks('download', inputs, request));
   const hasMovedOn = download!.declined || assignment?.declined;
   return week || hasMovedOn ? describeOwner(shortenPath(download!.path), week) : undefined;
+}
+
+function requireOtherWeeks(
+  name: InputName,
+  week: WeekInputs,
+  request: RunRequest,
+): Promise<WeekInputs[]> {
+  return listOtherWeeks(week, request, (folder, { message }) => {
+    const text = `The ${name} has changed, perhaps for ${shortenPath(folder)}, which can't be read: ${message}`;
+    throw new ClassInputError(formatQuestion(name, text).join('\n'), runAgain);
+  });
 }
 
 function describeOwner(path: string, week: WeekInputs | undefined): string {
@@ -190,6 +200,6 @@ export function findWeekOfDownload(
   weeks: readonly WeekInputs[],
 ): WeekInputs | undefined {
   return weeks.find(
-    ({ setup }) => setup.download?.hash === hash || existsSync(downloadFolder(setup.out, hash)),
+    ({ setup }) => setup.download?.hash === hash || fileExists(downloadFolder(setup.out, hash)),
   );
 }

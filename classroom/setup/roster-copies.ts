@@ -1,9 +1,10 @@
-import { existsSync, lstatSync, readFileSync, truncateSync } from 'node:fs';
+import { lstatSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getBaseName } from '../intake/exercise-files/normalize-file-name.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
+import { fileExists } from '../store/missing-file.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { hashOriginal, type InputFile, readSavedCopy } from './input-files.ts';
 
@@ -27,7 +28,7 @@ export function findRosterCopies(
   out: string,
 ): string[] {
   const downloads = resolve(out, 'downloads');
-  if (!existsSync(downloads)) return [];
+  if (!fileExists(downloads)) return [];
   const hash = hashOriginal(file);
   const cells = new Set(
     roster.flatMap(({ unparsedCells = {} }) => Object.values(unparsedCells)).map(getBaseName),

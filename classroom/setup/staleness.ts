@@ -189,6 +189,7 @@ async function findDownloadChanges(
   if (findWeekOfDownload(hash, [...laterWeeks, ...(await listOtherWeeks(inputs))])) return [];
   const unpacked = downloadFolder(out, download.hash);
   const rosterHash = roster?.trimmed?.hash;
+  // If they can't be compared, the week counts as out of date, and `class grade` explains why.
   if (!(await hasNewFiles(download.path, unpacked, rosterHash).catch(() => true))) return [];
   return [
     {

@@ -95,6 +95,7 @@ function readTrees(parse: () => unknown[]): Field[] | null {
   try {
     return parse().flatMap((tree) => walkTree(tree, '', [], new Set()));
   } catch {
+    // It isn't JSON or YAML, so the caller reads it as plain text.
     return null;
   }
 }
