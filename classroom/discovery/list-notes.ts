@@ -24,9 +24,7 @@ export function listNotes(discovered: ClassSubmissions, assignment: Assignment):
   ];
 }
 
-/**
- * Reports students who only submitted stubs. The zero is correct, but it may surprise the teacher.
- */
+/** Reports students who only submitted stubs, whose grade may surprise the teacher. */
 function describeUntouchedStubs(
   learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
@@ -34,7 +32,7 @@ function describeUntouchedStubs(
   const untouched = learners.filter(({ attempts }) => hasOnlyStubs(attempts, exercises));
   if (untouched.length === 0) return [];
   const names = formatNameList(untouched.map(formatLearner));
-  return [`These students submitted only unchanged stubs, which earn no points: ${names}.`];
+  return [`These students submitted only unchanged stubs: ${names}.`];
 }
 
 /** Reports the confirmed teams whose members submitted different work. */

@@ -10,6 +10,7 @@ import {
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { groupBy } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
@@ -97,6 +98,7 @@ async function gradeClass(
   printPenalties(await course.listPenalties(grades), page);
   await printUnrunnableSubmissions(course, grades);
   printShortfalls(await course.listShortfalls(grades));
+  printScoringStubs(grades);
   printCopies(await course.listCopies(grades));
   // Learners with no submission are already listed under the penalties. If some entries are
   // unmatched, the teacher needs the full list of names to match them.
@@ -115,6 +117,19 @@ function printShortfalls(shortfalls: readonly string[]): void {
     'Fewer points than `hand-in` recorded (before any late penalty)',
     shortfalls.slice(0, maxShortfalls),
     `${length > maxShortfalls ? `The class report lists all ${length}. ` : ''}A recorded score earns nothing. To award points, use \`class override\`.`,
+  );
+}
+
+/** Only a custom suite can give a stub points. */
+function printScoringStubs({ rows }: Gradebook): void {
+  const stubs = rows
+    .flatMap(({ excused, cells }) => (excused ? [] : cells))
+    .filter(({ isStub, earned, override, groups }) => isStub && earned && !override && !groups[0]);
+  const results = groupBy(stubs, ({ exercise, earned, of }) => `${exercise}: ${earned} of ${of}`);
+  printSection(
+    'Unchanged stubs that earn points with your tests',
+    [...results].map(([text, { length }]) => `${text} points, for ${pluralize(length, 'student')}`),
+    'These points count. To give none, start each group with a test that the stub fails, and grade again.',
   );
 }
 
