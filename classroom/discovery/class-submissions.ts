@@ -1,5 +1,4 @@
 import type { Answers } from '../assignment/answers.ts';
-import type { Question } from '../gradebook/questions.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
@@ -121,5 +120,5 @@ export interface ClassSubmissions {
   readonly assumesSections: boolean;
   readonly answers: Answers;
   /** The last run's questions, under this run's student ids. */
-  readonly asked?: readonly Question[] | undefined;
+  readonly asked?: readonly { subject?: string; learners: readonly string[]; text: string }[];
 }

@@ -1,15 +1,17 @@
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { parseRoster } from '../assignment/roster.ts';
+import { parseRoster, readRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
 import { writeFiles } from '../testing/write-archives.ts';
 import { ClassRun } from './class-run.ts';
 import type { RunRequest } from './run-request.ts';
+
+vi.mock('../assignment/roster.ts', { spy: true });
 
 const currentCatalog = readCatalog(courseRoot);
 const rules = { exercises: ['etcd/watch'], due: '2020-11-20T12:00Z', late: { percentPerDay: 10 } };
@@ -33,14 +35,11 @@ afterEach(() => rmSync(root, { recursive: true }));
  */
 async function enroll(request: Partial<RunRequest>, catalog = currentCatalog) {
   let status: string | undefined;
-  const run = await ClassRun.prepare(
-    { out: inRoot('out'), ...request },
-    catalog,
-    async (file, _, answers) => {
-      status = answers.getChoice('Status', { ignore: '', excused: '' });
-      return parseRoster(Buffer.from(file.bytes).toString(), file.path, {}, answers);
-    },
-  );
+  vi.mocked(readRoster).mockImplementation(async (file, _, answers) => {
+    status = answers!.getChoice('Status', { ignore: '', excused: '' });
+    return parseRoster(Buffer.from(file.bytes).toString(), file.path, {}, answers);
+  });
+  const run = await ClassRun.prepare({ out: inRoot('out'), ...request }, catalog);
   const course = await CourseClass.openOrCreate(inRoot('out'), catalog, request);
   const { notes, notInRoster } = await run.enroll(course).finally(() => course.close());
   return { run, status, notInRoster, notes: notes.join('\n') };
