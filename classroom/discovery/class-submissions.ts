@@ -59,6 +59,7 @@ export interface LoadedAttempt extends UploadFiles, Pick<UploadRecord, 'unchange
 
 /** What the previous run stored about a student, and the upload that the teacher has chosen. */
 export interface KnownUploads extends LearnerHistory {
+  readonly group?: string | undefined;
   readonly chosen?: UploadRecord | undefined;
 }
 

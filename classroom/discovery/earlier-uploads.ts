@@ -7,6 +7,7 @@ import { addEvidence, getTimestamp } from '../times/time-evidence.ts';
 import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { compareWork } from './same-work.ts';
+import { listTeamUploads } from './team-changes.ts';
 import { getUploadKey, restoreUpload, type UploadHistory } from './upload-history.ts';
 import { copyWindowMs } from './upload-order.ts';
 
@@ -37,10 +38,13 @@ export async function mergeEarlierUploads(
   const downloads = relation === 'same' ? [] : listDownloads(history);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const merged: LearnerSubmissions[] = [];
-  for (const learner of learners) {
+  const known = learners.map((one) => ({ ...one, history: historyById.get(one.person.id) }));
+  for (const learner of known) {
     const { id, submittedMs } = learner.person;
-    const own = historyById.get(id);
-    const earlier = own?.uploads.filter(({ origin }) => !origin || origin === 'kept') ?? [];
+    const own = learner.history;
+    const earlier = listTeamUploads(learner, known).filter(
+      ({ origin }) => !origin || origin === 'kept',
+    );
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
     const attempts = learner.attempts.map((one) =>
       recognize(one, earlier, { dueMs: assignment.dueMs, rosterMs, downloads }),
@@ -59,7 +63,7 @@ export async function mergeEarlierUploads(
       )
         kept.push(restoreUpload({ ...one, origin: 'kept' }, history.trees, catalog));
     }
-    merged.push({ ...learner, history: own, attempts: interleave(kept, attempts) });
+    merged.push({ ...learner, attempts: interleave(kept, attempts) });
   }
   return merged;
 }

@@ -51,8 +51,10 @@ export async function loadUploadHistory(
   trees: string,
 ): Promise<UploadHistory> {
   const choices = await readChoices(data);
+  const groups = new Map((await data.learners()).map(({ id, group }) => [id, group]));
   const learners = (await data.facts.get('uploads')).map((one) => ({
     ...one,
+    group: groups.get(one.id),
     chosen: one.uploads.find(({ number }) => number === choices.get(one.id)?.value),
   }));
   const additionLog = await data.adjustments.list('additions');

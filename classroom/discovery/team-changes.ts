@@ -1,0 +1,49 @@
+// Every member's history has the whole team's uploads. When teams change, the uploads that are no
+// longer in the download have to follow whoever handed them in, as the current ones do.
+import { groupBy } from '../../platform/index.ts';
+import type { UploadRecord } from '../times/upload-record.ts';
+import type { LearnerSubmissions } from './class-submissions.ts';
+import { createDocumentOwnerFinder } from './likely-owners.ts';
+
+/** Lists the stored uploads that belong to a student's present team, oldest first. */
+export function listTeamUploads(
+  learner: LearnerSubmissions,
+  learners: readonly LearnerSubmissions[],
+): readonly UploadRecord[] {
+  if (!learners.some(hasMoved)) return learner.history?.uploads ?? [];
+  const { group } = learner.person;
+  const team = [learner, ...learners.filter(({ person }) => group && person.group === group)];
+  const uploads = team
+    .flatMap(({ history }) => history?.uploads ?? [])
+    .filter((upload) => listAuthors(upload, learners).some((one) => team.includes(one)));
+  const distinct = [...groupBy(uploads, identify).values()].map(([first]) => first!);
+  const getSeenMs = ({ evidence }: UploadRecord) => evidence.downloadedMs ?? 0;
+  return team.some(hasMoved) ? distinct.sort((a, b) => getSeenMs(a) - getSeenMs(b)) : distinct;
+}
+
+/** Narrows down those who shared an upload: by its name, by who hands in work, and by who stayed. */
+function listAuthors(
+  upload: UploadRecord,
+  learners: readonly LearnerSubmissions[],
+): LearnerSubmissions[] {
+  const sharers = learners.filter(({ history }) =>
+    history?.uploads.some((one) => one.key === upload.key && one.name === upload.name),
+  );
+  if (!sharers.some(hasMoved)) return sharers;
+  const findNamed = createDocumentOwnerFinder(sharers.map((one) => ({ ...one, submissions: [] })));
+  const named = findNamed(upload.name, false);
+  const clues: ((one: LearnerSubmissions) => boolean)[] = [
+    (one) => named.some(({ person }) => person === one.person),
+    (one) => Boolean(one.ownSubmissions?.length),
+    (one) => !hasMoved(one),
+  ];
+  return clues.reduce((rest, fits) => (rest.some(fits) ? rest.filter(fits) : rest), sharers);
+}
+
+function identify({ key, name, upload }: UploadRecord): string {
+  return [key, name, upload].join('\n');
+}
+
+function hasMoved({ person, history }: LearnerSubmissions): boolean {
+  return history?.group !== undefined && history.group !== person.group;
+}
