@@ -106,13 +106,15 @@ async function saveAskedCells(
 
 /** Stored uploads lack the files around them, and don't say which teammate handed them in. */
 function canRecheck(
-  { about, subject }: Question,
+  { about, subject, text }: Question,
   learner: LearnerSubmissions,
-  { unparsed }: ClassSubmissions,
+  { unparsed, learners }: ClassSubmissions,
   { assignment }: ReadClassOptions,
 ): boolean {
   const { attempts, isRestored } = learner;
   if (!isRestored) return true;
+  const unmatched = learners.flatMap((one) => (one.inRoster ? [] : one.attempts));
+  if (about === 'owner') return !unmatched.some(({ name }) => text.includes(name));
   if (about !== 'unread' || !subject) return about !== 'groups';
   if (unparsed.some((one) => one.origin === 'roster' && one.subject === subject)) return true;
   // Work that's on time settles why there was none.

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readClass } from '../../../bin/commands/class/change-class.ts';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { Facts } from '../../../classroom/store/facts.ts';
-import { writeFiles } from '../../../classroom/testing/write-archives.ts';
+import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
 import { reuseGradings } from './reuse-gradings.ts';
@@ -217,4 +217,27 @@ it("asks whose roster it is if the next week's class can't be read", async () =>
   expect((await run('grade')).err).toMatch(/results\/2.*roster=saved/s);
   expect((await run('grade --answer roster=saved')).code).toBe(1);
   expect(await getGrade('cem')).toBe('asked');
+});
+
+it('keeps asking about a note in the saved download', async () => {
+  const files = { 'ada/start/warm-up.ts': solution, 'ben/start/warm-up.ts': solution };
+  await writeZip(join(root, 'all.zip'), { ...files, 'notes.txt': 'Cem Can is in hospital' });
+  writeRoster('Notes');
+  await run('grade all.zip --roster own/r.csv --assignment 1.json');
+  await writeZip(join(root, 'all.zip'), files);
+  expect((await run('grade --answer download=saved')).code).toBe(1);
+  remove('all.zip');
+  expect((await run('grade')).code).toBe(1);
+  expect(await getGrade('cem')).toBe('asked');
+});
+
+it("keeps asking about an entry's owner when work is added without the submissions", async () => {
+  await writeZip(join(root, 'in/final.zip'), {
+    'for ben v2/start/warm-up.ts': 'export const v = 2;',
+  });
+  await gradeWith('Notes');
+  expect(await getGrade('ben')).toBe('asked');
+  remove('in');
+  await addLateWork('ben');
+  expect(await getGrade('ben')).toBe('asked');
 });
