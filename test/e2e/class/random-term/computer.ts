@@ -6,7 +6,7 @@ import { runCourseInProcess } from '../../../../bin/testing/run-course-in-proces
 import { openClass } from '../../../../classroom/index.ts';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
-import type { Student } from './school.ts';
+import type { Student, Week } from './school.ts';
 
 const catalog = readCatalog(courseRoot);
 const timeZones = ['Pacific/Kiritimati', 'UTC', 'Asia/Kolkata', 'Pacific/Pago_Pago'];
@@ -61,6 +61,14 @@ export class Computer {
     const before = this.#grades.get(out) ?? now;
     this.#grades.set(out, now);
     return [...now.keys()].filter((first) => before.get(first) !== now.get(first));
+  }
+
+  /** Checks the grades of a week that's up to date, before later events can hide a mistake. */
+  expectTrueGrades(week: Week): void {
+    for (const student of week.students)
+      expect(this.#grades.get(week.out)!.get(student.first), student.first).toBe(
+        `${week.getTruePoints(student)} 0 false`,
+      );
   }
 
   #listAllowed({ students }: Scope, { out }: CourseRun): string[] {

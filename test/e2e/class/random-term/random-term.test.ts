@@ -15,7 +15,13 @@ import { Teacher } from './teacher.ts';
 
 reuseGradings();
 
-const eventsPerTerm = 18;
+const eventsPerTerm = 14;
+/** The events that every term has, by their position. */
+const fixedEvents: Record<number, string> = {
+  2: "late work with a doctor's note",
+  7: 'extend in the roster',
+  11: 'change teams',
+};
 
 interface Turn {
   teacher: Teacher;
@@ -26,16 +32,20 @@ interface Turn {
   pick<const T>(items: readonly T[]): T;
 }
 
-function submit({ week, student, pick, teacher }: Turn, isEmailed = false) {
+function submit(
+  { week, student, pick, teacher }: Turn,
+  isEmailed = false,
+  isCorrect = pick([true, true, true, false]),
+) {
   // Nothing can reveal a wrong clock unless the upload also has a time from someone else.
   const clockErrorDays =
     isEmailed || week.school.platform === 'gradescope' ? pick([0, -40, 3, 400]) : 0;
   const upload = {
-    student,
+    student: week.getUploader(student),
     serial: 600_000 + week.uploads.length,
     submittedMs: week.nowMs,
     packedMs: week.nowMs - 5 * 60_000 + clockErrorDays * dayMs,
-    isCorrect: pick([true, true, true, false]),
+    isCorrect,
     isEmailed,
   };
   week.uploads.push(upload);
@@ -61,10 +71,29 @@ const events: Record<string, (turn: Turn) => unknown> = {
     const upload = week.findUpload(student);
     if (upload && week.school.platform === 'git') week.commit(upload);
   },
-  email: async (turn) => {
-    const { teacher, week, student } = turn;
-    const options = ['--submitted', new Date(week.nowMs).toISOString()];
-    await teacher.adjust(week, 'add', student, week.pack(submit(turn, true)), ...options);
+  email: (turn) => email(turn),
+  "late work with a doctor's note": async (turn) => {
+    // Only the first week can have a shared roster that has moved on.
+    const [{ teacher }, week] = [turn, turn.weeks[0]!];
+    const student = week.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
+    await teacher.catchUp(week);
+    week.nowMs = Math.max(week.nowMs, week.dueMs) + dayMs / 4;
+    await email({ ...turn, week, student }, true);
+    await teacher.grade(week);
+    teacher.computer.expectTrueGrades(week);
+  },
+  'change teams': async ({ teacher, week }) => {
+    week.partner = week.students.slice(1, 3).find((one) => one !== week.partner)!;
+    await teacher.applyRoster(week);
+    teacher.computer.expectTrueGrades(week);
+  },
+  'extend in the roster': async ({ teacher, weeks, week, student, pick }) => {
+    const isPenalized = (one: Student) => weeks.some((each) => each.getTruePoints(one) % 10 > 0);
+    (week.students.find(isPenalized) ?? student).extraDays += pick([1, 2]);
+    for (const each of weeks) {
+      await teacher.applyRoster(each);
+      teacher.computer.expectTrueGrades(each);
+    }
   },
   'move the deadline': ({ week, pick }) => {
     week.dueMs += pick([-1, 1, 2]) * dayMs;
@@ -88,28 +117,45 @@ const events: Record<string, (turn: Turn) => unknown> = {
     week.writeRoster();
   },
   override,
+  'mark the team': (turn) => override({ ...turn, student: turn.week.partner }, '--team'),
   'the assistant marks': markCopy,
   'both mark': async (turn) => {
     await markCopy(turn);
     await override(turn);
   },
   merge: ({ assistants, week, pick }) => assistants.get(week)?.merge(pick(['mine', 'theirs'])),
-  extend: ({ teacher, week, student, pick }) => {
-    week.extensionDays.set(student, pick([1, 3]));
-    return teacher.adjust(week, 'extend', student, `${week.extensionDays.get(student)}d`);
-  },
+  extend,
+  'extend for the team': (turn) => extend({ ...turn, student: turn.week.partner }, '--team'),
 };
+
+async function email(turn: Turn, isCorrect?: boolean) {
+  const { teacher, week } = turn;
+  const upload = submit(turn, true, isCorrect);
+  const options = ['--submitted', new Date(week.nowMs).toISOString()];
+  await teacher.adjust(week, 'add', upload.student, week.pack(upload), ...options);
+}
+
+async function extend({ teacher, week, student, pick }: Turn, ...flags: '--team'[]) {
+  const students = flags.length > 0 ? week.getTeam(student) : [student];
+  const days = students.some(({ hasDoctorsNote }) => hasDoctorsNote) ? 60 : pick([1, 3]);
+  for (const each of students) week.extensionDays.set(each, days);
+  await teacher.adjust(week, 'extend', student, `${days}d`, ...flags);
+}
 
 /** Only the computer's time zone differs from the last run, so no grade may change. */
 async function regradeElsewhere({ computer }: Teacher, { out }: Week) {
   await computer.run(['grade'], { out, students: [] });
 }
 
-async function override({ teacher, assistants, week, student, pick }: Turn) {
-  if (!week.findUpload(student)) return;
-  week.manualPoints.set(student, pick([3, 6]));
-  assistants.get(week)?.overruled.add(student);
-  const args = [exercise, String(week.manualPoints.get(student)), '--no-late-penalty'];
+async function override(turn: Turn, ...flags: '--team'[]) {
+  const { teacher, assistants, week, student, pick } = turn;
+  if (!week.findUpload(week.getUploader(student))) return;
+  const points = pick([3, 6]);
+  for (const each of flags.length > 0 ? week.getTeam(student) : [student]) {
+    week.manualPoints.set(each, points);
+    assistants.get(week)?.overruled.add(each);
+  }
+  const args = [exercise, String(points), '--no-late-penalty', ...flags];
   await teacher.adjust(week, 'override', student, ...args, '--reason', 'interview');
 }
 
@@ -126,12 +172,13 @@ function createSchool(seed: number): School {
   return { dir: createTempDir(), platform, attempts, sharesRoster: seed % 8 < 4, students: [] };
 }
 
-/** Dana joins in the second week. */
+/** Dana joins in the second week. Emil works with Ben or Cleo. */
 function createStudents(): Student[] {
-  return ['Ada Abel', 'Ben Brandt', 'Cleo Costa', 'Dana Diaz'].map((name, index) => {
+  return ['Ada Abel', 'Ben Brandt', 'Cleo Costa', 'Dana Diaz', 'Emil Engel'].map((name, index) => {
     const [first = '', last = ''] = name.split(' ');
     const [number, email] = [String(6_100_231 + 113 * index), `${last.toLowerCase()}@uni.example`];
-    return { index, first, last, number, email, firstWeek: first === 'Dana' ? 2 : 1 };
+    const roles = { hasDoctorsNote: first === 'Ben', needsPartner: first === 'Emil', extraDays: 0 };
+    return { index, first, last, number, email, firstWeek: first === 'Dana' ? 2 : 1, ...roles };
   });
 }
 
@@ -149,22 +196,24 @@ for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-6'), 2))
 
     for (const week of weeks) {
       school.students.push(...students.filter(({ firstWeek }) => firstWeek === week.number));
+      week.partner = students[week.number]!;
+      const uploaders = week.students.filter(({ needsPartner }) => !needsPartner);
       if (pick([true, false]))
         await events.extend!({ ...term, week, student: pick(week.students) });
-      for (const student of week.students.slice(pick([0, 1]))) submit({ ...term, week, student });
+      for (const student of uploaders.slice(pick([0, 1]))) submit({ ...term, week, student });
       week.usesPlatformRoster = !school.sharesRoster && pick([true, false]);
       week.writeAssignment();
       // Work that's half an hour late would be on time in any time zone further east.
       if (week.number === 2) {
         week.nowMs += 3 * dayMs;
-        for (const student of week.students.slice(2)) submit({ ...term, week, student });
+        for (const student of uploaders.slice(2)) submit({ ...term, week, student });
       }
       week.writeRoster();
       await teacher.download(week);
       await regradeElsewhere(teacher, week);
     }
     for (let count = 0; count < eventsPerTerm; count++) {
-      const [name, week] = [pick(Object.keys(events)), pick(weeks)];
+      const [name, week] = [fixedEvents[count] ?? pick(Object.keys(events)), pick(weeks)];
       const student = pick(week.students);
       week.nowMs += pick([0.25, 1, 1.5]) * dayMs;
       computer.log.push(

@@ -17,6 +17,12 @@ export interface Student {
   number: string;
   email: string;
   readonly firstWeek: number;
+  /** A remark in the roster, which excuses any lateness if the teacher is asked about it. */
+  readonly hasDoctorsNote: boolean;
+  /** Whether they always work in a team, and leave the uploads to their partner. */
+  readonly needsPartner: boolean;
+  /** The roster's extension, which applies to every week. */
+  extraDays: number;
 }
 
 export interface Upload {
@@ -50,6 +56,8 @@ export class Week {
   /** The times in the roster file, whether entered or from Moodle. */
   readonly rosterTimes = new Map<Student, number | undefined>();
   usesPlatformRoster = false;
+  /** Who uploads the team's work. */
+  partner!: Student;
   dueMs: number;
   nowMs: number;
 
@@ -75,13 +83,23 @@ export class Week {
     return `results/week-${this.number}`;
   }
 
+  getUploader(student: Student): Student {
+    return student.needsPartner ? this.partner : student;
+  }
+
+  /** Returns a student and their teammates. */
+  getTeam(student: Student): Student[] {
+    return this.students.filter((one) => this.getUploader(one) === this.getUploader(student));
+  }
+
   getTruePoints(student: Student): number {
-    const dueMs = this.dueMs + (this.extensionDays.get(student) ?? 0) * dayMs;
+    const days = this.extensionDays.get(student) ?? student.extraDays;
+    const dueMs = student.hasDoctorsNote ? Infinity : this.dueMs + days * dayMs;
     const score = (upload: Upload | undefined) =>
       upload?.isCorrect
         ? Math.max(0, 10 - Math.max(0, Math.ceil((upload.submittedMs - dueMs) / dayMs)))
         : 0;
-    const own = this.uploads.filter((upload) => upload.student === student);
+    const own = this.uploads.filter((upload) => upload.student === this.getUploader(student));
     const onTime = own.findLast(
       ({ submittedMs, isEmailed }) => !isEmailed && submittedMs <= this.dueMs,
     );
@@ -131,7 +149,13 @@ export class Week {
         entered ?? (isWorksheet ? this.findUpload(student)?.submittedMs : undefined),
       );
       const submitted = entered ? new Date(entered).toISOString() : '';
-      return { ...this.#getRosterRow(student), ...(this.enteredTimes.size > 0 && { submitted }) };
+      return {
+        ...this.#getRosterRow(student),
+        ...(this.enteredTimes.size > 0 && { submitted }),
+        Team: this.getTeam(student).length > 1 ? ['Quorum', 'Raft'][this.partner.index % 2] : '',
+        Extension: student.extraDays > 0 ? `${student.extraDays}d` : '',
+        Notes: student.hasDoctorsNote ? "doctor's note" : '',
+      };
     });
     const lines = [Object.keys(rows[0]!), ...rows.map(Object.values)];
     writeFileSync(this.rosterPath, lines.map((cells) => `"${cells.join('","')}"\n`).join(''));
@@ -211,7 +235,7 @@ export function getTrueTermGrade(weeks: readonly Week[], student: Student): numb
 }
 
 function getLogin({ index }: Student): string {
-  return `coder-${'wxyz'[index]}`;
+  return `coder-${'wxyzv'[index]}`;
 }
 
 function formatCode({ isCorrect, serial }: Upload): string {

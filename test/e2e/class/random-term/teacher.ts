@@ -11,6 +11,7 @@ export class Teacher {
   /** Whether a student's name or number has been corrected, which matters to every week. */
   hasCorrectedRoster = false;
   readonly #downloadedUploads = new Map<Week, number>();
+  readonly #excusedIn = new Set<Week>();
 
   constructor(
     readonly computer: Computer,
@@ -26,6 +27,14 @@ export class Teacher {
   /** Downloads unless the class already has every upload. No tool can know about the others. */
   async catchUp(week: Week): Promise<void> {
     if (this.#downloadedUploads.get(week) !== countUploads(week)) await this.download(week);
+  }
+
+  /** Grades a week with a roster that was just edited for it, and with every upload. */
+  async applyRoster(week: Week): Promise<void> {
+    week.writeRoster();
+    await this.grade(week, '--answer', 'roster=current');
+    await this.#excuseNewcomers(week);
+    await this.catchUp(week);
   }
 
   /** Runs `class grade`, and follows its advice until it exits with 0. */
@@ -44,7 +53,8 @@ export class Teacher {
 
   /** Runs a command about one student, such as `class extend`. */
   async adjust(week: Week, command: string, student: Student, ...args: string[]): Promise<void> {
-    const scope = { out: week.out, students: [student] };
+    const isShared = ['add', 'attempt'].includes(command) || args.includes('--team');
+    const scope = { out: week.out, students: isShared ? week.getTeam(student) : [student] };
     const { code, err } = await this.computer.run([command, student.first, ...args], scope);
     if (code !== 0 && code !== 1) throw new Error(`class ${command} exited with ${code}: ${err}`);
   }
@@ -74,29 +84,39 @@ export class Teacher {
 
   /** A week that needs the shared roster's corrections also gets those who joined later. */
   async #chooseRoster(week: Week, args: readonly string[]): Promise<CourseRun> {
+    if (this.hasCorrectedRoster) week.writeRoster();
     const answer = ['--answer', `roster=${this.hasCorrectedRoster ? 'current' : 'saved'}`];
     const result = await this.computer.run(['grade', ...args, ...answer], { out: week.out });
-    for (const student of this.hasCorrectedRoster ? this.students : [])
-      if (!week.students.includes(student)) await this.adjust(week, 'excuse', student);
+    if (this.hasCorrectedRoster) await this.#excuseNewcomers(week);
     return result;
+  }
+
+  async #excuseNewcomers(week: Week): Promise<void> {
+    if (!week.school.sharesRoster || this.#excusedIn.has(week)) return;
+    this.#excusedIn.add(week);
+    for (const student of this.students)
+      if (!week.students.includes(student)) await this.adjust(week, 'excuse', student);
   }
 
   /** Does what the output says, and returns the arguments for the next run. */
   async #followAdvice(week: Week, text: string): Promise<string[]> {
     const links = this.confirmSamePeople(text);
     if (links.length > 0) return links;
+    const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
+    if (text.includes('Notes=ignore')) await this.adjust(week, 'extend', patient, '60d');
     if (text.includes('Download the submissions again')) return [this.#fetch(week)];
     // Looking up a time on the platform shows the teacher that there are newer uploads.
     const isBehind = this.#downloadedUploads.get(week) !== countUploads(week);
     const answers: string[] = [];
     for (const question of text.split('When did ').slice(1)) {
       const student = this.students.find(({ first }) => question.split('?')[0]!.includes(first))!;
-      const { submittedMs } = week.findUpload(student)!;
+      const { submittedMs } = week.findUpload(week.getUploader(student))!;
       const confirmation = /--answer '([^']*=roster)'/.exec(question)?.[1];
       if (confirmation && week.rosterTimes.get(student) === submittedMs)
         answers.push('--answer', confirmation);
       else if (!question.includes('Set the time with')) continue;
-      else if (!week.school.sharesRoster) week.enteredTimes.set(student, submittedMs);
+      else if (!week.school.sharesRoster)
+        week.enteredTimes.set(week.getUploader(student), submittedMs);
       else if (!isBehind) {
         const number = /class attempt \S+ (\d+)/.exec(question)?.slice(1) ?? [];
         await this.adjust(
@@ -109,7 +129,7 @@ export class Teacher {
         );
       }
     }
-    week.writeRoster();
+    if (!week.school.sharesRoster) week.writeRoster();
     return isBehind ? [this.#fetch(week)] : answers;
   }
 
