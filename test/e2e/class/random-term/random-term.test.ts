@@ -18,7 +18,8 @@ reuseGradings();
 const eventsPerTerm = 14;
 /** The events that every term has, by their position. */
 const fixedEvents: Record<number, string> = {
-  2: "late work with a doctor's note",
+  0: 'upload and download',
+  1: "late work with a doctor's note",
   7: 'extend in the roster',
   11: 'change teams',
 };
@@ -199,8 +200,11 @@ for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-6'), 2))
       week.partner = students[week.number]!;
       const uploaders = week.students.filter(({ needsPartner }) => !needsPartner);
       if (pick([true, false]))
-        await events.extend!({ ...term, week, student: pick(week.students) });
-      for (const student of uploaders.slice(pick([0, 1]))) submit({ ...term, week, student });
+        await events.extend!({ ...term, week, student: pick(week.students.slice(2)) });
+      for (const student of uploaders.slice(pick([0, 1]))) {
+        // Late work must improve on this, or the doctor's note wouldn't matter.
+        submit({ ...term, week, student }, false, student.hasDoctorsNote ? false : undefined);
+      }
       week.usesPlatformRoster = !school.sharesRoster && pick([true, false]);
       week.writeAssignment();
       // Work that's half an hour late would be on time in any time zone further east.
