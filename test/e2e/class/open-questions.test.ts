@@ -67,7 +67,7 @@ function failToSaveQuestions(): void {
   const { set } = Facts.prototype;
   vi.spyOn(Facts.prototype, 'set').mockImplementation(function (this: Facts, name, value) {
     if (name === 'questions') throw Object.assign(new Error('full'), { code: 'ENOSPC' });
-    return set.call(this, name, value);
+    return Reflect.apply(set, this, [name, value]);
   });
 }
 
