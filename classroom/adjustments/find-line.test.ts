@@ -67,6 +67,12 @@ it.each([
     'f() {|  @const ready = nodes.filter(isReady);|}',
     'f() {|}|g() {|  @const ready = nodes.filter(isReady);|}',
   ],
+  ['a new signature', 'f(a) {|  @let n = 9;|}', 'async f(|  a: A,|): B {|  @let n = 9;|}'],
+  [
+    'a block that another function has now',
+    'f() {|  if (a) {|    @n++;|  }|}|g() {|}',
+    'f() {|}|g() {|  if (a) {|    n++;|  }|}',
+  ],
   ['a blank line', 'a();|@|b();', '|a();|@|b();'],
 ])('keeps a comment on its own line or on none, given %s', (_, old, current) => {
   const toCode = (text: string) => text.replace('@', '').replaceAll('|', '\n');

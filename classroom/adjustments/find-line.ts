@@ -1,11 +1,15 @@
 /** A line this long rarely recurs by chance, unlike `return null;` or `count += 1;`. */
 const minDistinctiveLength = 30;
 
+const controlStatement = /^\W*(?:else|if|for|while|switch|catch)\b/;
+
 interface Line {
   /** The line without its indentation. */
   readonly text: string;
   /** The lines that open its enclosing blocks, followed by its own text. */
   readonly path: string;
+  /** The names of its enclosing functions. */
+  readonly scope: string;
 }
 
 /** Splits text into lines, accepting any line ending. */
@@ -44,7 +48,10 @@ function recognize(
   };
   if (line.text === '') return undefined;
   const isDistinctive = line.text.length >= minDistinctiveLength || /\(.*\{$/.test(line.text);
-  return findOnly('path') ?? (isDistinctive ? findOnly('text') : undefined);
+  const found = findOnly('path') ?? (isDistinctive ? findOnly('text') : undefined);
+  // A new function may be a renamed or extracted one, but an existing one has its own code.
+  const isElsewhere = oldLines.some(({ scope }) => scope === found?.scope && scope !== line.scope);
+  return isElsewhere ? undefined : found;
 }
 
 /** Blocks are told by their indentation, because a student's file may not parse. */
@@ -52,10 +59,19 @@ function parseLines(source: string): Line[] {
   let blocks: { readonly indent: number; readonly text: string }[] = [];
   return splitLines(source).map((row) => {
     const [text, indent] = [row.trim(), row.search(/\S/)];
-    if (text === '') return { text, path: '' };
+    if (text === '') return { text, path: '', scope: '' };
     // A line such as `} else {` continues the statement above it.
     const depth = /^[{})\]]/.test(text) ? indent + 1 : indent;
-    blocks = [...blocks.filter((block) => block.indent < depth), { indent, text }];
-    return { text, path: blocks.map((block) => block.text).join('\n') };
+    const enclosing = blocks.filter((block) => block.indent < depth);
+    blocks = [...enclosing, { indent, text }];
+    // A function stays the same one if its parameters or its return type change.
+    const headers = enclosing.map((block) => block.text).filter((one) => !one.startsWith(')'));
+    const path = [...headers.map((header) => getFunctionName(header) ?? header), text].join('\n');
+    return { text, path, scope: headers.flatMap((header) => getFunctionName(header) ?? []).join() };
   });
+}
+
+function getFunctionName(header: string): string | undefined {
+  if (controlStatement.test(header) || !header.includes('(')) return undefined;
+  return header.split(/[<(]/)[0]!.replace(/\b(?:export|async|private) /g, '');
 }
