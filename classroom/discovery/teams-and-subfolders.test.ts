@@ -166,3 +166,9 @@ describe.each([
     expect((await read(roster, undefined, { Late: 'ignore' })).owners).toEqual(['Ada Abel']);
   });
 });
+
+it("goes by the signature if a subfolder's only entry names no one", async () => {
+  await write('Cy Cole.zip', 'Late/project');
+  writeFiles(join(root, 'in/Late/project'), { 'hand-in.txt': 'From: Ada Abel\n' });
+  expect(await read(rosterOf())).toMatchObject({ owners: ['Ada Abel', 'Cy Cole'], questions: [] });
+});

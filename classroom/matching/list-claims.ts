@@ -1,5 +1,6 @@
+import { basename, dirname } from 'node:path';
 import type { Owner } from '../intake/downloads/label.ts';
-import { classifyFolder } from '../intake/folder-names.ts';
+import { classifyFolder, isSortingFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
 import { createAccountResolver, getRepositoryName } from './account-resolver.ts';
 import { applyStatement, type Statement } from './apply-statement.ts';
@@ -45,7 +46,8 @@ export function listClaims(
     const partners = matches.length > 1 ? matches.flatMap((one) => one?.learners ?? []) : [];
     const statements = listStatements(submission);
     const claims = members.map((owner, position): Claim => {
-      const names = extractor.findNames(resolveOwner(owner).name || owner.ids.join(' '));
+      const name = resolveOwner(owner).name || owner.ids.join(' ');
+      const names = isSortedAlone(submission, submissions) ? '' : extractor.findNames(name);
       // With several owners, a signature can't tell us which one an unmatched owner is.
       const applicable = matches.length > 1 && !matches[position] ? [] : statements;
       const match = applicable.reduce(
@@ -56,6 +58,15 @@ export function listClaims(
     });
     return applyAssignment(claims, index);
   });
+}
+
+/** The only entry in a folder such as `Late` needs no owner in its name, so its signature decides. */
+function isSortedAlone(submission: Submission, all: readonly Submission[]): boolean {
+  const getFolder = ({ attempts }: Submission): string => dirname(attempts[0]?.path ?? '');
+  const folder = getFolder(submission);
+  return (
+    isSortingFolder(basename(folder)) && all.filter((one) => getFolder(one) === folder).length === 1
+  );
 }
 
 /** The teacher's answer replaces all clues, but the partners in a joint submission keep it too. */
