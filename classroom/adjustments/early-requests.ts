@@ -146,7 +146,9 @@ function resolveRequest(
 
 /** A request in the wrong folder would wait forever. */
 function rejectMistypedFolder(out: string): void {
-  const graded = (existsSync(out) ? listChildren(out) : listOtherSpellings(out)).findLast(hasClass);
+  const graded = (
+    existsSync(out) ? listChildren(out).filter(isReadable) : listOtherSpellings(out)
+  ).findLast(hasClass);
   if (graded)
     throw new ClassInputError(
       `${shortenPath(out)} doesn't contain a graded class, but ${shortenPath(graded)} does.`,
@@ -165,7 +167,14 @@ function listOtherSpellings(out: string): string[] {
     ...listChildren(join(out, '../..')),
     ...siblings.flatMap(listChildren),
     ...siblings,
-  ].filter((folder) => folder !== out && normalize(folder) === normalize(out));
+  ].filter(
+    (folder) => folder !== out && normalize(folder) === normalize(out) && isReadable(folder),
+  );
+}
+
+/** Someone else's private folder isn't one that the teacher mistyped. */
+function isReadable(folder: string): boolean {
+  return existsSync(`${folder}/.`);
 }
 
 function describe(

@@ -93,3 +93,12 @@ it.skipIf(isWindows).each(['--to table.csv', '> filled.csv'])(
     expect(readdirSync(folder).filter((name) => name.startsWith('table'))).toHaveLength(1);
   },
 );
+
+it.skipIf(isWindows)(
+  "isn't stopped by an inaccessible folder that's named like a week",
+  async () => {
+    for (const name of ['week_', 'week-2']) symlinkSync(name, join(folder, name));
+    expect(await run(grade)).toMatchObject({ code: 0 });
+    expect(await run('extend ada 2d --out week-02')).toMatchObject({ code: 0 });
+  },
+);
