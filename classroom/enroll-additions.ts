@@ -1,10 +1,11 @@
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type {
   ClassSubmissions,
   LearnerSubmissions,
   LoadedAttempt,
 } from './discovery/class-submissions.ts';
+import { formatLearner } from './discovery/format-learner.ts';
 import { describeOlderAddition } from './discovery/list-notes.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
 import { listTakenFrom, rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
@@ -13,6 +14,7 @@ import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
 import { collectEvidence } from './gradebook/evidence.ts';
 import type { Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
+import { formatNameList } from './pages/format-name-list.ts';
 import { restoreCells } from './setup/saved-roster.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
@@ -78,6 +80,7 @@ export async function enrollAdditions(
   });
   const notes = [
     ...changed.flatMap(describeOlderAddition),
+    ...(await describeMissingRemarks(data, inputs, changed)),
     ...describeOutdatedOverrides(await data.adjustments.list('overrides'), works, rows.works),
   ];
   return { ids, notes };
@@ -102,6 +105,21 @@ async function saveAskedCells(
   const setup = (await facts.get('set-up'))!;
   const columns = new Set(questions.map(({ subject }) => subject));
   await facts.set('set-up', { ...setup, roster: restoreCells(setup.roster!, roster, columns) });
+}
+
+/** The class only has a hash of a remark that didn't matter yet, so it can't tell whose it was. */
+async function describeMissingRemarks(
+  { facts }: ClassStore['data'],
+  { roster, assignment }: ReadClassOptions,
+  changed: readonly LearnerSubmissions[],
+): Promise<string[]> {
+  const late = changed.filter((learner) => isLate(learner, assignment));
+  if (!roster || late.length === 0) return [];
+  const { path, trimmed } = restoreCells((await facts.get('set-up'))!.roster!, roster);
+  if (!trimmed?.omitted.length) return [];
+  return [
+    `Some remarks in ${basename(path)} were edited or removed after this week was graded, so they weren't checked. If one was about ${formatNameList(late.map(formatLearner))}, use \`class extend\` or \`class excuse\`.`,
+  ];
 }
 
 /** Stored uploads lack the files around them, and don't say which teammate handed them in. */

@@ -87,6 +87,11 @@ describe('a remark that only matters once late work is added', () => {
   const column = "Notes||doctor's note";
   beforeEach(async () => expect((await gradeWith(column)).code).toBe(0));
 
+  it("says that it couldn't check a remark that was edited in the meantime", async () => {
+    writeRoster(`${column} (seen)`);
+    expect((await addLateWork('ben')).out).toMatch(/weren't checked. If one was about Ben Berg/);
+  });
+
   it.each<[string, () => unknown, string]>([
     ['a student joins', () => writeRoster(column, 'eve,Eve Eck,,'), 'grade --answer roster=saved'],
     ['it is cleared for another week', () => writeRoster('Notes'), 'grade --answer roster=saved'],
