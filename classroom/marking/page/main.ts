@@ -149,8 +149,8 @@ function navigateTo(work: WorkView): void {
   show(work);
   learnerList.select(work.learner, work.exercise);
   const { position, visible } = learnerList;
-  positionLabel.textContent =
-    position < 0 ? formatName(work) : `${formatName(work)}, ${position + 1} of ${visible.length}`;
+  const count = position < 0 ? '' : `, ${position + 1} of ${visible.length}`;
+  positionLabel.replaceChildren(createElement('bdi', {}, formatName(work)), count);
   panel.scrollTop = 0;
   codeView.focusLine(1);
 }

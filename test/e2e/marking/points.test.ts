@@ -80,7 +80,7 @@ describe.skipIf(!browser)('the marking page', () => {
   });
 
   it('waives the late penalty when the box is checked', async () => {
-    await page.evaluate(`${query('aside [type=checkbox]')}.click()`);
+    await page.evaluate(`${query('aside table [type=checkbox]')}.click()`);
     await waitForText('5 of 6 points');
   });
 
