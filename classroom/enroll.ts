@@ -1,9 +1,6 @@
 import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
-import {
-  describeMissedOverrides,
-  describeOutdatedOverrides,
-} from './adjustments/outdated-overrides.ts';
+import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isSameZone } from './assignment/time-zone.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
@@ -70,7 +67,6 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   const saveInput = await input.accept?.({ learners, works, findings, previousWorks });
   await store.queue.put(jobs);
   return store.data.transaction(async (data) => {
-    const previousLearners = await data.learners();
     await saveInput?.(data);
     await change.save(data);
     await data.enroll(learners, works);
@@ -86,7 +82,6 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     const notes = [
       ...findings.notes,
       ...describeOutdatedOverrides(overrides, previousWorks, works),
-      ...describeMissedOverrides(overrides, previousLearners, learners),
     ];
     await data.facts.set('notes', notes);
     return { learners: learners.length, ...findings, notes };

@@ -32,6 +32,11 @@ export const listExtendedMembers = lazy(
   async () => (await import('./adjustments/teams.ts')).listExtendedMembers,
 );
 
+/** Lists the marking that needs another look after a run or a merge. */
+export const listChangeNotes = lazy(
+  async () => (await import('./adjustments/change-notes.ts')).listChangeNotes,
+);
+
 /** Serves a class on this machine for marking in a browser. Port 0 picks any free port. */
 export const openMarking = lazy(
   async () => (await import('./marking/marking-server.ts')).MarkingServer.open,

@@ -7,13 +7,13 @@ import { formatLearnerName } from '../people/learner-name.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
 import type { AdjustmentTable } from '../store/adjustments.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
-import { CommentedFiles, type LostComment } from './commented-files.ts';
+import { CommentedFiles } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
 import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 import { type HistoryEntry, readHistory } from './history.ts';
 import { createOverride, type SetPointsOptions } from './set-points.ts';
-import { findRecipients } from './teams.ts';
+import { createTeamExtensions, findRecipients } from './teams.ts';
 
 /** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */
 type Request<Fields> = Readonly<
@@ -56,10 +56,13 @@ export class AdjustableClass extends OpenedClass {
    * restores the roster's value.
    */
   async extend(request: TeamRequest<{ text: string | null; reason: string }>): Promise<void> {
-    const { text, reason } = request;
+    const { text, reason, recipients = [], since } = request;
     const learner = await this.#findId(request.learner);
     const extension = text === null ? null : parseExtension(text, this.rules());
-    await this.#append('extensions', { learner, extension, text, reason }, request);
+    const fields = { learner, extension, text, reason };
+    const rows =
+      recipients.length > 1 ? await createTeamExtensions(this, recipients, fields) : fields;
+    await this.store.data.adjustments.append('extensions', rows, since);
   }
 
   /**
@@ -119,11 +122,6 @@ export class AdjustableClass extends OpenedClass {
     const files = await CommentedFiles.read(this);
     const comments = await files.place(row.learner.id, getCell(row, exercise));
     return comments.find((comment) => comment.line === line)?.text;
-  }
-
-  /** Lists the comments that students no longer see, because their line has changed. */
-  async listLostComments(): Promise<LostComment[]> {
-    return (await CommentedFiles.read(this)).listLost((await this.gradebook()).rows);
   }
 
   /** Comments on a learner's whole submission and returns their id. A null `text` removes it. */

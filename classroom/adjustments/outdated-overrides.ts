@@ -1,7 +1,6 @@
 import { formatNameList } from '../pages/format-name-list.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import type { Override } from '../store/adjustments.ts';
-import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import type { StoredWork } from '../store/parse-rows.ts';
 
 /**
  * Returns a note if this run grades an exercise anew for a student who has manual points for it.
@@ -22,28 +21,5 @@ export function describeOutdatedOverrides(
   if (outdated.length === 0) return [];
   return [
     `Your manual points still count for these students, although their work, its tests or the course version has changed: ${formatNameList([...new Set(outdated)])}. To use the new result, run \`class override STUDENT EXERCISE none\`.`,
-  ];
-}
-
-/** Returns a note about students who have joined a team after its work got manual points. */
-export function describeMissedOverrides(
-  overrides: readonly Override[],
-  before: readonly StoredLearner[],
-  after: readonly StoredLearner[],
-): string[] {
-  const latest = new Map(
-    overrides.map((one) => [`${one.learner} ${one.exercise} ${one.group}`, one]),
-  );
-  const marked = new Set(
-    [...latest.values()].flatMap((one) => (one.points === null ? [] : one.learner)),
-  );
-  const markedTeams = new Set(after.flatMap(({ id, group }) => (marked.has(id) && group) || []));
-  const oldTeams = new Map(before.map(({ id, group }) => [id, group]));
-  const joined = after.filter(
-    ({ id, group }) => markedTeams.has(group) && !marked.has(id) && oldTeams.get(id) !== group,
-  );
-  if (joined.length === 0) return [];
-  return [
-    `These students are new in their team, so they don't have their teammates' manual points: ${formatNameList(joined.map(formatLearnerName))}. To share those, set them again with \`class override --team\`.`,
   ];
 }

@@ -5,6 +5,8 @@ import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { resolveLearnerOrTeam } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { createNameLookup } from '../people/known-names.ts';
+import type { NewAdjustment } from '../store/adjustment-log.ts';
+import type { ManualExtension } from '../store/adjustments.ts';
 import { getLocation } from '../times/corrections.ts';
 
 /** Whom a change is for. */
@@ -55,11 +57,37 @@ export function listExtendedMembers(
   text: string | null,
   rules: GradingRules,
 ): GradebookRow[] {
-  const getDueMs = (extension: Extension | null): number =>
-    getExtendedDueMs(rules.dueMs, extension, rules.timeZone) ?? 0;
-  const oldDueMs = Math.min(...members.map(({ learner }) => getDueMs(learner.extension)));
-  const newDueMs = getDueMs(text === null ? null : parseExtension(text, rules));
+  const oldDueMs = Math.min(...members.map(({ learner }) => getDueMs(learner.extension, rules)));
+  const newDueMs = getDueMs(text === null ? null : parseExtension(text, rules), rules);
   return members.filter(
-    ({ learner }) => getDueMs(learner.extension) <= Math.max(oldDueMs, newDueMs),
+    ({ learner }) => getDueMs(learner.extension, rules) <= Math.max(oldDueMs, newDueMs),
   );
+}
+
+/**
+ * Returns the rows that store a team's extension. If it shortens an earlier one, members get back
+ * a longer extension of their own that the earlier one had replaced.
+ */
+export async function createTeamExtensions(
+  course: OpenedClass,
+  members: readonly GradebookRow[],
+  fields: NewAdjustment<'extensions'>,
+): Promise<NewAdjustment<'extensions'>[]> {
+  const [{ data }, rules] = [course.store, course.rules()];
+  const log = await data.adjustments.list('extensions');
+  const roster = new Map((await data.learners()).map(({ id, extension }) => [id, extension]));
+  const isIndividual = (row: ManualExtension): boolean =>
+    !log.some((other) => other.atMs === row.atMs && other.learner !== row.learner);
+  return members.map(({ learner: { id, extension: current } }) => {
+    const own = log.findLast((row) => row.learner === id && isIndividual(row));
+    const { extension = null, text = null, reason = '' } = own ?? {};
+    const ownDueMs = getDueMs(extension ?? roster.get(id)!, rules);
+    const isRestored =
+      getDueMs(fields.extension, rules) < ownDueMs && ownDueMs < getDueMs(current, rules);
+    return { ...(isRestored ? { extension, text, reason } : fields), learner: id };
+  });
+}
+
+function getDueMs(extension: Extension | null, { dueMs, timeZone }: GradingRules): number {
+  return getExtendedDueMs(dueMs, extension, timeZone) ?? 0;
 }

@@ -85,7 +85,7 @@ function askAboutStubs(
       about: 'owner',
       learners: ids,
       exercises: affected,
-      text: `Whose work is "${formatAttempt(unmatched)}"? It isn't matched to anyone, and these students would get 0 points for unchanged stubs: ${formatNameList(withStubs.map(formatLearner))}.`,
+      text: `Whose work is "${formatAttempt(unmatched)}"? It isn't matched to anyone, and these students would be graded on unchanged stubs: ${formatNameList(withStubs.map(formatLearner))}.`,
       remedy: formatRemedy(unmatched, ids.length > 1 ? 'STUDENT' : ids[0]!, 'it is their work'),
     },
   ];

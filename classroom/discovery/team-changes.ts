@@ -1,6 +1,7 @@
 // Every member's history has the whole team's uploads. When teams change, the uploads that are no
 // longer in the download have to follow whoever handed them in, as the current ones do.
 import { groupBy } from '../../platform/index.ts';
+import { joinTeamName } from '../matching/team-names.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
@@ -34,7 +35,12 @@ function listAuthors(
   const named = findNamed(upload.name, false);
   const clues: ((one: LearnerSubmissions) => boolean)[] = [
     (one) => named.some(({ person }) => person === one.person),
-    (one) => Boolean(one.ownSubmissions?.length),
+    (one) => !hasMoved(one) && joinTeamName(upload.name).includes(joinTeamName(one.person.group)),
+    // An entry that's named after a team counts as every member's own.
+    ({ ownSubmissions = [] }) =>
+      ownSubmissions.some(
+        (own) => learners.filter((one) => one.ownSubmissions?.includes(own)).length === 1,
+      ),
     (one) => !hasMoved(one),
   ];
   return clues.reduce((rest, fits) => (rest.some(fits) ? rest.filter(fits) : rest), sharers);

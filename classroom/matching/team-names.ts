@@ -9,7 +9,8 @@ export const teamLabelPattern = new RegExp(`^(?:${labels.join('|')})(?:[ _#.-]+|
 /** Lists what else a team may call itself: "Raft" for "Team Raft", and "Team 3" for "3". */
 export function listTeamAliases(name: string): string[] {
   const [, bare] = normalizeId(name).split(teamLabelPattern);
-  return bare ? [bare] : labels.map((label) => `${label} ${name}`);
+  const withoutUmlauts = name.normalize('NFD').replaceAll('\u0308', 'e');
+  return [withoutUmlauts, ...(bare ? [bare] : labels.map((label) => `${label} ${name}`))];
 }
 
 /** Joins a name's words, but keeps its numbers apart, because `Team 1 (2)` isn't Team 12. */

@@ -64,7 +64,7 @@ export const words = {
   heldStep: ({ number, title, tests, notPassed }: WithheldStep) =>
     `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? "doesn't" : "don't"} pass.`,
   matchEntry:
-    'Put the entry\'s name in the right student\'s "entry" column, or add `--answer NAME=STUDENT`. If it belongs to none of them, move the entry out of the folder. Then run `class grade` again.',
+    'Put the entry\'s name in the right student\'s "entry" column, or add `--answer NAME=STUDENT` or `NAME=TEAM`. If it belongs to none of them, move the entry out of the folder. Then run `class grade` again.',
   notGradable:
     "This exercise couldn't be graded. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
   noGradableFile:

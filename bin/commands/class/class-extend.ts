@@ -31,9 +31,7 @@ export async function classExtend(
     const lines: string[] = [];
     for (const row of rows) {
       const { id, name } = row.learner;
-      const note = recipients.some((one) => one.learner.id === id)
-        ? ''
-        : ' Their own, longer extension stays.';
+      const note = (row.extended ?? null) === text ? '' : ' Their own, longer extension stays.';
       lines.push(
         `Deadline for ${formatLearnerName(row.learner)}: ${course.formatDeadline(row) ?? 'none'}.${note}`,
       );

@@ -3,15 +3,18 @@ import {
   formatDateTime,
   formatLearnerName,
   type GradeChange,
+  listChangeNotes,
 } from '../../../classroom/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
+import { printSection } from './print-findings.ts';
 import { printWrapped } from './print-wrapped.ts';
 
 const maxPrintedChanges = 20;
 
 /** Prints which grades changed and why, and saves the full list next to the results. */
 export async function printGradeChanges(course: CourseClass, isPreview: boolean): Promise<void> {
+  const notes = isPreview ? [] : await listChangeNotes(course);
   const changes = await course.takeChanges();
   if (changes === null) return;
   const verb = isPreview ? 'would change' : 'changed';
@@ -27,11 +30,7 @@ export async function printGradeChanges(course: CourseClass, isPreview: boolean)
       `\n${pluralize(changes.length, 'grade')} ${verb}:\n${formatChanges(changes.slice(0, maxPrintedChanges))}${omitted > 0 ? `  and ${omitted} more.\n` : ''}Full list: ${file}\n`,
     );
   }
-  const lost = new Set((await course.listLostComments()).map(({ learner }) => learner));
-  if (lost.size > 0 && !isPreview)
-    printWrapped(
-      `Some of your comments are hidden from ${pluralize(lost.size, 'student')}, because the code that they're about has changed. The class report lists them.\n`,
-    );
+  printSection('Check your marking', notes);
   if (isPreview && changes.length > 0)
     printText(
       "These changes haven't been applied. To apply them, run the same command without --preview.\n",

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { applyMarkRequest } from '../../../classroom/marking/apply-mark-request.ts';
 import { getWorkView } from '../../../classroom/marking/marking-view.ts';
-import { writeFiles } from '../../../classroom/testing/write-archives.ts';
+import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -134,13 +134,40 @@ it("keeps a team's comment on its line after a resubmission", async () => {
 it('says when a resubmission hides a comment', async () => {
   await run('comment', 'quorum', exercise, '2', 'Why?');
   writeFiles(folder, { [`in/Quorum/${exercise}.ts`]: code.replace('nowhere', 'elsewhere') });
-  expect((await grade('week')).out).toContain('comments are hidden from 3 students');
+  expect((await grade('week')).out).toContain('comments are now hidden from Ada Abel');
+  expect((await grade('week')).out).not.toContain('hidden');
 });
 
-it("says that a new member lacks the team's points", async () => {
-  await setPoints('quorum', '7');
+it("gives members their own extensions back when the team's is shortened", async () => {
+  await run('extend', 'ben', '3d');
+  await run('extend', 'quorum', '10d');
+  await run('extend', 'quorum', '1d');
+  expect(await readExtensions()).toEqual([{ days: 1 }, { days: 3 }, { days: 5 }, null]);
+});
+
+it("leaves a team's replaced upload with the team when a member moves", async () => {
+  const download = async (name: string, text: string) => {
+    const files = { 'week-1-kueken/warm-up.ts': text, 'Paxos/warm-up.ts': 'export {};' };
+    await writeZip(join(folder, name), files);
+    await runIn('other', 'grade', name, '--roster', 'teams.csv', '--assignment', 'week.json');
+  };
+  const writeTeams = (team: string) =>
+    writeFiles(folder, { 'teams.csv': `id,team\nada,Küken\nben,${team}\ncy,Paxos\n` });
+  writeTeams('Küken');
+  await download('1.zip', code);
+  await download('2.zip', code.replace('nowhere', 'elsewhere'));
+  writeTeams('Paxos');
+  await runIn('other', 'grade');
+  expect((await readRows('other')).map(({ cells }) => cells[0]!.attempts)).toEqual([2, 1, 1]);
+});
+
+it("says that a new member lacks the team's points, after a merge or a run", async () => {
+  cpSync(join(folder, 'week'), join(folder, 'kim'), { recursive: true });
+  await runIn('kim', 'override', 'quorum', exercise, '7', '--reason', 'Read');
   writeFiles(folder, { 'roster.csv': `${roster}1007,Gus Gray,Quorum,\n` });
-  expect((await grade('week')).out).toContain("teammates' manual points: Gus Gray (1007).");
+  expect((await grade('week')).out).not.toContain('different manual points');
+  expect((await run('merge', 'kim')).out).toContain('Cy Cole has 7, Gus Gray has 0');
+  expect((await grade('week')).out).toContain('Cy Cole has 7, Gus Gray has 0');
 });
 
 it('merges a change for a team as one change, and a conflict as one conflict', async () => {

@@ -63,16 +63,15 @@ export class ExtensionField implements Draft {
   }
 
   async #send(): Promise<boolean> {
-    const result = await this.#saveDecision({
-      do: 'extend',
-      text: this.#read(),
-      was: this.#savedText,
-    });
+    const text = this.#read();
+    const result = await this.#saveDecision({ do: 'extend', text, was: this.#savedText });
     if (result instanceof Error) {
       this.#warning.textContent = result.message;
       return false;
     }
     this.#savedText = result.work.extended;
+    // Shortening a team's extension can bring back the student's own.
+    if (result.saved && this.#read() === text) this.#field.value = this.#savedText ?? '';
     if (!result.saved)
       this.#warning.textContent = `Someone else set this to “${this.#savedText ?? 'none'}” in the meantime. Press Enter to overwrite it, or Esc to keep it.`;
     return result.saved;
