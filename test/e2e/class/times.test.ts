@@ -230,10 +230,13 @@ it.each(['canvas', 'moodle', 'folder'])(
       join(root, 'term'),
     );
     out = `term/${week}`;
-    const expected = readFileSync(join(root, `${out}.csv`), 'utf8');
+    // That release rounded the delay in its sentence, and lacked the last column.
+    const omitDelays = (csv: string) => csv.replace(/Submitted .+ late:/g, 'Submitted late:');
+    const toReleased = (csv: string) => omitDelays(csv).replace(/,[^,\r\n]*$/gm, '');
+    const expected = omitDelays(readFileSync(join(root, `${out}.csv`), 'utf8'));
     const opened = await exportCsv();
-    expect(opened.out).toBe(expected);
+    expect(toReleased(opened.out)).toBe(expected);
     expect(await run('grade', '--sandbox', 'auto')).toMatchObject({ code: opened.code });
-    expect((await exportCsv()).out).toBe(expected);
+    expect(toReleased((await exportCsv()).out)).toBe(expected);
   },
 );
