@@ -73,6 +73,7 @@ it.each([
     'f() {|  if (a) {|    @n++;|  }|}|g() {|}',
     'f() {|}|g() {|  if (a) {|    n++;|  }|}',
   ],
+  ['another long condition', 'if (|  a|) {|  @n++;|}', 'if (|  b|) {|  n++;|}'],
   ['a blank line', 'a();|@|b();', '|a();|@|b();'],
 ])('keeps a comment on its own line or on none, given %s', (_, old, current) => {
   const toCode = (text: string) => text.replace('@', '').replaceAll('|', '\n');

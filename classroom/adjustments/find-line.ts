@@ -21,7 +21,7 @@ export function splitLines(text: string): string[] {
  * Maps a 1-based line number to another version of the file. Returns null if the line is gone, or
  * can't be told from another one. A diff won't do, because it pairs up any lines that look alike.
  *
- * If the line itself isn't recognizable, the nearest line above it that is serves as an anchor, and
+ * If the line itself isn't recognizable, the nearest recognizable line above it is the anchor, and
  * the lines in between must be unchanged.
  */
 export function findLine(before: string, after: string, line: number): number | null {
@@ -57,16 +57,19 @@ function recognize(
 /** Blocks are told by their indentation, because a student's file may not parse. */
 function parseLines(source: string): Line[] {
   let blocks: { readonly indent: number; readonly text: string }[] = [];
-  return splitLines(source).map((row) => {
+  return splitLines(source).map((row, index, rows) => {
     const [text, indent] = [row.trim(), row.search(/\S/)];
     if (text === '') return { text, path: '', scope: '' };
     // A line such as `} else {` continues the statement above it.
     const depth = /^[{})\]]/.test(text) ? indent + 1 : indent;
     const enclosing = blocks.filter((block) => block.indent < depth);
-    blocks = [...enclosing, { indent, text }];
+    // A long condition starts on the line after its `if (`.
+    const label =
+      text.endsWith('(') && controlStatement.test(text) ? text + rows[index + 1]?.trim() : text;
+    blocks = [...enclosing, { indent, text: label }];
     // A function stays the same one if its parameters or its return type change.
     const headers = enclosing.map((block) => block.text).filter((one) => !one.startsWith(')'));
-    const path = [...headers.map((header) => getFunctionName(header) ?? header), text].join('\n');
+    const path = [...headers.map((header) => getFunctionName(header) ?? header), label].join('\n');
     return { text, path, scope: headers.flatMap((header) => getFunctionName(header) ?? []).join() };
   });
 }
