@@ -1,3 +1,5 @@
+// A team has no adjustments of its own. A change for a team is stored once per member, so marks
+// follow a student to another team, and grades, merges and older releases only deal with students.
 import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { parseExtension } from '../assignment/parse-extension.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
