@@ -4,6 +4,7 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';
 import { computeStamp, writeStamp } from './scripts/build-stamp.mjs';
 import { bypassIndexes } from './scripts/bypass-indexes.mjs';
+import { entryPoints } from './scripts/entry-points.mjs';
 import { findClusterParts } from './scripts/find-cluster-parts.mjs';
 import { writeLicenses } from './scripts/licenses.mjs';
 import { mergeStartupChunks } from './scripts/merge-startup-chunks.mjs';
@@ -128,19 +129,12 @@ const programOptions = {
 const programs = await Promise.all([
   build({
     ...programOptions,
-    entryPoints: { course: 'bin/course.ts' },
+    entryPoints: entryPoints.cli,
     plugins: [yogaWithoutFetch, inkWithoutDev, bypassIndexes, mergeStartupChunks],
   }),
   build({
     ...programOptions,
-    entryPoints: {
-      'suite-thread': 'grader/engine/thread/main.ts',
-      'play-thread': 'grader/simulation/play-thread.ts',
-      'call-thread': 'grader/calls/call-thread.ts',
-      'nftables-namespace': 'cluster/nftables/namespace/main.ts',
-      'cluster-program': 'bin/cluster-program.ts',
-      'lane-process': 'classroom/grading/grading-process-main.ts',
-    },
+    entryPoints: entryPoints.workers,
     plugins: [bypassIndexes],
   }),
 ]);
@@ -149,10 +143,7 @@ const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
     ...sharedOptions,
-    entryPoints: {
-      box: 'grader/boundary/sandbox.ts',
-      'debug-box': 'grader/boundary/debug/sandbox.ts',
-    },
+    entryPoints: entryPoints.sandboxes,
     plugins: [inlineRealmProgram, inlineRelayProgram],
     format: 'cjs',
     outdir: 'dist',
@@ -160,7 +151,7 @@ const bundles = await Promise.all([
   }),
   build({
     ...sharedOptions,
-    entryPoints: { 'marking-page': 'classroom/marking/page/main.ts' },
+    entryPoints: entryPoints.markingPage,
     platform: 'browser',
     target: 'es2022',
     format: 'iife',
@@ -168,7 +159,7 @@ const bundles = await Promise.all([
   }),
   build({
     ...sharedOptions,
-    entryPoints: { pod: 'cluster/runtime/shim/main.ts' },
+    entryPoints: entryPoints.pod,
     format: 'cjs',
     outdir: 'dist',
     outExtension: { '.js': '.cjs' },

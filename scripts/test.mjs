@@ -1,11 +1,14 @@
 // Runs the tests for `npm test`, `test:e2e`, `test:all` or `test:changed`. A failed build or static
-// check stops the run. Otherwise it continues after failures, and lists them at the end.
+// check stops the run. Otherwise it continues after failures, and lists them at the end. Only
+// `test:changed` stops at the first one, because someone is waiting to fix it.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
-import { selectTests } from './select-tests.mjs';
+import { findClusterParts } from './find-cluster-parts.mjs';
+import { findUsers } from './select-tests/find-users.mjs';
+import { selectTests } from './select-tests/select-tests.mjs';
 
 const { values, positionals: filters } = parseArgs({
   options: {
@@ -74,6 +77,7 @@ const steps =
   values.tier === 'changed' ? await chooseChangedSteps(filters) : chooseSteps(tiers[values.tier]);
 const chosen = Object.entries(steps).filter(([name]) => name !== values.except);
 const results = [];
+const stop = new AbortController();
 const hasFailed = () => results.some(({ failures }) => failures.length > 0);
 const isTest = (name) => !(name in build || name in staticChecks);
 await runSteps((name) => name in build);
@@ -125,22 +129,36 @@ async function chooseChangedSteps([base = 'main']) {
     process.exit(2);
   });
   const paths = [...tracked, ...(await git('ls-files', '-z', '--others', '--exclude-standard'))];
-  const { whole, partial, names, checked } = selectTests(paths, listExercisesOfShard());
+  // The selection follows imports through these generated files.
+  findClusterParts('.');
+  const { closest, others, cases, names, checked } = selectTests(paths, listExercisesOfShard());
   console.log(`Files changed since ${base}: ${paths.length}`);
   if (names.length > 0) console.log(`Running the cases of ${names.join(', ')}`);
-  const pattern = `\\b(${names.join('|')})(?![\\w-])`;
-  const options = [inShard, '--passWithNoTests'];
-  return {
+  if (others.length > 0)
+    console.log(`Running the closest tests, then ${others.length} more files that use the change`);
+  const run = (files, ...args) =>
+    files.length > 0 && vitest(...files, ...args, inShard, '--bail=1', '--passWithNoTests');
+  const nightlyFiles = others.length > 0 ? findUsers(['test/support/nightly.ts']) : [];
+  const nightly = others.filter((file) => nightlyFiles.includes(file));
+  const steps = {
     ...build,
-    ...(partial.length > 0 && { 'named tests': vitest(...partial, '-t', pattern, ...options) }),
-    ...(whole.length > 0 && { 'related tests': vitest(...whole, ...options) }),
-    ...(checked.length > 0 && { 'author check': authorCheck(...checked) }),
+    'closest tests': run(closest),
+    'unit tests': run(others, '--project=unit*', notNightly),
+    'named tests': run(cases, '-t', `\\b(${names.join('|')})(?![\\w-])`),
+    'integration tests': run(others, '--project=integration*', notNightly),
+    'end-to-end tests': run(others, '--project=e2e*', '--project=soak', notNightly),
+    'nightly tests': run(nightly, '--tags-filter=nightly'),
+    'author check': checked.length > 0 && authorCheck(...checked),
   };
+  return Object.fromEntries(Object.entries(steps).filter(([, command]) => command));
 }
 
 async function runSteps(isSelected) {
-  for (const [name, command] of chosen)
-    if (isSelected(name)) results.push(await runStep(name, command));
+  for (const [name, command] of chosen) {
+    if (!isSelected(name) || stop.signal.aborted) continue;
+    results.push(await runStep(name, command));
+    if (values.tier === 'changed' && hasFailed()) stop.abort();
+  }
 }
 
 /**
@@ -156,6 +174,7 @@ async function runStep(name, [program, ...args]) {
   const output = isQuiet ? 'pipe' : 'inherit';
   const {
     failed,
+    isCanceled,
     all = '',
     shortMessage,
     durationMs,
@@ -163,7 +182,10 @@ async function runStep(name, [program, ...args]) {
     stdio: ['ignore', output, output],
     all: true,
     reject: false,
+    // Vitest finishes its step, because a signal would leave its tests' clusters running.
+    ...(program !== 'vitest' && { cancelSignal: stop.signal }),
   });
+  if (isCanceled) return { passed: 0, failures: [] };
   const shown = failed ? [all, shortMessage] : new Set(all.match(/SKIPPED: .*/g));
   for (const text of shown) console.log(text);
   console.log(`== ${name}: ${failed ? 'FAILED' : 'ok'} after ${(durationMs / 1000).toFixed(1)} s`);

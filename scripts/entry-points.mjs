@@ -1,0 +1,21 @@
+// @ts-check
+// The programs that the build writes to dist/. Each group is one esbuild run, and maps a program's
+// name to its source. `test:changed` uses this to see which sources a test runs when it starts one.
+
+export const entryPoints = {
+  cli: { course: 'bin/course.ts' },
+  workers: {
+    'suite-thread': 'grader/engine/thread/main.ts',
+    'play-thread': 'grader/simulation/play-thread.ts',
+    'call-thread': 'grader/calls/call-thread.ts',
+    'nftables-namespace': 'cluster/nftables/namespace/main.ts',
+    'cluster-program': 'bin/cluster-program.ts',
+    'lane-process': 'classroom/grading/grading-process-main.ts',
+  },
+  sandboxes: {
+    box: 'grader/boundary/sandbox.ts',
+    'debug-box': 'grader/boundary/debug/sandbox.ts',
+  },
+  markingPage: { 'marking-page': 'classroom/marking/page/main.ts' },
+  pod: { pod: 'cluster/runtime/shim/main.ts' },
+};
