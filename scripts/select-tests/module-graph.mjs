@@ -11,8 +11,8 @@ import { entryPoints } from '../entry-points.mjs';
 
 /** @typedef {Map<string, string[]>} Graph Maps each node to the nodes that it uses. */
 
-/** Matches the modules that only pass on other modules' exports, or load them on demand. */
-const indexPattern = /\/index\.ts$|^\w+\/(?:browser|hosting|lazy)\.ts$/;
+/** Matches the modules that collect other modules' exports, or load them on demand. */
+const indexPattern = /\/(?:index|suite-tools)\.ts$|^\w+\/(?:browser|hosting|lazy)\.ts$/;
 const commentPattern = /^\s*(?:\/\/|\/?\*).*$/gm;
 const typeImportPattern = /^(?:import|export) type [{*][^;]*;|typeof import\([^)]*\)/gm;
 

@@ -8,7 +8,7 @@ import { findUsers, implicitUses, isTestFile, listFiles, listUsedBy } from './fi
 import { contentRules, dataRules } from './rules.mjs';
 import { selectTests } from './select-tests.mjs';
 
-const exercises = ['etcd/watch', 'etcd/lease', 'proxy/nftables'];
+const exercises = ['etcd/watch', 'controllers/replicaset', 'proxy/nftables'];
 const select = (...paths: string[]) => selectTests(paths, exercises);
 const nothing = { closest: [], others: [], cases: [], names: [], checked: [] };
 
@@ -106,8 +106,9 @@ describe('a change to', () => {
 
   it('a library checks only the exercises that use it', () => {
     expect(select(hostPorts).checked).toEqual(['lessons']);
-    const { checked } = select('libraries/nftables/index.ts');
-    expect(checked.filter((id) => id !== 'lessons')).toEqual(['proxy/nftables']);
+    const check = (path: string) => select(path).checked.filter((id) => id !== 'lessons');
+    expect(check('libraries/nftables/index.ts')).toEqual(['proxy/nftables']);
+    expect(check('grader/fake-cluster/fake-cluster.ts')).toEqual(['controllers/replicaset']);
   });
 
   it.each(['grader/verdict/result.ts', 'grader/boundary/sandbox.ts', 'grader/author/check.ts'])(
