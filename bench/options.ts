@@ -40,10 +40,10 @@ export function parseBenchOptions(
   args: readonly string[],
   exercises: readonly string[],
 ): BenchOptions {
-  return createBenchCommand(exercises).parse(args, { from: 'user' }).opts<BenchOptions>();
+  return createBenchCommand(exercises).parse(args, { from: 'user' }).opts();
 }
 
-function createBenchCommand(exercises: readonly string[]): Command {
+function createBenchCommand(exercises: readonly string[]) {
   return new Command('npm run bench --')
     .description(
       'Benchmarks the course against baselines on this machine, alternating between them.',
@@ -77,7 +77,7 @@ function createBenchCommand(exercises: readonly string[]): Command {
     .exitOverride();
 }
 
-function createRowsOption(): Option {
+function createRowsOption() {
   return new Option('--rows <names>', 'comma-separated rows to run')
     .argParser(parseRowGroups)
     .default(listRowGroups(), 'all');

@@ -13,6 +13,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Command } from 'commander';
 import {
   afterAll,
   afterEach,
@@ -29,6 +30,7 @@ import { builtFile } from '../grader/bundle/built-file.ts';
 import { Grader } from '../grader/engine/grader.ts';
 import { courseRoot } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
+import { createLazyAction } from './program/lazy-action.ts';
 import { course } from './testing/course-process.ts';
 import { runCourseInProcess } from './testing/run-course-in-process.ts';
 import { shareGrader } from './testing/share-grader.ts';
@@ -527,4 +529,16 @@ describe('bad input', () => {
     expect(code).toBe(2);
     expect(err).toMatch(/EDITOR/);
   });
+});
+
+it("doesn't compile a handler whose parameters differ from its command's", () => {
+  const command = new Command().command('greet [name]').option('--dry-run').option('--times <n>');
+  const lazy = createLazyAction(() => {});
+  command.action(lazy(async () => (_name?: string, _options?: { dryRun?: boolean }) => {}));
+  // @ts-expect-error The argument is optional.
+  command.action(lazy(async () => (_name: string) => {}));
+  // @ts-expect-error The option has no parser, so it's a string.
+  command.action(lazy(async () => (_name: unknown, _options: { times?: number }) => {}));
+  // @ts-expect-error One option is misspelled.
+  command.action(lazy(async () => (_: unknown, _options: { times?: string; dry?: true }) => {}));
 });

@@ -35,11 +35,12 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     // The terminal UI reports this on its own screen.
     if (!usesWorkspace || action.name() === 'launch') return;
     // The progress that came back may have a language setting.
-    if (recoverWorkspace(action.opts().workspace)) activateLanguageFor(action);
+    if (recoverWorkspace(action.opts().workspace as string | undefined))
+      activateLanguageFor(action);
   });
 
   const run = createLazyAction(setExitCode);
-  const command = (words: string, description: string, example: string) =>
+  const command = <Words extends string>(words: Words, description: string, example: string) =>
     program
       .command(words)
       .description(description)

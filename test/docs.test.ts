@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Command } from 'commander';
+import type { CommandUnknownOpts } from 'commander';
 import { marked, type Token } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { createProgram } from '../bin/program.ts';
@@ -100,7 +100,7 @@ function findInvalidCommands(markdown: string): string[] {
     .filter((line) => !isCommand(program, line.trim().split(/\s+/).slice(2)));
 }
 
-function isCommand(command: Command, words: readonly string[]): boolean {
+function isCommand(command: CommandUnknownOpts, words: readonly string[]): boolean {
   const subcommand = command.commands.find((each) => each.name() === words[0]);
   if (subcommand) return isCommand(subcommand, words.slice(1));
   const flags = ['--help', ...command.options.flatMap(({ long, short }) => [long, short])];

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import type { CommandUnknownOpts } from 'commander';
 import { shells } from './scripts.ts';
 
 /** The completion values that come from the course's content. */
@@ -19,7 +19,7 @@ export interface CompletionNames {
  * after `course`.
  */
 export function getCompletions(
-  program: Command,
+  program: CommandUnknownOpts,
   words: readonly string[],
   names: CompletionNames,
 ): string[] {
@@ -31,7 +31,7 @@ export function getCompletions(
 }
 
 function listCandidates(
-  program: Command,
+  program: CommandUnknownOpts,
   before: readonly string[],
   prefix: string,
   names: CompletionNames,
@@ -50,7 +50,7 @@ function listCandidates(
 }
 
 /** Returns the subcommand that the words select, and the remaining words. */
-function resolveCommand(program: Command, words: readonly string[]) {
+function resolveCommand(program: CommandUnknownOpts, words: readonly string[]) {
   let command = program;
   let depth = 0;
   for (const word of words) {
@@ -67,7 +67,7 @@ function resolveCommand(program: Command, words: readonly string[]) {
  * array leaves the completion to the shell, as for directories.
  */
 function getOptionChoices(
-  command: Command,
+  command: CommandUnknownOpts,
   word: string | undefined,
 ): readonly string[] | undefined {
   const option = command.options.find(
@@ -77,17 +77,17 @@ function getOptionChoices(
   return option.argChoices ?? [];
 }
 
-function listFlags(command: Command): string[] {
+function listFlags(command: CommandUnknownOpts): string[] {
   return [...command.options.flatMap(({ long }) => long ?? []), '--help'];
 }
 
-function lastVariadic(command: Command) {
+function lastVariadic(command: CommandUnknownOpts) {
   const last = command.registeredArguments.at(-1);
   return last?.variadic ? last : undefined;
 }
 
 function listArgumentValues(
-  argument: Command['registeredArguments'][number] | undefined,
+  argument: CommandUnknownOpts['registeredArguments'][number] | undefined,
   names: CompletionNames,
 ) {
   if (!argument) return [];

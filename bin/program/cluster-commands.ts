@@ -21,7 +21,7 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     )
     .addHelpText('after', '\nTo go on call and fix an outage:\n  npx course cluster goal outages')
     .hook('preAction', async () => (await import('../../cluster/index.ts')).requireUnix());
-  const command = (words: string, description: string, example: string) =>
+  const command = <Words extends string>(words: Words, description: string, example: string) =>
     cluster
       .command(words)
       .description(description)

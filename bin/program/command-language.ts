@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import type { CommandUnknownOpts } from 'commander';
 import { UsageError } from '../../platform/index.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 
@@ -10,16 +10,16 @@ const englishCommandPattern =
 const lenientCommands = ['hand-in', 'types', 'update'];
 
 /** Switches to the learner's language, unless the command stays in English or prints for a program. */
-export function activateLanguageFor(command: Command): void {
+export function activateLanguageFor(command: CommandUnknownOpts): void {
   const { json, reporter = 'text', workspace } = command.opts();
   if (json || reporter !== 'text' || englishCommandPattern.test(getPath(command))) return;
   try {
-    activateLanguage(getCurrentLanguage(workspace));
+    activateLanguage(getCurrentLanguage(workspace as string | undefined));
   } catch (error) {
     if (!(error instanceof UsageError && lenientCommands.includes(getPath(command)))) throw error;
   }
 }
 
-function getPath(command: Command): string {
+function getPath(command: CommandUnknownOpts): string {
   return command.parent?.parent ? `${getPath(command.parent)} ${command.name()}` : command.name();
 }

@@ -1,9 +1,11 @@
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, type OptionValues } from 'commander';
 
 /**
  * Adds the options that let `class export` and `class term` fill in a teacher's own spreadsheet.
  */
-export function addFillOptions(command: Command): Command {
+export function addFillOptions<Args extends unknown[], Options extends OptionValues>(
+  command: Command<Args, Options>,
+) {
   return command
     .option('--into <file>', 'fill in your own spreadsheet (CSV or .xlsx)')
     .option('--column <name>', 'the column for the grades (default: the title)')

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from 'commander';
+import type { ScheduledChoice } from '../commands/simulate.ts';
 
 /** Collects the values of a repeatable option. */
 export function collect(value: string, previous: readonly string[] = []): string[] {
@@ -45,7 +46,10 @@ export function parseNonNegativeInt(text: string): number {
 }
 
 /** Parses and collects a simulation choice such as `4:delete-web`. */
-export function collectChoice(text: string, previous: readonly object[] = []): readonly object[] {
+export function collectChoice(
+  text: string,
+  previous: readonly ScheduledChoice[] = [],
+): readonly ScheduledChoice[] {
   const [, step, choice] = /^(\d{1,6}):([a-z0-9-]+)$/.exec(text) ?? [];
   if (!choice)
     throw new InvalidArgumentError('Expected a step and a choice, such as 4:delete-web.');

@@ -33,7 +33,10 @@ const maxCopies = 10;
 const maxShortfalls = 20;
 
 /** The options of `course class grade`. */
-export type ClassGradeOptions = RunRequest & GradingOptions;
+export type ClassGradeOptions = Omit<
+  RunRequest & GradingOptions,
+  'submissions' | 'title' | 'log' | 'retry'
+>;
 
 /**
  * Grades a class: imports new submissions, grades whatever is ungraded, writes the pages and lists
