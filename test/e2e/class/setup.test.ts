@@ -113,7 +113,7 @@ describe('a week that has already been graded', () => {
     expect((await grade()).out).toContain('assignment in-2/assignment.json');
   });
 
-  it("applies an extension on top of the roster until it's removed", async () => {
+  it("applies a manual extension until it's removed", async () => {
     const { out } = await run('extend', 'ada@example.org', '1d', '--reason', 'ill');
     expect(out).toContain('Deadline for Ada Abel (ada): 21 Nov 2020, 23:59 UTC+01:00.');
     expect(readFileSync(at('results/feedback/ada.md'), 'utf8')).toContain('9 of 10');
@@ -130,6 +130,19 @@ describe('a week that has already been graded', () => {
         code: 2,
         err: expect.stringContaining(invalid),
       });
+  });
+
+  it("goes back to the roster's extension when a manual one is removed", async () => {
+    const extended = roster.replace('submitted', 'extension,submitted');
+    writeFileSync(
+      at('roster.csv'),
+      extended.replace('aabel', 'aabel,1d').replace('bberg', 'bberg,'),
+    );
+    await grade();
+    await run('extend', 'ada', '2d');
+    expect(await getTotals()).toEqual({ ada: 10, ben: 10 });
+    expect((await run('extend', 'ada', 'none')).out).toContain('21 Nov 2020, 23:59');
+    expect(await getTotals()).toEqual({ ada: 9, ben: 10 });
   });
 
   it('identifies a learner by name or email in exports and in the assignment', async () => {
