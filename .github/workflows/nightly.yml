@@ -23,4 +23,4 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: npm ci
       # As root, because some tests try what the sandbox does for root.
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" npm run test:all -- --shard=${{ matrix.shard }}/8
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:all -- --shard=${{ matrix.shard }}/8

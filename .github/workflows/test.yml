@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare-runner
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" bash .ci/run ${{ matrix.shard }}/4
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" bash .ci/run ${{ matrix.shard }}/4
 
   # The nightly cases of whatever a pull request touches. See scripts/select-tests.mjs.
   changed:
@@ -38,7 +38,7 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: npm ci
       # Git trusts the runner's checkout under sudo, which tells it who the original user is.
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF"
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF"
 
   # The learner and teacher journeys with the installed package, on stock systems.
   journey:

@@ -35,6 +35,14 @@ it.runIf(isRelease)(
   },
 );
 
+it.each(['test', 'nightly'])(
+  'can still see a release tag under sudo in the %s workflow',
+  (name) => {
+    const workflow = readFileSync(join(courseRoot, `.github/workflows/${name}.yml`), 'utf8');
+    expect(workflow).not.toMatch(/--preserve-env=(?!\S*GITHUB_REF_TYPE)/);
+  },
+);
+
 it('remembers solutions and exercises that have since been deleted', () => {
   const exercise = catalog[0]!;
   const next = addRelease(`1.0.0\n${exercise.id} aaaa\netcd/gone bbbb\n`, '1.1.0', [exercise]);
