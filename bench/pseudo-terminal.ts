@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readNextChunk } from '../test/support/read-next-chunk.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 
 /** Runs a command in a pseudo-terminal created by `script`, which ships with Linux and macOS. */
@@ -34,7 +35,7 @@ export class PseudoTerminal {
   /** Resolves once the program has written this text since the last `send`. */
   async waitForOutput(text: string): Promise<void> {
     reportWaitingFor(`${JSON.stringify(text)} from ${this.command}`);
-    while (!this.output.includes(text)) await once(this.child.stdout!, 'data');
+    while (!this.output.includes(text)) await readNextChunk(this.child.stdout!);
   }
 
   get pid(): number {

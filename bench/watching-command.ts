@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
+import { readNextChunk } from '../test/support/read-next-chunk.ts';
 import type { Cgroup } from './cpu-time.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 
@@ -72,6 +72,6 @@ export class WatchingCommand {
 
   private async awaitVerdict(): Promise<void> {
     reportWaitingFor(`"${this.verdictMarker}" from a command in watch mode`);
-    while (!this.output.includes(this.verdictMarker)) await once(this.child.stdout!, 'data');
+    while (!this.output.includes(this.verdictMarker)) await readNextChunk(this.child.stdout!);
   }
 }

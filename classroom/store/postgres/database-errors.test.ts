@@ -84,3 +84,11 @@ describe.skipIf(!findPostgres())('database errors', () => {
     await database.close();
   });
 });
+
+it.skipIf(!findPostgres())("doesn't wait for a test server that has died", async () => {
+  const server = await TestPostgres.start();
+  onTestFinished(() => server.destroy());
+  await server.stop();
+  const invalidMaxConnections = 0;
+  await expect(server.run(invalidMaxConnections)).rejects.toThrow('PostgreSQL exited with 1');
+});

@@ -12,6 +12,7 @@ import { FakeMachine } from '../../../cluster/servers/http/testing/fake-machine.
 import { certificates } from '../../../cluster/servers/http/testing/https-client.ts';
 import { handleKubectlRequest } from '../../../cluster/servers/http/testing/tiny-apiserver.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
+import { readNextChunk } from '../../support/read-next-chunk.ts';
 
 // The newest kubectl streams over WebSockets, and the oldest over SPDY.
 describe.each([
@@ -61,7 +62,7 @@ describe.each([
   it.skipIf(!kubectlPath)('follows a log', async () => {
     const logs = kubectl.start(['logs', '-f', 'web']);
     machine.log.write('one\n');
-    expect(String((await once(logs.stdout!, 'data'))[0])).toBe('one\n');
+    expect(await readNextChunk(logs.stdout!)).toBe('one\n');
     machine.log.end();
     expect(await once(logs, 'exit')).toEqual([0, null]);
   });
@@ -123,7 +124,7 @@ describe.each([
     async () => {
       const { port } = echo.address() as AddressInfo;
       const forward = kubectl.start(['port-forward', 'web', `:${port}`, '--address=127.0.0.1']);
-      const [line] = await once(forward.stdout!, 'data');
+      const line = await readNextChunk(forward.stdout!);
       const [, local] = /127\.0\.0\.1:(\d+)/.exec(line) ?? [];
       await Promise.all(
         [1, 2, 3].map(async () => {

@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +8,7 @@ import { isAlive } from '../../../cluster/daemon/is-alive.ts';
 import { findCluster, getThrowawayCluster } from '../../../cluster/index.ts';
 import { saveSnapshot } from '../../../cluster/servers/etcd/snapshot/save-snapshot.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
+import { readNextChunk } from '../../support/read-next-chunk.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-plane-'));
 const workspace = join(folder, 'my-cluster');
@@ -98,7 +98,7 @@ it("an outage's cluster stays after passing, until the learner turns to their ow
 it('killing the goal command stops the daemon and leaves a kubeconfig that points nowhere', async () => {
   const args = [builtFile('course.js'), 'cluster', 'goal', 'town-hall'];
   const command = spawn(process.execPath, args, { cwd: workspace });
-  await once(command.stdout, 'data');
+  await readNextChunk(command.stdout);
   const { pid } = (await findCluster(throwaway.root))!;
   command.kill('SIGKILL');
   await expect.poll(() => isAlive(pid), pollOptions).toBe(false);

@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { readNextChunk } from '../../support/read-next-chunk.ts';
 import { findMissingSupport, parseMissingModules } from './find-missing-support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-enclosure-'));
@@ -21,8 +21,8 @@ it.skipIf(missingSupport)(
   'leaves no processes or namespaces behind when the owner is killed',
   async () => {
     const owner = spawn(process.execPath, [bundle], { stdio: ['ignore', 'pipe', 'inherit'] });
-    const [line] = await once(owner.stdout, 'data');
-    const innerPids: number[] = JSON.parse(String(line));
+    const line = await readNextChunk(owner.stdout);
+    const innerPids: number[] = JSON.parse(line);
     expect(innerPids.length).toBeGreaterThanOrEqual(3);
     expect(innerPids.filter(isAlive)).toEqual(innerPids);
     owner.kill('SIGKILL');

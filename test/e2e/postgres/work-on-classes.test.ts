@@ -43,7 +43,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
       log: (line) => void logged.push(line),
       onProgress: () => {},
     });
-    while (logged.length === 0) await sleep(20);
+    await expect.poll(() => logged).not.toEqual([]);
     await sleep(100);
     await database.remove(id);
     expect(await result).toEqual({ graded: 0, isDone: true, rejected: [] });

@@ -6,6 +6,7 @@ import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { measureContrast } from '../../support/measure-contrast.ts';
+import { readNextChunk } from '../../support/read-next-chunk.ts';
 import { saveHomeSelection } from './save-home-selection.ts';
 
 const query = '\u001b]11;?';
@@ -35,7 +36,7 @@ function start(args: string, env: Record<string, string> = {}) {
   });
   const send = (text: string): void => void child.stdin.write(text);
   const waitFor = async (text: string): Promise<void> => {
-    while (!output.includes(text)) await once(child.stdout, 'data');
+    while (!output.includes(text)) await readNextChunk(child.stdout);
   };
   return {
     send,

@@ -52,7 +52,7 @@ export class TestPostgres {
     return server;
   }
 
-  /** Starts the server process and waits until it accepts connections. */
+  /** Starts the server process and waits until it accepts connections. Rejects if it exits first. */
   async run(maxConnections = 60): Promise<void> {
     const settings = [
       `port=${this.#port}`,
@@ -63,19 +63,23 @@ export class TestPostgres {
       `unix_socket_directories=${this.#folder}`,
     ];
     const flags = settings.flatMap((setting) => ['-c', setting]);
-    this.#server = spawn(
+    const server = spawn(
       join(this.#binDir, 'postgres'),
       ['-D', join(this.#folder, 'data'), ...flags],
       { ...serverUser(), cwd: '/', stdio: 'ignore' },
     );
+    this.#server = server;
     const readyArgs = ['-h', '127.0.0.1', '-p', String(this.#port)];
-    for (;;)
+    while (isRunning(server))
       try {
         execFileSync(join(this.#binDir, 'pg_isready'), readyArgs, { stdio: 'ignore' });
         return;
       } catch {
         await sleep(50);
       }
+    throw new Error(
+      `PostgreSQL exited with ${server.exitCode ?? server.signalCode} during startup.`,
+    );
   }
 
   /** Enables TLS with this certificate from the next start. */
@@ -92,7 +96,7 @@ export class TestPostgres {
   /** Stops the server as a restart would, dropping all connections. */
   async stop(signal: 'SIGINT' | 'SIGQUIT' = 'SIGINT'): Promise<void> {
     const server = this.#server;
-    if (!server) return;
+    if (!server || !isRunning(server)) return;
     this.#server = undefined;
     const exited = new Promise((resolve) => server.once('exit', resolve));
     server.kill(signal);
@@ -104,6 +108,10 @@ export class TestPostgres {
     this.#reservation.destroy();
     rmSync(this.#folder, { recursive: true, force: true });
   }
+}
+
+function isRunning({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode === null && signalCode === null;
 }
 
 /** PostgreSQL won't run as root, so root uses the `postgres` user from Debian's package. */

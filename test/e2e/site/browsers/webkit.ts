@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { findFreePorts } from '../../../../cluster/servers/etcd/testing/real-etcd.ts';
+import { readNextChunk } from '../../../support/read-next-chunk.ts';
 import { type BrowserType, type LaunchOptions, type Tab, viewport } from './browser.ts';
 import { createKeyActions, createMouseActions } from './webdriver-actions.ts';
 import { WebDriverSession } from './webdriver-session.ts';
@@ -44,7 +45,7 @@ async function startDriver(
   const flags = ['-displayfd', '1', '-screen', '0', '2x2x24', '-nolisten', 'tcp'];
   const xvfb = spawn('Xvfb', flags, { stdio: ['ignore', 'pipe', 'ignore'] });
   await once(xvfb, 'spawn');
-  const [display] = await once(xvfb.stdout, 'data');
+  const display = await readNextChunk(xvfb.stdout);
   const [port] = await findFreePorts(1);
   const env = {
     ...createProfile(options),
