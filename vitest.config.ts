@@ -94,6 +94,8 @@ const courseConfig = defineConfig({
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 30_000 } },
+    // The switch for our own recorded files updates vitest's snapshots too.
+    update: process.env.RECORD === '1',
     env: {
       // React runs in production mode, as it does when shipped.
       NODE_ENV: 'production',

@@ -14,7 +14,7 @@ import {
   formatQuizAnswers,
 } from './format-quiz.ts';
 
-// Read the golden files before you accept a change with `vitest run -u`.
+// Read the golden files before you accept a change with RECORD=1.
 const golden = (name: string) => `./golden/${name}.txt`;
 
 function lesson() {
