@@ -113,6 +113,7 @@ const courseConfig = defineConfig({
     tags: [
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },
       { name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' },
+      { name: 'release', description: 'Nightly cases that npm run test:changed leaves out' },
     ],
     projects: [
       defineProject('unit', unitGlobs, {

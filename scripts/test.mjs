@@ -136,8 +136,8 @@ async function chooseChangedSteps([base = 'main']) {
   if (names.length > 0) console.log(`Running the cases of ${names.join(', ')}`);
   if (others.length > 0)
     console.log(`Running the closest tests, then ${others.length} more files that use the change`);
-  const run = (files, ...args) =>
-    files.length > 0 && vitest(...files, ...args, inShard, '--bail=1', '--passWithNoTests');
+  const options = [inShard, '--bail=1', '--passWithNoTests', '--tags-filter=!release'];
+  const run = (files, ...args) => files.length > 0 && vitest(...files, ...args, ...options);
   const nightlyFiles = others.length > 0 ? findUsers(['test/support/nightly.ts']) : [];
   const nightly = others.filter((file) => nightlyFiles.includes(file));
   const steps = {

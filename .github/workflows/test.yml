@@ -26,9 +26,12 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" bash .ci/run ${{ matrix.shard }}/4
 
-  # The nightly cases of whatever a pull request touches. See scripts/select-tests.mjs.
+  # The tests of whatever a pull request touches, including their nightly cases.
   changed:
     if: github.event_name == 'pull_request'
+    strategy:
+      matrix:
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:
@@ -38,7 +41,7 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: npm ci
       # Git trusts the runner's checkout under sudo, which tells it who the original user is.
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF"
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF" --shard=${{ matrix.shard }}/4
 
   # The learner and teacher journeys with the installed package, on stock systems.
   journey:

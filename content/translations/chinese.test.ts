@@ -12,7 +12,7 @@ import { basename, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { hashOriginal, readTranslation } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { nightly } from '../../test/support/nightly.ts';
+import { beforeRelease } from '../../test/support/nightly.ts';
 import { checkMessages, findMissingMessages } from './check-messages.ts';
 import { checkTranslations } from './check-translations.ts';
 import { findTranslations } from './find-translations.ts';
@@ -32,19 +32,23 @@ it('keeps showing every translated text, as stale, after a typo is fixed in the 
 });
 
 // These run nightly, so that contributors don't need to know Chinese.
-it.for(['lessons', 'exercises', 'cluster/goals'])('translates every text in %s', nightly, (dir) => {
-  const translations = readdirSync(join(courseRoot, dir), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\b(en|brief|hints|guide|goal)\.md$/.test(path))
-    .map((path) => path.replace(/(en\.)?md$/, 'zh-CN.md'));
-  expect(translations).not.toEqual([]);
-  expect(translations.filter((path) => !existsSync(join(courseRoot, dir, path)))).toEqual([]);
-});
+it.for(['lessons', 'exercises', 'cluster/goals'])(
+  'translates every text in %s',
+  beforeRelease,
+  (dir) => {
+    const translations = readdirSync(join(courseRoot, dir), { recursive: true, encoding: 'utf8' })
+      .filter((path) => /\b(en|brief|hints|guide|goal)\.md$/.test(path))
+      .map((path) => path.replace(/(en\.)?md$/, 'zh-CN.md'));
+    expect(translations).not.toEqual([]);
+    expect(translations.filter((path) => !existsSync(join(courseRoot, dir, path)))).toEqual([]);
+  },
+);
 
-it('translates every message', nightly, () => {
+it('translates every message', beforeRelease, () => {
   expect(findMissingMessages(courseRoot, 'zh-CN')).toEqual([]);
 });
 
-it('has no stale translations, in any language', nightly, () => {
+it('has no stale translations, in any language', beforeRelease, () => {
   const findings = [...checkTranslations(courseRoot), ...checkMessages(courseRoot)];
   expect(findings.map(({ message }) => message)).toEqual([]);
 });

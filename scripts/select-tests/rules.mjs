@@ -15,7 +15,6 @@ const exerciseCases = [
   'cluster/diagnosis/',
   'cluster/scenes/translated-scenes.test.ts',
   'cluster/scenes/unfinished-scenes.test.ts',
-  'grader/author/score.test.ts',
   'grader/engine/declared/detached-methods.test.ts',
   'grader/engine/declared/other-styles.test.ts',
   'grader/traps/correct-solutions.test.ts',
