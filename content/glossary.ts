@@ -22,6 +22,9 @@ export interface Glossary {
   find(word: string): GlossaryEntry | undefined;
 }
 
+/** Custom lessons may still mark a term by the name that it had in an earlier release. */
+const renamedTerms = new Map([['connection tracking', 'conntrack']]);
+
 const GlossarySchema = v.record(v.string(), text);
 
 const TranslationSchema = v.record(
@@ -74,7 +77,7 @@ function createGlossary(
     entries: [...entries].sort((a, b) => a.term.localeCompare(b.term, language)),
     find: (word) =>
       listSingularForms(word.toLowerCase().trim())
-        .map((form) => byWord.get(form))
+        .map((form) => byWord.get(form) ?? byWord.get(renamedTerms.get(form) ?? form))
         .find(Boolean),
   };
 }

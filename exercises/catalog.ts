@@ -52,7 +52,7 @@ export const secretFiles = {
   suite: 'suite.test.ts',
   reference: 'reference.ts',
   mutants: 'mutants.ts',
-  /** Required for every exercise but the warm-up. */
+  /** Required for the course's own exercises, except the warm-up. */
   interview: 'interview.yaml',
   score: 'score.json',
   /** Optional. Lists mutations of accepted solutions that the tests don't have to catch. */

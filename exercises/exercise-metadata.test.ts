@@ -40,11 +40,16 @@ it.each([
   ['needs.0', { needs: ['watch'] }, 'component/exercise'],
   ['heartOrder', { heartOrder: 20 }, '"heart": true'],
   ['heartOrder', { heart: true, heartOrder: 'first' }, 'number'],
+  ['milestone.goal', { milestone: { title: 'Watch keys' } }, 'goal'],
   ['titel', { titel: 'Watch' }, 'never'],
 ])('reports an invalid %s and how to fix it', (field, overrides, fix) => {
   const error = catchAuthorError(() => parseWith(overrides));
   expect(error).toMatchObject({ file: 'exercise.json', field });
   expect(error.message).toContain(fix);
+});
+
+it('accepts a milestone that is only a title, as in earlier releases', () => {
+  expect(parseWith({ milestone: 'Watch keys' }).milestone).toBe('Watch keys');
 });
 
 it('reports a missing field', () => {

@@ -46,8 +46,8 @@ const ExerciseMetadataSchema = v.strictObject({
   heart: v.optional(v.boolean(), false),
   /** Its position on the core path, whose own exercises are at 10, 20 and so on. By default, last. */
   heartOrder: v.optional(positiveInteger),
-  /** An additional milestone that ends with this exercise. */
-  milestone: v.optional(MilestoneSchema),
+  /** An additional milestone that ends with this exercise. An older, title-only one is ignored. */
+  milestone: v.optional(v.lazy((value) => (typeof value === 'string' ? text : MilestoneSchema))),
   /**
    * True if the brief only describes the end result. The reference is then one design among many,
    * so the suite is verified with differently designed accepted solutions instead of a mutation

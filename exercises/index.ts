@@ -10,6 +10,7 @@ export {
 } from './catalog.ts';
 export { firstOutageId, primerId, storyId } from './course-ids.ts';
 export { type CoursePath, coursePath, type MilestoneDefinition } from './course-path.ts';
+export { isBuiltIn, toWarning, warnIfCustom } from './custom-content.ts';
 export type { ExerciseMetadata } from './exercise-metadata.ts';
 export { type Guide, guideSections, listExercisesWithGuide, readGuide } from './guide.ts';
 export { type HintLadder, parseHints, readHints } from './hints.ts';
@@ -22,4 +23,11 @@ export {
   readTranslation,
   type TextFile,
 } from './translations.ts';
-export { AuthorError, parseContentJson, StaleError, validateContent } from './validate-content.ts';
+export {
+  AuthorError,
+  AuthorWarning,
+  hasErrors,
+  parseContentJson,
+  StaleError,
+  validateContent,
+} from './validate-content.ts';

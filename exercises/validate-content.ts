@@ -16,11 +16,18 @@ export class AuthorError extends Error {
   }
 }
 
+/** A finding that `author check` reports without failing. */
+export class AuthorWarning extends AuthorError {}
+
+export function hasErrors(findings: readonly AuthorError[]): boolean {
+  return findings.some((finding) => !(finding instanceof AuthorWarning));
+}
+
 /**
  * A translation or mutation score that lags behind its source. It blocks a release but not a change,
  * so `author check` only mentions it, and the nightly tests fail on it.
  */
-export class StaleError extends AuthorError {}
+export class StaleError extends AuthorWarning {}
 
 /** Parses JSON and validates it against a schema. Throws AuthorError. */
 export function parseContentJson<S extends v.GenericSchema>(

@@ -14,11 +14,15 @@ import {
 } from '../../content/index.ts';
 import {
   AuthorError,
+  AuthorWarning,
   type Exercise,
+  isBuiltIn,
   listLessonSimulations,
   publicFiles,
   readCatalog,
   StaleError,
+  toWarning,
+  warnIfCustom,
 } from '../../exercises/index.ts';
 import {
   checkExercise,
@@ -71,12 +75,9 @@ export async function authorCheck(
   const selected = ids.length > 0 ? exercises.map((id) => findExercise(catalog, id)) : catalog;
   let errorCount = 0;
   const report = (name: string, findings: readonly Finding[]) => {
-    const errors = findings.filter((finding) => !(finding instanceof StaleError));
+    const errors = findings.filter((finding) => !(finding instanceof AuthorWarning));
     errorCount += errors.length;
-    const lines = findings.map(
-      (finding) =>
-        `    ${errors.includes(finding) ? '' : 'Before the next release: '}${finding.message}\n`,
-    );
+    const lines = findings.map((finding) => `    ${formatSeverity(finding)}${finding.message}\n`);
     printText(`${errors.length === 0 ? '✓' : '✗'} ${name}\n${lines.join('')}`);
   };
   for (const file of files) report(file, checkTranslationFile(courseRoot, resolve(file), record));
@@ -100,6 +101,11 @@ export async function authorCheck(
   for (const [index, findings] of checks.entries()) report(selected[index]!.id, await findings);
   await Promise.all(idleGraders.map((grader) => grader.close()));
   return errorCount === 0 ? exitCode.success : exitCode.notPassed;
+}
+
+function formatSeverity(finding: Finding): string {
+  if (!(finding instanceof AuthorWarning)) return '';
+  return finding instanceof StaleError ? 'Before the next release: ' : 'Warning: ';
 }
 
 /**
@@ -131,9 +137,13 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
     return [
       ...withoutLesson,
       ...withoutSimulation,
-      ...lessons.flatMap(checkLessonSize),
-      ...lessons.flatMap(checkGuessableQuizzes),
-      ...lessons.flatMap(({ file }) => checkSourceLinks(file)),
+      ...lessons.flatMap((lesson) =>
+        warnIfCustom(lesson, [
+          ...checkLessonSize(lesson),
+          ...checkGuessableQuizzes(lesson),
+          ...checkSourceLinks(lesson.file),
+        ]),
+      ),
       ...checkTermOrder(lessons, catalog),
     ];
   } catch (error) {
@@ -142,11 +152,18 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
   }
 }
 
+/** Releases add terms and move them, so a finding that's due to custom content is only a warning. */
+function checkTermOrder(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
+  const errors = findTermsOutOfOrder(lessons.filter(isBuiltIn), catalog.filter(isBuiltIn));
+  if (errors.length > 0 || [...lessons, ...catalog].every(isBuiltIn)) return errors;
+  return findTermsOutOfOrder(lessons, catalog).map(toWarning);
+}
+
 /**
  * Finds glossary terms that are used before they're introduced. The core path (the shorter route
  * through the course) is checked separately, because it has its own order and skips some texts.
  */
-function checkTermOrder(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
+function findTermsOutOfOrder(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
   const glossary = readGlossary(courseRoot);
   const outline = buildOutline(lessons, catalog);
   const findings = [itemsOf(outline), getCorePath(outline)].flatMap((path) =>

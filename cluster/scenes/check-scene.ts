@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { partNames } from '#cluster';
 import type { Scene } from '#scene';
-import { AuthorError, type Exercise, publicFiles } from '../../exercises/index.ts';
+import { AuthorError, type Exercise, publicFiles, warnIfCustom } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { finaleId, loadScene } from './load-scene.ts';
 import { rehearseScene } from './rehearse-scene.ts';
@@ -12,16 +12,12 @@ const [minCalls, maxCalls] = [3, 8];
 /**
  * Returns the authoring errors in an exercise's scene. Exercises on the core path must have one.
  */
-export async function checkExerciseScene({
-  id,
-  dir,
-  heart,
-  hasScene,
-}: Exercise): Promise<AuthorError[]> {
+export async function checkExerciseScene(exercise: Exercise): Promise<AuthorError[]> {
+  const { id, dir, heart, hasScene } = exercise;
   const path = join(dir, publicFiles.scene);
   if (hasScene) return checkScene(await loadScene(id), path, [id]);
   const fix = 'add it, because every exercise on the core path needs a scene';
-  return heart ? [new AuthorError(path, '', 'is missing', fix)] : [];
+  return heart ? warnIfCustom(exercise, [new AuthorError(path, '', 'is missing', fix)]) : [];
 }
 
 /** Returns the authoring errors in the final scene. */

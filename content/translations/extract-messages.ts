@@ -60,7 +60,7 @@ function extractFromCode(code: string): string[] {
 function extractFromExercise(exercise: ExerciseTexts): string[] {
   const titles = listStepTitles(exercise).map((title) => `step::${title}`);
   const { milestone } = exercise;
-  if (milestone) titles.push(`milestone::${milestone.title}`);
+  if (milestone?.title) titles.push(`milestone::${milestone.title}`);
   return exercise.does ? [exercise.does, ...titles] : titles;
 }
 

@@ -7,6 +7,7 @@ import {
   publicFiles,
   readHints,
   secretFiles,
+  warnIfCustom,
 } from '../../exercises/index.ts';
 import { readInterviewQuestions } from '../interview-questions.ts';
 import { checkSourceLinks } from './source-links.ts';
@@ -33,8 +34,11 @@ export function checkExerciseFiles({ dir, answerKey, ...exercise }: Exercise): A
       guide,
     ]),
     ...checkHints({ dir, answerKey, ...exercise }),
-    ...checkGuide(join(dir, guide), exercise.heart),
-    ...checkInterviewQuestions(answerKey, exercise.component),
+    ...warnIfCustom(exercise, [
+      ...checkGuide(join(dir, guide), exercise.heart),
+      ...checkMilestone(join(dir, metadata), exercise.milestone),
+    ]),
+    ...checkInterviewQuestions({ dir, answerKey, ...exercise }),
   ];
 }
 
@@ -90,10 +94,19 @@ function checkHints(exercise: Exercise): AuthorError[] {
   return catchAuthorError(() => readHints(exercise));
 }
 
-function checkInterviewQuestions(answerKey: string, component: string): AuthorError[] {
+function checkMilestone(path: string, milestone: Exercise['milestone']): AuthorError[] {
+  if (typeof milestone !== 'string') return [];
+  const fix = `change it to { "title": "${milestone}", "goal": "<a directory in cluster/goals>" }`;
+  return [new AuthorError(path, 'milestone', "has no goal, so learners don't see it", fix)];
+}
+
+function checkInterviewQuestions(exercise: Exercise): AuthorError[] {
+  const path = join(exercise.answerKey, secretFiles.interview);
+  if (existsSync(path)) return catchAuthorError(() => readInterviewQuestions(exercise.answerKey));
   // The warm-up only introduces the course's tools, so there's nothing to ask about it.
-  const missing = component === 'start' ? [] : findMissing(answerKey, secretFiles.interview);
-  return missing.length > 0 ? missing : catchAuthorError(() => readInterviewQuestions(answerKey));
+  if (exercise.component === 'start') return [];
+  const fix = 'write three interview questions, as docs/interviews.md describes';
+  return warnIfCustom(exercise, [new AuthorError(path, '', 'is missing', fix)]);
 }
 
 function catchAuthorError(read: () => unknown): AuthorError[] {

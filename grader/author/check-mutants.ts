@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
+import {
+  AuthorError,
+  type Exercise,
+  hasErrors,
+  secretFiles,
+  warnIfCustom,
+} from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { checkFeedback, recordFeedback } from './feedback.ts';
 import { failsForEverySeed } from './find-survivors.ts';
@@ -38,12 +44,14 @@ export async function checkMutants(
     findings.push(...checkMutantVerdict(mutant, result, createFinding));
     if (result.status !== 'passed' && !failsForEverySeed(result))
       findings.push(
-        createFinding('fails only tests with random input', 'add a test with a fixed input'),
+        ...warnIfCustom(exercise, [
+          createFinding('fails only tests with random input', 'add a test with a fixed input'),
+        ]),
       );
     results.set(mutant.name, result);
   }
   if (record) recordFeedback(exercise, results);
-  else if (findings.length === 0) findings.push(...checkFeedback(exercise, results));
+  else if (!hasErrors(findings)) findings.push(...checkFeedback(exercise, results));
   return findings;
 }
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
 import { guideSections } from '../../exercises/guide.ts';
+import { hasErrors } from '../../exercises/validate-content.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from '../engine/grader.ts';
 import { type CheckOptions, checkExercise } from './check.ts';
@@ -342,6 +343,12 @@ describe("an exercise's interview questions", () => {
     rmSync(secretPath('interview.yaml'));
     expect(found()).toEqual([expect.stringContaining('interview.yaml: is missing')]);
     expect(found('start')).toEqual([]);
+  });
+
+  it('are optional for a custom exercise', () => {
+    rmSync(secretPath('interview.yaml'));
+    expect(hasErrors(checkExerciseFiles({ ...copy, id: 'scheduler/custom' }))).toBe(false);
+    expect(hasErrors(checkExerciseFiles(copy))).toBe(true);
   });
 
   it('must be valid', () => {

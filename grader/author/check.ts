@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import {
   AuthorError,
   type Exercise,
+  hasErrors,
   publicFiles,
   readCatalog,
   secretFiles,
+  warnIfCustom,
 } from '../../exercises/index.ts';
 import { courseRoot } from '../course-root.ts';
 import type { Grader } from '../engine/grader.ts';
@@ -56,23 +58,25 @@ export async function checkExercise(
   { record = false, catalog = readCatalog(courseRoot), mutants = true, grader }: CheckOptions = {},
 ): Promise<Finding[]> {
   const fileFindings = checkExerciseFiles(exercise);
-  if (fileFindings.length > 0) return fileFindings;
+  if (hasErrors(fileFindings)) return fileFindings;
   const variantGrader = new VariantGrader(exercise, grader);
   try {
     const basicFindings = [
+      ...fileFindings,
       ...(await checkTypes(exercise, variantGrader)),
       ...(await checkStub(exercise, variantGrader)),
-      ...(await checkConstantReturns(exercise, variantGrader)),
+      ...warnIfCustom(exercise, await checkConstantReturns(exercise, variantGrader)),
       ...(await checkReference(exercise, variantGrader)),
     ];
-    if (basicFindings.length > 0) return basicFindings;
+    if (hasErrors(basicFindings)) return basicFindings;
     return [
+      ...basicFindings,
       ...(await checkAcceptedSolutions(exercise, variantGrader)),
       ...(mutants ? await checkMutants(exercise, variantGrader, record) : []),
       ...(exercise.open ? checkDesignCount(exercise) : await checkScore(exercise)),
-      ...checkEffort(exercise),
+      ...warnIfCustom(exercise, checkEffort(exercise)),
       ...[publicFiles.brief, publicFiles.stub].flatMap((name) =>
-        checkSourceLinks(join(exercise.dir, name)),
+        warnIfCustom(exercise, checkSourceLinks(join(exercise.dir, name))),
       ),
       ...(await checkSimulation(exercise, catalog)),
     ];

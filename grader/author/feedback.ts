@@ -6,6 +6,7 @@ import {
   readTextFile,
   StaleError,
   secretFiles,
+  warnIfCustom,
 } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
 import { parseRules } from '../report/brief-rules.ts';
@@ -32,7 +33,10 @@ export function checkFeedback(exercise: Exercise, results: MutantResults): Autho
   const fix = `record it with "npx course author check ${exercise.id} --record" and review the diff`;
   const createFinding = (field: string, problem: string) =>
     new AuthorError(path, field, problem, fix);
-  if (!existsSync(path)) return [createFinding('', 'is missing')];
+  // Releases change the failures' wording and the file's format. Only points must stay the same.
+  const reportText = (field: string, problem: string) =>
+    warnIfCustom(exercise, [createFinding(field, problem)]);
+  if (!existsSync(path)) return reportText('', 'is missing');
   const recorded = readFileSync(path, 'utf8');
   const current = formatFile(exercise, results);
   if (recorded === current) return [];
@@ -47,11 +51,11 @@ export function checkFeedback(exercise: Exercise, results: MutantResults): Autho
     if (before !== undefined && before !== points)
       return createFinding(`"${name}"`, `now earns ${points}, but the file has ${before}`);
     const isCurrent = (before || !hasPoints) && recorded.includes(sections.get(name) ?? '');
-    return isCurrent ? [] : createFinding(`"${name}"`, 'is out of date');
+    return isCurrent ? [] : reportText(`"${name}"`, 'is out of date');
   });
   return findings.length > 0
     ? findings
-    : [createFinding('', 'has extra entries, or lists the mutants in a different order')];
+    : reportText('', 'has extra entries, or lists the mutants in a different order');
 }
 
 /**

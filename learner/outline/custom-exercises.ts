@@ -34,9 +34,10 @@ function splitIntoSections(path: readonly OutlineItem[], core: readonly Section[
   const ends = path.flatMap((item, index) => {
     if (!isExercise(item)) return [];
     const { id, milestone } = item.exercise;
-    const section = milestone
-      ? { id, goal: milestone.goal, title: t(`milestone::${milestone.title}`) }
-      : core.find((each) => each.id === id);
+    const section =
+      typeof milestone === 'object'
+        ? { id, goal: milestone.goal, title: t(`milestone::${milestone.title}`) }
+        : core.find((each) => each.id === id);
     return section ? [{ section, end: index + 1 }] : [];
   });
   return ends.map(({ section, end }, index) => ({

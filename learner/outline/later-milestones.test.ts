@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readLessonHeads } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { coursePath } from '../../exercises/course-path.ts';
+import { isBuiltIn } from '../../exercises/custom-content.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { recordGrading, skipCheckpoint } from '../progress/exercise-progress.ts';
 import {
@@ -151,6 +152,12 @@ it('ends with the epilogue', () => {
   expect(nextStep(outline, progress)).toBe(getEpilogue(outline)[0]);
 });
 
+it("counts none of the course's own content as custom, which would relax its checks", () => {
+  expect([...readLessonHeads(courseRoot), ...catalog].filter((each) => !isBuiltIn(each))).toEqual(
+    [],
+  );
+});
+
 describe('a custom exercise', () => {
   const lessons = readLessonHeads(courseRoot);
   const id = 'etcd/counter';
@@ -179,6 +186,11 @@ describe('a custom exercise', () => {
     const ids = getCorePath(custom).map((item) => item.id);
     expect([ids[ids.indexOf(id) - 2], ids[ids.indexOf(id) - 1]]).toEqual([previous, 'etcd/leases']);
     expect(getFullPath(custom)).toHaveLength(getFullPath(outline).length + 1);
+  });
+
+  it('stays on the core path if its milestone has no goal', () => {
+    const custom = add({ heart: true, heartOrder: 25, milestone: 'Count' });
+    expect(findMilestoneOf(custom, { kind: 'exercise', id })?.id).toBe('controllers/replicaset');
   });
 
   it('can end a milestone of its own', () => {
