@@ -74,6 +74,7 @@ describe('a change to', () => {
     ['exercises/etcd/mvcc-store/simulation.ts', 'grader/simulation/simulations.test.ts'],
     ['grader/sandbox/command.ts', 'grader/boundary/threats.test.ts'],
     ['grader/boundary/realm/main.ts', 'grader/boundary/threats.test.ts'],
+    ['grader/author/check-files.ts', 'test/e2e/released/released.test.ts'],
     ['classroom/merge/class-merge.ts', 'test/e2e/class/random-term/random-term.test.ts'],
     ['classroom/marking/page/main.ts', 'test/e2e/marking/keys.test.ts'],
     ['learner/workspace.ts', 'learner/crash-safety.test.ts'],
