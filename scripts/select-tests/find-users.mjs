@@ -25,8 +25,6 @@ export const implicitUses = [
   [/^grader\/boundary\/threats\.test\.ts/, /^grader\/boundary\/threats\//],
   [/^grader\/engine\/testing\/[^/]*$/, /^grader\/engine\/testing\/fixture\//],
   [/^cluster\/addons\/helm\/charts\/read-chart\.ts/, /^cluster\/charts\//],
-  [/^content\/glossary\.ts/, /^lessons\/glossary\./],
-  [/^content\/read-wording\.ts/, /^lessons\/wording\./],
   [/^exercises\/stub-updates\/stub-history\.ts/, /^exercises\/stub-history\.json/],
   // These tests try what the build has compiled, and the site that Vitest builds for them.
   [/^test\/e2e\/package\/(?:ordinary-project|package)\.test\.ts/, /^scripts\/build-content\.ts/],
@@ -36,11 +34,16 @@ export const implicitUses = [
   [/^test\/e2e\/lessons\/try.*\.test\.ts/, /^bin\/commands\/cluster\//],
 ];
 
-/** These modules name files in order to sort them, and don't run them. */
-const listsFilesPattern =
-  /^(?:scripts\/(?:entry-points|select-tests)|test\/(?:import-rules|support\/classify-tests))/;
-
-const ignoredDirPattern = /^(?:\..*|dist|node_modules|site|tmp)$/;
+/**
+ * Returns whether a module names other files in order to classify them, and doesn't run them.
+ *
+ * @param {string} file
+ */
+function onlyListsFiles(file) {
+  return /^(?:scripts|test)\/.*(?:entry-points|select-tests|import-rules|classify-tests)/.test(
+    file,
+  );
+}
 
 /**
  * A hidden suite doesn't count, because it's part of its exercise.
@@ -51,14 +54,18 @@ export function isTestFile(path) {
   return /\.test\.tsx?$/.test(path) && !path.endsWith('/suite.test.ts');
 }
 
-/** Lists the files in the repository's directories, including the sources that the build generates. */
+/**
+ * Lists the files in the repository's directories, including the sources that the build generates.
+ * READMEs are left out, because code that names one means a workspace's.
+ */
 export function listFiles() {
-  const isWorkspace = (/** @type {string} */ dir) => existsSync(`${dir}/package.json`);
-  return readdirSync('.', { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .filter(({ name }) => !ignoredDirPattern.test(name) && !isWorkspace(name))
-    .flatMap(({ name }) => readdirSync(name, { recursive: true, withFileTypes: true }))
-    .filter((entry) => entry.isFile())
+  // Each of our other directories has a README. So does a workspace, but that has a package.json.
+  const dirs = readdirSync('.').filter(
+    (dir) => existsSync(`${dir}/README.md`) && !existsSync(`${dir}/package.json`),
+  );
+  return ['docs', ...dirs]
+    .flatMap((dir) => readdirSync(dir, { recursive: true, withFileTypes: true }))
+    .filter((entry) => entry.isFile() && entry.name !== 'README.md')
     .map(({ parentPath, name }) => `${parentPath.replaceAll('\\', '/')}/${name}`)
     .sort();
 }
@@ -93,11 +100,7 @@ function readGraphs() {
   const files = listFiles();
   const graph = createModuleGraph(files);
   for (const [node, used] of graph)
-    if (listsFilesPattern.test(node))
-      graph.set(
-        node,
-        used.filter((file) => listsFilesPattern.test(file)),
-      );
+    if (onlyListsFiles(node)) graph.set(node, used.filter(onlyListsFiles));
   moveCommandsToTests(graph);
   for (const [user, used] of implicitUses) {
     const usedFiles = files.filter((file) => used.test(file) && !isTestFile(file));

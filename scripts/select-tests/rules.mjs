@@ -69,6 +69,7 @@ export const contentRules = [
  */
 export const dataRules = [
   { paths: /^docs\/|(?:^|\/)[A-Z]+\.md$/, tests: ['test/docs.test.ts'] },
+  { paths: /^lessons\/(?:glossary|wording)\./, check: 'lessons', tests: ['content/'] },
   {
     paths: /^locales\/.*\.json$/,
     check: 'lessons',

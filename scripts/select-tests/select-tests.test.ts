@@ -125,7 +125,8 @@ describe('a change to', () => {
   });
 
   it('a README selects only the check of the manuals', () => {
-    expect(listWholeFiles('grader/sandbox/README.md')).toEqual(['test/docs.test.ts']);
+    const readmes = ['grader/sandbox/README.md', 'learner/README.md'];
+    expect(listWholeFiles(...readmes)).toEqual(['test/docs.test.ts']);
   });
 });
 
