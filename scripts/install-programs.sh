@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the programs that the end-to-end tests need, on Debian or Ubuntu. Needs root.
-# With --nightly, also installs the rest, so that no test is skipped if the system has git 2.45 or later.
+# With --nightly, also installs the rest, so that no test is skipped.
 # If a program can't be installed, its tests report that: see test/support/report-skipped.ts.
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
@@ -18,6 +18,10 @@ if [ "${1:-}" = --nightly ]; then
   apt-get install -y -qq --no-install-recommends net-tools openssl perl >/dev/null
   # WebKitGTK stands in for Safari. It has no headless mode, so it needs a virtual display.
   apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb >/dev/null || echo "WebKit cannot be installed here."
+  # Debian 12's git can't read a reftable. Only those tests use this one, so it isn't on the PATH.
+  [ -x /usr/local/lib/newer-git/bin/git ] ||
+    micromamba create -y -q --always-copy -p /usr/local/lib/newer-git --override-channels -c conda-forge 'git>=2.45' ||
+    echo "A newer git cannot be installed here: it needs micromamba and conda-forge."
 fi
 # Extract only promtool, because installing the package would start a Prometheus server. Newer systems package promtool separately.
 if ! command -v promtool >/dev/null && ! apt-get install -y -qq --no-install-recommends promtool >/dev/null 2>&1; then

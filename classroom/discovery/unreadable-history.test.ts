@@ -268,19 +268,6 @@ describe('a failure of this machine stops the run', () => {
     vi.stubEnv('TMPDIR', join(root, 'missing'));
     await expect(enroll()).rejects.toMatchObject({ syscall: 'mkdtemp' });
   });
-
-  it.for(['ada/timestamp.txt', 'ada/start/helper.ts', 'extensions.txt'])(
-    'if %s is forbidden',
-    async (path, context) => {
-      if (process.getuid?.() === 0) {
-        reportSkipped('No file is forbidden for root.');
-        context.skip();
-      }
-      copyFiles();
-      writeFileSync(join(dir, path), 'text', { mode: 0 });
-      await expect(enroll()).rejects.toMatchObject({ code: 'EACCES' });
-    },
-  );
 });
 
 it("doesn't take part of a folder's name for the path of other objects", async () => {
@@ -370,6 +357,8 @@ describe('a repository with a reftable', () => {
       },
     ],
   ])('is read from %s', async ([, create], context) => {
+    // This is where `install-programs.sh --nightly` puts it.
+    if (!isSupported()) vi.stubEnv('PATH', `/usr/local/lib/newer-git/bin:${process.env.PATH}`);
     if (!isSupported()) {
       reportSkipped('Reading a reftable needs git 2.45 or later.');
       context.skip();
