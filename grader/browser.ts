@@ -16,7 +16,7 @@ export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary
 export { installGlobals } from './boundary/realm/globals.ts';
 export type { HostFunctions } from './boundary/realm/host-functions.ts';
 export type { CompiledFunction } from './boundary/realm/realm-host.ts';
-export { requireStackSpace, stackTraceLimit } from './boundary/realm/stack-limits.ts';
+export { stackTraceLimit } from './boundary/realm/stack-limits.ts';
 export { createRemoteModule } from './boundary/remote-module.ts';
 export { captureOutput } from './boundary/sandbox-console.ts';
 export { createModuleLoader } from './boundary/sandbox-modules.ts';

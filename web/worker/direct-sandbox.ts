@@ -9,7 +9,6 @@ import {
   printValue,
   type QueryHost,
   type ReceivedFrame,
-  requireStackSpace,
   type SessionChannel,
   stackTraceLimit,
 } from '../../grader/browser.ts';
@@ -17,6 +16,7 @@ import { withBuiltinMethods } from './builtin-methods.ts';
 import { compileScript, restoreFileNames } from './compile-script.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
 import type { Imports } from './protocol.ts';
+import { requireStackSpace } from './stack.ts';
 
 // Captured before learner code can replace them.
 const { parse, stringify } = JSON;
