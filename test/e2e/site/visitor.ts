@@ -74,9 +74,9 @@ export class Visitor {
   }
 
   /** Polls the combined text of all elements that match the selector. */
-  expectText(selector: string) {
+  expectText(selector: string, timeout = pollOptions.timeout) {
     const text = `[...document.querySelectorAll(${JSON.stringify(selector)})].map((each) => each.textContent).join('')`;
-    return expect.poll(() => this.tab.evaluate(text), pollOptions);
+    return expect.poll(() => this.tab.evaluate(text), { ...pollOptions, timeout });
   }
 
   /** Replaces the file in the editor, as if with Select All and Paste. */
@@ -151,7 +151,8 @@ export class Visitor {
 
   /** Waits until the scene has been computed, then jumps to its end. */
   async skipScene(): Promise<void> {
-    await this.expectText('main > :not([hidden]) .scene-controls span').toContain('/');
+    // The finale runs a whole cluster first, which can take Firefox minutes on a busy machine.
+    await this.expectText('main > :not([hidden]) .scene-controls span', 240_000).toContain('/');
     await this.click('.scene-controls [data-action=end]');
   }
 
