@@ -8,7 +8,7 @@ import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from '
 import { launcherFile } from './learner/launcher-script.ts';
 import { layerNames } from './test/import-rules.ts';
 import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
-import { RoundRobinSequencer } from './test/support/round-robin-sequencer.ts';
+import { Sequencer } from './test/support/sequencer.ts';
 
 const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
@@ -108,13 +108,14 @@ const courseConfig = defineConfig({
       COURSE_LANGUAGE: '',
     },
     setupFiles: ['test/support/load-tls-first.ts', 'test/support/own-data-directory.ts'],
-    sequence: { sequencer: RoundRobinSequencer },
+    sequence: { sequencer: Sequencer },
     experimental: { fsModuleCache: true },
     tags: [
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },
       { name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' },
       { name: 'release', description: 'Nightly cases that npm run test:changed leaves out' },
     ],
+    // From quick to slow, which is the order that `--bail` runs them in.
     projects: [
       defineProject('unit', unitGlobs, {
         exclude: [...isolatedUnit, ...integration, ...isolatedIntegration, answerKeyEtcdTests],

@@ -136,15 +136,16 @@ async function chooseChangedSteps([base = 'main']) {
   if (names.length > 0) console.log(`Running the cases of ${names.join(', ')}`);
   if (others.length > 0)
     console.log(`Running the closest tests, then ${others.length} more files that use the change`);
-  const options = [inShard, '--bail=1', '--passWithNoTests', '--tags-filter=!release'];
-  const run = (files, ...args) => files.length > 0 && vitest(...files, ...args, ...options);
+  const options = [inShard, '--passWithNoTests', '--tags-filter=!release'];
+  const runAll = (files, ...args) => files.length > 0 && vitest(...files, ...args, ...options);
+  const run = (files, ...args) => runAll(files, '--bail=1', ...args);
   const nightlyFiles = others.length > 0 ? findUsers(['test/support/nightly.ts']) : [];
   const nightly = others.filter((file) => nightlyFiles.includes(file));
   const steps = {
     ...build,
     'closest tests': run(closest),
     'unit tests': run(others, '--project=unit*', notNightly),
-    'named tests': run(cases, '-t', `\\b(${names.join('|')})(?![\\w-])`),
+    'named tests': runAll(cases, '-t', `\\b(${names.join('|')})(?![\\w-])`),
     'integration tests': run(others, '--project=integration*', notNightly),
     'end-to-end tests': run(others, '--project=e2e*', '--project=soak', notNightly),
     'nightly tests': run(nightly, '--tags-filter=nightly'),
