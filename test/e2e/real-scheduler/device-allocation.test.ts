@@ -21,7 +21,7 @@ import { findMissingProgram } from '../../oracle/kube-apiserver.ts';
 import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { classes, generateScenarios, type Scenario } from './generate-scenarios.ts';
-import { findMissingScheduler } from './kube-scheduler.ts';
+import { findMissingScheduler, timeoutMs } from './kube-scheduler.ts';
 import { type Outcome, scheduleScenarios } from './schedule-scenarios.ts';
 
 const missing = findMissingProgram() ?? findMissingScheduler();
@@ -47,7 +47,7 @@ for (const { title, exactCount, fullCount, tier } of runs)
 
     beforeAll(async () => {
       real = await scheduleScenarios([...exact, ...full, ...selectors]);
-    });
+    }, 2 * timeoutMs);
 
     function findDisagreements(
       scenarios: readonly Scenario[],

@@ -7,7 +7,8 @@ import { setTimeout } from 'node:timers/promises';
 
 export const binary = process.env.KUBE_SCHEDULER || 'kube-scheduler';
 const version = 'v1.34.3';
-const timeoutMs = 240_000;
+/** All scenarios together take the scheduler minutes on a busy machine. */
+export const timeoutMs = 900_000;
 
 /** Returns the reason why the real scheduler can't be started here, or undefined if it can. */
 export function findMissingScheduler(): string | undefined {
