@@ -6,7 +6,7 @@ set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
 apt-get update -qq
 apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewrap iproute2 iptables nftables procps \
-  git zip unzip tmux zsh fish curl wget bind9-dnsutils postgresql >/dev/null
+  git zip unzip tmux zsh fish ksh mksh curl wget bind9-dnsutils postgresql >/dev/null
 # Debian packages both browsers. Ubuntu has only snaps, but GitHub's runners come with both.
 if ! command -v chromium >/dev/null; then
   apt-get install -y -qq --no-install-recommends chromium >/dev/null || echo "Chromium cannot be installed here."

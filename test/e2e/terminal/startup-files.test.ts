@@ -187,6 +187,7 @@ describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
   });
 
   it.for(['ksh', 'mksh'])('loads the default file of %s without ENV', async (shell, { skip }) => {
+    if (!isInstalled(shell)) reportSkipped(`${shell} is not installed`);
     skip(!isInstalled(shell));
     const terminal = open(`${shell} env -u ENV`, { [`.${shell}rc`]: theirs });
     expect(await run(terminal, 'kubectl $COLOR', /uses .*\./)).toContain("/it's ours: green.");
