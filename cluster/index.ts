@@ -19,6 +19,8 @@ import type { DiagnosisOptions, DiagnosisReport } from './diagnosis/diagnose-par
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
+import type { SetUpOptions } from './goals/engine/set-up-goal.ts';
+import type { Stages } from './goals/engine/stages/stages.ts';
 import type { JoinOptions, JoinProblem } from './join/join.ts';
 import type { NftablesReport, ServiceReport, SyncReport } from './nftables/run-nftables.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
@@ -50,13 +52,15 @@ export { findIsolation } from './runtime/isolation/find-isolation.ts';
 
 import { requireUnix } from './daemon/require-unix.ts';
 
-export { readDecisions } from './goals/engine/decisions.ts';
-export type { Goal, GoalNeed, GoalRules } from './goals/engine/goal.ts';
+export { openStageFiles } from './daemon/stage-files.ts';
+export { listDecisions, readDecisions } from './goals/engine/decisions.ts';
+export type { Goal, GoalNeed, GoalRules, GoalStage } from './goals/engine/goal.ts';
 export type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
-export { isGoalSetUp, loadRules } from './goals/engine/load-rules.ts';
+export { isGoalSetUp, loadRules, runsLearnerFiles } from './goals/engine/load-rules.ts';
 export { SetupFailedWithOwnParts } from './goals/engine/outage/learner-code.ts';
-export { type ObservedCause, Outage, type OutageStatus } from './goals/engine/outage/outage.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
+export type { DecidedCall } from './goals/engine/stages/stage-store.ts';
+export type { StageStatus, Stages } from './goals/engine/stages/stages.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
@@ -221,11 +225,10 @@ export async function setUpGoal(
   goal: Goal,
   rules: GoalRules,
   connection: GoalConnection,
-  signal?: AbortSignal,
-  own?: readonly string[],
+  options?: SetUpOptions,
 ): Promise<GoalCluster> {
   const { setUpGoal } = await import('./goals/engine/set-up-goal.ts');
-  return setUpGoal(goal, rules, connection, signal, own);
+  return setUpGoal(goal, rules, connection, options);
 }
 
 /**
@@ -236,6 +239,16 @@ export async function clearGoals(connection: GoalConnection): Promise<'throwaway
   if (await connection.throwaway?.remove()) return 'throwaway';
   await (await import('./goals/engine/clear-goals.ts')).clearGoals(connection);
   return 'objects';
+}
+
+/** Follows a goal's stages. Returns undefined if it has only one. */
+export async function openStages(
+  cluster: GoalCluster,
+  goal: Goal,
+  rules: GoalRules,
+): Promise<Stages | undefined> {
+  if (!rules.laterStages) return undefined;
+  return new (await import('./goals/engine/stages/stages.ts')).Stages(cluster, goal, rules);
 }
 
 /** Returns the named goal's view of the cluster. */

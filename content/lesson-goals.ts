@@ -1,4 +1,4 @@
-import type { Goal } from '../cluster/index.ts';
+import type { Goal, GoalStage } from '../cluster/index.ts';
 import { t } from '../text/messages.ts';
 import { formatNotice } from './format-notice.ts';
 import { moreTitle } from './lesson.ts';
@@ -6,14 +6,42 @@ import { moreTitle } from './lesson.ts';
 /** The fields of a goal that a lesson shows. */
 export type LessonGoal = Pick<Goal, 'name' | 'title' | 'level' | 'lesson' | 'checkpoint'>;
 
+/** A stage as the learner sees it. */
+export interface ShownStage extends Pick<GoalStage, 'task' | 'hints'> {
+  /** The number of hints in earlier stages. Progress counts a goal's hints across all of them. */
+  readonly hintOffset: number;
+}
+
+/** Returns one of a goal's stages, counting from 0. If there are several, its task says which. */
+export function getGoalStage(goal: Goal, index: number): ShownStage {
+  const stages = [goal, ...(goal.laterStages ?? [])];
+  const { task, hints } = stages[index] ?? goal;
+  const label = t('Stage {number} of {total}.', { number: index + 1, total: stages.length });
+  return {
+    task: stages.length > 1 ? `**${label}** ${task}` : task,
+    hints,
+    hintOffset: stages.slice(0, index).flatMap((stage) => stage.hints).length,
+  };
+}
+
+/** Returns a goal's model solution, which is the last hint of each stage. */
+export function getModelSolution({ hints, laterStages }: Goal): string {
+  if (!laterStages) return hints.at(-1)!;
+  return [{ hints }, ...laterStages]
+    .map(
+      (stage, index) => `**${t('Stage {number}.', { number: index + 1 })}** ${stage.hints.at(-1)}`,
+    )
+    .join('\n\n');
+}
+
 /**
  * Adds the notes that goals share to a task: that its solution has to last, and that a model
  * translated it.
  */
 export function addGoalNotice(goal: Goal, task: string): string {
-  const { kind, hasWorkloads, isTranslated, isStale } = goal;
+  const { laterStages, hasWorkloads, isTranslated, isStale } = goal;
   const notice = t('This goal was translated from English by a model.');
-  const mustLast = hasWorkloads && kind !== 'outage';
+  const mustLast = hasWorkloads && !laterStages;
   return [
     ...(isTranslated ? [`*${formatNotice({ notice, isStale })}*`] : []),
     task,

@@ -158,7 +158,13 @@ async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], s
   app = renderApp(fixture, size);
   // The sample course has no outage for `o` to open.
   const goals = app.ports.content.goals();
-  const outage = { ...goals[0]!, name: 'flood', title: 'The flood', kind: 'outage' } as const;
+  const outage = {
+    ...goals[0]!,
+    name: 'flood',
+    title: 'The flood',
+    kind: 'outage',
+    laterStages: [],
+  } as const;
   app.session.dispatch({ type: 'goals-read', goals: [...goals, outage] });
   const states = [app.session.current()];
   for (const input of inputs) {

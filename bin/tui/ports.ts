@@ -76,6 +76,16 @@ export interface ClusterPort extends ScenePort {
   score(): ConformanceScore | undefined;
 }
 
+/** Where the last check found the learner among a goal's stages. */
+export interface StageProgress {
+  /** Counts from 0. */
+  readonly index: number;
+  /** Whether a trial or a failed setup is waiting for them. */
+  readonly canProceed: boolean;
+  /** Whether a trial or a setup is running. */
+  readonly isBusy: boolean;
+}
+
 /** Checks a goal that is set up. */
 export interface GoalChecker {
   /**
@@ -84,12 +94,11 @@ export interface GoalChecker {
    */
   check(): Promise<string | undefined>;
   /**
-   * Fires an outage's trigger again, and `check` reports the progress and the result. Resolves to
-   * false if service has to be restored first.
+   * Starts the stage's trial, or retries the next stage's setup. `check` reports the progress and
+   * the result. Resolves to false if neither is waiting.
    */
-  runTrial(): Promise<boolean>;
-  /** Returns whether the last `check` found a trial in progress. */
-  isTrialRunning(): boolean;
+  proceed(): Promise<boolean>;
+  getStage(): StageProgress;
   /** Resolves to Markdown for a reached goal: an outage's causes, or what the learner's code did. */
   getDebrief(): Promise<string | undefined>;
 }
@@ -97,11 +106,13 @@ export interface GoalChecker {
 /** Sets up and checks goals. Every promise rejects with a message for the learner. */
 export interface GoalPort {
   /** Sets up the goal from scratch, starting its cluster if necessary. */
-  setUp(goal: Goal): Promise<void>;
+  setUp(goal: Goal, onProgress?: (progress: string) => void): Promise<void>;
   /** Starts the goal's cluster if it was only stopped, and resolves to whether it has the goal. */
   resume(goal: Goal): Promise<boolean>;
   /** Resolves to undefined if the goal isn't set up. */
   open(goal: Goal): Promise<GoalChecker | undefined>;
+  /** Stops the goal's throwaway cluster, if any. Only an unfinished goal's files are kept. */
+  release(goal: Goal): Promise<void>;
   /** Deletes everything that the goal created. */
   leave(goal: Goal): Promise<void>;
   /**

@@ -84,6 +84,11 @@ export class ClusterFolder {
     return join(this.path, 'state');
   }
 
+  /** The directory that records how far the learner is in a goal with stages. */
+  get stages(): string {
+    return join(this.path, 'stages');
+  }
+
   /** The file in which the nodes' container runtimes save their state. */
   get runtimeState(): string {
     return join(this.path, 'containers.json');

@@ -1,12 +1,12 @@
 import { isAlive } from './is-alive.ts';
-import { readPassTime } from './outage-files.ts';
+import { readPassTime } from './stage-files.ts';
 import { readThrowawayInfo } from './throwaway-info.ts';
 
 /** How long an outage's cluster stays up for a look once the learner has passed. */
 const lookAroundMs = 3_600_000;
 
 /**
- * Returns whether this is a throwaway cluster that should delete itself, because its owner process
+ * Returns whether this is a throwaway cluster that should stop, because its owner process
  * has exited or its outage has been over for an hour.
  */
 export function isAbandoned(root: string, now = Date.now()): boolean {
@@ -14,4 +14,9 @@ export function isAbandoned(root: string, now = Date.now()): boolean {
   if (!info) return false;
   if (info.owner !== undefined && !isAlive(info.owner)) return true;
   return now - (readPassTime(root) ?? now) > lookAroundMs;
+}
+
+/** Returns whether this throwaway cluster has an unfinished goal that survives a stop. */
+export function isResumable(root: string): boolean {
+  return readThrowawayInfo(root)?.isResumable === true && readPassTime(root) === undefined;
 }

@@ -11,7 +11,7 @@ import { ClusterFolder } from './cluster-folder.ts';
 import { acquireClusterLock, type ClusterLock } from './cluster-lock.ts';
 import { ControlServer } from './control/control-server.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
-import { isAbandoned } from './is-abandoned.ts';
+import { isAbandoned, isResumable } from './is-abandoned.ts';
 import { type OpenCluster, type OpenClusterOptions, openCluster } from './open-cluster.ts';
 import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
 import { type SerializedStartError, serializeStartError } from './start-error.ts';
@@ -114,7 +114,7 @@ async function serveUntilShutdown(
     // Closing can fail if the directory is gone. Everything that was written is already on disk.
     await cluster.close().catch((error) => console.error(error));
     lock.release();
-    if (isAbandoned(root)) deleteThrowaway(root);
+    if (isAbandoned(root) && !isResumable(root)) deleteThrowaway(root);
     process.exit(0);
   };
   const control = new ControlServer(cluster, getControlSocketPath(record), () => void shutDown());

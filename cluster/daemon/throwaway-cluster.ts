@@ -1,20 +1,21 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { OutageStore } from '../goals/engine/outage/outage-store.ts';
 import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { saveSnapshot } from '../servers/etcd/snapshot/save-snapshot.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
 import { findRunningRecord } from './find-running-record.ts';
+import { isResumable } from './is-abandoned.ts';
 import { isAlive } from './is-alive.ts';
-import { openOutageFiles, readPassTime } from './outage-files.ts';
 import { findCluster } from './running-cluster.ts';
+import { readPassTime } from './stage-files.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
 import {
   getThrowawayLink,
   getThrowawayRoot,
   readThrowawayInfo,
+  type ThrowawayInfo,
   writeThrowawayInfo,
 } from './throwaway-info.ts';
 
@@ -28,13 +29,11 @@ export class ThrowawayCluster {
    * another cluster.
    */
   readonly link: string;
-  readonly outageStore: OutageStore;
 
   constructor(workspace: string) {
     this.root = getThrowawayRoot(workspace);
     this.kubeconfig = new ClusterFolder(this.root).kubeconfig;
     this.link = getThrowawayLink(this.root);
-    this.outageStore = openOutageFiles(this.root);
   }
 
   /** The goal that the cluster was created for, even if it isn't running. */
@@ -48,7 +47,7 @@ export class ThrowawayCluster {
     return owner !== undefined && owner !== process.pid && isAlive(owner);
   }
 
-  /** Whether its outage has been passed, so that the cluster is only still there for a look. */
+  /** Whether its last stage has been passed, so that the cluster is only still there for a look. */
   get isOver(): boolean {
     return readPassTime(this.root) !== undefined;
   }
@@ -91,8 +90,34 @@ export class ThrowawayCluster {
 
   /** Lets the cluster outlive this process. */
   detach(): void {
+    this.#update({ owner: undefined });
+  }
+
+  makeResumable(): void {
+    this.#update({ isResumable: true });
+  }
+
+  /** Stops the cluster if its goal can be continued later, and deletes it otherwise. */
+  async release(): Promise<void> {
+    if (isResumable(this.root)) await stopCluster(this.root);
+    else await this.remove();
+  }
+
+  /** Returns whether `release` has stopped the cluster of this goal. */
+  async isSuspended(goal: string): Promise<boolean> {
+    return this.goal === goal && isResumable(this.root) && !(await this.isRunning());
+  }
+
+  /** Starts a suspended cluster. One that began with the reference solutions keeps them. */
+  async resume(own: readonly string[]): Promise<void> {
+    this.#update({ owner: process.pid });
+    const { usesWorkspace } = readThrowawayInfo(this.root)!;
+    await startInBackground({ root: this.root, own: usesWorkspace ? own : [] });
+  }
+
+  #update(changes: ThrowawayInfo): void {
     const info = readThrowawayInfo(this.root);
-    if (info) writeThrowawayInfo(this.root, { ...info, owner: undefined });
+    if (info) writeThrowawayInfo(this.root, { ...info, ...changes });
   }
 
   /**

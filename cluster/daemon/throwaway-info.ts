@@ -10,14 +10,16 @@ import { replaceFile } from '../supervisor/store/replace-file.ts';
 export interface ThrowawayInfo {
   readonly goal?: string;
   /**
-   * The cluster is deleted when the process with this PID exits. If absent, it stays until a
-   * command removes it.
+   * The cluster stops when the process with this PID exits. If absent, it runs until a command
+   * removes it.
    */
   readonly owner?: number | undefined;
   /** The source code of the bug that the goal injects into a component. */
   readonly mistake?: string | undefined;
   /** Whether it runs the learner's files, and follows their saves as their own cluster does. */
   readonly usesWorkspace?: boolean;
+  /** Whether it's only stopped when its owner exits, so that the learner can continue the goal. */
+  readonly isResumable?: boolean;
 }
 
 /** Returns the directory that acts as the workspace of the throwaway cluster. */

@@ -9,7 +9,7 @@ import { nightly, nightlyUnless } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import { keepHistoryKey } from '../kubernetes/etcd/compactor.ts';
 import { clearGoals } from './engine/clear-goals.ts';
-import { readDecisions } from './engine/decisions.ts';
+import { listDecisions, readDecisions } from './engine/decisions.ts';
 import { getRevision } from './engine/etcd-history.ts';
 import { clearGoalState, readGoalState, saveGoalState } from './engine/goal-state.ts';
 import { isGoalSetUp, loadRules } from './engine/load-rules.ts';
@@ -24,8 +24,8 @@ const catalog = readCatalog(root);
 
 /** The other kinds of goal need real containers, so they're tested on a live cluster. */
 const repairs: { exercise: Exercise; goal: string }[] = [];
-for (const { name } of goals.filter(({ kind }) => kind === 'repair')) {
-  const { decisions } = await loadRules(name);
+for (const { name } of goals.filter(({ kind, laterStages }) => kind === 'repair' && !laterStages)) {
+  const [decisions] = listDecisions(await loadRules(name));
   const exercise = catalog.find(({ id }) => id === decisions?.exercise);
   if (exercise) repairs.push({ exercise, goal: name });
 }
@@ -50,7 +50,10 @@ async function start(name: string, files = {}) {
 it.each([...coursePath.core, ...coursePath.later])(
   '$goal shows calls to a file of its own milestone',
   async ({ goal, exercises }) => {
-    expect(exercises).toContain((await loadRules(goal)).decisions?.exercise);
+    const rules = await loadRules(goal);
+    const decisions = [rules, ...(rules.laterStages ?? [])].flatMap((each) => listDecisions(each));
+    expect(decisions).not.toEqual([]);
+    expect(exercises).toEqual(expect.arrayContaining(decisions.map(({ exercise }) => exercise)));
   },
 );
 

@@ -37,14 +37,19 @@ beforeAll(async () => {
 it.each(goals)(
   '$name has three hints and a topic, and refers only to existing exercises',
   (goal) => {
-    expect(goal.hints).toHaveLength(3);
+    for (const { hints } of [goal, ...(goal.laterStages ?? [])]) expect(hints).toHaveLength(3);
     expect(goal.topics?.length).toBeGreaterThan(0);
     expect(exercises).toEqual(expect.arrayContaining([...goal.exercises]));
   },
 );
 
-// Build goals need real containers, so they're tested in test/e2e/cluster/goal-plays/ instead.
-describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal) => {
+it.each(goals)('$name has rules for each of its stages', async ({ name, laterStages }) => {
+  expect((await loadRules(name)).laterStages?.length).toBe(laterStages?.length);
+});
+
+// The other goals need real containers, so they're tested in test/e2e/cluster/goal-plays/ instead.
+const repairs = goals.filter(({ kind, laterStages }) => kind === 'repair' && !laterStages);
+describe.each(repairs)('goal $name', (goal) => {
   const tier = tierOf(goal.name);
   let harness: GoalHarness;
   let cluster: GoalCluster;

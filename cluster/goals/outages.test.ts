@@ -9,13 +9,12 @@ import { declaredTypes } from '../../grader/hosting.ts';
 import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
-import { readDecisions } from './engine/decisions.ts';
 import type { GoalCluster } from './engine/goal-cluster.ts';
 import { loadRules } from './engine/load-rules.ts';
-import { Outage } from './engine/outage/outage.ts';
 import { readPodSpec } from './engine/pod-template.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
+import { Stages } from './engine/stages/stages.ts';
 import { GoalHarness } from './engine/testing/goal-harness.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -37,19 +36,25 @@ async function startLate(name: string, minutes = 5, own: Partial<ClusterParts> =
   const harness = new GoalHarness({ ...(await loadReferences()), ...own }, Object.keys(own));
   const rules = await loadRules(name);
   const cluster = await setUpGoal(goals.find((goal) => goal.name === name)!, rules, harness);
-  const outage = new Outage(cluster, rules.check, rules.outage!);
+  const stages = new Stages(cluster, {}, rules);
   await harness.idle(minutes);
-  expect(await outage.getStatus()).toMatchObject({ stage: 'restore' });
+  expect(await stages.getStatus()).toMatchObject({ index: 0, state: 'open' });
   /** Waits until service is restored, runs a trial, and returns its failure or `passed`. */
   async function runTrial(): Promise<string | undefined> {
     await harness.advanceSeconds(2);
-    await cluster.waitFor(async () => (await outage.getStatus()).stage === 'prevent');
-    expect(await outage.getStatus()).toMatchObject({ stage: 'prevent' });
-    const status = await outage.runTrial();
-    return 'failure' in status ? status.failure : status.stage === 'over' ? 'passed' : undefined;
+    const isRestored = await cluster.waitFor(async () => {
+      await stages.whenIdle();
+      const { index, state, missing } = await stages.getStatus();
+      return index === 1 && state === 'open' && missing === undefined;
+    });
+    expect(isRestored).toBe(true);
+    stages.proceed(stages.read());
+    await stages.whenIdle();
+    const status = stages.read();
+    return 'failure' in status ? status.failure : status.state === 'over' ? 'passed' : undefined;
   }
   async function readCalls(): Promise<string> {
-    const calls = await readDecisions(cluster, rules.decisions!);
+    const calls = harness.stageStore.read('calls') ?? [];
     return calls.map(({ asked, answered }) => `${asked} → ${answered}`).join('\n');
   }
   return { harness, cluster, runTrial, readCalls, check: () => rules.check(cluster) };

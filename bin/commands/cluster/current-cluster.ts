@@ -41,7 +41,7 @@ export async function findThrowaway(
         ? `${t('To use kubectl with it, open a new `npx course cluster shell`.')}\n`
         : '';
     const overHint = throwaway.isOver
-      ? `${t('Its outage is over. To go back to your own cluster: npx course cluster goal --leave')}\n`
+      ? `${t('Its goal has been reached. To go back to your own cluster: npx course cluster goal --leave')}\n`
       : '';
     printText(
       `${t('This is the throwaway cluster for the "{goal}" goal, not your own cluster.', { goal: throwaway.goal! })}\n${addWorkspaceFlag(overHint, options)}${shellHint}`,
@@ -57,17 +57,20 @@ export async function findThrowaway(
 }
 
 /**
- * Deletes the cluster of an outage that's over. It's for commands that show that the learner has
+ * Deletes the throwaway cluster of a goal whose last stage is over. It's for commands that show that the learner has
  * moved on, because later commands would otherwise still target it.
  */
-export async function removeFinishedOutage(options: ClusterOptions): Promise<void> {
+export async function removeFinishedThrowaway(options: ClusterOptions): Promise<void> {
   const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   const { goal, isOver } = throwaway;
   if (!goal || !isOver) return;
   await throwaway.remove();
-  const notice = t('The "{goal}" outage is over, so its throwaway cluster has been deleted.', {
-    goal,
-  });
+  const notice = t(
+    'The "{goal}" goal has been reached, so its throwaway cluster has been deleted.',
+    {
+      goal,
+    },
+  );
   printText(`${notice}\n`, process.stderr);
 }
 

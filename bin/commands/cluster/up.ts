@@ -16,7 +16,7 @@ import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { addWorkspaceFlag, addWorkspaceFlagToError } from '../workspace-flag.ts';
-import { findWorkspaceRoot, removeFinishedOutage, warnIfOutdated } from './current-cluster.ts';
+import { findWorkspaceRoot, removeFinishedThrowaway, warnIfOutdated } from './current-cluster.ts';
 import { getKubectlInstallHint } from './installed-programs.ts';
 import {
   formatAlreadyRunning,
@@ -35,7 +35,7 @@ interface UpOptions extends OwnPartsOptions {
 /** Starts the cluster in the background and suggests what to do next. */
 export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise<void> {
   const root = findWorkspaceRoot(options);
-  await removeFinishedOutage(options);
+  await removeFinishedThrowaway(options);
   const { own } = await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterDebugPort : debug;
   const { running, remarks, isNew } = await withInterrupt(async (signal) => {

@@ -10,12 +10,13 @@ import {
   SetupFailedWithOwnParts,
   setUpGoal,
 } from '../../../cluster/index.ts';
+import { getGoalStage } from '../../../content/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
 import { readDebrief } from '../cluster/goal/debrief.ts';
-import { chooseGoalParts, withGoalErrors } from '../cluster/goal/goal.ts';
+import { chooseGoalParts, resumeThrowaway, withGoalErrors } from '../cluster/goal/goal.ts';
 import { GoalJudge } from '../cluster/goal/goal-judge.ts';
 import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';
@@ -32,14 +33,15 @@ export class GoalManager {
   private readonly closing = new AbortController();
   private readonly notices = new GoalNotices();
   private pendingOperation: Promise<unknown> = Promise.resolve();
-  private pendingTrials: Promise<unknown> = Promise.resolve();
+  /** Each may be running a trial or a stage's setup in the background. */
+  private readonly judges = new Set<GoalJudge>();
   /**
    * The goal last seen on the learner's own cluster. It's unset while a setup replaces
    * that goal, in case the setup fails.
    */
   private activeGoal: Goal | undefined;
   private hasStartedThrowaway = false;
-  private hasOpenedThrowaway = false;
+  private hasReachedThrowaway = false;
   /** The goal whose setup just failed with the learner's files, so that a retry leaves them out. */
   private retryWithReferences: string | undefined;
 
@@ -48,10 +50,12 @@ export class GoalManager {
     private readonly startCluster: () => Promise<void>,
   ) {}
 
-  async setUp(goal: Goal): Promise<void> {
+  async setUp(goal: Goal, onProgress: (progress: string) => void = () => {}): Promise<void> {
     requireUnix();
     return this.run(async () => {
       requirePrerequisites(goal);
+      await this.stopJudges();
+      this.hasReachedThrowaway = false;
       if (goal.throwaway) this.hasStartedThrowaway = true;
       else await this.startOwnCluster();
       const rules = await loadRules(goal.name);
@@ -59,23 +63,37 @@ export class GoalManager {
       const references = this.retryWithReferences === goal.name;
       const own = await chooseGoalParts(goal, { workspace: this.workspace, references });
       this.retryWithReferences = undefined;
-      await setUpGoal(goal, rules, await this.connect(), this.closing.signal, own).catch(
-        (error: Error) => this.offerReferences(goal, error),
+      const options = { signal: this.closing.signal, own, onProgress };
+      await setUpGoal(goal, rules, await this.connect(), options).catch((error: Error) =>
+        this.offerReferences(goal, error),
       );
       if (!goal.throwaway) this.activeGoal = goal;
     });
   }
 
-  /** Starts the learner's own cluster, and returns whether the goal is still set up there. */
+  /** Starts the goal's cluster if it's stopped, and returns whether the goal is still set up there. */
   async resume(goal: Goal): Promise<boolean> {
-    if (goal.throwaway) return false;
     requireUnix();
     await this.run(async () => {
       requirePrerequisites(goal);
+      if (goal.throwaway) {
+        if (await resumeThrowaway(goal, { workspace: this.workspace }))
+          this.hasStartedThrowaway = true;
+        return;
+      }
       await this.startOwnCluster();
       await (await getThrowawayCluster(this.workspace)).remove();
     });
     return (await this.open(goal)) !== undefined;
+  }
+
+  /** Stops a goal's throwaway cluster, so that commands reach the learner's own cluster again. */
+  release(goal: Goal): Promise<void> {
+    return this.run(async () => {
+      if (goal.name !== (await getThrowawayCluster(this.workspace)).goal) return;
+      await this.stopJudges();
+      await this.releaseThrowaway();
+    });
   }
 
   runShell(goal: Goal, briefing: string): Promise<void> {
@@ -84,6 +102,7 @@ export class GoalManager {
 
   leave(goal: Goal): Promise<void> {
     return this.run(async () => {
+      await this.stopJudges();
       if (goal.throwaway) return (await getThrowawayCluster(this.workspace)).remove();
       await clearGoals(await this.connect());
       this.activeGoal = undefined;
@@ -104,54 +123,60 @@ export class GoalManager {
       : !usesThrowaway && (await findCluster(this.workspace)) !== undefined;
     if (!isAvailable) return undefined;
     const cluster = await openGoalCluster(name, await this.connect());
-    if (usesThrowaway) this.hasOpenedThrowaway = true;
-    else {
+    if (!usesThrowaway) {
       if (!(await withGoalErrors(isGoalSetUp(cluster)))) return undefined;
       this.activeGoal = goal;
     }
     const prompt = () =>
-      this.notices.isAttached
-        ? t("When you're ready, run `exit` and press Enter to start the test.")
-        : t("When you're ready, press Enter to start the test.");
-    const judge = new GoalJudge(cluster, await loadRules(name), prompt);
+      this.notices.isAttached ? t('run `exit` and press Enter') : t('press Enter');
+    const judge = await GoalJudge.open(cluster, goal, await loadRules(name), prompt);
+    this.judges.add(judge);
     return {
-      check: async () => {
-        const missing = await judge.check().catch((error: Error) => {
-          this.notices.announce(
-            `${error.message}\n\n${t('Run `exit` to return to the goal screen.')}`,
-          );
-          throw error;
-        });
-        this.notices.report(missing);
-        return missing;
-      },
-      runTrial: () => {
-        // If the cluster is deleted meanwhile, `check` reports it.
-        const trial = judge.tryTrial(this.closing.signal).catch(() => true);
-        this.pendingTrials = Promise.all([this.pendingTrials, trial]);
-        return trial;
-      },
-      isTrialRunning: () => judge.isTrialRunning,
+      check: () => this.checkAndNotify(goal, judge),
+      // If the cluster is deleted meanwhile, `check` reports it.
+      proceed: () => judge.proceed().catch(() => true),
+      getStage: () => ({ index: judge.stage, canProceed: judge.canProceed, isBusy: judge.isBusy }),
       getDebrief: () => readDebrief(goal, judge, this.workspace),
     };
   }
 
   /**
-   * Aborts any setup or trial in progress and removes the throwaway cluster. Returns lines about
-   * the goal that's still set up, if there is one.
+   * Aborts any setup or trial in progress and stops the throwaway cluster. Returns lines about the
+   * goal that's still set up, if there is one.
    */
   async close(): Promise<string[]> {
     this.closing.abort();
     await this.pendingOperation;
-    if (this.hasStartedThrowaway || this.hasOpenedThrowaway) {
-      const throwaway = await getThrowawayCluster(this.workspace);
-      if (this.hasStartedThrowaway || throwaway.isOver) await throwaway.remove();
-    }
-    await this.pendingTrials;
+    await this.stopJudges();
+    if (this.hasStartedThrowaway || this.hasReachedThrowaway) await this.releaseThrowaway();
     // A checkpoint's goal needs no advice: the course returns to it, and the next one replaces it.
     return this.activeGoal && !this.activeGoal.checkpoint
       ? [t('The goal "{name}" is still set up.', { name: this.activeGoal.name }), t(removeAdvice)]
       : [];
+  }
+
+  private async checkAndNotify(goal: Goal, judge: GoalJudge): Promise<string | undefined> {
+    const { stage } = judge;
+    const missing = await judge.check().catch((error: Error) => {
+      this.notices.announce(`${error.message}\n\n${t('Run `exit` to return to the goal screen.')}`);
+      throw error;
+    });
+    if (missing === undefined && goal.throwaway) this.hasReachedThrowaway = true;
+    if (judge.stage !== stage) this.notices.announceStage(getGoalStage(goal, judge.stage).task);
+    this.notices.report(missing);
+    return missing;
+  }
+
+  private async stopJudges(): Promise<void> {
+    await Promise.all([...this.judges].map((judge) => judge.stop()));
+    this.judges.clear();
+  }
+
+  private async releaseThrowaway(): Promise<void> {
+    const throwaway = await getThrowawayCluster(this.workspace);
+    await (this.hasReachedThrowaway ? throwaway.remove() : throwaway.release());
+    this.hasStartedThrowaway = false;
+    this.hasReachedThrowaway = false;
   }
 
   private offerReferences(goal: Goal, error: Error): never {

@@ -27,7 +27,9 @@ export function createGoalPort(
     return loaded;
   };
   return {
-    setUp: async (goal) => (await getManager()).setUp(goal).catch(rethrowWithFix),
+    setUp: async (goal, onProgress) =>
+      (await getManager()).setUp(goal, onProgress).catch(rethrowWithFix),
+    release: async (goal) => (await getManager()).release(goal).catch(rethrowWithFix),
     resume: async (goal) => (await getManager()).resume(goal).catch(rethrowWithFix),
     leave: async (goal) => (await getManager()).leave(goal).catch(rethrowWithFix),
     async open(goal) {

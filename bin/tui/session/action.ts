@@ -8,7 +8,7 @@ import type {
   TestTrace,
   VersionSummary,
 } from '../../../presenter/index.ts';
-import type { ClusterView, Goal, Lesson, Outline, ResultRecord } from '../ports.ts';
+import type { ClusterView, Goal, Lesson, Outline, ResultRecord, StageProgress } from '../ports.ts';
 import type { ResetRequest } from '../screens/exercise/exercise-state.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import type { Size } from './screen-context.ts';
@@ -75,7 +75,7 @@ export type Action =
       readonly goal: string;
       readonly status: GoalStatus;
       readonly detail: string | null;
-      readonly isTrialRunning?: boolean;
+      readonly stage?: StageProgress | undefined;
     }
   | { readonly type: 'notices-received'; readonly notices: readonly string[] }
   /** The workspace couldn't be created. */

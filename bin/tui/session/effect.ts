@@ -65,7 +65,9 @@ export type Effect =
     }
   | { readonly effect: 'set-up-goal'; readonly goal: Goal; readonly restarts: boolean }
   | { readonly effect: 'leave-goal'; readonly goal: Goal }
-  | { readonly effect: 'run-outage-trial' }
+  /** Says which goal's screen is anywhere on the stack. */
+  | { readonly effect: 'hold-goal'; readonly goal: Goal | null; readonly isCheckpoint?: boolean }
+  | { readonly effect: 'proceed-with-stage' }
   | { readonly effect: 'open-shell'; readonly goal: Goal; readonly briefing: string }
   | { readonly effect: 'create-workspace'; readonly from?: LostWorkspace }
   | { readonly effect: 'suspend' }

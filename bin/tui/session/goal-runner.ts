@@ -20,6 +20,8 @@ export class GoalRunner {
    * reached.
    */
   private pendingChanges: Promise<unknown> = Promise.resolve();
+  /** The goal whose screen is on the stack, and whether its throwaway cluster stops with it. */
+  private held: { readonly goal: Goal; isReleased: boolean } | undefined;
   private checker: GoalChecker | undefined;
   private cancelTimer: () => void = () => {};
 
@@ -40,11 +42,25 @@ export class GoalRunner {
     if (goal) void this.poll(goal, () => this.open(goal));
   }
 
+  /**
+   * Stops a throwaway cluster once its goal's screen has closed, if the goal is reached or belongs to
+   * a checkpoint. Otherwise the next lesson's commands would go to that cluster.
+   */
+  hold(goal: Goal | null, isCheckpoint = false): void {
+    const previous = this.held;
+    if (previous?.goal.name === goal?.name) return;
+    this.held = goal?.throwaway ? { goal, isReleased: isCheckpoint } : undefined;
+    if (!previous?.isReleased) return;
+    this.pendingChanges = this.pendingChanges
+      .then(() => this.ports.goals.release(previous.goal))
+      .catch((error: Error) => logAndDescribeError(error, this.ports.log));
+  }
+
   /** Unless `restarts` is set, this keeps any work on the goal that a stopped cluster still has. */
   setUp(goal: Goal, restarts = false): Promise<void> {
     return this.enqueueChange(goal, async () => {
       if (!restarts && (await this.ports.goals.resume(goal))) return;
-      await this.ports.goals.setUp(goal);
+      await this.ports.goals.setUp(goal, (text) => this.reportStatus(goal, 'setting-up', text));
       this.save((progress) => progress.saveGoalHint(goal.name, 0));
     });
   }
@@ -56,10 +72,10 @@ export class GoalRunner {
     });
   }
 
-  /** Starts the followed outage's trial. Polling shows how it goes. */
-  async runTrial(): Promise<void> {
-    if (!(await this.checker?.runTrial()))
-      this.dispatch({ type: 'show-message', message: t(messages.restoreFirst) });
+  /** Starts the followed goal's trial, or retries a stage's setup. Polling shows how it goes. */
+  async proceed(): Promise<void> {
+    if (!(await this.checker?.proceed()))
+      this.dispatch({ type: 'show-message', message: t(messages.noTrialYet) });
   }
 
   private stop(): void {
@@ -103,8 +119,9 @@ export class GoalRunner {
       const missing = await checker.check();
       if (generation !== this.generation) return;
       if (missing === undefined) return await this.markReached(goal, checker);
-      if (missing !== lastReported) this.reportStatus(goal, 'playing', missing);
-      const pollAgain = () => void this.poll(goal, async () => checker, missing);
+      const report = `${checker.getStage().index} ${missing}`;
+      if (report !== lastReported) this.reportStatus(goal, 'playing', missing);
+      const pollAgain = () => void this.poll(goal, async () => checker, report);
       this.cancelTimer = this.ports.clock.after(pollIntervalMs, pollAgain);
     } catch (error) {
       if (generation === this.generation)
@@ -121,6 +138,7 @@ export class GoalRunner {
   /** Saves first, because the shell has announced success and the learner may leave at any time. */
   private async markReached(goal: Goal, checker: GoalChecker): Promise<void> {
     const { generation } = this;
+    if (this.held) this.held.isReleased = true;
     this.save((progress) => progress.saveGoalReached(goal.name));
     const debrief = await checker.getDebrief();
     if (generation === this.generation) this.reportStatus(goal, 'reached', debrief);
@@ -132,7 +150,7 @@ export class GoalRunner {
   }
 
   private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {
-    const isTrialRunning = this.checker?.isTrialRunning();
-    this.dispatch({ type: 'goal-updated', goal: name, status, detail, isTrialRunning });
+    const stage = this.checker?.getStage();
+    this.dispatch({ type: 'goal-updated', goal: name, status, detail, stage });
   }
 }

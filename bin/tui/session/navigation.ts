@@ -16,6 +16,7 @@ import {
   navigateToStep,
   resumeCheckpoint,
 } from '../screens/checkpoint/checkpoint-navigation.ts';
+import type { GoalState } from '../screens/goal/goal-state.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
 import type { ForegroundOptions } from '../screens/screen.ts';
@@ -157,6 +158,7 @@ function activateTopScreen(
     checksGoal,
     setsUpGoal,
   } = getForegroundOptions(top);
+  const held = screens.find((each): each is GoalState => each.kind === 'goal');
   return {
     screens: selectOnHome(screens, context),
     effects: [
@@ -165,6 +167,7 @@ function activateTopScreen(
       ...(runsSimulation ? [] : [{ effect: 'end-simulation' } as const]),
       ...(playsScene ? [] : [{ effect: 'stop-scene' } as const]),
       showsLiveCluster ? { effect: 'follow-cluster', goal } : { effect: 'leave-cluster' },
+      { effect: 'hold-goal', goal: held?.goal ?? null, isCheckpoint: held?.isCheckpoint === true },
       { effect: 'follow-goal', goal: (checksGoal && goal) || null, setsUp: setsUpGoal },
     ],
   };

@@ -2,7 +2,7 @@ import type { Pod, Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import { explainBackOffs } from '../engine/back-offs.ts';
 import { checkDeployment, checkRunning } from '../engine/check-deployment.ts';
-import type { GoalRules } from '../engine/goal.ts';
+import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
   checkDesk,
@@ -12,7 +12,6 @@ import {
   quoteMetric,
   runsProgram,
 } from '../engine/outage/api-clients.ts';
-import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import { requireStep, requireSymptom } from '../engine/outage/polling.ts';
 import { buildWorkload } from '../engine/pod-template.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
@@ -46,37 +45,38 @@ export const check: GoalRules['check'] = async (cluster) =>
     ? t("`bids` is serving for now, but the cluster can't store any changes.")
     : undefined);
 
-export const outage: OutageRules = {
-  challenge: msg(
-    'The test sends a far worse batch, with 40 corrupt lines instead of one, and then a valid batch. `bids` must keep serving, and `importer` must import the valid batch. If you deleted `importer`, the test deploys it again.',
-  ),
+const prevention: StageRules = {
+  check,
   trial,
-  causes: [
-    {
-      summary: msg(
-        'The importer kept retrying a corrupt batch, and saved a 300 kB crash dump as a new ConfigMap each time. Nothing limited how many it could create.',
-      ),
-      findEvidence: quoteMetric(/^apiserver_storage_objects\{resource="configmaps"/),
-    },
-    {
-      summary: msg('etcd reached its quota, raised the NOSPACE alarm and rejected all new data.'),
-      findEvidence: quoteMetric(/^etcd_mvcc_db_total_size_in_bytes/),
-    },
-    {
-      summary: msg(
-        'Renewing a Lease is a write, so the Lease of `bids` expired and it stopped serving.',
-      ),
-      exercise: 'controllers/leader-election',
-      findEvidence: quoteLog('bids', /failed to renew.*space exceeded/),
-    },
-    {
-      summary: msg(
-        "The kubelet couldn't store the Pod's new status or any events, so kubectl still showed the Pod as ready.",
-      ),
-      findEvidence: findRejectedStatus,
-    },
-  ],
 };
+
+export const laterStages: GoalRules['laterStages'] = [prevention];
+
+export const causes: GoalRules['causes'] = [
+  {
+    summary: msg(
+      'The importer kept retrying a corrupt batch, and saved a 300 kB crash dump as a new ConfigMap each time. Nothing limited how many it could create.',
+    ),
+    findEvidence: quoteMetric(/^apiserver_storage_objects\{resource="configmaps"/),
+  },
+  {
+    summary: msg('etcd reached its quota, raised the NOSPACE alarm and rejected all new data.'),
+    findEvidence: quoteMetric(/^etcd_mvcc_db_total_size_in_bytes/),
+  },
+  {
+    summary: msg(
+      'Renewing a Lease is a write, so the Lease of `bids` expired and it stopped serving.',
+    ),
+    exercise: 'controllers/leader-election',
+    findEvidence: quoteLog('bids', /failed to renew.*space exceeded/),
+  },
+  {
+    summary: msg(
+      "The kubelet couldn't store the Pod's new status or any events, so kubectl still showed the Pod as ready.",
+    ),
+    findEvidence: findRejectedStatus,
+  },
+];
 
 async function trial(
   cluster: GoalCluster,

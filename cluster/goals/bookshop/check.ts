@@ -1,11 +1,10 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
-import type { GoalRules } from '../engine/goal.ts';
+import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkService } from '../engine/outage/check-service.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
-import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import {
   requireStep,
   requireSymptom,
@@ -39,10 +38,8 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 
 export const check: GoalRules['check'] = (cluster) => checkService(cluster, 'shop', replicas);
 
-export const outage: OutageRules = {
-  challenge: msg(
-    "The test runs a full backup, which is worse: the database doesn't respond at all. The catalog must stay up, a new Pod of `shop` must become ready, and no container may restart. One that really hangs must still be restarted within a minute.",
-  ),
+const prevention: StageRules = {
+  check,
   async trial(cluster, report) {
     report(t('Checking that orders work and that a hung container would be restarted …'));
     await backup.remove(cluster);
@@ -64,37 +61,40 @@ export const outage: OutageRules = {
     );
   },
   stopTrigger: (cluster) => backup.remove(cluster),
-  causes: [
-    {
-      summary: msg('The backup made the database slow, but the database kept working.'),
-      findEvidence: async (cluster) => /^slow query.*/m.exec(await readDatabaseLog(cluster))?.[0],
-    },
-    {
-      summary: msg("Each Pod's probes waited for the database, so they all timed out together."),
-      exercise: 'kubelet/probe-worker',
-      findEvidence: findEvent('Unhealthy', /pod\/shop-.*Liveness.*(deadline|timeout)/i),
-    },
-    {
-      summary: msg(
-        'The EndpointSlice controller marked every endpoint as not ready, which took the catalog down too.',
-      ),
-      exercise: 'proxy/endpointslice-controller',
-      async findEvidence(cluster) {
-        const slice = (await cluster.list('endpointslices')).find(
-          ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === 'shop',
-        );
-        const endpoints = slice?.endpoints ?? [];
-        if (!slice || endpoints.some(({ conditions }) => conditions?.ready)) return undefined;
-        return `endpointslice/${slice.metadata.name}: 0 of ${endpoints.length} endpoints ready`;
-      },
-    },
-    {
-      summary: msg("The kubelets restarted healthy containers, which couldn't help the database."),
-      exercise: 'kubelet/compute-pod-actions',
-      findEvidence: findEvent('Killing', /liveness/),
-    },
-  ],
 };
+
+export const laterStages: GoalRules['laterStages'] = [prevention];
+
+export const causes: GoalRules['causes'] = [
+  {
+    summary: msg('The backup made the database slow, but the database kept working.'),
+    findEvidence: async (cluster) => /^slow query.*/m.exec(await readDatabaseLog(cluster))?.[0],
+  },
+  {
+    summary: msg("Each Pod's probes waited for the database, so they all timed out together."),
+    exercise: 'kubelet/probe-worker',
+    findEvidence: findEvent('Unhealthy', /pod\/shop-.*Liveness.*(deadline|timeout)/i),
+  },
+  {
+    summary: msg(
+      'The EndpointSlice controller marked every endpoint as not ready, which took the catalog down too.',
+    ),
+    exercise: 'proxy/endpointslice-controller',
+    async findEvidence(cluster) {
+      const slice = (await cluster.list('endpointslices')).find(
+        ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === 'shop',
+      );
+      const endpoints = slice?.endpoints ?? [];
+      if (!slice || endpoints.some(({ conditions }) => conditions?.ready)) return undefined;
+      return `endpointslice/${slice.metadata.name}: 0 of ${endpoints.length} endpoints ready`;
+    },
+  },
+  {
+    summary: msg("The kubelets restarted healthy containers, which couldn't help the database."),
+    exercise: 'kubelet/compute-pod-actions',
+    findEvidence: findEvent('Killing', /liveness/),
+  },
+];
 
 function createBackup(path: string): TriggerJob {
   const command = ['curl', '-sS', `http://database${path}`];

@@ -114,7 +114,7 @@ it('rolls back an aborted setup', async () => {
   const interrupt = new AbortController();
   const prepare = async () => interrupt.abort();
   await expect(
-    setUpGoal(swamp, { ...rules, prepare }, harness, interrupt.signal),
+    setUpGoal(swamp, { ...rules, prepare }, harness, { signal: interrupt.signal }),
   ).rejects.toThrow();
   expect(await summarizeCluster(harness)).toEqual(initialObjects);
 });

@@ -22,6 +22,7 @@ const [pollsPerRound, maxRounds] = [12, 10];
 export async function clearGoals(connection: GoalConnection): Promise<void> {
   const cluster = new GoalCluster('', connection);
   await withInProgressMarker(cluster, async () => {
+    connection.stageStore?.clear();
     await connection.request({ goalTap: 'clear' });
     await clearGoalState(cluster);
     const resources = await listResources(cluster);

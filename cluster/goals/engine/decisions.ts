@@ -1,11 +1,12 @@
-// While a checkpoint's goal is in progress, the cluster records the calls to the learner's file, as
+// While a checkpoint's goal is in progress, the cluster records the calls to the learner's files, as
 // it does for a scene. Afterward, the goal picks the calls that decided the outcome.
 import type { ApiError } from 'course/kit';
 import type { Call, CallSummary } from '#scene';
 import type { GoalCluster } from './goal-cluster.ts';
+import type { DecidedCall } from './stages/stage-store.ts';
 
 /** A call that threw. Only an `ApiError` has a status. */
-export interface FailedCall<Args = unknown> extends Pick<Call<Args>, 'name' | 'args'> {
+export interface FailedCall<Args = unknown> extends Pick<Call<Args>, 'exercise' | 'name' | 'args'> {
   readonly thrown: Partial<Pick<ApiError, 'status'>>;
 }
 
@@ -28,24 +29,38 @@ export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
   ): Promise<readonly (CallSummary | undefined)[]>;
 }
 
-/** Starts or continues the recording. */
-export async function recordCalls(
-  { connection, namespace }: GoalCluster,
-  { exercise, listens, about = namespace }: Decisions,
-): Promise<void> {
-  await connection.request({ goalTap: { calls: { [exercise]: listens }, about } });
+type OneOrMore = Decisions | readonly Decisions[];
+
+export function listDecisions({ decisions = [] }: { decisions?: OneOrMore } = {}): Decisions[] {
+  return [decisions].flat();
 }
 
-/** Stops the recording and summarizes it. A reference solution's calls are never recorded. */
+/** Starts or continues the recordings. */
+export async function recordCalls(
+  { connection, namespace }: GoalCluster,
+  decisions: OneOrMore = [],
+): Promise<void> {
+  for (const { exercise, listens, about = namespace } of listDecisions({ decisions }))
+    await connection.request({ goalTap: { calls: { [exercise]: listens }, about } });
+}
+
+/** Stops the recordings and summarizes them. A reference solution's calls are never recorded. */
 export async function readDecisions(
   cluster: GoalCluster,
-  decisions: Decisions,
-): Promise<CallSummary[]> {
+  decisions: OneOrMore = [],
+): Promise<DecidedCall[]> {
   const response = await cluster.connection.request({ goalTap: 'stop' });
-  const recorded = 'told' in response ? (response.told as string[]) : [];
-  const all = recorded.map((text): Call | FailedCall => JSON.parse(text));
-  const calls = all.filter((call) => 'wrote' in call);
-  const failedCalls = all.filter((call) => 'thrown' in call);
-  const summaries = await decisions.summarize(calls, cluster, failedCalls);
-  return summaries.filter((summary) => summary !== undefined);
+  const texts = 'told' in response ? (response.told as string[]) : [];
+  const recorded = texts.map((text): Call | FailedCall => JSON.parse(text));
+  const decided: DecidedCall[] = [];
+  for (const entry of listDecisions({ decisions })) {
+    const { exercise } = entry;
+    const own = recorded.filter((call) => call.exercise === exercise);
+    const calls = own.filter((call) => 'wrote' in call);
+    const failedCalls = own.filter((call) => 'thrown' in call);
+    // The results come from the learner's code. One in an odd shape mustn't cost them the goal.
+    const summaries = await entry.summarize(calls, cluster, failedCalls).catch(() => []);
+    decided.push(...summaries.flatMap((summary) => (summary ? { ...summary, exercise } : [])));
+  }
+  return decided;
 }

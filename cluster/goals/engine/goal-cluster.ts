@@ -23,7 +23,7 @@ import type {
   Interference,
 } from '../../kubernetes/live/exchange.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
-import type { OutageStore } from './outage/outage-store.ts';
+import type { StageStore } from './stages/stage-store.ts';
 
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -80,7 +80,8 @@ export interface ThrowawayManager {
   remove(): Promise<boolean>;
   /** Saves an etcd snapshot for the learner under this file name. */
   backUp(name: string): Promise<void>;
-  readonly outageStore: OutageStore;
+  /** Keeps the cluster's files when the learner quits, so that they can continue later. */
+  makeResumable(): void;
 }
 
 /** The transport between a goal and its cluster. */
@@ -94,6 +95,8 @@ export interface GoalConnection {
   readonly pause: () => Promise<void>;
   /** Absent if the connection doesn't support goals that break the control plane. */
   readonly throwaway?: ThrowawayManager;
+  /** The store of the cluster that's connected. Absent if goals with stages aren't supported. */
+  readonly stageStore?: StageStore;
 }
 
 /** A live cluster's pause lasts a quarter of a second. */
@@ -151,6 +154,14 @@ export class GoalCluster {
     const body = { apiVersion, kind, ...object };
     if (!(await this.request({ method: 'POST', url, body })))
       throw new Error(t('{url} is missing', { url }));
+  }
+
+  /** Leaves an existing object of the same name as it is. */
+  async createIfAbsent<R extends ResourceName>(
+    resource: R,
+    object: ResourceTypes[R],
+  ): Promise<void> {
+    if (!(await this.get(resource, object.metadata!.name!))) await this.create(resource, object);
   }
 
   /**

@@ -1,17 +1,28 @@
 import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 import type { Decisions } from './decisions.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import type { OutageRules } from './outage/outage-rules.ts';
+import type { Cause } from './outage/evidence.ts';
 
 /** Tools that some goals require and that may not be installed. */
 export const goalNeeds = ['bubblewrap', 'helm', 'etcdctl', 'openssl'] as const;
 export type GoalNeed = (typeof goalNeeds)[number];
 
+/** One stage of a goal. The texts are Markdown. */
+export interface GoalStage {
+  /** What the learner has to achieve. It describes symptoms, not causes. */
+  readonly task: string;
+  /** The last one is the model solution. */
+  readonly hints: readonly string[];
+  /** The objects to create when it begins, from `objects.yaml`, `objects-2.yaml` and so on, or ''. */
+  readonly objects: string;
+}
+
 /**
- * A hands-on task in a live cluster, loaded from its directory in cluster/goals. The text fields
- * are Markdown.
+ * A hands-on task in a live cluster, loaded from its directory in cluster/goals. Most goals have
+ * only one stage, so the first stage's fields are the goal's own.
  */
-export interface Goal {
+export interface Goal extends GoalStage {
+  readonly laterStages?: readonly GoalStage[] | undefined;
   /** The name of both its directory and its namespace, such as `bakery`. */
   readonly name: string;
   readonly title: string;
@@ -20,11 +31,8 @@ export interface Goal {
   /** Its position in the list of goals. */
   readonly order: number;
   readonly level: 'easy' | 'medium' | 'hard';
-  /** What the learner has to achieve. It describes symptoms, not causes. */
-  readonly task: string;
   /** Whether it involves Pods that a controller can replace, so that the solution has to last. */
   readonly hasWorkloads?: boolean;
-  readonly hints: readonly string[];
   /** Explains what happened under the hood. Shown once the goal is reached. */
   readonly explanation: string;
   /** Whether the texts are a model's translation, which the learner must be told. */
@@ -49,18 +57,46 @@ export interface Goal {
   readonly throwaway?: boolean | undefined;
   /** The URL of the outage report that it's based on. */
   readonly source?: string | undefined;
-  /** The contents of its objects.yaml, which holds the initial objects, or '' if there are none. */
-  readonly objects: string;
 }
 
-/** The exports of a goal's `check.ts`. */
-export interface GoalRules {
+/** How one stage is set up and judged. */
+export interface StageRules {
+  /**
+   * Runs after the stage's objects are created, for steps that a manifest can't express. A later
+   * stage's runs again if it's interrupted or fails, so it must be idempotent.
+   */
+  readonly prepare?: (cluster: GoalCluster, report: (progress: string) => void) => Promise<void>;
   /**
    * Returns a sentence that says what's still wrong without revealing the cause, or undefined if
-   * the goal is reached. It only has to look at the current Pods, because `loadRules` adds a check
-   * of their replacements.
+   * nothing is. In a goal with one stage, it only has to look at the current Pods, because
+   * `loadRules` adds a check of their replacements.
    */
   readonly check: (cluster: GoalCluster) => Promise<string | undefined>;
+  /**
+   * A test that the learner can start once `check` passes, in a goal with several stages. Returns
+   * what went wrong, or undefined if the stage is complete. If it's interrupted or times out, every
+   * request and pause rejects.
+   */
+  readonly trial?: (
+    cluster: GoalCluster,
+    report: (progress: string) => void,
+  ) => Promise<string | undefined>;
+  /**
+   * Runs after every trial, however it ended. Must be idempotent, and may run in a different
+   * process than the trial did.
+   */
+  readonly stopTrigger?: (cluster: GoalCluster) => Promise<void>;
+  /**
+   * The calls to the learner's files that the debrief shows, with at most one entry per exercise.
+   * They're recorded during this stage, and summarized when it's complete. If the next stage has the
+   * same entry, its recording continues instead.
+   */
+  readonly decisions?: Decisions | readonly Decisions[];
+}
+
+/** The exports of a goal's `check.ts`, which include its first stage's rules. */
+export interface GoalRules extends StageRules {
+  readonly laterStages?: readonly StageRules[];
   /**
    * Runs before anything is created. Returns how the goal would conflict with the learner's objects
    * and what to do about it, or undefined if it can start.
@@ -71,8 +107,6 @@ export interface GoalRules {
    * and handle a partial setup.
    */
   readonly cleanUp?: (cluster: GoalCluster) => Promise<void>;
-  /** Runs after the objects are created, for setup steps that a manifest can't express. */
-  readonly prepare?: (cluster: GoalCluster) => Promise<void>;
   /**
    * For a starting state that's only in memory, returns whether a restart of the cluster has erased
    * it. The goal then no longer counts as set up, so the learner gets a fresh one when they return.
@@ -83,10 +117,8 @@ export interface GoalRules {
    * restarted.
    */
   readonly mistake?: Mistake;
-  /** For a checkpoint's goal, the calls to the learner's code that are shown afterward. */
-  readonly decisions?: Decisions;
   /** Set if a back-off is the puzzle, so that the check mustn't explain how to skip it. */
   readonly hidesBackOffs?: boolean;
-  /** For an outage, what follows once `check` finds that service is restored. */
-  readonly outage?: OutageRules;
+  /** For an outage, the chain of causes that its debrief shows. */
+  readonly causes?: readonly Cause[];
 }

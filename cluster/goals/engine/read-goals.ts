@@ -10,7 +10,7 @@ import {
 } from '../../../exercises/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { domainsOf, type Exam } from './domains.ts';
-import { type Goal, goalNeeds } from './goal.ts';
+import { type Goal, type GoalStage, goalNeeds } from './goal.ts';
 
 const domainSchema = (exam: Exam) =>
   v.optional(v.picklist(domainsOf(exam).map(({ name }) => name)));
@@ -46,38 +46,48 @@ export function readGoals(root: string, language?: string): Goal[] {
 
 function readGoal(root: string, name: string, language?: string): Goal {
   const dir = join(root, 'cluster', 'goals', name);
-  const [metadataPath, markdownPath, objectsPath] = ['goal.json', 'goal.md', 'objects.yaml'].map(
-    (file) => join(dir, file),
-  ) as [string, string, string];
+  const metadataPath = join(dir, 'goal.json');
+  const markdownPath = join(dir, 'goal.md');
   const { text, path, isStale } = readTranslation(markdownPath, language);
-  const { task, ...texts } = parseGoalMarkdown(text, path);
-  const objects = existsSync(objectsPath) ? readFileSync(objectsPath, 'utf8') : '';
+  const { stages, ...texts } = parseGoalMarkdown(text, path);
+  const [first, ...laterStages] = stages.map(({ task, hints }, index): GoalStage => {
+    const objectsPath = join(dir, index === 0 ? 'objects.yaml' : `objects-${index + 1}.yaml`);
+    return {
+      task: task.replace(/\{course\}(\S+)/g, (_, file) => quoteShellArg(join(root, file))),
+      hints,
+      objects: existsSync(objectsPath) ? readFileSync(objectsPath, 'utf8') : '',
+    };
+  });
   return {
     name,
     checkpoint: [...coursePath.core, ...coursePath.later].some(({ goal }) => goal === name),
     ...parseContentJson(GoalMetadataSchema, readFileSync(metadataPath, 'utf8'), metadataPath),
     ...texts,
-    task: task.replace(/\{course\}(\S+)/g, (_, file) => quoteShellArg(join(root, file))),
-    hasWorkloads: /Deployment|StatefulSet|DaemonSet/.test(task + objects),
+    ...first!,
+    ...(laterStages.length > 0 && { laterStages }),
+    hasWorkloads: /Deployment|StatefulSet|DaemonSet/.test(first!.task + first!.objects),
     isTranslated: path !== markdownPath,
     isStale,
-    objects,
   };
 }
 
 /**
  * Parses a goal.md: the title and task, a numbered list under `## Hints`, and `## What happened`.
+ * Each later stage has a task under `## Stage N`, and hints of its own.
  */
 function parseGoalMarkdown(text: string, path: string) {
-  const parts = /^# ([^\n]+)\n(.+)\n(## Hints\n.+)\n## What happened\n(.+)$/s.exec(text);
-  if (!parts)
-    throw new AuthorError(
-      path,
-      '',
-      "isn't in the expected format",
-      'use the headings "# Title", "## Hints" and "## What happened"',
-    );
-  const [, title = '', task = '', hintsSection = '', explanation = ''] = parts;
-  const [{ levels: hints } = { levels: [] }] = parseHints(hintsSection, path);
-  return { title, task: task.trim(), hints, explanation: explanation.trim() };
+  const [, title = '', body = '', explanation = ''] =
+    /^# ([^\n]+)\n(.+)\n## What happened\n(.+)$/s.exec(text) ?? [];
+  const stages = body.split(/^## Stage \d+\n/m).map((section) => {
+    const [, task, hintsSection] = /^(.+)\n(## Hints\n.+)$/s.exec(section) ?? [];
+    if (!task || !hintsSection)
+      throw new AuthorError(
+        path,
+        '',
+        "isn't in the expected format",
+        'use the headings "# Title", "## Hints" and "## What happened"',
+      );
+    return { task: task.trim(), hints: parseHints(hintsSection, path)[0]!.levels };
+  });
+  return { title, stages, explanation: explanation.trim() };
 }

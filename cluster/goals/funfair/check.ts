@@ -2,11 +2,10 @@ import type { Pod, Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import { describeBackOffs } from '../engine/back-offs.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
-import type { GoalRules } from '../engine/goal.ts';
+import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkService } from '../engine/outage/check-service.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
-import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import { holdsFor, requireStep, waitUntilPasses, watchFor } from '../engine/outage/polling.ts';
 import { checkRule, findBanErrors, findRejection, startGuard } from './guard.ts';
 
@@ -31,10 +30,8 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 /** Any way of getting the ticket office back counts, even deleting the webhook. */
 export const check: GoalRules['check'] = (cluster) => checkService(cluster, 'tickets', 2);
 
-export const outage: OutageRules = {
-  challenge: msg(
-    'The test is worse than last time: it cuts the power, which stops every Pod, and cuts it again while the cluster recovers. The ticket office must come back by itself, and `funfair` must never admit a Pod with the banned label.',
-  ),
+const prevention: StageRules = {
+  check,
   async trial(cluster, report) {
     report(t('Checking the security rule …'));
     const brokenRule = await waitUntilPasses(cluster, () => checkRule(cluster), 40);
@@ -45,36 +42,39 @@ export const outage: OutageRules = {
     return (await simulatePowerCut(cluster, report)) ?? waitForRecovery(cluster);
   },
   stopTrigger: restorePower,
-  causes: [
-    {
-      summary: msg("The power cut stopped every Pod, including the webhook's server."),
-      findEvidence: (cluster) => findEvent('Killing')(inSecurity(cluster)),
-    },
-    {
-      summary: msg("The EndpointSlice controller removed the webhook's last endpoint."),
-      exercise: 'proxy/endpointslice-controller',
-      async findEvidence(cluster) {
-        const [slice] = await inSecurity(cluster).list('endpointslices');
-        const count = slice?.endpoints?.length ?? 0;
-        return slice && `endpointslice/${slice.metadata.name}: ${count} endpoints`;
-      },
-    },
-    {
-      summary: msg(
-        "The apiserver couldn't call the webhook, so it rejected the ticket office's new Pods.",
-      ),
-      exercise: 'apiserver/admission',
-      findEvidence: findEvent('FailedCreate'),
-    },
-    {
-      summary: msg(
-        "The ReplicaSet controller tried to replace the webhook's own Pod, which needed the webhook's approval too.",
-      ),
-      exercise: 'controllers/replicaset',
-      findEvidence: (cluster) => findEvent('FailedCreate')(inSecurity(cluster)),
-    },
-  ],
 };
+
+export const laterStages: GoalRules['laterStages'] = [prevention];
+
+export const causes: GoalRules['causes'] = [
+  {
+    summary: msg("The power cut stopped every Pod, including the webhook's server."),
+    findEvidence: (cluster) => findEvent('Killing')(inSecurity(cluster)),
+  },
+  {
+    summary: msg("The EndpointSlice controller removed the webhook's last endpoint."),
+    exercise: 'proxy/endpointslice-controller',
+    async findEvidence(cluster) {
+      const [slice] = await inSecurity(cluster).list('endpointslices');
+      const count = slice?.endpoints?.length ?? 0;
+      return slice && `endpointslice/${slice.metadata.name}: ${count} endpoints`;
+    },
+  },
+  {
+    summary: msg(
+      "The apiserver couldn't call the webhook, so it rejected the ticket office's new Pods.",
+    ),
+    exercise: 'apiserver/admission',
+    findEvidence: findEvent('FailedCreate'),
+  },
+  {
+    summary: msg(
+      "The ReplicaSet controller tried to replace the webhook's own Pod, which needed the webhook's approval too.",
+    ),
+    exercise: 'controllers/replicaset',
+    findEvidence: (cluster) => findEvent('FailedCreate')(inSecurity(cluster)),
+  },
+];
 
 /** Turns the power off and on again. Fails if the security rule lapses in between. */
 async function simulatePowerCut(

@@ -1,11 +1,11 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
-import type { GoalRules } from '../engine/goal.ts';
+import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkService } from '../engine/outage/check-service.ts';
+import type { Cause } from '../engine/outage/evidence.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
-import type { Cause, OutageRules } from '../engine/outage/outage-rules.ts';
 import {
   holdsFor,
   requireStep,
@@ -22,7 +22,9 @@ import {
   type PodCheck,
 } from '../engine/workload-pods.ts';
 
-export { decisions } from './decisions.ts';
+import { decisions } from './decisions.ts';
+
+export { decisions };
 
 const [tapeLabel, transmitterLabel] = ['radio.example/tape-drive', 'radio.example/transmitter'];
 const transmitterNode = 'node-2';
@@ -61,10 +63,8 @@ const isAtTransmitter: PodCheck = ({ metadata, spec }) =>
 export const check: GoalRules['check'] = (cluster) =>
   checkService(cluster, 'stream', 2, requestsAtLeast('2Gi'), isAtTransmitter);
 
-export const outage: OutageRules = {
-  challenge: msg(
-    "The test replaces one Pod of `stream`, then starts the Job `archive` again. It's worse this time, because `ratings` gets promoted to a priority just below the Job's. The Job must run, and `stream` must not lose a Pod. `ratings` must run before the Job, but may wait during it.",
-  ),
+const prevention: StageRules = {
+  check,
   async trial(cluster, report) {
     report(t('Removing the Job, and waiting for `ratings` to run …'));
     const problem = await resetWorkloads(cluster);
@@ -80,39 +80,43 @@ export const outage: OutageRules = {
     return (await findLoss(cluster, before)) ?? (await checkPriorities(cluster)) ?? check(cluster);
   },
   stopTrigger: (cluster) => archive.remove(cluster),
-  causes: [
-    {
-      summary: msg(
-        'The Job `archive` needed the node with the tape drive, so the scheduler preempted `ratings`.',
-      ),
-      exercise: 'scheduler/preemption',
-      findEvidence: findPreemption(/pod\/ratings-/),
-    },
-    {
-      summary: msg('The ReplicaSet controller replaced that Pod, with the same priority.'),
-      exercise: 'controllers/replicaset',
-      async findEvidence(cluster) {
-        const [pod] = await listReadyPods(cluster, 'ratings');
-        const pattern = new RegExp(`Created pod: ${pod?.metadata.name}`);
-        return findEvent('SuccessfulCreate', pattern)(cluster);
-      },
-    },
-    {
-      summary: msg(
-        "The replacement didn't fit anywhere either, so the scheduler preempted both Pods of `stream`, which had the lowest priority.",
-      ),
-      exercise: 'scheduler/preemption',
-      findEvidence: findPreemption(/pod\/stream-/),
-    },
-    {
-      summary: msg(
-        "The new Pods of `stream` didn't fit in the memory that was left, so they stayed pending.",
-      ),
-      exercise: 'scheduler/node-resources-fit',
-      findEvidence: findEvent('FailedScheduling', /pod\/stream-.*Insufficient/),
-    },
-  ],
+  decisions,
 };
+
+export const laterStages: GoalRules['laterStages'] = [prevention];
+
+export const causes: GoalRules['causes'] = [
+  {
+    summary: msg(
+      'The Job `archive` needed the node with the tape drive, so the scheduler preempted `ratings`.',
+    ),
+    exercise: 'scheduler/preemption',
+    findEvidence: findPreemption(/pod\/ratings-/),
+  },
+  {
+    summary: msg('The ReplicaSet controller replaced that Pod, with the same priority.'),
+    exercise: 'controllers/replicaset',
+    async findEvidence(cluster) {
+      const [pod] = await listReadyPods(cluster, 'ratings');
+      const pattern = new RegExp(`Created pod: ${pod?.metadata.name}`);
+      return findEvent('SuccessfulCreate', pattern)(cluster);
+    },
+  },
+  {
+    summary: msg(
+      "The replacement didn't fit anywhere either, so the scheduler preempted both Pods of `stream`, which had the lowest priority.",
+    ),
+    exercise: 'scheduler/preemption',
+    findEvidence: findPreemption(/pod\/stream-/),
+  },
+  {
+    summary: msg(
+      "The new Pods of `stream` didn't fit in the memory that was left, so they stayed pending.",
+    ),
+    exercise: 'scheduler/node-resources-fit',
+    findEvidence: findEvent('FailedScheduling', /pod\/stream-.*Insufficient/),
+  },
+];
 
 /** The event only has the preemptor's UID, so this adds its name. */
 function findPreemption(victim: RegExp): Cause['findEvidence'] {

@@ -1,7 +1,7 @@
 import type { Pod, PodSpec, Stored } from 'course/kit';
 import { joinSentences, msg, t } from '../../../text/messages.ts';
 import { dumpRequestsPath } from '../../kubernetes/apiserver/flow-control/dump-requests.ts';
-import type { GoalRules } from '../engine/goal.ts';
+import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
   checkDesk,
@@ -12,13 +12,13 @@ import {
   runsProgram,
 } from '../engine/outage/api-clients.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
-import type { OutageRules } from '../engine/outage/outage-rules.ts';
 import { holdsFor, requireStep, watchFor } from '../engine/outage/polling.ts';
 import { buildWorkload } from '../engine/pod-template.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
+import { decisions } from './decisions.ts';
 import { checkNotExempt, checkSeparateFlows } from './flows.ts';
 
-export { decisions } from './decisions.ts';
+export { decisions };
 
 /**
  * A list of all tracks is 200 kB, so it holds one of the 8 seats for two seconds, however fast the
@@ -50,42 +50,44 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 /** The learner must get the Lease renewals of `signals` out from behind the agent's lists. */
 export const check: GoalRules['check'] = (cluster) => checkDesk(cluster, 'signals');
 
-export const outage: OutageRules = {
-  challenge: msg(
-    'The test rolls out the next release of `surveyor`, which is worse: it sets `WORKERS` to 80 on every node. `signals` must keep serving, and each `surveyor` Pod must still be able to list all the tracks.',
-  ),
+const prevention: StageRules = {
+  check,
   trial,
-  causes: [
-    {
-      summary: msg('A DaemonSet started the agent `surveyor` on every node at once.'),
-      exercise: 'controllers/daemonset',
-      findEvidence: findEvent('Started', /pod\/surveyor/),
-    },
-    {
-      summary: msg(
-        'Its workers listed every ConfigMap over and over instead of watching, and kept all the seats busy.',
-      ),
-      findEvidence: quoteLog('surveyor', / listed /),
-    },
-    {
-      summary: msg(
-        '`signals` used the same ServiceAccount, so a FlowSchema put it in the same flow. Flow control then decided that its requests had to wait behind the lists.',
-      ),
-      exercise: 'apiserver/flow-control',
-      findEvidence: quoteMetric(/^apiserver_flowcontrol_current_inqueue_requests.* \d\d+$/),
-    },
-    {
-      summary: msg('Its Lease renewals timed out in that queue, and it stopped serving.'),
-      exercise: 'controllers/leader-election',
-      findEvidence: quoteLog('signals', /^Not serving/),
-    },
-    {
-      summary: msg('Its readiness probe failed, which left the Service without a ready endpoint.'),
-      exercise: 'kubelet/probe-worker',
-      findEvidence: findEvent('Unhealthy', /pod\/signals.*503/),
-    },
-  ],
+  decisions,
 };
+
+export const laterStages: GoalRules['laterStages'] = [prevention];
+
+export const causes: GoalRules['causes'] = [
+  {
+    summary: msg('A DaemonSet started the agent `surveyor` on every node at once.'),
+    exercise: 'controllers/daemonset',
+    findEvidence: findEvent('Started', /pod\/surveyor/),
+  },
+  {
+    summary: msg(
+      'Its workers listed every ConfigMap over and over instead of watching, and kept all the seats busy.',
+    ),
+    findEvidence: quoteLog('surveyor', / listed /),
+  },
+  {
+    summary: msg(
+      '`signals` used the same ServiceAccount, so a FlowSchema put it in the same flow. Flow control then decided that its requests had to wait behind the lists.',
+    ),
+    exercise: 'apiserver/flow-control',
+    findEvidence: quoteMetric(/^apiserver_flowcontrol_current_inqueue_requests.* \d\d+$/),
+  },
+  {
+    summary: msg('Its Lease renewals timed out in that queue, and it stopped serving.'),
+    exercise: 'controllers/leader-election',
+    findEvidence: quoteLog('signals', /^Not serving/),
+  },
+  {
+    summary: msg('Its readiness probe failed, which left the Service without a ready endpoint.'),
+    exercise: 'kubelet/probe-worker',
+    findEvidence: findEvent('Unhealthy', /pod\/signals.*503/),
+  },
+];
 
 async function trial(
   cluster: GoalCluster,

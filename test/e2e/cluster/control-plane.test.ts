@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { isAlive } from '../../../cluster/daemon/is-alive.ts';
+import { openStageFiles } from '../../../cluster/daemon/stage-files.ts';
 import { findCluster, getThrowawayCluster } from '../../../cluster/index.ts';
 import { saveSnapshot } from '../../../cluster/servers/etcd/snapshot/save-snapshot.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
@@ -85,11 +86,11 @@ it("down deletes a throwaway cluster and leaves the learner's cluster running", 
 
 it("an outage's cluster stays after passing, until the learner turns to their own", () => {
   expect(cluster('goal radio-station --no-wait').code).toBe(0);
-  throwaway.outageStore.write('trial', { state: 'passed' });
+  openStageFiles(throwaway.root).write('stage', { goal: 'radio-station', index: 1, state: 'over' });
   expect(cluster('goal radio-station --check').code).toBe(0);
   expect(cluster('get namespaces')).toMatchObject({
     out: expect.stringContaining('radio-station'),
-    err: expect.stringContaining('Its outage is over'),
+    err: expect.stringContaining('Its goal has been reached'),
   });
   expect(cluster('up').err).toContain('its throwaway cluster has been deleted');
   expectThrowawayRemoved();

@@ -4,12 +4,14 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { connectGoal } from '../../../bin/commands/cluster/goal/connect-goal.ts';
 import { removeAdvice } from '../../../bin/commands/cluster/goal/wording.ts';
 import { GoalManager } from '../../../bin/commands/launch/goal-manager.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import {
   findCluster,
   getThrowawayCluster,
+  openGoalCluster,
   readGoals,
   startCluster,
   stopCluster,
@@ -142,9 +144,14 @@ it(
     cpSync(join(answerKey, 'reference.ts'), join(workspace, file));
     const [game, goal] = [createGame(), getGoal('radio-station')];
     await game.setUp(goal);
-    throwaway.outageStore.write('trial', { state: 'passed' });
+    const cluster = await openGoalCluster(goal.name, await connectGoal({ workspace }));
+    await cluster.create('priorityclasses', { metadata: { name: 'on-air' }, value: 3000 });
+    const template = { spec: { priorityClassName: 'on-air' } };
+    await cluster.patch('deployments', 'stream', { spec: { template } });
     const checker = (await game.open(goal))!;
-    expect(await checker.check()).toBeUndefined();
+    await expect.poll(checker.check, { timeout: 90_000 }).toContain('ready for the test');
+    expect(await checker.proceed()).toBe(true);
+    await expect.poll(checker.check, { timeout: 180_000 }).toBeUndefined();
     const debrief = /chain of causes.*that you wrote.*preemption.ts` decided.*preempt\(ratings-/s;
     expect(await checker.getDebrief()).toMatch(debrief);
     const { out } = course(workspace, ['cluster', 'goal', goal.name, '--check']);

@@ -70,7 +70,7 @@ async function setUp(
 ): Promise<ActiveGoal> {
   const rules = await loadRules(goal.name);
   const connection = await connectGoal(options);
-  const cluster = await withGoalErrors(setUpGoal(goal, rules, connection, signal));
+  const cluster = await withGoalErrors(setUpGoal(goal, rules, connection, { signal }));
   return {
     check: () => rules.check(cluster),
     cleanUp: () => withGoalErrors(clearGoals(connection)),

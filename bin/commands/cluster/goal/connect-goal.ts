@@ -3,6 +3,7 @@ import {
   findCluster,
   type GoalConnection,
   getThrowawayCluster,
+  openStageFiles,
   type RunningCluster,
   type ThrowawayCluster,
 } from '../../../../cluster/index.ts';
@@ -23,14 +24,19 @@ type WithCluster = <T>(send: (cluster: RunningCluster) => Promise<T>) => Promise
 
 /**
  * Connects to the cluster where this workspace's goal runs: the learner's own or a throwaway one.
- * Setting up a goal switches the connection to the right one. A throwaway cluster is removed when
+ * Setting up a goal switches the connection to the right one. A throwaway cluster stops when
  * this process exits. Requests throw UsageError if the cluster isn't running or stops.
  */
 export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
-  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
-  let withCluster = (await throwaway.isRunning())
-    ? withThrowawayCluster(throwaway)
-    : withOwnCluster(options);
+  const workspace = findWorkspaceRoot(options);
+  const throwaway = await getThrowawayCluster(workspace);
+  let isOnThrowaway = false;
+  let withCluster: WithCluster;
+  const switchCluster = (toThrowaway: boolean): void => {
+    isOnThrowaway = toThrowaway;
+    withCluster = toThrowaway ? withThrowawayCluster(throwaway) : withOwnCluster(options);
+  };
+  switchCluster(await throwaway.isRunning());
   return {
     request: (request) => withCluster((cluster) => cluster.request(request)),
     accessContainer: (request) => withCluster((cluster) => cluster.accessContainer(request)),
@@ -42,17 +48,20 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
     throwaway: {
       async start(goal, mistake, own) {
         await throwaway.start(goal, mistake, own);
-        withCluster = withThrowawayCluster(throwaway);
+        switchCluster(true);
       },
       async remove() {
         const existed = throwaway.goal !== undefined;
         await throwaway.remove();
-        withCluster = withOwnCluster(options);
+        switchCluster(false);
         return existed;
       },
       view: () => withThrowawayCluster(throwaway)((cluster) => cluster.view()),
       backUp: (name) => throwaway.backUp(name),
-      outageStore: throwaway.outageStore,
+      makeResumable: () => throwaway.makeResumable(),
+    },
+    get stageStore() {
+      return openStageFiles(isOnThrowaway ? throwaway.root : workspace);
     },
   };
 }

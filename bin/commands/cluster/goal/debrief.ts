@@ -1,19 +1,18 @@
 import type { CallSummary } from '#scene';
 import {
+  type DecidedCall,
   findCluster,
   type Goal,
   getThrowawayCluster,
-  loadRules,
-  openGoalCluster,
+  listDecisions,
   readDecisions,
 } from '../../../../cluster/index.ts';
 import { courseVersion } from '../../../../grader/index.ts';
 import { findWorkspace, openProgress } from '../../../../learner/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
-import { t } from '../../../../text/messages.ts';
-import { connectGoal } from './connect-goal.ts';
+import { joinItems, t } from '../../../../text/messages.ts';
 import type { GoalJudge } from './goal-judge.ts';
-import { formatCauses } from './outage-wording.ts';
+import { formatCauses } from './stage-wording.ts';
 
 /**
  * Returns Markdown about a goal that was just reached: an outage's chain of causes, then what the
@@ -21,50 +20,86 @@ import { formatCauses } from './outage-wording.ts';
  */
 export async function readDebrief(
   goal: Goal,
-  { status }: GoalJudge,
+  judge: GoalJudge,
   workspace: string,
 ): Promise<string | undefined> {
-  const calls = await creditLearner(goal, workspace);
-  if (status?.stage !== 'over') return calls;
+  const calls = await creditLearner(goal, judge, workspace);
+  if (!judge.rules.causes) return calls;
+  const store = judge.cluster.connection.stageStore;
+  const evidence = store?.read('evidence') ?? [];
+  const observed = judge.rules.causes.map((cause, index) => ({
+    ...cause,
+    evidence: evidence[index],
+  }));
   const progress = openProgress(findWorkspace({ from: workspace, flag: workspace, courseVersion }));
-  const causes = formatCauses(status.causes, status.own, progress.read());
+  const causes = formatCauses(observed, store?.read('own') ?? [], progress.read());
   return calls ? `${causes}\n\n${calls}` : causes;
 }
 
 async function creditLearner(
-  { name, throwaway }: Goal,
+  { throwaway }: Goal,
+  { cluster, rules }: GoalJudge,
   workspace: string,
 ): Promise<string | undefined> {
-  const { decisions } = await loadRules(name);
-  if (!decisions) return undefined;
+  const decisions = [rules, ...(rules.laterStages ?? [])].flatMap((stage) => listDecisions(stage));
+  const exercises = [...new Set(decisions.map(({ exercise }) => exercise))];
+  if (exercises.length === 0) return undefined;
   const root = throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
   // Another terminal that's watching the goal may be deleting its throwaway cluster right now.
   const view = await findCluster(root)
     .then((running) => running?.view())
     .catch(() => undefined);
   if (!view) return undefined;
-  const cluster = await openGoalCluster(name, await connectGoal({ workspace }));
-  // The results come from the learner's code. One in an odd shape mustn't cost them the goal.
-  const calls = await readDecisions(cluster, decisions).catch(() => []);
-  const file = `${decisions.exercise}.ts`;
-  if (calls.length > 0)
-    return [`## ${t('What your `{file}` decided', { file })}`, ...calls.map(formatCall)].join(
-      '\n\n',
-    );
-  if (view.parts.some(({ exercise, own }) => own && exercise === decisions.exercise))
-    return t(
-      'Your cluster runs your `{file}`, but has no record of its calls for this goal. It forgets them when it restarts or loads a saved file. To see them, play the goal again.',
-      { file },
-    );
-  return throwaway
-    ? t(
-        'The reference solution stood in for your `{file}`, so there are no calls of yours to show.',
-        { file },
-      )
-    : t(
-        "The reference solution stood in for your `{file}`, so there are no calls of yours to show. If your file passes, `npx course cluster status` says why it isn't in use.",
-        { file },
-      );
+  const calls: readonly DecidedCall[] = rules.laterStages
+    ? (cluster.connection.stageStore?.read('calls') ?? [])
+    : await readDecisions(cluster, decisions).catch(() => []);
+  const callsTo = (id: string) => calls.filter(({ exercise }) => exercise === id);
+  const isOwn = (id: string) => view.parts.some(({ exercise, own }) => own && exercise === id);
+  const silent = exercises.filter((id) => callsTo(id).length === 0);
+  return [
+    ...exercises.flatMap((id) => formatCalls(id, callsTo(id))),
+    ...describeUnrecorded(silent.filter(isOwn)),
+    ...describeStandIns(
+      silent.filter((id) => !isOwn(id)),
+      throwaway,
+    ),
+  ].join('\n\n');
+}
+
+function formatCalls(exercise: string, calls: readonly CallSummary[]): string[] {
+  if (calls.length === 0) return [];
+  const title = t('What your `{file}` decided', { file: `${exercise}.ts` });
+  return [`## ${title}`, ...calls.map(formatCall)];
+}
+
+function describeUnrecorded(exercises: readonly string[]): string[] {
+  if (exercises.length === 0) return [];
+  return [
+    t(
+      'Your cluster runs your {files}, but has no record of the calls for this goal. It forgets them when it restarts or loads a saved file. To see them, play the goal again.',
+      { files: formatFiles(exercises) },
+    ),
+  ];
+}
+
+function describeStandIns(exercises: readonly string[], throwaway: boolean | undefined): string[] {
+  if (exercises.length === 0) return [];
+  const files = formatFiles(exercises);
+  return [
+    throwaway
+      ? t(
+          'The reference solution stood in for your {files}, so there are no calls of yours to show.',
+          { files },
+        )
+      : t(
+          "The reference solution stood in for your {files}, so there are no calls of yours to show. If your file passes, `npx course cluster status` says why it isn't in use.",
+          { files },
+        ),
+  ];
+}
+
+function formatFiles(exercises: readonly string[]): string {
+  return joinItems(exercises.map((exercise) => `\`${exercise}.ts\``));
 }
 
 function formatCall({ asked, answered, meaning }: CallSummary): string {

@@ -1,76 +1,98 @@
 import {
+  type Goal,
   type GoalCluster,
   type GoalRules,
-  Outage,
-  type OutageStatus,
+  openStages,
+  type StageStatus,
+  type Stages,
 } from '../../../../cluster/index.ts';
 import { t } from '../../../../text/messages.ts';
-import { checkOnce, checkUntilSettled } from './follow-goal.ts';
-import { describeOutage } from './outage-wording.ts';
+import { checkOnce, checkUntilSettled, watchGoal } from './follow-goal.ts';
+import { describeStage } from './stage-wording.ts';
 
-/** Decides whether a goal is reached. For an outage, that includes its second stage. */
+/** Decides whether a goal is reached. If it has several stages, that includes all of them. */
 export class GoalJudge {
-  readonly #checkRules: () => Promise<string | undefined>;
-  readonly #outage: Outage | undefined;
-  readonly #prompt: () => string;
-  #status: OutageStatus | undefined;
+  #status: StageStatus | undefined;
 
-  /** `prompt` tells the learner how to start an outage's trial. */
-  constructor(cluster: GoalCluster, { check, outage }: GoalRules, prompt?: () => string) {
-    this.#checkRules = () => checkOnce(() => check(cluster));
-    this.#outage = outage && new Outage(cluster, this.#checkRules, outage);
-    this.#prompt =
-      prompt ??
-      (() =>
-        t("When you're ready, start the test: `npx course cluster goal {name} --check`", {
-          name: cluster.namespace,
-        }));
+  /** `prompt` tells the learner how to start a trial, or how to retry a stage's setup. */
+  static async open(
+    cluster: GoalCluster,
+    goal: Goal,
+    rules: GoalRules,
+    prompt = () => t('run `npx course cluster goal {name} --check`', { name: goal.name }),
+  ): Promise<GoalJudge> {
+    return new GoalJudge(cluster, rules, await openStages(cluster, goal, rules), prompt);
   }
 
-  /** An outage's status at the last check. */
-  get status(): OutageStatus | undefined {
-    return this.#status;
+  private constructor(
+    readonly cluster: GoalCluster,
+    readonly rules: GoalRules,
+    private readonly stages: Stages | undefined,
+    private readonly prompt: () => string,
+  ) {
+    this.#status = stages?.read();
   }
 
-  /** Whether the last check found an outage's trial in progress. */
-  get isTrialRunning(): boolean {
-    return this.#status?.stage === 'trial';
+  /** The stage that the last check found, counting from 0. */
+  get stage(): number {
+    return this.#status?.index ?? 0;
+  }
+
+  /** Whether the last check found a trial or a stage's setup in progress. */
+  get isBusy(): boolean {
+    return this.#status?.state === 'trial' || this.#status?.state === 'preparing';
+  }
+
+  /** Whether the last check found a trial or a failed setup that's waiting for the learner. */
+  get canProceed(): boolean {
+    const status = this.#status;
+    if (status?.state === 'passed') return status.failure !== undefined;
+    return status?.state === 'open' && status.missing === undefined;
   }
 
   /** Returns what's still missing, or undefined if the goal is reached. Never starts a trial. */
-  readonly check = async (): Promise<string | undefined> =>
-    this.#outage ? this.#describe(await this.#outage.getStatus()) : this.#checkRules();
+  readonly check = (): Promise<string | undefined> =>
+    checkOnce(async () => {
+      if (!this.stages) return this.rules.check(this.cluster);
+      this.#status = await this.stages.getStatus().catch((error) => {
+        this.#status &&= { ...this.#status, missing: '' };
+        throw error;
+      });
+      return describeStage(this.#status, this.prompt());
+    });
+
+  /** Starts whatever is waiting for the learner, in the background. Returns false if nothing is. */
+  async proceed(): Promise<boolean> {
+    await this.check();
+    if (this.canProceed) this.stages!.proceed(this.#status!);
+    return this.canProceed;
+  }
 
   /**
-   * Checks the goal because the learner asked for it. That starts an outage's trial, provided that
-   * service is restored and the learner already knew about the second stage. `superviseTrial`
-   * runs the trial, so that it can show its progress and interrupt it.
+   * Checks the goal because the learner asked for it, and waits for any trial or setup. It starts
+   * the trial of the stage that they were working on, but never of one that they have yet to read.
    */
   async checkOnRequest(
-    superviseTrial: (runTrial: Outage['runTrial']) => Promise<OutageStatus>,
+    onProgress: (progress: string, before: string) => void,
+    interrupt: Promise<unknown> = new Promise(() => {}),
   ): Promise<string | undefined> {
-    const outage = this.#outage;
-    if (!outage) return checkUntilSettled(this.check);
-    const wasAnnounced = outage.isAnnounced;
+    const { stage, stages } = this;
     let missing: string | undefined;
-    const unsettled = await checkUntilSettled(async () => {
+    const check = async (isDone: () => boolean): Promise<string | undefined> => {
       missing = await this.check();
-      return this.#status?.stage === 'restore' ? missing : undefined;
-    });
-    if (unsettled !== undefined) return unsettled;
-    if (!wasAnnounced || this.#status?.stage !== 'prevent') return missing;
-    return this.#describe(await superviseTrial(outage.runTrial.bind(outage)));
+      return isDone() ? undefined : missing;
+    };
+    const unsettled = await checkUntilSettled(() => check(() => this.canProceed || this.isBusy));
+    if (!stages || unsettled !== undefined) return unsettled;
+    if (this.canProceed && this.stage === stage) stages.proceed(this.#status!);
+    await watchGoal(() => check(() => !this.isBusy), { onMissing: onProgress }, interrupt);
+    if (!this.isBusy) return missing;
+    await this.stop();
+    return describeStage(stages.read(), this.prompt());
   }
 
-  /** Runs an outage's trial if service is restored. Resolves to false if it isn't. */
-  async tryTrial(interrupt: AbortSignal): Promise<boolean> {
-    const stage = (await this.#outage?.getStatus())?.stage;
-    if (stage === 'prevent') await this.#outage?.runTrial(undefined, interrupt);
-    return stage !== 'restore';
-  }
-
-  #describe(status: OutageStatus): string | undefined {
-    this.#status = status;
-    return describeOutage(status, this.#prompt());
+  /** Interrupts the trial or setup that this process is running, if any. */
+  async stop(): Promise<void> {
+    await this.stages?.stop();
   }
 }

@@ -5,9 +5,12 @@ import {
   isGoalSetUp,
   loadRules,
   openGoalCluster,
+  openStageFiles,
   readGoals,
+  runsLearnerFiles,
   setUpGoal,
 } from '../../../../cluster/index.ts';
+import { getGoalStage } from '../../../../content/index.ts';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import {
@@ -25,13 +28,13 @@ import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { getActiveLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
-import { CancelledError, withInterrupt } from '../../../interrupt.ts';
+import { CancelledError, waitForAbort, withInterrupt } from '../../../interrupt.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../../own-parts.ts';
 import {
   type ClusterOptions,
   findWorkspaceRoot,
-  removeFinishedOutage,
+  removeFinishedThrowaway,
 } from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
 import { readDebrief } from './debrief.ts';
@@ -47,6 +50,7 @@ import {
   formatMissing,
   formatModelSolution,
   formatQuitMessage,
+  formatStage,
   formatStartOver,
   formatWrongTerminal,
   renderMarkdown,
@@ -93,7 +97,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);
   if (options.hint) {
-    printNextHint(selected, progress);
+    printNextHint(selected, progress, await findStage(selected, workspace.dir));
     return exitCode.success;
   }
   const result = await (options.check ? checkGoal : setUpAndTrackGoal)(selected, progress, options);
@@ -106,7 +110,8 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const isKept = throwaway.isWatchedElsewhere;
   const isSessionOver = isReached || !options.check;
   if (selected.throwaway && isSessionOver && !isKept) {
-    if (isReached && throwaway.isOver) throwaway.detach();
+    if (!isReached) await throwaway.release();
+    else if (selected.kind === 'outage') throwaway.detach();
     else await throwaway.remove();
   }
   if (!isReached) return exitCode.notPassed;
@@ -139,11 +144,19 @@ async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
   return exitCode.success;
 }
 
-function printNextHint(selected: Goal, progress: ProgressFile): void {
-  const seen = goalProgress(progress.read(), selected.name).hints;
-  const number = Math.min(seen + 1, selected.hints.length);
-  progress.update((before) => revealGoalHint(before, selected.name, number));
-  print(formatGoalHint(selected, number));
+/** Returns the stage that the learner is in, even if the goal's cluster isn't running. */
+async function findStage({ name, throwaway }: Goal, workspace: string): Promise<number> {
+  const root = throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
+  const record = openStageFiles(root).read('stage');
+  return record?.goal === name ? record.index : 0;
+}
+
+function printNextHint(selected: Goal, progress: ProgressFile, stage: number): void {
+  const { hints, hintOffset } = getGoalStage(selected, stage);
+  const seen = Math.max(0, goalProgress(progress.read(), selected.name).hints - hintOffset);
+  const number = Math.min(seen + 1, hints.length);
+  progress.update((before) => revealGoalHint(before, selected.name, hintOffset + number));
+  print(formatGoalHint(selected, number, stage));
 }
 
 /**
@@ -162,30 +175,47 @@ async function setUpAndTrackGoal(
   requirePrerequisites(selected);
   const rules = await loadRules(selected.name);
   const connection = await connectGoal(options);
-  if (rules.outage) print(`${t('Setting up the outage. This can take a minute …')}\n\n`);
+  if (rules.laterStages) print(`${t('Setting up the goal. This can take a minute …')}\n\n`);
   const own = await chooseGoalParts(selected, options);
+  const onProgress = (text: string) => print(renderMarkdown(text));
   const cluster = await withGoalErrors(
-    withInterrupt((signal) => setUpGoal(selected, rules, connection, signal, own)),
+    withInterrupt((signal) => setUpGoal(selected, rules, connection, { signal, own, onProgress })),
   );
   progress.update((before) => revealGoalHint(before, selected.name, 0));
   const cd = formatCd(findWorkspaceRoot(options));
   print(formatGoalTask(selected, wait, cd));
   if (!wait && selected.throwaway) (await getThrowawayCluster(findWorkspaceRoot(options))).detach();
   if (!wait) return undefined;
-  const judge = new GoalJudge(cluster, rules);
+  const judge = await GoalJudge.open(cluster, selected, rules);
+  let shownStage = 0;
+  const checkAndShowStage = async (): Promise<string | undefined> => {
+    const missing = await judge.check();
+    if (judge.stage !== shownStage) print(formatStage(selected, judge.stage));
+    shownStage = judge.stage;
+    return missing;
+  };
   const isReached = await withInterrupt((signal) =>
     followGoal(
-      judge.check,
+      checkAndShowStage,
       {
         onMissing: (missing, before) => print(formatMissing(missing, before)),
-        onHint: () => printNextHint(selected, progress),
+        onHint: () => printNextHint(selected, progress, shownStage),
         onCommand: () => print(formatWrongTerminal(cd)),
       },
       signal,
-    ),
+    ).finally(() => judge.stop()),
   );
-  if (!isReached) print(formatQuitMessage(selected));
+  const isResumable = selected.throwaway === true && runsLearnerFiles(rules);
+  if (!isReached) print(formatQuitMessage(selected, isResumable));
   return { isReached, judge };
+}
+
+/** Starts the goal's throwaway cluster if the learner had quit it. Returns whether they had. */
+export async function resumeThrowaway(selected: Goal, options: ClusterOptions): Promise<boolean> {
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
+  if (!(await throwaway.isSuspended(selected.name))) return false;
+  await throwaway.resume(await chooseGoalParts(selected, options));
+  return true;
 }
 
 /**
@@ -196,8 +226,7 @@ export async function chooseGoalParts(
   { name, throwaway }: Goal,
   options: OwnPartsOptions,
 ): Promise<readonly string[]> {
-  const { outage, decisions } = await loadRules(name);
-  if (!throwaway || !(outage || decisions)) return [];
+  if (!throwaway || !runsLearnerFiles(await loadRules(name))) return [];
   return (await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options)).own;
 }
 
@@ -232,9 +261,11 @@ async function checkGoal(
 ): Promise<GoalResult> {
   const { name } = selected;
   const rules = await loadRules(name);
-  if (!selected.throwaway) await removeFinishedOutage(options);
-  const cluster = await openGoalCluster(name, await connectGoal(options));
+  if (!selected.throwaway) await removeFinishedThrowaway(options);
   const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
+  const isResumed = await resumeThrowaway(selected, options);
+  if (isResumed) throwaway.detach();
+  const cluster = await openGoalCluster(name, await connectGoal(options));
   // A throwaway cluster's control plane may be too broken to respond, so don't query it.
   const isSetUp = (await throwaway.isRunning())
     ? throwaway.goal === name
@@ -249,13 +280,20 @@ async function checkGoal(
           )
         : t('To start it, run: npx course cluster goal {name}', { name }),
     );
-  const judge = new GoalJudge(cluster, rules);
-  const missing = await judge.checkOnRequest((runTrial) => {
-    print(renderMarkdown(t('Starting the test. To stop it, press Ctrl+C.')));
-    return withInterrupt((signal) => runTrial((text) => print(renderMarkdown(text)), signal));
-  });
-  if (missing !== undefined) print(formatMissing(missing) + formatStartOver(name));
-  return { isReached: missing === undefined, judge };
+  const judge = await GoalJudge.open(cluster, selected, rules);
+  if (isResumed) {
+    // The cluster has only just started, so a check would report a failure that isn't the learner's.
+    print(formatGoalTask(selected, false, formatCd(findWorkspaceRoot(options)), judge.stage));
+    return { isReached: false, judge };
+  }
+  const onProgress = (text: string, before: string) => print(formatMissing(text, before));
+  const missing = rules.laterStages
+    ? await withInterrupt((signal) => judge.checkOnRequest(onProgress, waitForAbort(signal)))
+    : await judge.checkOnRequest(onProgress);
+  if (missing === undefined) return { isReached: true, judge };
+  if (rules.laterStages) print(formatStage(selected, judge.stage));
+  print(formatMissing(missing) + formatStartOver(name));
+  return { isReached: false, judge };
 }
 
 function print(text: string): void {

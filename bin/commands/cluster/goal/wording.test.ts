@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { type OutageStatus, readGoals } from '../../../../cluster/index.ts';
-import { addGoalNotice } from '../../../../content/index.ts';
+import { readGoals } from '../../../../cluster/index.ts';
+import { addGoalNotice, getGoalStage } from '../../../../content/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
 import { noProgress } from '../../../../learner/index.ts';
 import { createPassedProgress } from '../../../tui/fixture/passed-progress.ts';
-import { describeOutage, formatCauses } from './outage-wording.ts';
+import { describeStage, formatCauses } from './stage-wording.ts';
 import {
   formatGoalReached,
   formatMissing,
@@ -20,12 +20,15 @@ it('prints only the lines of a checklist that have changed', () => {
   );
 });
 
-it('reports restored service and a running test as progress, and a failed test as missing', () => {
-  const format = (status: OutageStatus) => formatMissing(describeOutage(status, 'Go.')!);
-  const prevent = { stage: 'prevent', challenge: 'Survive.', failure: undefined } as const;
-  expect(format(prevent)).toBe('✓ First stage complete: you restored service.\nSurvive.\nGo.\n');
-  expect(format({ stage: 'trial', progress: 'Flooding' })).not.toContain('Not yet');
-  expect(format({ ...prevent, failure: 'It sank.' })).toMatch(/^Not yet: The last test failed/);
+it('reports a complete stage and a running test as progress, and a failed test as missing', () => {
+  const format = (status: object) =>
+    formatMissing(describeStage({ goal: 'mill', index: 1, state: 'open', ...status }, 'go')!);
+  expect(format({})).toBe("✓ When you're ready for the test, go.\n");
+  expect(format({ state: 'preparing', progress: 'Digging' })).toMatch(/^✓ Stage 2 .*Digging/s);
+  expect(format({ state: 'trial', progress: 'Flooding' })).not.toContain('Not yet');
+  expect(format({ failure: 'It sank.' })).toMatch(/^Not yet: The last test failed.*go/s);
+  expect(format({ failure: 'It sank.', missing: 'No boat.' })).toMatch(/It sank.*No boat.\n$/s);
+  expect(format({ state: 'passed', failure: 'No spade.' })).toMatch(/No spade.*To try again, go/s);
 });
 
 it("credits the learner's files in an outage's debrief, and suggests only the other exercises", () => {
@@ -56,7 +59,9 @@ it("suggests building only the components that the learner hasn't built", () => 
 
 it.each(['en', 'zh-CN'])("fits the closing outage's briefing on one screen in %s", (language) => {
   const goal = readGoals(courseRoot, language).find(({ name }) => name === 'bookshop')!;
-  const briefing = renderMarkdown(`# ${goal.title}\n\n${addGoalNotice(goal, goal.task)}`);
+  const briefing = renderMarkdown(
+    `# ${goal.title}\n\n${addGoalNotice(goal, getGoalStage(goal, 0).task)}`,
+  );
   expect(briefing).toMatch(/readiness.*liveness.*Job.*kubectl edit/s);
   expect(briefing.trimEnd().split('\n').length).toBeLessThanOrEqual(19);
 });

@@ -2,6 +2,8 @@ import type { Goal } from '../../../../cluster/index.ts';
 import {
   addGoalNotice,
   createPrintOptions,
+  getGoalStage,
+  getModelSolution,
   labelMissing,
   parseMarkdown,
   typesetAll,
@@ -15,7 +17,7 @@ import { getPageStyle } from '../../../terminal.ts';
  * Formats the goal's task and how to work on it. `isWatching` is true if the command keeps checking
  * the goal. `cd` is the command that changes to the workspace.
  */
-export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string): string {
+export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string, stage = 0): string {
   const { name, title, throwaway } = goal;
   const closing = isWatching
     ? t(
@@ -23,7 +25,11 @@ export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string): str
       )
     : `${t("Then check whether you've reached the goal:")}\n\n${formatShellBlock(`npx course cluster goal ${name} --check`)}`;
   const instructions = `${throwaway ? t(throwawayAdvice) : t('Work in a second terminal:')}\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}${formatNamespaceNote(goal)}\n\n${closing}`;
-  return `${renderMarkdown(`# ${title}\n\n${addGoalNotice(goal, goal.task)}\n\n${instructions}`)}\n${formatStartOver(name)}\n`;
+  return `${renderMarkdown(`# ${title}\n\n${addGoalNotice(goal, getGoalStage(goal, stage).task)}\n\n${instructions}`)}\n${formatStartOver(name)}\n`;
+}
+
+export function formatStage(goal: Goal, stage: number): string {
+  return `\n${renderMarkdown(getGoalStage(goal, stage).task)}\n`;
 }
 
 export function formatStartOver(name: string): string {
@@ -63,7 +69,9 @@ export function formatWrongTerminal(cd: string): string {
 }
 
 /** Formats the message shown when the player quits before reaching the goal. */
-export function formatQuitMessage({ name, throwaway }: Goal): string {
+export function formatQuitMessage({ name, throwaway }: Goal, isResumable: boolean): string {
+  if (isResumable)
+    return `\n${t('Quitting stops the throwaway cluster. To continue later: npx course cluster goal {name} --check', { name })}\n`;
   if (throwaway)
     return `\n${t('Quitting deletes the throwaway cluster. To try again: npx course cluster goal {name}', { name })}\n`;
   return `\n${t('The goal is still set up. To check it later: npx course cluster goal {name} --check', { name })}\n${t(removeAdvice)}\n`;
@@ -75,16 +83,18 @@ export const removeAdvice = msg('To remove it from your cluster: npx course clus
  * Formats hint `number`, counting from 1. The first hint omits the lesson, whose name would give
  * too much away.
  */
-export function formatGoalHint({ name, hints, lesson }: Goal, number: number): string {
+export function formatGoalHint(goal: Goal, number: number, stage = 0): string {
+  const { name, lesson } = goal;
+  const { hints } = getGoalStage(goal, stage);
   const title = `**${t('{name}, hint {number} of {total}', { name, number, total: hints.length })}**`;
   const lessonNote =
     number > 1 ? `\n\n${t('This lesson explains it: `npx course read {lesson}`', { lesson })}` : '';
   return `\n${renderMarkdown(`${title}\n\n${hints[number - 1]}${lessonNote}`)}\n`;
 }
 
-/** Formats the model solution, which is the goal's last hint. */
-export function formatModelSolution({ name, hints }: Goal): string {
-  return `\n${renderMarkdown(`**${t('{name}, model solution', { name })}**\n\n${hints.at(-1)}`)}\n`;
+export function formatModelSolution(goal: Goal): string {
+  const { name } = goal;
+  return `\n${renderMarkdown(`**${t('{name}, model solution', { name })}**\n\n${getModelSolution(goal)}`)}\n`;
 }
 
 /** Returns Markdown that explains how to see the model solution. */

@@ -51,6 +51,13 @@ export class GoalNotices {
     this.send('notice', renderMarkdown(text));
   }
 
+  /** Shows a new stage's task, which ends whatever was due about the previous one. */
+  announceStage(task: string): void {
+    this.announce(task);
+    this.latest = '';
+    this.shown = '';
+  }
+
   private updateStatus(missing: string, previous: string): void {
     const hasChanged = withoutCounts(missing) !== withoutCounts(previous);
     const hasPrompted = existsSync(join(this.shell!.folder, 'prompted'));
@@ -72,7 +79,9 @@ export class GoalNotices {
   }
 
   private send(file: NoticeFile, text: string): void {
-    writeFileSync(join(this.shell!.folder, file), formatColored(text));
+    // A notice waits for the next prompt, so the previous one may not have been shown yet.
+    const flag = file === 'notice' ? 'a' : 'w';
+    writeFileSync(join(this.shell!.folder, file), formatColored(text), { flag });
     this.shell!.wake();
   }
 

@@ -10,7 +10,7 @@ import {
 } from '../../../../learner/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
-import { save } from '../../session/effect.ts';
+import { type Effect, save } from '../../session/effect.ts';
 import { findCompleted } from '../../session/find-completed.ts';
 import type { CloseMode, Outcome, StackNavigation } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -81,7 +81,10 @@ export function continueAfterCheckpoint<State extends ScreenState>(
   const milestone = findShownCheckpoint(state, context)!;
   const { id } = milestone;
   // The finale and the summaries save no place, so the next launch would come back here.
-  const effects = [save((progress) => progress.savePlace({ screen: 'exercise', id }))];
+  const effects: Effect[] = [
+    save((progress) => progress.savePlace({ screen: 'exercise', id })),
+    { effect: 'hold-goal', goal: null },
+  ];
   if (isCheckpointPending(milestone, context.progress))
     effects.push(save((progress) => progress.saveCheckpointSkipped(id)));
   const step = stepAfterCheckpoint(context.outline, context.progress, milestone);

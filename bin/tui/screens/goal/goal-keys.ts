@@ -4,6 +4,7 @@ import { confirmKeymap } from '../../input/confirm-keymap.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
+import type { StageProgress } from '../../ports.ts';
 import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -13,10 +14,10 @@ import { initialClusterState } from '../cluster/cluster-state.ts';
 import { goalPage, shellBriefing } from './goal-page.ts';
 import {
   createGoalState,
+  currentStage,
   type GoalState,
   type GoalStatus,
   goalAfter,
-  hasTrial,
   isSetUp,
   revealedHints,
 } from './goal-state.ts';
@@ -29,8 +30,8 @@ import { messages } from './wording.ts';
  */
 export interface GoalKeyContext extends MoveKeyContext {
   readonly status: GoalStatus;
-  readonly hasTrial: boolean;
-  readonly isTrialRunning: boolean;
+  /** Only set while a goal with several stages is in progress. */
+  readonly stage: StageProgress | undefined;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly isCheckpoint: boolean;
@@ -43,19 +44,19 @@ export interface GoalKeyContext extends MoveKeyContext {
 export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],
-    description: msg("Set up the goal, start an outage's test, or open the next goal"),
-    footer: ({ status, hasTrial, isCheckpoint }) => {
+    description: msg("Set up the goal, start a stage's test, or open the next goal"),
+    footer: ({ status, stage, isCheckpoint }) => {
       if (isCheckpoint && status === 'reached') return { rank: 1, label: msg('key::continue') };
-      if (hasTrial) return { rank: 1, label: msg('key::start test') };
+      if (stage) return { rank: 1, label: msg('key::start test') };
       return { rank: 1, label: status === 'reached' ? msg('key::next goal') : msg('key::set up') };
     },
-    disabledReason: ({ status, hasNext, hasTrial, isTrialRunning }) => {
-      if (hasTrial) return isTrialRunning && messages.trialRunning;
+    disabledReason: ({ status, hasNext, stage }) => {
+      if (stage) return stage.isBusy ? messages.busy : !stage.canProceed && messages.noTrialYet;
       if (status === 'reached') return !hasNext && messages.noNext;
       return status === 'playing' ? messages.alreadySetUp : status !== 'absent' && messages.busy;
     },
     press: (state, context) => {
-      if (hasTrial(state)) return { state, effects: [{ effect: 'run-outage-trial' }] };
+      if (state.status === 'playing') return { state, effects: [{ effect: 'proceed-with-stage' }] };
       return (state.status === 'reached' ? openNext : setUp)(state, context);
     },
   },
@@ -145,6 +146,7 @@ export const confirmDeletionKeymap = confirmKeymap<GoalState>(
 
 function describeWhatStays(state: GoalState): { readonly message?: string } {
   if (!isSetUp(state) && state.status !== 'setting-up') return {};
+  if (state.status === 'reached' && state.goal.throwaway) return {};
   if (!state.isCheckpoint) return { message: t(messages.stillSetUp) };
   return state.status === 'reached' ? {} : { message: t(messages.checkpointKept) };
 }
@@ -180,7 +182,7 @@ function openNext(state: GoalState, context: ScreenContext): Outcome<GoalState> 
  */
 function showHint(state: GoalState, context: ScreenContext): Outcome<GoalState> {
   const { goal } = state;
-  const hints = revealedHints(state, context.progress).length + 1;
+  const hints = currentStage(state).hintOffset + revealedHints(state, context.progress).length + 1;
   return {
     state: { ...state, hints, top: goalPage(state, context).lines.length + 1 },
     effects: [save((progress) => progress.saveGoalHint(goal.name, hints))],

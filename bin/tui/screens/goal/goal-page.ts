@@ -22,7 +22,7 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page, visibleLines } from '../../text/page.ts';
 import { ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
-import { type GoalState, goalAfter, revealedHints } from './goal-state.ts';
+import { currentStage, type GoalState, goalAfter, revealedHints } from './goal-state.ts';
 import { messages } from './wording.ts';
 
 /** A page of scrollable text, and the lines that stay below it. */
@@ -64,19 +64,20 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   const { goal, status, detail } = state;
   if (status === 'reached')
     return [...(detail ? [detail] : []), messages.explanation(goal), messages.solution(goal)];
-  const task = addGoalNotice(goal, goal.task);
+  const task = addGoalNotice(goal, currentStage(state).task);
   const obstacle = status === 'absent' && context.goalObstacle(goal);
   if (status !== 'playing') return obstacle ? [`**${obstacle}**`, task] : [task];
+  const isDeletedOnQuit = goal.throwaway && !goal.checkpoint && !goal.laterStages;
   return [
     task,
-    ...(goal.throwaway ? [t(messages.temporaryCluster)] : []),
+    ...(isDeletedOnQuit ? [t(messages.temporaryCluster)] : []),
     ...hintBlocks(state, context),
   ];
 }
 
 function hintBlocks(state: GoalState, { progress }: ScreenContext): string[] {
   return revealedHints(state, progress).map(
-    (hint, index) => `${messages.hint(index + 1, state.goal)} ${hint}`,
+    (hint, index) => `${messages.hint(index + 1, currentStage(state).hints.length)} ${hint}`,
   );
 }
 
@@ -84,7 +85,7 @@ function hintBlocks(state: GoalState, { progress }: ScreenContext): string[] {
 export function shellBriefing(state: GoalState, context: ScreenContext): string {
   const { goal, status } = state;
   if (status === 'reached') return t(messages.leaveShell);
-  const task = addGoalNotice({ ...goal, isTranslated: false }, goal.task);
+  const task = addGoalNotice({ ...goal, isTranslated: false }, currentStage(state).task);
   return [task, ...hintBlocks(state, context).slice(-1), messages.shellHelp(goal)].join('\n\n');
 }
 
@@ -94,8 +95,8 @@ function statusLines(
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const isSlow = status === 'setting-up' && goal.kind === 'outage';
-  const defaultText = t(isSlow ? messages.settingUpOutage : messages.statuses[status]);
+  const isSlow = status === 'setting-up' && goal.laterStages;
+  const defaultText = t(isSlow ? messages.settingUpSlowly : messages.statuses[status]);
   if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [
@@ -111,6 +112,7 @@ function statusLines(
     ];
   }
   if (detail === null) return wrapLine([span(defaultText)], width);
+  if (status === 'setting-up') return wrapLine(markCode(escapeControlChars(detail)), width);
   const [text, style] =
     status === 'playing' ? [labelMissing(detail), 'warning' as const] : [detail, 'fail' as const];
   return text

@@ -6,10 +6,10 @@ import type { Screen } from '../screen.ts';
 import { confirmDeletionKeymap, type GoalKeyContext, goalKeys } from './goal-keys.ts';
 import { drawGoal, goalPage } from './goal-page.ts';
 import {
+  currentStage,
   formatGoalSummary,
   type GoalState,
   goalAfter,
-  hasTrial,
   isSetUp,
   revealedHints,
 } from './goal-state.ts';
@@ -26,21 +26,20 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   keyContext: (state, context) => ({
     ...scrollEdges(goalPage(state, context), state.top),
     status: state.status,
-    hasTrial: hasTrial(state),
-    isTrialRunning: state.isTrialRunning === true,
-    hasHint: revealedHints(state, context.progress).length < state.goal.hints.length,
+    stage: state.status === 'playing' && state.goal.laterStages ? state.stage : undefined,
+    hasHint: revealedHints(state, context.progress).length < currentStage(state).hints.length,
     isCheckpoint: state.isCheckpoint === true,
     hasNext: state.isCheckpoint || goalAfter(state.goal, context) !== undefined,
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-updated' || action.goal === goal.name,
   reducers: {
-    'goal-updated': (state, { status, detail, isTrialRunning }) => ({
+    'goal-updated': (state, { status, detail, stage }) => ({
       ...state,
       status,
       detail,
-      isTrialRunning,
+      stage,
       confirming: isSetUp({ status }) ? state.confirming : null,
-      top: status === state.status ? state.top : 0,
+      top: status === state.status && stage?.index === state.stage?.index ? state.top : 0,
     }),
     // The learner can switch languages in a lesson that's open on top of this screen.
     'goals-read': (state, { goals }) => ({

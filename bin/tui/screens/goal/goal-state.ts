@@ -1,7 +1,8 @@
+import { getGoalStage } from '../../../../content/index.ts';
 import { goalProgress, isReached, listNextGoals } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
-import type { ClusterView, Goal, Progress } from '../../ports.ts';
+import type { ClusterView, Goal, Progress, StageProgress } from '../../ports.ts';
 import type { ItemStatus, ScreenContext } from '../../session/screen-context.ts';
 import type { Search } from '../../text/search.ts';
 
@@ -18,12 +19,12 @@ export interface GoalState {
   readonly setsUpOnOpen?: boolean;
   readonly status: GoalStatus;
   /**
-   * What's still missing while the goal is in progress, what went wrong if it's absent, or an
-   * outage's debrief once it's reached.
+   * How the setup is going, what's still missing while the goal is in progress, what went wrong if
+   * it's absent, or the debrief once it's reached.
    */
   readonly detail: string | null;
-  readonly isTrialRunning?: boolean;
-  /** The number of revealed hints, or null to use the number in the saved progress. */
+  readonly stage?: StageProgress | undefined;
+  /** The number of hints revealed in all stages, or null to use the number in the saved progress. */
   readonly hints: number | null;
   readonly view: ClusterView | null;
   /** The action that the learner is being asked to confirm. */
@@ -59,14 +60,16 @@ export function isSetUp({ status }: Pick<GoalState, 'status'>): boolean {
   return status === 'playing' || status === 'reached';
 }
 
-/** Returns whether this is an outage in progress, whose trial the learner can ask for. */
-export function hasTrial({ goal, status }: GoalState): boolean {
-  return goal.kind === 'outage' && status === 'playing';
+/** Returns the stage that the screen shows. */
+export function currentStage({ goal, stage }: GoalState): ReturnType<typeof getGoalStage> {
+  return getGoalStage(goal, stage?.index ?? 0);
 }
 
-/** Returns the hints that the learner has revealed. */
-export function revealedHints({ goal, hints }: GoalState, progress: Progress): readonly string[] {
-  return goal.hints.slice(0, hints ?? goalProgress(progress, goal.name).hints);
+/** Returns the hints that the learner has revealed in the current stage. */
+export function revealedHints(state: GoalState, progress: Progress): readonly string[] {
+  const { hints, hintOffset } = currentStage(state);
+  const count = state.hints ?? goalProgress(progress, state.goal.name).hints;
+  return hints.slice(0, Math.max(0, count - hintOffset));
 }
 
 /** Returns the unreached goal to suggest after this one. */

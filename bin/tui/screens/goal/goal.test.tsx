@@ -40,18 +40,47 @@ it("Enter sets up a goal, and the screen keeps showing what's missing", async ()
   expect(savedGoal()).toEqual({ hints: 0 });
 });
 
+const laterStages = [{ task: 'Prevent it.', hints: ['Look up.', 'Look down.'], objects: '' }];
+const secondStage = { index: 1, canProceed: false, isBusy: false };
+
+it('shows one stage at a time, each with its own hints', async () => {
+  await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, laterStages }))));
+  const first = await app.pressSlowly('enter', 'h');
+  expect(first).toMatch(/Stage 1 of 2.*Hint 1 of 2/s);
+  expect(first).not.toContain('Prevent it.');
+  app.ports.goals.stage = secondStage;
+  const second = await runCheck(app.ports.goals.missing);
+  expect(second).toContain('Stage 2 of 2. Prevent it.');
+  expect(second).not.toContain('Hint');
+  expect(await app.pressSlowly('h')).toContain('Hint 1 of 2. Look up.');
+  expect(savedGoal()).toEqual({ hints: 3 });
+  expect(await runCheck(undefined)).toMatch(/Model solution.*Stage 1\..*Stage 2\. Look down/s);
+});
+
+it("stops a reached goal's throwaway cluster when its screen closes, but not before", async () => {
+  await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, throwaway: true }))));
+  await app.pressSlowly('enter', 'escape', 'enter');
+  await runCheck(undefined);
+  await app.pressSlowly('L', 'escape');
+  expect(app.ports.calls).not.toContain('release mill');
+  await app.pressSlowly('escape');
+  expect(app.ports.calls).toContain('release mill');
+});
+
 it("Enter starts an outage's test once service is restored, and the debrief follows", async () => {
-  await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, kind: 'outage' }))));
-  expect(await app.pressSlowly('enter', 'enter')).toContain('The test only starts once service');
-  app.ports.goals.isRestored = true;
+  await openGoal(
+    withGoals(content.goals().map((goal) => ({ ...goal, kind: 'outage', laterStages }))),
+  );
+  expect(await app.pressSlowly('enter', 'enter')).toContain('no test to start right now');
+  app.ports.goals.stage = { ...secondStage, canProceed: true };
   expect(await runCheck('✓ Service is restored.')).toMatch(/\n ✓ Service.*start test/s);
-  expect(app.ports.calls).not.toContain('run trial');
+  expect(app.ports.calls).not.toContain('proceed');
   await app.pressSlowly('enter');
-  expect(app.ports.calls).toContain('run trial');
-  app.ports.goals.isTrialRunning = true;
+  expect(app.ports.calls).toContain('proceed');
+  app.ports.goals.stage = { ...secondStage, isBusy: true };
   expect(await runCheck('The test is running.')).not.toContain('start test');
-  expect(await app.pressSlowly('enter')).toContain('already running');
-  app.ports.goals.isTrialRunning = false;
+  expect(await app.pressSlowly('enter')).toContain('Please wait');
+  app.ports.goals.stage = { ...secondStage, canProceed: true };
   expect(await runCheck('The last test failed.')).toContain('Enter start test');
   app.ports.goals.debrief = 'The fuse blew.';
   expect(await runCheck(undefined)).toMatch(/The fuse blew.*What happened.*look around/s);

@@ -1,3 +1,4 @@
+import { getModelSolution } from '../../../../content/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import type { Goal } from '../../ports.ts';
 
@@ -15,22 +16,21 @@ export const messages = {
     reached: msg("✓ You've reached the goal."),
     leaving: msg('Removing the goal …'),
   },
-  settingUpOutage: msg('Setting up the outage. This can take a minute …'),
-  restoreFirst: msg('The test only starts once service is restored.'),
-  trialRunning: msg('The test is already running.'),
+  settingUpSlowly: msg('Setting up the goal. This can take a minute …'),
+  noTrialYet: msg("There's no test to start right now. The status says what's still missing."),
   lookAround: msg(
-    'Press `s` to look around the cluster, or `x` to delete it. It also goes away when you quit, or after an hour.',
+    'Press `s` to look around the cluster, or `x` to delete it. It also goes away when you leave this screen, or after an hour.',
   ),
   temporaryCluster: msg('This goal uses a temporary cluster that is deleted when you quit.'),
   shell: msg('Press s for a shell, or R to start over.'),
   shellHelp: ({ name }: Goal) =>
     t('Namespace: `{name}`. Run `exit`, then `h` for a hint or `R` to start over.', { name }),
   leaveShell: msg('Run `exit` to return to the goal screen.'),
-  hint: (number: number, { hints }: Goal) =>
-    `**${t('Hint {number} of {total}.', { number, total: hints.length })}**`,
+  hint: (number: number, total: number) =>
+    `**${t('Hint {number} of {total}.', { number, total })}**`,
   explanation: ({ explanation, source }: Goal) =>
     `## ${t('What happened')}\n\n${explanation}${source && !explanation.includes(source) ? `\n\n${t('This goal is based on a real outage: {source}', { source })}` : ''}`,
-  solution: ({ hints }: Goal) => `## ${t('Model solution')}\n\n${hints.at(-1)}`,
+  solution: (goal: Goal) => `## ${t('Model solution')}\n\n${getModelSolution(goal)}`,
   confirm: {
     restart: msg('Restart this goal and lose your changes to its objects?'),
     leave: msg('Leave this goal and delete its objects?'),

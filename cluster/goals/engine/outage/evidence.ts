@@ -1,6 +1,18 @@
 import type { GoalCluster } from '../goal-cluster.ts';
-import { makeAbortable } from './abortable.ts';
-import type { Cause } from './outage-rules.ts';
+import { makeAbortable } from '../stages/abortable.ts';
+
+/** One link in the chain of causes that an outage's debrief shows. */
+export interface Cause {
+  /** One sentence that says which component did what. Mark it with `msg`. */
+  readonly summary: string;
+  /** The exercise whose code does this. If the learner's file ran, the debrief credits it. */
+  readonly exercise?: string;
+  /**
+   * Returns what the cluster reported about it, such as an event or a metric, or undefined if there
+   * is nothing yet. It's called after the setup and after each trial, until it finds something.
+   */
+  readonly findEvidence: (cluster: GoalCluster) => Promise<string | undefined>;
+}
 
 const timeoutMs = 10_000;
 
@@ -10,9 +22,10 @@ const timeoutMs = 10_000;
  */
 export async function collectEvidence(
   cluster: GoalCluster,
-  causes: readonly Cause[],
-): Promise<(string | null)[]> {
-  const store = cluster.connection.throwaway?.outageStore;
+  causes: readonly Cause[] = [],
+): Promise<void> {
+  if (causes.length === 0) return;
+  const store = cluster.connection.stageStore;
   const known = store?.read('evidence') ?? [];
   const bounded = makeAbortable(cluster, AbortSignal.timeout(timeoutMs));
   const evidence = await Promise.all(
@@ -22,7 +35,6 @@ export async function collectEvidence(
     ),
   );
   store?.write('evidence', evidence);
-  return evidence;
 }
 
 /**

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import type { GoalConnection, ThrowawayManager } from '../goal-cluster.ts';
 import { setUpGoal } from '../set-up-goal.ts';
-import { createMemoryOutageStore } from '../testing/memory-outage-store.ts';
-import { Outage } from './outage.ts';
+import { Stages } from '../stages/stages.ts';
+import { createMemoryStageStore } from '../testing/memory-stage-store.ts';
 
 const own = ['etcd/watch', 'apiserver/registry'];
 const check = async () => undefined;
@@ -14,7 +14,7 @@ function createFakeCluster() {
     start: async () => {},
     remove: vi.fn(async () => true),
     backUp: async () => {},
-    outageStore: createMemoryOutageStore(),
+    makeResumable: () => {},
     view: async () => ({
       parts: own.map((exercise) => ({ exercise, title: '', own: running.has(exercise) })),
       happenings: [{ kind: 'fault', at: 0, component: 'etcd', message: 'oops in etcd/watch.ts' }],
@@ -22,6 +22,7 @@ function createFakeCluster() {
   };
   const connection: GoalConnection = {
     throwaway,
+    stageStore: createMemoryStageStore(),
     pause: async () => {},
     async request(request) {
       const status = 'web' in request && request.web.method === 'POST' ? 201 : 404;
@@ -30,7 +31,7 @@ function createFakeCluster() {
   };
   const goal = { name: 'mill', objects: '', throwaway: true };
   const setUp = (prepare: () => Promise<void>, parts = own, signal?: AbortSignal) =>
-    setUpGoal(goal, { check, prepare }, connection, signal, parts);
+    setUpGoal(goal, { check, prepare, laterStages: [] }, connection, { signal, own: parts });
   return { running, throwaway, setUp };
 }
 
@@ -64,6 +65,8 @@ it("doesn't credit a file that the cluster replaced after the setup", async () =
   const { setUp, running } = createFakeCluster();
   const cluster = await setUp(async () => {});
   running.delete('etcd/watch');
-  const outage = new Outage(cluster, check, { challenge: '', trial: check, causes: [] });
-  expect(await outage.runTrial()).toMatchObject({ stage: 'over', own: ['apiserver/registry'] });
+  const stages = new Stages(cluster, {}, { check, trial: check });
+  stages.proceed(stages.read());
+  await stages.whenIdle();
+  expect(cluster.connection.stageStore!.read('own')).toEqual(['apiserver/registry']);
 });

@@ -1,32 +1,32 @@
 import { UsageError } from '../../../../platform/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
 import { joinItems, t } from '../../../../text/messages.ts';
-import type { ThrowawayManager } from '../goal-cluster.ts';
+import type { GoalConnection, ThrowawayManager } from '../goal-cluster.ts';
 
 /** A setup failed on a cluster with the learner's files, which may or may not be the cause. */
 export class SetupFailedWithOwnParts extends UsageError {}
 
 /**
- * Records which of the learner's files have run since the outage began, and returns the others. A
+ * Records which of the learner's files have run since the goal began, and returns the others. A
  * file that the reference solution has stood in for isn't credited again.
  */
 export async function trackOwnParts(
-  throwaway: ThrowawayManager,
-  before: readonly string[] = throwaway.outageStore.read('own') ?? [],
+  { throwaway, stageStore }: GoalConnection,
+  before: readonly string[] = stageStore?.read('own') ?? [],
 ): Promise<string[]> {
   if (before.length === 0) return [];
-  const { parts } = await throwaway.view();
+  const { parts } = await throwaway!.view();
   const running = before.filter((id) => parts.some(({ exercise, own }) => own && exercise === id));
-  throwaway.outageStore.write('own', running);
+  stageStore?.write('own', running);
   return before.filter((id) => !running.includes(id));
 }
 
 /** Rejects if the cluster has given up on one of these files. */
 export async function requireOwnParts(
-  throwaway: ThrowawayManager,
+  connection: GoalConnection,
   own: readonly string[],
 ): Promise<void> {
-  const names = joinItems(await trackOwnParts(throwaway, own));
+  const names = joinItems(await trackOwnParts(connection, own));
   if (names) throw new Error(t('the cluster had to stop using {names}.', { names }));
 }
 

@@ -13,7 +13,7 @@ import { readSnapshotFile } from '../../../servers/etcd/snapshot/read-snapshot-f
 import { saveSnapshot } from '../../../servers/etcd/snapshot/save-snapshot.ts';
 import type { GoalConnection, GoalRequest, ThrowawayManager } from '../goal-cluster.ts';
 import { GoalTestMachine } from './goal-test-machine.ts';
-import { createMemoryOutageStore } from './memory-outage-store.ts';
+import { createMemoryStageStore } from './memory-stage-store.ts';
 import { SimulatedDaemon } from './simulated-daemon.ts';
 import { SimulatedPrograms } from './simulated-programs.ts';
 
@@ -33,7 +33,7 @@ export class GoalHarness implements GoalConnection {
   backgroundTask: () => Promise<void> = async () => {};
   readonly #parts: ClusterParts;
   readonly #backups = new Map<string, Buffer>();
-  readonly #outageStore = createMemoryOutageStore();
+  readonly stageStore = createMemoryStageStore();
   #core!: LiveCluster;
   #options!: LiveClusterOptions;
   #client!: ClusterClient;
@@ -58,14 +58,14 @@ export class GoalHarness implements GoalConnection {
    */
   readonly throwaway: ThrowawayManager = {
     start: async (_, mistake) => {
-      this.#outageStore.clear();
+      this.stageStore.clear();
       this.#startCluster([], mistake);
     },
     view: async () => ({
       parts: this.learnerExercises.map((exercise) => ({ exercise, title: exercise, own: true })),
       happenings: [],
     }),
-    outageStore: this.#outageStore,
+    makeResumable: () => {},
     remove: async () => false,
     backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.request)),
   };

@@ -30,7 +30,8 @@ export class CallTap {
   readonly #counts = new Map<string, number>();
   #lastActiveAt = Number.NEGATIVE_INFINITY;
   readonly #scene = new CallRecording({ keepsRepeats: true });
-  readonly #goal = new CallRecording({ keepsRepeats: false });
+  /** A goal's recordings, by exercise, so that a busy file can't push out another's calls. */
+  readonly #goal = new Map<string, CallRecording>();
 
   constructor(options: CallTapOptions) {
     this.#options = options;
@@ -59,22 +60,31 @@ export class CallTap {
     return calls;
   }
 
-  /** Controls the goal's recording, which is separate because a scene can play during a goal. */
+  /** Controls the goal's recordings, which are separate because a scene can play during a goal. */
   listenForGoal(command: GoalTapCommand): string[] {
+    const recordings = [...this.#goal.values()];
     if (command === 'stop') {
-      this.#goal.stop();
-      return this.#goal.list();
+      for (const recording of recordings) recording.stop();
+      return recordings.flatMap((recording) => recording.list());
     }
     if (command === 'clear') this.#goal.clear();
-    else this.#goal.start(command, this.#options.clock.now() + goalTimeoutMs);
+    else for (const exercise of Object.keys(command.calls)) this.#recordForGoal(exercise, command);
     return [];
+  }
+
+  #recordForGoal(exercise: string, filter: TapFilter): void {
+    const recording = this.#goal.get(exercise) ?? new CallRecording({ keepsRepeats: false });
+    this.#goal.set(exercise, recording);
+    recording.start(filter, this.#options.clock.now() + goalTimeoutMs);
   }
 
   /** Returns and resets the call counts. Calls made while the cluster is idle are discarded. */
   takeCallCounts(isActive: boolean): CallCount[] {
     const at = this.#options.clock.now();
     if (this.#scene.hasExpired(at)) this.listen(null);
-    if (this.#goal.hasExpired(at)) this.#goal.stop();
+    for (const recording of this.#goal.values()) {
+      if (recording.hasExpired(at)) recording.stop();
+    }
     if (isActive) this.#lastActiveAt = at;
     const callCounts = [...this.#counts].map(([exercise, calls]) => ({ at, exercise, calls }));
     this.#counts.clear();
@@ -90,12 +100,14 @@ export class CallTap {
       (name: string): Observer =>
       (args, run) => {
         this.#counts.set(exercise, (this.#counts.get(exercise) ?? 0) + 1);
-        return this.#scene.selects(exercise, name) || this.#goal.selects(exercise, name)
+        return this.#scene.selects(exercise, name) ||
+          this.#goal.get(exercise)?.selects(exercise, name)
           ? this.#record({ exercise, name, args }, run, stoodIn)
           : run();
       };
     const followsResult = (name: string) =>
-      this.#scene.selectsMethodsOf(exercise, name) || this.#goal.selectsMethodsOf(exercise, name);
+      this.#scene.selectsMethodsOf(exercise, name) ||
+      this.#goal.get(exercise)?.selectsMethodsOf(exercise, name) === true;
     const learnerExports = Object.entries(part).filter(([name]) => !(name in kit));
     return {
       ...part,
@@ -116,21 +128,23 @@ export class CallTap {
     stoodIn?.clear();
     const callJson = tryJson(call);
     const writesBefore = this.#options.written().length;
-    const addTo = (recordings: readonly CallRecording[], outcome: object): void => {
+    const goal = this.#goal.get(call.exercise);
+    const addTo = (recordings: readonly (CallRecording | undefined)[], outcome: object): void => {
       const outcomeJson = tryJson(outcome);
       if (!callJson || !outcomeJson) return;
       const text = `${callJson.slice(0, -1)},${outcomeJson.slice(1)}`;
-      for (const recording of recordings)
-        if (recording.selects(call.exercise, call.name)) recording.add(text);
+      for (const recording of recordings) {
+        if (recording?.selects(call.exercise, call.name)) recording.add(text);
+      }
     };
     try {
       const result = run();
       const writes = this.#options.written().slice(writesBefore);
       const wrote = writes.map(({ verb, resource, key }) => ({ verb, resource, key }));
-      addTo([this.#scene, this.#goal], { result, wrote, stoodIn: stoodIn && [...stoodIn] });
+      addTo([this.#scene, goal], { result, wrote, stoodIn: stoodIn && [...stoodIn] });
       return result;
     } catch (error) {
-      addTo([this.#goal], { thrown: { status: (error as kit.ApiError | undefined)?.status } });
+      addTo([goal], { thrown: { status: (error as kit.ApiError | undefined)?.status } });
       throw error;
     }
   }

@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getClusterEnvironment } from '../../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../../bin/commands/cluster/goal/connect-goal.ts';
 import { readDebrief } from '../../../../bin/commands/cluster/goal/debrief.ts';
@@ -19,6 +19,7 @@ import { readGoals } from '../../../../cluster/goals/engine/read-goals.ts';
 import {
   readShellAttempts,
   type ShellAttempt,
+  type ShellStep,
 } from '../../../../cluster/goals/engine/testing/read-shell-attempts.ts';
 import {
   findCluster,
@@ -57,11 +58,12 @@ const tierOf = defineSample(
  * take about equally long.
  */
 const letterGroups = ['a', 'b', 'cde', 'fgh', 'ijklmnop', 'qr', 's', 'tuvwxyz'] as const;
-type Group = 'sample' | (typeof letterGroups)[number];
+type Group = 'sample' | 'endings' | (typeof letterGroups)[number];
 /**
  * After the check has rejected a shortcut, the goal must stay unreached for this many more polls.
  */
 const extraPolls = 8;
+const stepTimeoutMs = 300_000;
 const pollOptions = { timeout: 90_000, interval: 500 };
 process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(delimiter);
 
@@ -111,7 +113,10 @@ export function playGoals(group: Group): void {
       for (const scenario of scenarios)
         it(
           `${scenario.reaches ? 'reaches' : 'misses'}: ${scenario.title}${suffix}`,
-          nightlyUnless(group === 'sample'),
+          {
+            ...nightlyUnless(group === 'sample'),
+            timeout: (1 + scenario.steps.length) * stepTimeoutMs,
+          },
           () => play(goal, scenario),
         );
     });
@@ -123,7 +128,7 @@ function closesLaterMilestone({ name }: Goal): boolean {
 }
 
 function usesAccepted(goal: Goal): boolean {
-  return goal.kind === 'outage' || closesLaterMilestone(goal);
+  return goal.laterStages !== undefined || closesLaterMilestone(goal);
 }
 
 /** Switches to the workspace that has the goal's files, and starts its cluster if that's needed. */
@@ -164,34 +169,83 @@ async function expectCredit(goal: Goal, judge: GoalJudge): Promise<void> {
   if (!usesAccepted(goal)) return;
   const debrief = await readDebrief(goal, judge, workspace);
   if (goal.kind === 'outage') expect(debrief).toContain(`ran on ${parts.length} files`);
-  if (closesLaterMilestone(goal)) expect(debrief).toMatch(/## What your .* decided\n\n```text/);
+  if (goal.laterStages && goal.kind !== 'outage') {
+    const credited = [...debrief!.matchAll(/^## What your `(.*)\.ts` decided/gm)];
+    expect(credited.map(([, id]) => id).sort(), debrief).toEqual(goal.exercises.toSorted());
+  }
+  if (process.env.COURSE_SHOW_PLAYS) console.info(debrief);
+  if (judge.rules.decisions) expect(debrief).toMatch(/## What your .* decided\n\n```text/);
 }
 
-function getGroup({ name }: Goal, scenario: ShellAttempt, all: readonly ShellAttempt[]): Group {
+function getGroup(goal: Goal, scenario: ShellAttempt, all: readonly ShellAttempt[]): Group {
+  const { name, kind, laterStages } = goal;
   const isFirst = all.find(({ reaches }) => reaches === scenario.reaches) === scenario;
   if (isFirst && tierOf(name) !== nightly) return 'sample';
+  if (laterStages && kind !== 'outage') return 'endings';
   return letterGroups.find((letters) => letters.includes(name[0]!)) ?? 'a';
+}
+
+/** Runs a step's commands, then expects the current stage to be completed or refused. */
+async function playStep(goal: Goal, judge: GoalJudge, step: ShellStep): Promise<void> {
+  const { script, expectedMessage } = step;
+  const { stage } = judge;
+  const show = (text: string | undefined) => {
+    if (process.env.COURSE_SHOW_PLAYS) console.info(new Date().toISOString(), text);
+  };
+  await runScript(script, goal.name, goal.throwaway);
+  let message: string | undefined;
+  let hasPassed = false;
+  const getUndecidedMessage = async () => {
+    const before = message;
+    message = await judge.check();
+    if (message !== before) show(message);
+    hasPassed = message === undefined || judge.isBusy || judge.stage > stage;
+    // An earlier trial's failure stays in the message.
+    const latest = message?.replace(/^The last test failed.*?\nBefore the next test/s, '');
+    const isRefused = expectedMessage !== undefined && latest?.includes(expectedMessage);
+    return hasPassed || judge.canProceed || isRefused ? '' : message;
+  };
+  await expect.poll(getUndecidedMessage, pollOptions).toBe('');
+  if (judge.isBusy || (judge.canProceed && !hasPassed)) {
+    message = await judge.checkOnRequest(show);
+    show(message);
+  }
+  const outcome = message === undefined || judge.stage > stage ? 'passed' : message;
+  expect(outcome).toEqual(expectedMessage ? expect.stringContaining(expectedMessage) : 'passed');
+}
+
+async function playStages(goal: Goal, judge: GoalJudge, scenario: ShellAttempt): Promise<void> {
+  const { reaches, expectedMessage, script, steps } = scenario;
+  for (const step of steps) await playStep(goal, judge, step);
+  if (script) await playStep(goal, judge, { script, expectedMessage });
+  if (!reaches) return;
+  expect(await judge.check()).toBeUndefined();
+  await expectCredit(goal, judge);
+}
+
+/** An outage's scenario is one script for both stages, unless the first already refuses it. */
+async function playOutage(goal: Goal, judge: GoalJudge, scenario: ShellAttempt): Promise<void> {
+  const { reaches, expectedMessage, script } = scenario;
+  await runScript(script, goal.name, goal.throwaway);
+  const isDecided = (text: string) =>
+    judge.canProceed || (!reaches && text.includes(expectedMessage ?? ''));
+  await expect.poll(judge.check, pollOptions).toSatisfy(isDecided);
+  await playStages(goal, judge, { ...scenario, script: 'true' });
 }
 
 async function play(goal: Goal, scenario: ShellAttempt): Promise<unknown> {
   const { reaches, expectedMessage = '', script } = scenario;
   const rules = await loadRules(goal.name);
   const own = usesAccepted(goal) ? await chooseGoalParts(goal, { workspace, with: parts }) : [];
-  const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }), undefined, own);
-  const judge = new GoalJudge(cluster, rules);
+  const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }), { own });
+  const judge = await GoalJudge.open(cluster, goal, rules);
+  onTestFinished(() => judge.stop());
   const checkGoal = async () => (await judge.check()) ?? 'reached';
   expect(await checkGoal()).not.toBe('reached');
+  expect(judge.isBusy).toBe(false);
+  if (goal.kind === 'outage') return playOutage(goal, judge, scenario);
+  if (goal.laterStages) return playStages(goal, judge, scenario);
   await runScript(script, goal.name, goal.throwaway);
-  // An outage gets one trial, unless the first stage's check already rejects the shortcut.
-  if (rules.outage) {
-    const isDecided = (text: string) =>
-      text.includes('start the test') || (!reaches && text.includes(expectedMessage));
-    await expect.poll(checkGoal, pollOptions).toSatisfy(isDecided);
-    const interrupt = new AbortController().signal;
-    const verdict = await judge.checkOnRequest((runTrial) => runTrial(undefined, interrupt));
-    if (!reaches) return expect(verdict ?? 'reached').toContain(expectedMessage);
-    expect(verdict).toBeUndefined();
-  }
   if (reaches) {
     await expect.poll(checkGoal, pollOptions).toBe('reached');
     return expectCredit(goal, judge);

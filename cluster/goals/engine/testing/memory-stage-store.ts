@@ -1,7 +1,7 @@
-import type { OutageStore } from '../outage/outage-store.ts';
+import type { StageStore } from '../stages/stage-store.ts';
 
-/** An outage store for simulated clusters. `clear` simulates deleting the cluster. */
-export function createMemoryOutageStore(): OutageStore & { clear(): void } {
+/** A stage store for simulated clusters. */
+export function createMemoryStageStore(): StageStore {
   const records = new Map<string, unknown>();
   return {
     read: (key) => records.get(key) as never,

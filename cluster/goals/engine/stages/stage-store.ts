@@ -1,0 +1,53 @@
+import type { CallSummary } from '#scene';
+
+/** A call that the debrief shows, with the exercise whose file it went to. */
+export interface DecidedCall extends CallSummary {
+  readonly exercise: string;
+}
+
+/** How far the learner is in a goal with stages. */
+export type StageRecord = {
+  readonly goal: string;
+  /** Counts from 0. It only moves on once the next stage is set up. */
+  readonly index: number;
+} & StageState;
+
+export type StageState =
+  /** `failure` says why the stage's last trial failed. */
+  | { readonly state: 'open'; readonly failure?: string | undefined }
+  | { readonly state: 'trial'; readonly progress: string }
+  /** `failure` says why the next stage couldn't be set up. */
+  | { readonly state: 'passed'; readonly failure?: string | undefined }
+  | { readonly state: 'preparing'; readonly progress: string }
+  | { readonly state: 'over' };
+
+/** What a goal with stages remembers between commands. */
+export interface StageRecords {
+  /** Once the goal is set up, only the holder of the lock may write it. */
+  readonly stage: StageRecord;
+  /** The calls to the learner's files that decided the completed stages. */
+  readonly calls: readonly DecidedCall[];
+  /** What the cluster reported about each cause of an outage, in the order of `GoalRules.causes`. */
+  readonly evidence: readonly (string | null)[];
+  /** The exercises for which a throwaway cluster has used the learner's file since it started. */
+  readonly own: readonly string[];
+}
+
+/** The exclusive right to change the stage. It's lost when the process exits or the goal is removed. */
+export interface StageLock {
+  isHeld(): boolean;
+  release(): void;
+}
+
+/**
+ * Keeps the records next to the goal's cluster rather than in it, because the cluster may reject
+ * writes. Several processes can use it at once, and it's deleted with the cluster.
+ */
+export interface StageStore {
+  read<K extends keyof StageRecords>(key: K): StageRecords[K] | undefined;
+  write<K extends keyof StageRecords>(key: K, value: StageRecords[K]): void;
+  /** Returns undefined if the lock is taken. */
+  lock(): StageLock | undefined;
+  /** Deletes the records and breaks the lock. */
+  clear(): void;
+}
