@@ -8,13 +8,14 @@ import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { findClusterParts } from './find-cluster-parts.mjs';
 import { findUsers } from './select-tests/find-users.mjs';
-import { selectTests } from './select-tests/select-tests.mjs';
+import { narrowSelection, selectTests } from './select-tests/select-tests.mjs';
 
 const { values, positionals: filters } = parseArgs({
   options: {
     tier: { type: 'string', default: 'quick' },
     shard: { type: 'string', default: '1/1' },
     except: { type: 'string' },
+    wide: { type: 'boolean', default: false },
     testNamePattern: { type: 'string', short: 't' },
   },
   allowPositionals: true,
@@ -73,10 +74,13 @@ const tiers = {
   },
 };
 
+/** What `test:changed` would also run with `--wide`. */
+const omissions = [];
 const steps =
   values.tier === 'changed' ? await chooseChangedSteps(filters) : chooseSteps(tiers[values.tier]);
 const chosen = Object.entries(steps).filter(([name]) => name !== values.except);
 const results = [];
+const slowestFileCount = 10;
 const stop = new AbortController();
 const hasFailed = () => results.some(({ failures }) => failures.length > 0);
 const isTest = (name) => !(name in build || name in staticChecks);
@@ -94,6 +98,9 @@ if (!hasFailed())
 rmSync(folder, { recursive: true, force: true });
 const passed = results.reduce((sum, each) => sum + each.passed, 0);
 const failures = results.flatMap((each) => each.failures);
+printSlowestFiles(results.flatMap((each) => each.durations ?? []));
+if (omissions.length > 0)
+  console.log(`\nLeft out: ${omissions.join(', ')}.\nThe pull request runs them, or add --wide.`);
 console.log(['', ...failures.map((failure) => `Failed: ${failure}`)].join('\n'));
 console.log(`${passed} passed, ${failures.length} failed`);
 process.exitCode = failures.length > 0 ? 1 : 0;
@@ -131,27 +138,52 @@ async function chooseChangedSteps([base = 'main']) {
   const paths = [...tracked, ...(await git('ls-files', '-z', '--others', '--exclude-standard'))];
   // The selection follows imports through these generated files.
   findClusterParts('.');
-  const { closest, others, cases, names, checked } = selectTests(paths, listExercisesOfShard());
+  const exercises = listExercisesOfShard();
+  const wide = selectTests(paths, exercises);
+  const selection = values.wide ? wide : narrowSelection(wide, paths, exercises);
+  const { closest, others, cases, names, checked } = selection;
   console.log(`Files changed since ${base}: ${paths.length}`);
   if (names.length > 0) console.log(`Running the cases of ${names.join(', ')}`);
-  if (others.length > 0)
-    console.log(`Running the closest tests, then ${others.length} more files that use the change`);
   const options = [inShard, '--passWithNoTests', '--tags-filter=!release'];
   const runAll = (files, ...args) => files.length > 0 && vitest(...files, ...args, ...options);
   const run = (files, ...args) => runAll(files, '--bail=1', ...args);
-  const nightlyFiles = others.length > 0 ? findUsers(['test/support/nightly.ts']) : [];
-  const nightly = others.filter((file) => nightlyFiles.includes(file));
+  const listNightly = (files) => {
+    const nightlyFiles = files.length > 0 ? findUsers(['test/support/nightly.ts']) : [];
+    return files.filter((file) => nightlyFiles.some((each) => each.startsWith(file)));
+  };
   const steps = {
     ...build,
-    'closest tests': run(closest),
+    'closest tests': run(closest, ...(values.wide ? [] : [notNightly])),
     'unit tests': run(others, '--project=unit*', notNightly),
     'named tests': runAll(cases, '-t', `\\b(${names.join('|')})(?![\\w-])`),
-    'integration tests': run(others, '--project=integration*', notNightly),
-    'end-to-end tests': run(others, '--project=e2e*', '--project=soak', notNightly),
-    'nightly tests': run(nightly, '--tags-filter=nightly'),
+    ...(values.wide && {
+      'integration tests': run(others, '--project=integration*', notNightly),
+      'end-to-end tests': run(others, '--project=e2e*', '--project=soak', notNightly),
+      'nightly tests': run(listNightly(others), '--tags-filter=nightly'),
+    }),
     'author check': checked.length > 0 && authorCheck(...checked),
   };
+  if (!values.wide) {
+    const counts = {
+      'files with nightly cases': listNightly([...closest, ...others]).length,
+      'other exercises, goals and lessons':
+        new Set([...wide.checked, ...wide.names]).size - new Set([...checked, ...names]).size,
+    };
+    if (others.length > 0) omissions.push(`all but the unit tests of ${others.length} more files`);
+    for (const [what, count] of Object.entries(counts)) {
+      if (count > 0) omissions.push(`${what} (${count})`);
+    }
+  }
   return Object.fromEntries(Object.entries(steps).filter(([, command]) => command));
+}
+
+function printSlowestFiles(durations) {
+  if (durations.length <= slowestFileCount) return;
+  console.log('\nThe slowest files:');
+  for (const { file, seconds } of durations
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, slowestFileCount))
+    console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
 }
 
 async function runSteps(isSelected) {
@@ -163,8 +195,8 @@ async function runSteps(isSelected) {
 }
 
 /**
- * Runs a step, and returns the number of passed tests and a line per failure. A step without a
- * report counts as one test.
+ * Runs a step, and returns the number of passed tests, a line per failure and each file's duration.
+ * A step without a report counts as one test.
  */
 async function runStep(name, [program, ...args]) {
   // A step shows its output only if it fails, unless it takes too long to stay silent.
@@ -195,7 +227,11 @@ async function runStep(name, [program, ...args]) {
     : { numPassedTests: failed ? 0 : 1, testResults: [] };
   const failures = testResults.flatMap(listFailuresOfFile);
   if (failed && failures.length === 0) failures.push(`the step "${name}"`);
-  return { passed: numPassedTests, failures };
+  const durations = testResults.map(({ name, startTime, endTime }) => ({
+    file: relative('.', name),
+    seconds: (endTime - startTime) / 1000,
+  }));
+  return { passed: numPassedTests, failures, durations };
 }
 
 /**

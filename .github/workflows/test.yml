@@ -41,7 +41,7 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: npm ci
       # Git trusts the runner's checkout under sudo, which tells it who the original user is.
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF" --shard=${{ matrix.shard }}/4
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- --wide "origin/$GITHUB_BASE_REF" --shard=${{ matrix.shard }}/4
 
   # The learner and teacher journeys with the installed package, on stock systems.
   journey:

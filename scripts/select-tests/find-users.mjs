@@ -40,7 +40,7 @@ export const implicitUses = [
  * @param {string} file
  */
 function onlyListsFiles(file) {
-  return /^(?:scripts|test)\/.*(?:entry-points|select-tests|import-rules|classify-tests)/.test(
+  return /^(?:scripts|test)\/.*(?:entry-points|select-tests|import-rules|classify-tests|slow-files)/.test(
     file,
   );
 }

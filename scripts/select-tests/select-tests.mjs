@@ -4,6 +4,7 @@
 // whatever imports an index uses the whole layer.
 import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
+import { isSlowFile } from '../../test/support/slow-files.mjs';
 import { findUsers, isTestFile } from './find-users.mjs';
 import { contentRules, dataRules } from './rules.mjs';
 
@@ -60,6 +61,28 @@ export function selectTests(paths, exercises) {
     ),
     names: unique(rules.map(({ name }) => name)).filter(Boolean),
     checked: ['lessons', ...exercises].filter((id) => checks.includes(id)),
+  };
+}
+
+/**
+ * Cuts a selection down to what someone can wait for. The slowest test files only stay among the
+ * closest if they've changed themselves, and so do exercises, goals and lessons.
+ *
+ * @param {Selection} wide
+ * @param {readonly string[]} paths
+ * @param {readonly string[]} exercises The ids of all exercises.
+ * @returns {Selection}
+ */
+export function narrowSelection(wide, paths, exercises) {
+  const content = paths.filter((path) => matchRule(contentRules, path).length > 0);
+  const { cases, names, checked } = selectTests(content, exercises);
+  const slow = wide.closest.filter((file) => isSlowFile(file) && !paths.includes(file));
+  return {
+    closest: wide.closest.filter((file) => !slow.includes(file)),
+    others: [...slow, ...wide.others],
+    cases,
+    names,
+    checked: wide.checked.filter((id) => id === 'lessons' || checked.includes(id)),
   };
 }
 

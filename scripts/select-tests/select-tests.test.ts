@@ -4,9 +4,10 @@ import { describe, expect, it } from 'vitest';
 // The build generates some of the modules.
 import '../../grader/bundle/built-file.ts';
 import { layerNames } from '../../test/import-rules.ts';
+import { slowFiles } from '../../test/support/slow-files.mjs';
 import { findUsers, implicitUses, isTestFile, listFiles, listUsedBy } from './find-users.mjs';
 import { contentRules, dataRules } from './rules.mjs';
-import { selectTests } from './select-tests.mjs';
+import { narrowSelection, selectTests } from './select-tests.mjs';
 
 const exercises = ['etcd/watch', 'controllers/replicaset', 'proxy/nftables'];
 const select = (...paths: string[]) => selectTests(paths, exercises);
@@ -127,6 +128,33 @@ describe('a change to', () => {
   it('a README selects only the check of the manuals', () => {
     const readmes = ['grader/sandbox/README.md', 'learner/README.md'];
     expect(listWholeFiles(...readmes)).toEqual(['test/docs.test.ts']);
+  });
+});
+
+describe('the local selection', () => {
+  const narrow = (...paths: string[]) => narrowSelection(select(...paths), paths, exercises);
+
+  it('has only the exercises and goals that changed themselves', () => {
+    const shared = ['grader/verdict/result.ts', 'cluster/goals/engine/check-replicas.ts'];
+    expect(select(...shared).names).toContain('bookshop');
+    expect(
+      narrow(...shared, 'cluster/goals/bakery/check.ts', 'exercises/etcd/watch/stub.ts'),
+    ).toMatchObject({
+      names: ['bakery', 'etcd/watch'],
+      checked: ['lessons', 'etcd/watch'],
+    });
+  });
+
+  it('has a slow file only if that file changed', () => {
+    const slow = 'test/e2e/terminal/interrupt/interrupt.test.ts';
+    const helper = 'test/e2e/terminal/interrupt/test-home.ts';
+    expect(select(helper).closest).toContain(slow);
+    expect(narrow(helper).closest).not.toContain(slow);
+    expect(narrow(slow).closest).toEqual([slow]);
+  });
+
+  it.each(slowFiles)('knows %s as an existing test', (start) => {
+    expect(files.filter(isTestFile).some((file) => file.startsWith(start))).toBe(true);
   });
 });
 

@@ -7,8 +7,8 @@ const projects = ['unit', 'integration', 'e2e', 'browser-webkit'].map((name) => 
 }));
 
 async function sortProjects(bail: number) {
-  const sequencer = new Sequencer({ config: { bail }, projects } as never);
-  const files = projects.map((project) => ({ project, moduleId: 'a.test.ts' }));
+  const sequencer = new Sequencer({ config: { bail, root: '/course' }, projects } as never);
+  const files = projects.map((project) => ({ project, moduleId: '/course/a.test.ts' }));
   return (await sequencer.sort(files as never)).map(({ project }) => project.name);
 }
 
@@ -18,4 +18,15 @@ it('starts a full run with the slow projects', async () => {
 
 it('starts with the quick projects if the run stops at the first failure', async () => {
   expect(await sortProjects(1)).toEqual(['unit', 'integration', 'e2e', 'browser-webkit']);
+});
+
+it('starts a full run with the slowest files, whatever their project', async () => {
+  const cache = { getFileTestResults: () => undefined, getFileStats: () => undefined };
+  const sequencer = new Sequencer({ config: { root: '/course' }, projects, cache } as never);
+  const files = [
+    { project: projects[3], moduleId: '/course/test/e2e/site/links.test.ts' },
+    { project: projects[2], moduleId: '/course/test/e2e/cluster/goal-plays/a.test.ts' },
+    { project: projects[2], moduleId: '/course/test/e2e/terminal/interrupt/interrupt.test.ts' },
+  ];
+  expect(await sequencer.sort(files as never)).toEqual(files.toReversed());
 });

@@ -1,4 +1,6 @@
+import { posix } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { slowFiles } from './slow-files.mjs';
 
 /** Decides which shard each test file belongs to, and in which order the files run. */
 export class Sequencer extends BaseSequencer {
@@ -16,13 +18,18 @@ export class Sequencer extends BaseSequencer {
   }
 
   /**
-   * Vitest sorts projects by name, so the browsers start first, which suits a full run. But with
+   * Vitest starts with the largest files, but some of our slowest have three lines. With
    * `--bail`, someone is waiting for the first failure, so the quick projects go first.
    */
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    if (!this.ctx.config.bail) return sorted;
-    const getPosition = ({ project }: TestSpecification) => this.ctx.projects.indexOf(project);
+    const { bail, root } = this.ctx.config;
+    const getPosition = ({ project, moduleId }: TestSpecification): number => {
+      if (bail) return this.ctx.projects.indexOf(project);
+      const path = posix.relative(root, moduleId);
+      const position = slowFiles.findIndex((start) => path.startsWith(start));
+      return position < 0 ? slowFiles.length : position;
+    };
     return sorted.toSorted((a, b) => getPosition(a) - getPosition(b));
   }
 }
