@@ -3,14 +3,18 @@ import { msg } from '../text/messages.ts';
 
 /** A few lessons and exercises that end with something working. */
 export interface MilestoneDefinition {
-  /** What the learner will be able to do, as a message. */
+  /** A few words in the imperative, as a message. */
   readonly title: string;
+  /** One line that says what the learner can do by the end, as a message. The README repeats it. */
+  readonly summary: string;
   /** In reading order. Each lesson is followed by its exercises. */
   readonly lessons: readonly string[];
   /** Progress stores the checkpoint under the last one, so keep that one last after a release. */
   readonly exercises: readonly string[];
-  /** The checkpoint's task. It needs the milestone's idea, and its check exports `decisions`. */
+  /** The checkpoint's task. It keeps the summary's promise, and its check exports `decisions`. */
   readonly goal: string;
+  /** How long the checkpoint takes, if its task is shorter than usual. */
+  readonly checkpointMinutes?: number;
 }
 
 export interface CoursePath {
@@ -24,53 +28,72 @@ export interface CoursePath {
   readonly later: readonly MilestoneDefinition[];
 }
 
+/**
+ * The goals that closed these milestones in 0.10.0, by the goal that does now. Whoever reached one
+ * of them in that version has finished the checkpoint.
+ */
+export const formerGoals: Readonly<Record<string, string>> = {
+  mall: 'telegraph',
+  'counting-house': 'cellar',
+  'film-lab': 'radio-station',
+  'food-court': 'signal-box',
+};
+
 /** The lessons that aren't listed here come last, as the epilogue. */
 export const coursePath: CoursePath = {
   core: [
     {
       title: msg('milestone::Schedule a Pod'),
+      summary: msg('Decide which node has room for a new Pod.'),
       lessons: ['course/the-whole', 'scheduler/resources'],
       exercises: ['start/warm-up', 'scheduler/node-resources-fit'],
       goal: 'observatory',
     },
     {
       title: msg('milestone::Keep the right number of Pods'),
+      summary: msg('Replace the Pods that disappear, and remove the extra ones.'),
       lessons: ['controllers/replicasets'],
       exercises: ['controllers/replicaset'],
       goal: 'ski-lift',
     },
     {
       title: msg('milestone::Keep it running'),
+      summary: msg("Start a Pod's containers, and restart the ones that crash."),
       lessons: ['kubelet/pod-sync'],
       exercises: ['kubelet/compute-pod-actions'],
       goal: 'glassworks',
     },
     {
       title: msg('milestone::Send it traffic'),
+      summary: msg("Spread a Service's requests over the Pods that are ready."),
       lessons: ['proxy/service-proxy'],
       exercises: ['proxy/service-proxy'],
       goal: 'ferry',
     },
     {
       title: msg('milestone::Update objects safely'),
+      summary: msg('Let two clients edit one object without losing a change.'),
       lessons: ['apiserver/registry'],
       exercises: ['apiserver/registry'],
       goal: 'box-office',
     },
     {
       title: msg("milestone::Store the cluster's state"),
+      summary: msg('Keep every version of a key, and bring an old one back.'),
       lessons: ['etcd/revisions'],
       exercises: ['etcd/mvcc-store'],
       goal: 'chocolatier',
     },
     {
       title: msg('milestone::Watch every change'),
+      summary: msg('Deliver every change in order, even to a client that fell behind.'),
       lessons: ['etcd/watch'],
       exercises: ['etcd/watch'],
       goal: 'hotel',
     },
     {
       title: msg('milestone::Retry until it works'),
+      summary: msg('Turn events into work, and retry whatever fails.'),
       lessons: ['controllers/informers-and-queues'],
       exercises: ['controllers/informer-workqueue'],
       goal: 'car-wash',
@@ -79,6 +102,7 @@ export const coursePath: CoursePath = {
   later: [
     {
       title: msg('milestone::Roll out without downtime'),
+      summary: msg('Ship a good release and a broken one without losing a request.'),
       lessons: [
         'kubelet/overview',
         'kubelet/pod-status',
@@ -97,6 +121,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Route and restrict traffic'),
+      summary: msg('Get each URL to the right Pod, and keep everyone else out.'),
       lessons: [
         'apiserver/label-selectors',
         'addons/overview',
@@ -114,6 +139,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Write an operator'),
+      summary: msg("Run a fair's websites with an operator that you wrote."),
       lessons: [
         'controllers/overview',
         'controllers/garbage-collection',
@@ -129,12 +155,14 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Run a database'),
+      summary: msg('Bring a ledger through lost claims and a dead node, with every row.'),
       lessons: ['controllers/volumes', 'controllers/statefulsets', 'kubelet/mounts'],
       exercises: ['controllers/pv-binder', 'controllers/statefulset'],
       goal: 'cellar',
     },
     {
       title: msg('milestone::Control who can do what'),
+      summary: msg('Get a bot from 401 to 403 to 200, and no further.'),
       lessons: [
         'apiserver/overview',
         'apiserver/authentication',
@@ -152,6 +180,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Package and ship an app'),
+      summary: msg("Ship version 2 with Helm, and prove that it's what is running."),
       lessons: [
         'kubelet/containers',
         'kubelet/images',
@@ -164,6 +193,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Decide where Pods run'),
+      summary: msg('Place Pods by their labels, taints and neighbors.'),
       lessons: [
         'scheduler/overview',
         'scheduler/node-affinity',
@@ -178,9 +208,11 @@ export const coursePath: CoursePath = {
         'scheduler/scheduling-cycle',
       ],
       goal: 'campsite',
+      checkpointMinutes: 20,
     },
     {
       title: msg('milestone::Survive losing a node'),
+      summary: msg("Fail over in 90 seconds, to a node that's ready for you."),
       lessons: [
         'kubelet/node-registration',
         'controllers/node-lifecycle',
@@ -198,6 +230,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Run batch and GPU jobs'),
+      summary: msg('Render a film on shared GPUs, and survive being preempted.'),
       lessons: [
         'controllers/jobs',
         'scheduler/preemption',
@@ -209,6 +242,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Handle heavy load'),
+      summary: msg('Scale up for a rush, without swamping the apiserver.'),
       lessons: [
         'addons/autoscaling',
         'proxy/nftables',
@@ -227,6 +261,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Coordinate through etcd'),
+      summary: msg('Hold a lock while etcd loses its leader.'),
       lessons: [
         'etcd/overview',
         'etcd/transactions',
@@ -241,6 +276,7 @@ export const coursePath: CoursePath = {
         'etcd/raft-log-replication',
       ],
       goal: 'drawbridge',
+      checkpointMinutes: 20,
     },
   ],
 };

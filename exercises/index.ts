@@ -9,7 +9,12 @@ export {
   secretFiles,
 } from './catalog.ts';
 export { firstOutageId, primerId, storyId } from './course-ids.ts';
-export { type CoursePath, coursePath, type MilestoneDefinition } from './course-path.ts';
+export {
+  type CoursePath,
+  coursePath,
+  formerGoals,
+  type MilestoneDefinition,
+} from './course-path.ts';
 export { isBuiltIn, toWarning, warnIfCustom } from './custom-content.ts';
 export type { ExerciseMetadata } from './exercise-metadata.ts';
 export { type Guide, guideSections, listExercisesWithGuide, readGuide } from './guide.ts';

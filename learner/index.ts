@@ -100,6 +100,7 @@ export {
   getFullPath,
   getRecommendedOrder,
   isDone,
+  isExercise,
   itemsOf,
   listCoreMilestones,
   listLaterMilestones,

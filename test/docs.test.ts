@@ -2,8 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { CommandUnknownOpts } from 'commander';
 import { marked, type Token } from 'marked';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { createProgram } from '../bin/program.ts';
+import { readCompleteChinese } from '../content/testing/complete-chinese.ts';
+import { coursePath } from '../exercises/course-path.ts';
+import { setMessages, t } from '../text/messages.ts';
 import { layerNames } from './import-rules.ts';
 import { belongsInPackage } from './support/package-files.ts';
 
@@ -165,4 +168,11 @@ it('detects dead links, dead paths and invalid commands', () => {
       '`npx course cluster gone` `npx course list --gone` `npx course list --json`',
     ),
   ).toHaveLength(2);
+});
+
+it.each(['README.md', 'README.zh-CN.md'])('%s lists the later milestones in order', (path) => {
+  if (path.includes('zh-CN')) setMessages(readCompleteChinese());
+  onTestFinished(() => setMessages(undefined));
+  const rows = coursePath.later.map(({ title, summary }) => `| ${t(title)} | ${t(summary)} |\n`);
+  expect(readFileSync(join(root, path), 'utf8')).toContain(`|---|---|\n${rows.join('')}\n`);
 });

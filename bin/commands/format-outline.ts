@@ -106,16 +106,17 @@ function formatPath(
   const lines = formatCompactRows(path, mark);
   return milestones.map((milestone) => [
     paint('strong', formatMilestoneTitle(milestone)),
+    ...(milestone.summary ? [milestone.summary] : []),
     ...milestone.items.map((item) => lines[path.indexOf(item)]!),
     formatCheckpointRow(milestone, progress, paint),
   ]);
 }
 
-/** Formats a row for each later milestone, with the exercise or the checkpoint that it has left. */
+/** Formats each later milestone, with the exercise or the checkpoint that it has left. */
 function formatChoices(outline: Outline, progress: Progress, paint: Paint): string[] {
   const milestones = listLaterMilestones(outline);
   const titleWidth = Math.max(...milestones.map(({ title }) => widthOf(title)));
-  const rows = milestones.map((milestone) => {
+  const rows = milestones.flatMap((milestone) => {
     const title = padToWidth(milestone.title, titleWidth);
     const exercise = milestone.items.find(
       (item) => item.kind === 'exercise' && !isDone(item, progress),
@@ -123,11 +124,15 @@ function formatChoices(outline: Outline, progress: Progress, paint: Paint): stri
     if (!exercise)
       return `${paint('good', '✓')} ${title}  ${formatQuizCommand(milestone, progress, paint)}`.trimEnd();
     const time = formatMinutes(milestoneMinutesLeft(milestone, progress));
-    return `· ${title}  ${padToWidth(time, 12)}  ${paint('quiet', exercise.id)}`;
+    return [
+      `· ${title}  ${padToWidth(time, 12)}  ${paint('quiet', exercise.id)}`,
+      `    ${milestone.summary}`,
+    ];
   });
   return [
-    paint('strong', t('Choose a milestone by opening its exercise: npx course open <exercise>')),
     ...rows,
+    // This comes last, because the rows fill a short terminal.
+    paint('strong', t('Choose a milestone by opening its exercise: npx course open <exercise>')),
   ];
 }
 

@@ -28,7 +28,9 @@ export function buildOutline(
       .map((definition) => ({
         id: definition.exercises.at(-1)!,
         title: t(definition.title),
+        summary: t(definition.summary),
         goal: definition.goal,
+        checkpointMinutes: definition.checkpointMinutes,
         items: listAssignedItems(course, definition),
       }))
       .filter(({ id }) => exercises.some((exercise) => exercise.id === id));

@@ -150,3 +150,22 @@ describe('a checkpoint', () => {
     }
   });
 });
+
+describe('a milestone that 0.10.0 closed with another goal', () => {
+  const database = { id: 'controllers/statefulset', goal: 'counting-house' };
+  const stored = { ...noProgress, goals: { cellar: { hints: 1, reachedAt: 5 } } };
+  const practiced = markGoalReached(noProgress, 'cellar', 9);
+  const share = (to: Progress, from: Progress) =>
+    mergeProgress(to, parseProgress(serializeSharedProgress(findNews(to, from)), '') as Progress);
+
+  it('stays finished if that version reached the goal, on every computer', () => {
+    const replayed = markGoalReached(stored, 'cellar', 9);
+    for (const progress of [stored, replayed, share(practiced, stored), share(stored, practiced)])
+      expect(getCheckpointStatus(database, progress)).toBe('finished');
+  });
+
+  it("isn't finished by playing that goal now, for example in a drill", () => {
+    for (const progress of [practiced, share(noProgress, practiced)])
+      expect(getCheckpointStatus(database, progress)).toBe('open');
+  });
+});

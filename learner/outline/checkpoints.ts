@@ -1,9 +1,11 @@
 // Each milestone ends with a checkpoint: a few questions from the lessons so far, then a goal that
 // runs the learner's code. It's derived from the progress, and never blocks anything.
+import { formerGoals } from '../../exercises/index.ts';
 import { t } from '../../text/messages.ts';
 import { exerciseProgress, withExercise } from '../progress/exercise-progress.ts';
 import {
   getOwn,
+  goalProgress,
   isReached,
   isRead,
   lessonProgress,
@@ -23,8 +25,8 @@ import {
 } from './outline.ts';
 
 /** About three minutes for the questions, and the rest for the goal. */
-export function getCheckpointMinutes({ heart }: Pick<Milestone, 'heart'>): number {
-  return heart ? 10 : 20;
+export function getCheckpointMinutes({ heart, checkpointMinutes }: Milestone): number {
+  return checkpointMinutes ?? (heart ? 10 : 30);
 }
 
 export const questionCount = 3;
@@ -45,9 +47,16 @@ export function getCheckpointStatus(
   { id, goal }: Pick<Milestone, 'id' | 'goal'>,
   progress: Progress,
 ): 'open' | 'started' | 'skipped' | 'finished' {
-  if (isReached({ name: goal }, progress)) return 'finished';
+  if (isTaskDone(goal, progress)) return 'finished';
   const { checkpoint, checkpointQuestions } = exerciseProgress(progress, id);
   return checkpoint ?? (checkpointQuestions ? 'started' : 'open');
+}
+
+function isTaskDone(goal: string, progress: Progress): boolean {
+  if (isReached({ name: goal }, progress)) return true;
+  const former = getOwn(formerGoals, goal);
+  if (!former) return false;
+  return isReached({ name: former }, progress) && !goalProgress(progress, former).isPractice;
 }
 
 /** Returns whether a checkpoint is neither finished nor skipped. */
@@ -87,7 +96,7 @@ export function findInterruptedCheckpoint(
   const milestone = outline.milestones.find((each) => each.id === id);
   if (!inCheckpoint || !milestone) return undefined;
   const hasQuestions = countQuestionsLeft(milestone, progress) > 0;
-  return hasQuestions || !isReached({ name: milestone.goal }, progress) ? milestone : undefined;
+  return hasQuestions || !isTaskDone(milestone.goal, progress) ? milestone : undefined;
 }
 
 /**

@@ -42,8 +42,11 @@ export interface Milestone {
   /** The id of its last exercise, which also identifies its checkpoint. */
   readonly id: string;
   readonly title: string;
+  /** What the learner can do by the end. A custom exercise's milestone has none. */
+  readonly summary?: string;
   /** The name of its checkpoint's goal. */
   readonly goal: string;
+  readonly checkpointMinutes?: number | undefined;
   /** Whether it's on the core path. */
   readonly heart: boolean;
   readonly items: readonly OutlineItem[];

@@ -117,7 +117,10 @@ function mergeExercise(ours: ExerciseProgress, theirs: ExerciseProgress): Exerci
 
 /** Hints aren't merged, because they start over with each attempt on a computer's own cluster. */
 function mergeGoal(ours: GoalProgress, theirs: GoalProgress): GoalProgress {
-  return { ...ours, ...pickEarlier('reachedAt', ours, theirs) };
+  const { isPractice: _, ...rest } = ours;
+  const reached = [ours, theirs].filter(({ reachedAt }) => reachedAt !== undefined);
+  const isPractice = reached.length > 0 && reached.every((each) => each.isPractice);
+  return { ...rest, ...pickEarlier('reachedAt', ours, theirs), ...(isPractice && { isPractice }) };
 }
 
 function pickEarlier<Key extends string>(

@@ -47,6 +47,7 @@ const ExerciseSchema = v.looseObject({
 
 const GoalSchema = v.looseObject({
   reachedAt: v.exactOptional(v.number()),
+  isPractice: v.exactOptional(v.boolean()),
   hints: v.optional(count, 0),
 });
 

@@ -1,4 +1,4 @@
-import { primerId } from '../../exercises/index.ts';
+import { formerGoals, primerId } from '../../exercises/index.ts';
 
 /** A scroll position: the block at the top of the screen, and the line within it. */
 export interface Position {
@@ -78,6 +78,8 @@ export interface ExerciseProgress {
 
 /** Progress on a goal, a puzzle to solve with kubectl on the live cluster. */
 export interface GoalProgress {
+  /** Set if it was first reached after it had stopped being a checkpoint's task. */
+  readonly isPractice?: boolean;
   /** When the goal was first reached, if it has been. */
   readonly reachedAt?: number;
   /** The number of hints revealed. */
@@ -181,7 +183,9 @@ export function isReached({ name }: { readonly name: string }, progress: Progres
 
 /** Marks a goal as reached. Only the first call has an effect. */
 export function markGoalReached(progress: Progress, name: string, now: number): Progress {
-  return isReached({ name }, progress) ? progress : withGoal(progress, name, { reachedAt: now });
+  if (isReached({ name }, progress)) return progress;
+  const isPractice = Object.values(formerGoals).includes(name);
+  return withGoal(progress, name, { reachedAt: now, ...(isPractice && { isPractice }) });
 }
 
 /** Sets the number of hints revealed for a goal. */

@@ -24,7 +24,7 @@ export const checkpointWords = {
           { title, file: `${id}.ts` },
         )
       : t(
-          'The goal “{title}” takes about a quarter of an hour. Its cluster runs your own files, provided that they pass. At the end, you see what your code decided.',
+          'The goal “{title}” takes up to half an hour. Its cluster runs your own files, provided that they pass. At the end, you see what your code decided.',
           { title },
         ),
   skipped: () => t('task skipped'),

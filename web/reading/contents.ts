@@ -49,9 +49,9 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
 
 /** Renders a milestone, collapsed unless it's on the core path. `show-progress.ts` fills in its progress bar and count. */
 function milestoneMarkup(milestone: Milestone, words: SiteMessages, link: Link): Markup {
-  const { number, title, heart, items } = milestone;
+  const { number, title, summary, heart, items } = milestone;
   const time = formatDuration(milestoneMinutesLeft(milestone, noProgress));
-  const heading = markup`<h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span>`;
+  const heading = markup`<h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span>${summary && markup`<span class="milestone-summary">${summary}</span>`}`;
   const steps = markup`<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}</div>`;
   return heart
     ? markup`<li value="${number}"><div class="milestone">${heading}</div>${steps}</li>`

@@ -12,13 +12,15 @@ import { checkpointAddress, milestonesAddress } from '../frame/addresses.ts';
 import { itemAddress } from './item-address.ts';
 
 /** A milestone whose items are indexes into the list of links. */
-type SerializedMilestone = Omit<Milestone, 'items'> & { readonly items: readonly number[] };
+type SerializedMilestone = Omit<Milestone, 'items' | 'summary'> & {
+  readonly items: readonly number[];
+};
 
 export function serializeMilestones(outline: Outline): string {
   const all = itemsOf(outline);
   return JSON.stringify(
     outline.milestones.map(
-      (each): SerializedMilestone => ({
+      ({ summary: _, ...each }): SerializedMilestone => ({
         ...each,
         items: each.items.map((item) => all.indexOf(item)),
       }),

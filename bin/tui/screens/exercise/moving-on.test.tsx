@@ -54,7 +54,7 @@ it.each(['en', 'zh-CN'])(
     activateLanguage(language);
     onTestFinished(() => void activateLanguage('en'));
     const frame = await passAndWatch('etcd/lease');
-    expect(frame).toMatch(/cluster shell.*\$ etcdctl watch.*npx course cluster up/s);
+    expect(frame).toMatch(/cluster shell.*\$ etcdctl watch.*npx course cluster shell/s);
   },
 );
 

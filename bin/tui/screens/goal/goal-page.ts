@@ -25,6 +25,9 @@ import { objectRows } from '../cluster/panes/object-rows.ts';
 import { currentStage, type GoalState, goalAfter, revealedHints } from './goal-state.ts';
 import { messages } from './wording.ts';
 
+/** With room for fewer rows than this, a count says more than a few of the Pods would. */
+const minPodRows = 3;
+
 /** A page of scrollable text, and the lines that stay below it. */
 interface GoalPage extends Page {
   readonly pinned: readonly Line[];
@@ -134,11 +137,16 @@ function podLines(
   context: ScreenContext,
   maxRows: number,
 ): Line[] | null {
-  if (status !== 'playing' || !view || maxRows < 1 || context.reducedMotion) return null;
+  if (status !== 'playing' || !view || context.reducedMotion) return null;
   const { columns } = context.size;
   const objects = view.objects.toSorted((a, b) => Number(a.isWell) - Number(b.isWell));
   const rows = objectRows({ ...view, objects }, { resource: 'pods', namespace: goal.name });
   if (rows.length === 0) return null;
+  if (maxRows < Math.min(rows.length, minPodRows)) {
+    const pods = objects.filter((each) => each.resource === 'pods' && each.namespace === goal.name);
+    const title = messages.podCount(pods.filter(({ isWell }) => isWell).length, pods.length);
+    return [ruleLine(title, t(messages.seePods), columns, false)];
+  }
   const shown = rows.slice(0, maxRows);
   const note = rows.length > shown.length ? messages.morePods(rows.length - shown.length) : '';
   const lines = shown.map((row) => row.draw(columns - 2));

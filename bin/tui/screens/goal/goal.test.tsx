@@ -59,11 +59,11 @@ it('shows one stage at a time, each with its own hints', async () => {
 
 it("stops a reached goal's throwaway cluster when its screen closes, but not before", async () => {
   await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, throwaway: true }))));
-  await app.pressSlowly('enter', 'escape', 'enter');
+  await app.pressSlowly('enter', 'esc', 'enter');
   await runCheck(undefined);
-  await app.pressSlowly('L', 'escape');
+  await app.pressSlowly('L', 'esc');
   expect(app.ports.calls).not.toContain('release mill');
-  await app.pressSlowly('escape');
+  await app.pressSlowly('esc');
   expect(app.ports.calls).toContain('release mill');
 });
 
@@ -102,7 +102,7 @@ it("gives a long task the Pods' rows", async () => {
   await openGoal({ cluster, ...withGoals([{ ...content.goals()[0]!, name: 'default', task }]) });
   await app.pressSlowly('enter');
   while (cluster.advance());
-  expect(await app.lastFrame()).toMatch(/The end.*Not yet/s);
+  expect(await app.lastFrame()).toMatch(/The end.*Pods: \d of \d healthy.*Not yet/s);
 });
 
 it('scrolls a status that is too tall to pin, along with the task', async () => {

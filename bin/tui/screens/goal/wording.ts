@@ -42,6 +42,8 @@ export const messages = {
       : t("You've reached every goal."),
   continueCourse: msg('Press `Enter` to continue the course.'),
   pods: msg('Pods'),
+  podCount: (well: number, total: number) => t('Pods: {well} of {total} healthy', { well, total }),
+  seePods: msg('press K to see them'),
   morePods: (count: number) => t('{count} more (press K to see all)', { count }),
   moreBelow: msg('↓ More below'),
   stillSetUp: msg('The goal is still set up. To remove it, open it and press x.'),

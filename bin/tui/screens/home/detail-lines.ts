@@ -7,6 +7,7 @@ import {
   formatEarnedPoints,
   formatMinutes,
   getCheckpointMinutes,
+  isExercise,
   isPassing,
   minutesLeft,
   nextItem,
@@ -51,8 +52,15 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
-  if (item.kind === 'checkpoint' || item.kind === 'milestone')
-    return [...head, ...wrapLine([span(summaryOf(item, context))], width)];
+  if (item.kind === 'checkpoint' || item.kind === 'milestone') {
+    const exercises = item.kind === 'milestone' ? item.milestone.items.filter(isExercise) : [];
+    return [
+      ...head,
+      ...wrapLine([span(summaryOf(item, context))], width),
+      ...(exercises.length > 0 ? [[]] : []),
+      ...exercises.flatMap((each) => wrapLine([span(`· ${titleOf(each)}`, 'muted')], width)),
+    ];
+  }
   const componentProgress = componentProgressLines(item, context, width);
   if (item.kind === 'lesson')
     return [...head, ...wrapLine([span(item.lesson.summary)], width), ...componentProgress];
@@ -96,11 +104,7 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
 function summaryOf(item: Entry, context: ScreenContext): string {
   if (item.kind === 'goal') return t(goalMessages.onMap);
   if (item.kind === 'checkpoint') return checkpointWords.about();
-  if (item.kind === 'milestone')
-    return item.milestone.items
-      .filter(({ kind }) => kind === 'exercise')
-      .map(titleOf)
-      .join(' · ');
+  if (item.kind === 'milestone') return item.milestone.summary ?? '';
   return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
 }
 
@@ -130,7 +134,9 @@ export function pendingCompletionTitle({
 function formatMetadata(item: Entry, { progress }: ScreenContext): string {
   if (item.kind === 'goal') return formatGoalSummary(item.goal, progress);
   if (item.kind === 'checkpoint')
-    return t('optional, about {minutes} minutes', { minutes: getCheckpointMinutes(item) });
+    return t('optional, about {minutes} minutes', {
+      minutes: getCheckpointMinutes(item.milestone),
+    });
   if (item.kind === 'milestone') return t('milestone {number}', { number: item.milestone.number });
   if (item.kind === 'lesson')
     return t('lesson, {minutes} minutes', { minutes: item.lesson.minutes });

@@ -205,7 +205,7 @@ function noteOf(entry: Entry, { context, width }: RowOptions): string {
       status === 'started' || nextMilestone(context.outline, context.progress)?.id === entry.id;
     const tools = isNear && listMissingTools(entry.milestone, context);
     if (tools) return t('needs {tools}: npx course doctor', { tools });
-    return width >= wideListWidth ? formatMinutes(getCheckpointMinutes(entry)) : '';
+    return width >= wideListWidth ? formatMinutes(getCheckpointMinutes(entry.milestone)) : '';
   }
   if (entry.kind === 'milestone') {
     if (entryStatus(entry, context) === 'done') return t('milestone::✓ reached');

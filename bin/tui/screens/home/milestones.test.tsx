@@ -101,6 +101,18 @@ it("says beforehand that a task can't run here, and lets the learner go on", asy
   expect(await app.lastFrame()).toContain('▸ ○ Roll out');
 });
 
+it.each([']', 'esc'])(
+  '%s leaves a task without leaving its throwaway cluster running',
+  async (key) => {
+    await launch(itemsFor('campsite').reduce(finish, pastCore));
+    await app.pressSlowly('1', 'enter', '1', 'enter', '1', 'enter', 'enter', 'L', 'esc');
+    expect(app.ports.calls).toContain('set up campsite');
+    expect(app.ports.calls).not.toContain('release campsite');
+    await app.pressSlowly(key);
+    expect(app.ports.calls).toContain('release campsite');
+  },
+);
+
 it("shows the whole of the learner's milestone on the map", async () => {
   await launch(itemsFor('cellar').slice(0, 1).reduce(finish, pastCore));
   app.press('esc');

@@ -24,7 +24,7 @@ export const messages = {
       passMessage: msg('This part of your cluster works.'),
       description: isWindows
         ? msg('To run the commands with your file, you need WSL.')
-        : msg('The commands use your file. First, run: npx course cluster up'),
+        : msg('The commands use your file. Run them in: npx course cluster shell'),
     },
     none: {
       passMessage: msg("Your code works. The live cluster doesn't use this file."),
