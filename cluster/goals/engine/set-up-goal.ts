@@ -90,7 +90,14 @@ function withAbortSignal(
     signal.throwIfAborted();
     return connection.request(request);
   };
-  return { ...connection, request: send };
+  return {
+    ...connection,
+    request: send,
+    // Starting a throwaway cluster changes the store, so a copy would be out of date.
+    get stageStore() {
+      return connection.stageStore;
+    },
+  };
 }
 
 async function buildGoal(
