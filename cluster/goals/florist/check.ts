@@ -1,108 +1,75 @@
-import type { Stored } from 'course/kit';
+import { websiteDefinition, websiteResource } from 'course/kit';
 import { parse } from 'yaml';
-import type { Call } from '#scene';
 import { t } from '../../../text/messages.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
-import type { Decisions } from '../engine/decisions.ts';
-import { listResources } from '../engine/dynamic-objects.ts';
-import type { GoalRules } from '../engine/goal.ts';
-import type { GoalCluster } from '../engine/goal-cluster.ts';
+import type { StageRules } from '../engine/goal.ts';
+import { type GoalCluster, pollsPerSecond } from '../engine/goal-cluster.ts';
+import { waitUntilPasses } from '../engine/outage/polling.ts';
 import { suggestRestart } from '../engine/suggest-restart.ts';
+import { campaignStage } from './campaign.ts';
+import { createObject, findObject, type ObjectName, survives } from './ownership.ts';
+import { checkOnline, checkReady, findWebsite, listChildren, website } from './websites.ts';
 
-export const stallsUrl = '/apis/florist.example/v1/namespaces/florist/stalls';
-const stallNames = ['roses', 'tulips'];
-const password = btoa('forget-me-not');
-/** The owner's uid in objects.yaml. The learner may have edited the cluster's copy. */
-const staleUid = '5d1c7e0a-83b4-4f6e-9a27-c40e6b19f352';
+export { restoreDecisions as decisions } from './decisions.ts';
+export const laterStages: readonly StageRules[] = [campaignStage];
+
+const downtown: ObjectName = { apiVersion: 'florist.example/v1', kind: 'Shop', name: 'downtown' };
+const siteNames = ['roses', 'tulips'];
+/** As in the backup in objects.yaml. The learner may have edited the cluster's copy. */
+const rosesPage = 'A dozen red roses';
 
 /** Restores the backup once, so that the garbage collector's first verdict is recorded. */
-export const prepare: GoalRules['prepare'] = async (cluster) => {
-  for (const name of stallNames) {
-    const body = { apiVersion: 'florist.example/v1', kind: 'Stall', metadata: { name } };
-    // A new kind takes a moment to be served.
-    const create = async (): Promise<boolean> =>
-      Boolean(await cluster.request({ method: 'POST', url: stallsUrl, body }));
-    if (!(await cluster.waitFor(create)))
-      throw new Error(t('{url} is missing', { url: stallsUrl }));
-  }
+export const prepare: StageRules['prepare'] = async (cluster) => {
+  const url = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+  await cluster.request({ method: 'POST', url, body: websiteDefinition });
+  await createObject(cluster, downtown);
+  const spec = { html: 'Tulips from Amsterdam', image: 'nginx:1.72' };
+  await createObject(cluster, { ...website('tulips'), owners: [downtown], spec });
   const backup = await cluster.get('configmaps', 'backup');
-  await cluster.create('secrets', parse(backup!.data!.secret!));
-  await cluster.waitFor(async () => !(await cluster.get('secrets', 'supplier')));
+  const body = parse(backup!.data!.roses!);
+  await cluster.request({
+    method: 'POST',
+    url: resourceUrl(websiteResource, cluster.namespace),
+    body,
+  });
+  await cluster.waitFor(async () => !(await findWebsite(cluster, 'roses')));
 };
 
-/** The Secret must outlive either Stall, but not both. */
-export const check: GoalRules['check'] = async (cluster) => {
-  const stalls = (await cluster.listAt(stallsUrl))
-    .map(({ metadata }) => metadata)
-    .filter(({ name }) => stallNames.includes(name));
-  if (stalls.length < stallNames.length)
-    return suggestRestart(cluster, t('One of the Stalls is gone.'));
-  const secret = await cluster.get('secrets', 'supplier');
-  if (!secret) return t('There is no Secret `supplier`.');
-  if (!(await survives(cluster, secret, []))) return t('The Secret `supplier` is being deleted.');
-  if (secret.data?.password !== password)
-    return t("The Secret doesn't have the backup's password.");
-  for (const { name, uid } of stalls)
-    if (!(await survives(cluster, secret, [uid])))
-      return t('Deleting only the Stall `{name}` would delete the Secret too.', { name });
-  const uids = stalls.map(({ uid }) => uid);
-  if (secret.metadata.finalizers?.length || (await survives(cluster, secret, uids)))
-    return t("The Secret stays, but it isn't set up to go away with the last Stall.");
-  // Let the garbage collector see the Secret before the recording ends.
-  await cluster.connection.pause();
-  return undefined;
+export const check: StageRules['check'] = async (cluster) => {
+  const shop = await findObject(cluster, downtown);
+  if (!shop) return suggestRestart(cluster, t('The Shop `downtown` is gone.'));
+  const problems = siteNames.map((name) => checkSite(cluster, name, shop.metadata.uid));
+  return (await Promise.all(problems)).find(Boolean);
 };
 
-export const decisions: Decisions<Call<[uid: string]>> = {
-  exercise: 'controllers/garbage-collector',
-  listens: ['GarbageCollector.sync'],
-  // A call that writes nothing mentions only a uid.
-  about: '',
-  async summarize(calls, cluster) {
-    const secret = await cluster.get('secrets', 'supplier');
-    const roses = await cluster.request<Stored>({ method: 'GET', url: `${stallsUrl}/roses` });
-    const deleted = calls.find(({ wrote }) =>
-      wrote.some(({ verb, key }) => verb === 'delete' && key === 'florist/supplier'),
-    );
-    const kept = calls.findLast(({ args: [uid] }) => uid === secret?.metadata.uid);
-    return [
-      deleted && {
-        asked: `sync("${deleted.args[0]}")`,
-        answered: t('deletes the Secret supplier'),
-        meaning: t(
-          "The argument is the Secret's own uid. The backup gave its owner's uid as `{staleUid}`, but `roses` now has `{uid}`. Your `ownerState` reported the owner as absent, so your `#judge` deleted the Secret.",
-          { staleUid, uid: roses!.metadata.uid },
-        ),
-      },
-      kept && {
-        asked: `sync("${kept.args[0]}")`,
-        answered: t('keeps the Secret supplier'),
-        meaning: t(
-          'The Secret that you restored got a new uid of its own. This time, your `ownerState` found an owner whose uid matched the reference.',
-        ),
-      },
-    ];
-  },
-};
-
-/** Predicts whether the garbage collector would keep an object once these uids are deleted. */
-async function survives(
+async function checkSite(
   cluster: GoalCluster,
-  { metadata }: Stored,
-  deleted: readonly string[],
-  visited: readonly string[] = [],
-): Promise<boolean> {
-  if (metadata.deletionTimestamp || deleted.includes(metadata.uid)) return false;
-  if (!metadata.ownerReferences?.length || visited.includes(metadata.uid)) return true;
-  const resources = await listResources(cluster);
-  for (const { apiVersion, kind, name, uid } of metadata.ownerReferences) {
-    const resource = resources.find((each) => each.apiVersion === apiVersion && each.kind === kind);
-    // An owner of an unknown kind can't be looked up, so it never counts as gone.
-    if (!resource) return true;
-    const url = resourceUrl(resource, cluster.namespace, encodeURIComponent(name));
-    const owner = await cluster.request<Stored>({ method: 'GET', url });
-    if (owner?.metadata.uid !== uid) continue;
-    if (await survives(cluster, owner, deleted, [...visited, metadata.uid])) return true;
-  }
-  return false;
+  name: string,
+  shopUid: string,
+): Promise<string | undefined> {
+  const site = await findWebsite(cluster, name);
+  if (!site) return t('There is no Website `{name}`.', { name });
+  if (!(await survives(cluster, site)))
+    return t('The Website `{name}` is being deleted.', { name });
+  if (await survives(cluster, site, [shopUid]))
+    return t("The Website `{name}` wouldn't go away with the Shop.", { name });
+  if (name === 'roses' && site.spec.html.trim() !== rosesPage)
+    return t("The Website `roses` doesn't have the backup's page.");
+  return checkReady(cluster, name);
 }
+
+/** A fix that was made to a child disappears with it, so only the Websites' specs count. */
+export const trial: StageRules['trial'] = async (cluster, report) => {
+  for (const name of siteNames) {
+    for (const { url } of await listChildren(cluster, name)) {
+      await cluster.request({ method: 'DELETE', url });
+    }
+  }
+  const findProblem = async (): Promise<string | undefined> => {
+    const problems = await Promise.all(siteNames.map((name) => checkOnline(cluster, name)));
+    const problem = problems.find(Boolean);
+    if (problem) report(t('The children were deleted. {problem}', { problem }));
+    return problem;
+  };
+  return waitUntilPasses(cluster, findProblem, 60 * pollsPerSecond);
+};

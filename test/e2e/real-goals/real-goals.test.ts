@@ -26,7 +26,6 @@ const names = [
   // The later milestones
   'cellar',
   'tea-room',
-  'florist',
   'cloakroom',
   'toy-shop',
   'campsite',
