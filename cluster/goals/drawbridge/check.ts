@@ -2,6 +2,7 @@ import {
   conditionHolds,
   deepEqual,
   type KeyValue,
+  prefixEnd,
   type RequestOp,
   type TxnRequest,
 } from 'course/kit';
@@ -16,23 +17,56 @@ export { decisions } from './decisions.ts';
 
 const key = 'bridge';
 const maxTtl = 60;
+const memberIds = [1, 2, 3];
 
 export const prepare: GoalRules['prepare'] = (cluster) => saveGoalState(cluster, null);
 
-/** Follows a lock through its life. After a mistake, the learner can simply take it again. */
 export const check: GoalRules['check'] = async (cluster) => {
-  if ((await cluster.etcd({ call: 'status' })).length < 2)
-    return t('etcd has lost its quorum. Start a member again: `npx course cluster start etcd N`');
+  const running = (await cluster.etcd({ call: 'status' })).map(({ id }) => id);
+  const member = memberIds.find((id) => !running.includes(id));
+  if (running.length < 2)
+    return t(
+      'etcd has lost its quorum, because it needs two of its three members. Start one again: `npx course cluster start etcd {member}`',
+      { member: member! },
+    );
+  const problem = await followLock(cluster);
+  if (!problem || !member) return problem;
+  if ((await readGoalState<Claim | null>(cluster))?.stage === 'survived') return problem;
+  return t(
+    '{problem} Member {member} is stopped, so stopping the leader now would cost etcd its quorum. First, run `npx course cluster start etcd {member}`.',
+    { problem, member },
+  );
+};
+
+/** Follows a lock through its life. After a mistake, the learner can simply take it again. */
+async function followLock(cluster: GoalCluster): Promise<string | undefined> {
   const claim = await readGoalState<Claim | null>(cluster);
   const [lock] = (await cluster.etcd({ call: 'range', key })).kvs;
   const audit = await cluster.queryComponent<AuditEntry[]>({ to: 'etcd', about: 'audit' });
-  if (!lock) return claim ? checkExpired(cluster, claim, audit) : t('Nobody holds the lock.');
+  if (!lock) {
+    const problem = claim
+      ? await checkExpired(cluster, claim, audit)
+      : t("Nobody holds the lock, because the key `bridge` doesn't exist.");
+    return problem && ((await describeEtcdctlLock(cluster)) ?? problem);
+  }
   const current = claim?.createRevision === lock.createRevision ? claim : readClaim(lock, audit);
   const problem = typeof current === 'string' ? current : await checkLease(cluster, lock);
   if (!problem) return followClaim(cluster, { ...(current as Claim), lease: lock.lease }, claim);
   if (claim) await saveGoalState(cluster, null);
   return t('{problem} Run `etcdctl del bridge`, and take the lock again.', { problem });
-};
+}
+
+/** `etcdctl lock bridge` is a sound lock, but each of its clients creates a key of its own. */
+async function describeEtcdctlLock(cluster: GoalCluster): Promise<string | undefined> {
+  const prefix = `${key}/`;
+  const options = { rangeEnd: prefixEnd(prefix) };
+  const [held] = (await cluster.etcd({ call: 'range', key: prefix, options })).kvs;
+  if (!held) return undefined;
+  return t(
+    '`etcdctl lock` holds a different lock, under the key `{key}`. The drawbridge only looks at `bridge` itself, so create that key with your own request.',
+    { key: held.key },
+  );
+}
 
 /** Returns the claim to a new lock, or what was wrong with the request that took it. */
 function readClaim(lock: KeyValue, audit: readonly AuditEntry[]): Claim | string {
@@ -84,7 +118,8 @@ async function followClaim(
     );
   return members.length < 3
     ? t(
-        'You hold the lock, but the leader is still running. Start the stopped member before you stop the leader: `npx course cluster start etcd N`',
+        "You hold the lock, but the leader is still running: it's member {leader}. Stopping a follower doesn't count.",
+        { leader },
       )
     : t("✓ You hold the lock. Keep it while you stop etcd's leader.");
 }

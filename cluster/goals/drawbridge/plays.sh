@@ -1,8 +1,10 @@
 grant() { lease=$(etcdctl lease grant "$1" | cut -d ' ' -f 2); put="put bridge me --lease=$lease"; }
 txn() { printf '%s\n\n' "$@" | etcdctl txn; }
-# Stops the leader with `true`, or a follower with `false`.
-stop() { course cluster stop etcd "$(etcdctl endpoint status | awk -F ', ' -v is="$1" '$5 == is { print $2; exit }')"; }
-confirm() { course cluster goal drawbridge --check 2>&1 | grep 'has survived'; }
+# The columns differ between versions of etcdctl, but only the leader's line contains `true`.
+member() { etcdctl endpoint status | grep "$@" true | head -n 1 | cut -d , -f 2 | tr -d ' '; }
+stop_leader() { course cluster stop etcd "$(member)"; }
+stop_follower() { follower=$(member -v); course cluster stop etcd "$follower"; }
+says() { course cluster goal drawbridge --check 2>&1 | tr -s ' \n' ' ' | grep "$1"; }
 free='create("bridge") = "0"'
 
 # reaches: keep a short lease alive through the election
@@ -10,7 +12,7 @@ grant 15
 etcdctl lease keep-alive "$lease" > /dev/null 2>&1 &
 trap "kill $!" EXIT
 txn "$free" "$put" 'get bridge'
-stop true
+stop_leader
 sleep 20
 
 # reaches: take it in the else branch, after a first attempt with a put
@@ -18,7 +20,28 @@ etcdctl put bridge me
 etcdctl del bridge
 grant 40
 txn 'mod("bridge") > "0"' 'get bridge' "$put"
-stop true
+stop_leader
+
+# reaches: stop a follower at every step, and start it again
+stop_follower
+says "Nobody holds the lock.* Member $follower is stopped"
+grant 20
+etcdctl lease keep-alive "$lease" > /dev/null 2>&1 &
+trap "kill $!" EXIT
+txn "$free" "$put" 'get bridge'
+says "Stopping a follower doesn't count.* start etcd $follower"
+stop_leader
+says 'lost its quorum'
+course cluster start etcd "$follower"
+says 'has survived'
+
+# misses: etcdctl lock, which uses another key
+# says: `etcdctl lock` holds a different lock
+mkfifo held
+etcdctl lock bridge > held &
+read -r < held
+# Unlike other signals, this one leaves the lock in place until its lease expires.
+kill -KILL $!
 
 # misses: look first, then put
 # says: saw no condition
@@ -41,24 +64,27 @@ etcdctl $put
 grant 600
 txn "$free" "$put" 'get bridge'
 
-# misses: stop a follower
-# says: the leader is still running
+# misses: stop a follower, and then lose the lock
+# says: is stopped, so stopping the leader now would cost etcd its quorum
 grant 60
 txn "$free" "$put" 'get bridge'
-stop false
+stop_follower
+says 'the leader is still running'
+etcdctl del bridge
+says 'The lock was gone'
 
 # misses: revoke the lease
 # says: You released the lock
 grant 60
 txn "$free" "$put" 'get bridge'
-stop true
-confirm
+stop_leader
+says 'has survived'
 etcdctl lease revoke "$lease"
 
 # misses: delete the key
 # says: You released the lock
 grant 60
 txn "$free" "$put" 'get bridge'
-stop true
-confirm
+stop_leader
+says 'has survived'
 etcdctl del bridge
