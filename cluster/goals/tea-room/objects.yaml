@@ -1,24 +1,22 @@
 apiVersion: v1
-kind: ResourceQuota
-metadata: { name: tables }
+kind: Service
+metadata: { name: tea }
 spec:
-  hard: { pods: "3" }
+  selector: { app: tea }
+  ports: [{ port: 80, targetPort: 8080 }]
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: tea }
 spec:
-  replicas: 3
+  replicas: 2
   strategy:
-    rollingUpdate: { maxSurge: 33%, maxUnavailable: 33% }
+    rollingUpdate: { maxSurge: 100%, maxUnavailable: 100% }
   selector: { matchLabels: { app: tea } }
   template:
     metadata: { labels: { app: tea } }
     spec:
-      # A terminating Pod counts toward the quota, which would add a back-off to every step.
-      terminationGracePeriodSeconds: 0
       containers:
         - name: tea
-          image: web:1
+          image: course-tea:1
           ports: [{ containerPort: 8080 }]
-          readinessProbe: { httpGet: { port: 8080 }, initialDelaySeconds: 3, periodSeconds: 1 }

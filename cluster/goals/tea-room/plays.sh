@@ -1,66 +1,63 @@
+server() { kubectl patch deployment tea -p "spec: {template: {spec: {containers: [{name: tea, $1}]}}}"; }
 limits() { kubectl patch deployment tea -p "spec: {strategy: {rollingUpdate: {$1}}}"; }
-quota() { kubectl patch quota tables -p "spec: {hard: {pods: '$1'}}"; }
-retry() { kubectl annotate replicasets --all "retry=$RANDOM" --overwrite; }
-finish() { until kubectl rollout status deployment tea --timeout=3s; do retry; done; }
+probe() { server "readinessProbe: {\$patch: replace, periodSeconds: 1, $1}"; }
+pre_stop() { server "lifecycle: {preStop: {\$patch: replace, $1}}"; }
+healthz='httpGet: {path: /healthz, port: 8080}'
+pot='httpGet: {path: /pot, port: 8080}'
 
-# reaches: no surge, and one Pod unavailable
-limits 'maxSurge: 0, maxUnavailable: 1'
-finish
+# reaches: a probe and a hook, and then a probe that orders a pot
+kubectl patch deployment tea -p '
+spec:
+  strategy: {rollingUpdate: {maxUnavailable: 0}}
+  template:
+    spec:
+      containers:
+      - name: tea
+        readinessProbe:
+          httpGet: {path: /healthz, port: 8080}
+          periodSeconds: 1
+        lifecycle: {preStop: {sleep: {seconds: 6}}}'
+# then passes
+kubectl patch deployment tea -p '
+spec:
+  strategy: {rollingUpdate: {maxUnavailable: 0}}
+  template:
+    spec:
+      containers:
+      - name: tea
+        readinessProbe:
+          $patch: replace
+          httpGet: {path: /pot, port: 8080}
+          periodSeconds: 1
+          timeoutSeconds: 6'
 
-# reaches: a percentage that rounds down to one Pod
-limits 'maxUnavailable: 34%'
-finish
-
-# reaches: two limits that work out to 0, and a restart that skips the back-off
-limits 'maxSurge: 0'
-kubectl rollout restart deployment tea
-finish
-
-# reaches: roll back, and release again with other limits
+# reaches: half of each fix, and a strategy whose next rollout stalls
+limits 'maxUnavailable: 0'
+pre_stop 'sleep: {seconds: 6}'
+probe 'tcpSocket: {port: 8080}'
+# then says: /cup: HTTP 503
+server 'lifecycle: null'
+probe "$healthz"
+# then says: /pot: no response
+pre_stop 'sleep: {seconds: 6}'
+kubectl rollout status deployment tea
+kubectl patch deployment tea -p 'spec: {minReadySeconds: 300}'
+# then says: made no progress
+kubectl patch deployment tea -p 'spec: {minReadySeconds: 0}'
 kubectl rollout undo deployment tea
-limits 'maxSurge: 0%, maxUnavailable: 50%'
-kubectl set image deployment tea tea=web:2
-finish
+# then passes
+probe 'httpGet: {path: /cup, port: 8080}'
+# then says: /pot: HTTP 500
+kubectl set image deployment tea tea=course-tea:friday
+# then says: set to the broken release
+kubectl set image deployment tea tea=course-tea:1
+probe "$pot, timeoutSeconds: 6"
 
-# misses: delete the quota
-# says: was changed or deleted
-kubectl delete quota tables
-
-# misses: raise the quota until the rollout is over
-# says: would stall again
-quota 4
-finish
-quota 3
-
-# misses: Recreate, and then the right limits
-# says: More than one Pod was unavailable
-kubectl patch deployment tea -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
-finish
-kubectl patch deployment tea -p 'spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1}}}'
-
-# misses: leave a limit of two Pods for the next rollout
-# says: fewer than two Pods
-kubectl rollout pause deployment tea
-limits 'maxUnavailable: 67%'
-
-# misses: scale down to make room
-# says: would stall again
-kubectl scale deployment tea --replicas=2
-finish
-kubectl scale deployment tea --replicas=3
-finish
-
-# misses: delete the old Pods along with their ReplicaSet
-# says: More than one Pod was unavailable
-kubectl delete replicasets --all --cascade=foreground
+# reaches: terminating Pods that cover the warm-up, and then a startup probe that runs a command
+pre_stop 'exec: {command: [sleep, "20"]}'
+probe 'tcpSocket: {port: 8080}, initialDelaySeconds: 7'
+# then passes
+server 'readinessProbe: null, startupProbe: {exec: {command: [curl, -f, "http://localhost:8080/pot"]}, periodSeconds: 2, timeoutSeconds: 8, failureThreshold: 30}'
+# then says: without a single available Pod
 limits 'maxUnavailable: 1'
-finish
-
-# misses: roll back
-# says: 0 of 3 Pods
-kubectl rollout undo deployment tea
-limits 'maxUnavailable: 1'
-
-# misses: delete an old Pod by hand
-# says: of 3 Pods are on
-kubectl delete "$(kubectl get pods -o name | head -n 1)"
+pre_stop 'sleep: {seconds: 6}'

@@ -71,6 +71,16 @@ export const demoImages: readonly Image[] = [
     scripts: { podcli },
   },
   {
+    names: ['course-tea'],
+    // The server of the `tea-room` goal. The tag `friday` is its broken release.
+    runs: { site: 'tea', ports: [8080] },
+  },
+  {
+    names: ['course-guests'],
+    // Orders from the Service `tea` ten times a second, and counts the orders that are lost.
+    runs: { site: 'teaGuests', ports: [8080] },
+  },
+  {
     names: ['hello-kubernetes'],
     runs: {
       site: 'pages',

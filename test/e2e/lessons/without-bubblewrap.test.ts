@@ -26,9 +26,10 @@ const kubectl = (await findClients(newest))?.kubectl ?? '';
 const hasTools = kubectl !== '' && Boolean(findOnPath('curl'));
 if (!hasTools) reportSkipped('a cluster without bubblewrap, because kubectl or curl is missing');
 
-/** A throwaway goal would break the cluster for later goals, and build goals have no plays.ts. */
+// A throwaway goal would break the cluster for later goals. Build goals and goals with stages have
+// no plays.ts.
 const goals = readGoals(courseRoot).filter(
-  ({ kind, throwaway }) => kind === 'repair' && !throwaway,
+  ({ kind, throwaway, laterStages }) => kind === 'repair' && !throwaway && !laterStages,
 );
 /**
  * These goals cover what depends on the host: images, logs, Services, DNS, volumes, probes, Ingress,

@@ -21,6 +21,7 @@ import {
   hostnameSite,
   hpaExampleSite,
 } from './small-sites.ts';
+import { createGuestsSite, teaSite } from './tea-room-sites.ts';
 
 /** The options that a built-in web server receives on its command line. */
 export interface WebOptions extends Omit<ServeOptions, 'identity' | 'log'> {
@@ -53,6 +54,8 @@ const sites = {
   ordersDb: createOrdersDbSite,
   pages: (_, { pages }) => pagesSite(pages),
   podinfo: (_, { flags }) => podinfoSite(flags),
+  tea: () => teaSite,
+  teaGuests: createGuestsSite,
   httpEcho: () => httpEchoSite,
   whoami: () => whoamiSite,
   working: () => hpaExampleSite,
