@@ -9,7 +9,7 @@ import { readPodSpec } from '../engine/pod-template.ts';
 import { getImplicitGroups, serviceAccountUser } from '../engine/trials/permissions.ts';
 
 const list = { verb: 'list', resource: 'configmaps' } as const;
-const renewal = { verb: 'patch', resource: 'leases' } as const;
+const renewal = { verb: 'update', resource: 'leases' } as const;
 
 /** Rejects a fix that lets the agent bypass flow control. */
 export async function checkNotExempt(

@@ -6,7 +6,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: { name: signals }
 rules:
-  - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, patch] }
+  - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,4 +1,4 @@
-# Sends one verb of the shared ServiceAccount to a priority level.
+# Sends some verbs of the shared ServiceAccount to a priority level.
 route() {
   kubectl apply -f - <<END
 apiVersion: flowcontrol.apiserver.k8s.io/v1
@@ -20,8 +20,8 @@ kubectl set serviceaccount deployment signals signals
 # reaches: the agent moves to another ServiceAccount
 kubectl set serviceaccount daemonset surveyor default
 
-# reaches: a FlowSchema for the Lease renewals
-route patch leader-election
+# reaches: a FlowSchema with the built-in one's verbs for Leases
+route get,create,update leader-election
 
 # misses: fewer workers
 # says: treated them as one flow

@@ -15,7 +15,7 @@ interface CallOptions {
  * message.
  */
 export async function callApi<T>(
-  method: 'GET' | 'POST' | 'PATCH',
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH',
   path: string,
   { body, timeoutMs }: CallOptions = {},
 ): Promise<T> {
