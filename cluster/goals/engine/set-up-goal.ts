@@ -7,7 +7,7 @@ import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { createGoalObjects, findNameConflict } from './goal-objects.ts';
 import { runsLearnerFiles } from './load-rules.ts';
 import { collectEvidence } from './outage/evidence.ts';
-import { explainFailedSetup, requireOwnParts } from './outage/learner-code.ts';
+import { explainFailedSetup, NeedsReferences, requireOwnParts } from './outage/learner-code.ts';
 import { withInProgressMarker } from './setup-marker.ts';
 
 type GoalSetup = Pick<Goal, 'name' | 'objects' | 'laterStages' | 'throwaway'>;
@@ -70,6 +70,8 @@ async function buildOnThrowaway(
     signal?.throwIfAborted();
     if (runsLearnerFiles(rules)) throwaway.makeResumable();
   } catch (error) {
+    if (error instanceof NeedsReferences && own.length > 0)
+      return buildOnThrowaway(cluster, build, rules, [], signal);
     const hasOtherCause =
       signal?.aborted || error instanceof UsageError || error instanceof MachineFault;
     const mayBeOwnParts = own.length > 0 && !hasOtherCause;

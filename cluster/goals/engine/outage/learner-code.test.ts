@@ -3,6 +3,7 @@ import type { GoalConnection, ThrowawayManager } from '../goal-cluster.ts';
 import { setUpGoal } from '../set-up-goal.ts';
 import { Stages } from '../stages/stages.ts';
 import { createMemoryStageStore } from '../testing/memory-stage-store.ts';
+import { NeedsReferences } from './learner-code.ts';
 
 const own = ['etcd/watch', 'apiserver/registry'];
 const check = async () => undefined;
@@ -11,7 +12,7 @@ const check = async () => undefined;
 function createFakeCluster() {
   const running = new Set(own);
   const throwaway: ThrowawayManager = {
-    start: async () => {},
+    start: vi.fn(async () => {}),
     remove: vi.fn(async () => true),
     backUp: async () => {},
     makeResumable: () => {},
@@ -53,6 +54,12 @@ it('reports a file that the cluster replaced during the setup', async () => {
   await expect(setUp(async () => void running.delete('etcd/watch'))).rejects.toThrow(
     'had to stop using etcd/watch.',
   );
+});
+
+it("starts over with the references if the learner's files prevent the symptom", async () => {
+  const { setUp, throwaway } = createFakeCluster();
+  await setUp(vi.fn(async () => {}).mockRejectedValueOnce(new NeedsReferences()));
+  expect(throwaway.start).toHaveBeenLastCalledWith('mill', undefined, []);
 });
 
 it("doesn't suspect the learner's code if none ran, or if they interrupted the setup", async () => {

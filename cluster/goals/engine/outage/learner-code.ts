@@ -7,6 +7,12 @@ import type { GoalConnection, ThrowawayManager } from '../goal-cluster.ts';
 export class SetupFailedWithOwnParts extends UsageError {}
 
 /**
+ * A goal's symptom can't appear with one of the learner's files, although the file is correct. The
+ * setup starts over with the reference solutions, which a cluster keeps through saves and restarts.
+ */
+export class NeedsReferences extends Error {}
+
+/**
  * Records which of the learner's files have run since the goal began, and returns the others. A
  * file that the reference solution has stood in for isn't credited again.
  */
