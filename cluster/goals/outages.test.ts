@@ -2,15 +2,18 @@
 // postpones the outage is refused, and then one that breaks the chain passes.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { FlowDecision, FlowRequest } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/index.ts';
 import { narrowExports } from '../../grader/boundary/declared/narrow-exports.ts';
 import { declaredTypes } from '../../grader/hosting.ts';
 import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
+import { seats } from '../kubernetes/apiserver/flow-control/flow-config.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import type { GoalCluster } from './engine/goal-cluster.ts';
 import { loadRules } from './engine/load-rules.ts';
+import { NeedsReferences } from './engine/outage/learner-code.ts';
 import { readPodSpec } from './engine/pod-template.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
@@ -250,6 +253,28 @@ describe('radio-station', nightly, () => {
   });
 });
 
+/** A flow control with one stack for all requests. */
+class NewestFirst {
+  readonly #waiting: number[] = [];
+  #freeSeats = seats;
+
+  arrive({ id }: FlowRequest): FlowDecision[] {
+    this.#waiting.push(id);
+    return this.#startNext();
+  }
+
+  finish(): FlowDecision[] {
+    this.#freeSeats++;
+    return this.#startNext();
+  }
+
+  #startNext(): FlowDecision[] {
+    if (this.#freeSeats === 0 || this.#waiting.length === 0) return [];
+    this.#freeSeats--;
+    return [{ id: this.#waiting.pop()!, do: 'start' }];
+  }
+}
+
 describe('signal-box', nightly, () => {
   itWithEachSolution('apiserver/flow-control', async (own) => {
     const { harness, cluster, runTrial, readCalls } = await startLate('signal-box', 0, own);
@@ -261,5 +286,10 @@ describe('signal-box', nightly, () => {
     expect(await readCalls()).toMatch(
       /:railway\) → \[\]\narrive\((\d+), .*:default\) → \[\]\nfinish.*\[start \1\]$/,
     );
+  });
+
+  it("asks for the references if flow control starts a flow's newest request first", async () => {
+    const own = { 'apiserver/flow-control': { FlowControl: NewestFirst } };
+    await expect(startLate('signal-box', 0, own)).rejects.toThrow(NeedsReferences);
   });
 });

@@ -1,6 +1,15 @@
 import type { Pod, PodSpec, Stored } from 'course/kit';
 import { joinSentences, msg, t } from '../../../text/messages.ts';
 import { dumpRequestsPath } from '../../kubernetes/apiserver/flow-control/dump-requests.ts';
+import { createFlowDecisions } from '../engine/flood/flow-decisions.ts';
+import { findFlows } from '../engine/flood/flows.ts';
+import {
+  buildSurveyor,
+  createLargeConfigMaps,
+  findDamagedConfigMap,
+  getWorkers,
+  slowDownLists,
+} from '../engine/flood/surveyor.ts';
 import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
@@ -12,39 +21,35 @@ import {
   runsProgram,
 } from '../engine/outage/api-clients.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
-import { holdsFor, requireStep, watchFor } from '../engine/outage/polling.ts';
+import { NeedsReferences } from '../engine/outage/learner-code.ts';
+import { holdsFor, requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
 import { buildWorkload } from '../engine/pod-template.ts';
+import { readLog } from '../engine/trials/container-exec.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
-import { decisions } from './decisions.ts';
-import { checkNotExempt, checkSeparateFlows } from './flows.ts';
 
-export { decisions };
-
-/**
- * A list of all tracks is 200 kB, so it holds one of the 8 seats for two seconds, however fast the
- * computer is. Behind 120 workers, a request waits half a minute, and `signals` gives up after 10 s.
- */
-const shrink = { do: 'shrink', seatBytesPerSecond: 100_000 } as const;
-const tracks = Array.from({ length: 20 }, (_, index) => `track-${index + 1}`);
-const layout = 'rail sleeper '.repeat(750);
+const listSeconds = 2;
+/** Behind 120 workers, a request waits half a minute, and `signals` gives up after 10 s. */
+const firstWorkers = '60';
 /** The next release sets this itself, so a lower number only lasts until then. */
-const [firstWorkers, nextWorkers] = ['60', '80'];
+const nextWorkers = '80';
+/** With this many requests waiting, a renewal that joins the back of the queue times out. */
+const longQueue = 60;
+/** One or two renewals may have been under way before the queue grew. */
+const overtakingRenewals = 3;
 /** Well over the 20 seconds for which the Lease of `signals` is valid. */
 const watchSeconds = 35;
 
-export const prepare: GoalRules['prepare'] = async (cluster) => {
-  await cluster.interfere(shrink);
-  for (const name of tracks)
-    await cluster.create('configmaps', { metadata: { name }, data: { layout } });
+export const decisions = createFlowDecisions(
+  'signals',
+  async (cluster) => (await cluster.get('daemonsets', 'surveyor'))?.spec?.template.spec,
+);
+
+export const prepare: GoalRules['prepare'] = async (cluster, report) => {
+  await slowDownLists(cluster, listSeconds);
+  await createLargeConfigMaps(cluster, 'track');
   await requireStep(cluster, () => check(cluster));
   await createSurveyor(cluster, firstWorkers);
-  await requireStep(cluster, async () =>
-    (await listReadyPods(cluster, 'signals')).length === 0
-      ? undefined
-      : t(
-          "the outage didn't begin in time. It needs flow control to start each flow's oldest request first, although other orders are correct too. Your computer may also be too busy.",
-        ),
-  );
+  await waitForOutage(cluster, report);
 };
 
 /** The learner must get the Lease renewals of `signals` out from behind the agent's lists. */
@@ -89,6 +94,41 @@ export const causes: GoalRules['causes'] = [
   },
 ];
 
+/**
+ * A flow control may start a flow's newest request first. The renewals then overtake any number of
+ * lists, so there's no outage to repair.
+ */
+async function waitForOutage(
+  cluster: GoalCluster,
+  report: (progress: string) => void,
+): Promise<void> {
+  await requireSymptom(cluster, async () => (await countWaiting(cluster)) > longQueue);
+  const before = await countRenewals(cluster);
+  await requireSymptom(cluster, async () => {
+    if ((await countRenewals(cluster)) - before < overtakingRenewals)
+      return (await listReadyPods(cluster, 'signals')).length === 0;
+    const reason = t(
+      "Your flow control doesn't start a flow's oldest request first. That's correct, but it prevents this outage, so the goal is starting over with the reference solutions.",
+    );
+    report(reason);
+    throw new NeedsReferences(reason);
+  });
+}
+
+async function countRenewals(cluster: GoalCluster): Promise<number> {
+  const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', 'signals'));
+  return pod ? (await readLog(cluster, { pod })).split('renewed my Lease').length - 1 : 0;
+}
+
+async function countWaiting(cluster: GoalCluster): Promise<number> {
+  const response = await cluster.request<{ message: string }>({
+    method: 'GET',
+    url: dumpRequestsPath,
+  });
+  // The first line is a header.
+  return response?.message.trim().split('\n').slice(1).length ?? 0;
+}
+
 async function trial(
   cluster: GoalCluster,
   report: (progress: string) => void,
@@ -96,7 +136,7 @@ async function trial(
   const changed = await checkTracks(cluster);
   if (changed) return changed;
   // Restoring a snapshot resets the apiserver's speed.
-  await cluster.interfere(shrink);
+  await slowDownLists(cluster, listSeconds);
   report(t('Rolling out the next release of `surveyor` …'));
   await waitForBacklog(cluster);
   const agents = await upgradeSurveyor(cluster);
@@ -118,9 +158,25 @@ async function trial(
   return sharedFlow ?? (await checkTracks(cluster)) ?? check(cluster);
 }
 
+/** Rejects a shared flow. With a shorter queue, a renewal can get through it, but only by luck. */
+async function checkSeparateFlows(cluster: GoalCluster, agent: Pod): Promise<string | undefined> {
+  const { renewals, lists } = await findFlows(cluster, 'signals', agent.spec);
+  if (renewals.flow !== lists.flow) return undefined;
+  return t(
+    'During the test, the Lease renewals of `signals` competed with the lists from `surveyor`, because flow control treated them as one flow.',
+  );
+}
+
+/** Rejects a fix that lets the agent bypass flow control. */
+async function checkNotExempt(cluster: GoalCluster, agent: Pod): Promise<string | undefined> {
+  if (!(await findFlows(cluster, 'signals', agent.spec)).lists.isExempt) return undefined;
+  return t(
+    "The lists from `surveyor` are exempt from flow control, so nothing would stop them from exhausting a real apiserver's memory.",
+  );
+}
+
 async function checkTracks(cluster: GoalCluster): Promise<string | undefined> {
-  const intact = (await cluster.list('configmaps')).filter(({ data }) => data?.layout === layout);
-  const name = tracks.find((track) => !intact.some(({ metadata }) => metadata.name === track));
+  const name = await findDamagedConfigMap(cluster, 'track');
   return (
     name &&
     t(
@@ -137,11 +193,7 @@ async function checkTracks(cluster: GoalCluster): Promise<string | undefined> {
 async function waitForBacklog(cluster: GoalCluster): Promise<void> {
   let shortest = Number.POSITIVE_INFINITY;
   const hasStalled = holdsFor(20, async () => {
-    const response = await cluster.request<{ message: string }>({
-      method: 'GET',
-      url: dumpRequestsPath,
-    });
-    const length = response?.message.split('\n').length ?? 0;
+    const length = await countWaiting(cluster);
     const isShorter = length < shortest;
     shortest = Math.min(shortest, length);
     return !isShorter;
@@ -173,9 +225,7 @@ async function upgradeSurveyor(cluster: GoalCluster): Promise<Stored<Pod>[] | st
 }
 
 function isUpgraded({ spec }: Pod): boolean {
-  return (
-    spec?.containers[0]?.env?.findLast(({ name }) => name === 'WORKERS')?.value === nextWorkers
-  );
+  return getWorkers(spec?.containers[0]) === nextWorkers;
 }
 
 /** Changes nothing else in the template, because the learner's fix may be there. */
@@ -199,8 +249,6 @@ async function checkListed(cluster: GoalCluster, pod: Stored<Pod>): Promise<stri
 }
 
 function createSurveyor(cluster: GoalCluster, workers: string): Promise<void> {
-  const env = [{ name: 'WORKERS', value: workers }];
-  const containers = [{ name: 'surveyor', image: 'course-surveyor', env }];
-  const spec = { serviceAccountName: 'railway', containers };
+  const spec = { serviceAccountName: 'railway', containers: [buildSurveyor(workers)] };
   return cluster.create('daemonsets', buildWorkload('surveyor', spec));
 }

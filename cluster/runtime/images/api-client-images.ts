@@ -1,11 +1,16 @@
 import type { Image } from './image.ts';
 
-/** The programs in goals and outages that call the apiserver. */
+/** The programs in goals and outages that call the apiserver, and their customers. */
 export const apiClientImages: readonly Image[] = [
   {
     names: ['course-clerk'],
     // Sells a ticket every two seconds, and counts it in the ConfigMap `show`.
     runs: 'clerk',
+  },
+  {
+    names: ['course-crowd'],
+    // Sends orders to the Service `cashiers` at a fixed rate.
+    runs: 'crowd',
   },
   {
     names: ['course-desk'],
@@ -21,5 +26,10 @@ export const apiClientImages: readonly Image[] = [
     names: ['course-surveyor'],
     // Lists its namespace's ConfigMaps for 30 minutes. It reads WORKERS.
     runs: 'surveyor',
+  },
+  {
+    names: ['course-cashier'],
+    // A web server on port 8080 with a fixed capacity. It closes whenever a Lease renewal fails.
+    runs: { site: 'cashier', ports: [8080] },
   },
 ];

@@ -68,4 +68,4 @@ export type ImageProgram =
     };
 
 /** A built-in program that's controlled by its arguments. */
-export type BuiltInTool = 'agnhost' | 'stress' | 'clerk' | 'importer' | 'surveyor';
+export type BuiltInTool = 'agnhost' | 'stress' | 'clerk' | 'crowd' | 'importer' | 'surveyor';

@@ -1,3 +1,4 @@
+import { createCashierSite } from '../api-clients/cashier.ts';
 import { createLeaseHolderSite } from '../api-clients/lease-holder.ts';
 import { processIo } from '../api-clients/program-io.ts';
 import { parseFlags } from './agnhost-ports.ts';
@@ -42,6 +43,7 @@ const sites = {
     withServerHeader(fileSite(`${root}/usr/local/apache2/htdocs`, 'Apache'), 'Apache'),
   bitnamiApache: (root: string) => withServerHeader(fileSite(`${root}/app`, 'Apache'), 'Apache'),
   bootcamp: () => bootcampSite,
+  cashier: () => createCashierSite(processIo),
   color: () => colorSite,
   course: () => courseSite,
   echo: () => echoSite,
