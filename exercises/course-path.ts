@@ -139,7 +139,7 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Write an operator'),
-      summary: msg("Run a fair's websites with an operator that you wrote."),
+      summary: msg("Run a florist's websites with an operator that you wrote."),
       lessons: [
         'controllers/overview',
         'controllers/garbage-collection',

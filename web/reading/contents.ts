@@ -51,7 +51,7 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
 function milestoneMarkup(milestone: Milestone, words: SiteMessages, link: Link): Markup {
   const { number, title, summary, heart, items } = milestone;
   const time = formatDuration(milestoneMinutesLeft(milestone, noProgress));
-  const heading = markup`<h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span>${summary && markup`<span class="milestone-summary">${summary}</span>`}`;
+  const heading = markup`<h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span>${summary !== undefined && markup`<span class="milestone-summary">${summary}</span>`}`;
   const steps = markup`<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}</div>`;
   return heart
     ? markup`<li value="${number}"><div class="milestone">${heading}</div>${steps}</li>`
