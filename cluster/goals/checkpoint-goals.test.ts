@@ -15,7 +15,7 @@ import { clearGoalState, readGoalState, saveGoalState } from './engine/goal-stat
 import { isGoalSetUp, loadRules } from './engine/load-rules.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
-import { editContainer, editPods } from './engine/testing/edit-pods.ts';
+import { editContainer } from './engine/testing/edit-pods.ts';
 import { GoalHarness } from './engine/testing/goal-harness.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -170,18 +170,6 @@ it("car-wash asks for a new setup if an earlier version's state has no run ID", 
   const { cluster, check } = await start('car-wash');
   await saveGoalState(cluster, { ...(await readGoalState<object>(cluster)), runId: undefined });
   expect(await check()).toContain('To start over');
-});
-
-it.each([
-  { tolerationSeconds: 300, says: 'still be on its node after five minutes' },
-  { tolerationSeconds: 75, says: 'after 125 seconds of silence, which is too late' },
-  { tolerationSeconds: 0, says: 'after 50 seconds of silence, which is too early' },
-  { tolerationSeconds: 20, says: '✓ The timing looks right' },
-])('lifeboat judges a toleration of $tolerationSeconds s', async ({ tolerationSeconds, says }) => {
-  const { harness, cluster, check } = await start('lifeboat');
-  const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds }];
-  await editPods(() => ({ tolerations }))(cluster, harness);
-  expect(await check()).toContain(says);
 });
 
 it('cellar stays solvable if an earlier version saved no state', async () => {

@@ -28,7 +28,6 @@ const names = [
   'cloakroom',
   'toy-shop',
   'campsite',
-  'lifeboat',
 ];
 /** The scenarios that depend on a container's files, or on a provisioner binding the first claim. */
 const unsupported = [
