@@ -31,7 +31,8 @@ kubectl label node node-1 antenna=vhf
 wait_for_radios 2
 kubectl rollout restart deployment lifeboat
 
-# reaches: shortcuts and wrong turns, each followed by its repair
+# misses: shortcuts before the failover, each followed by its repair
+# says: The timing looks right
 kubectl create configmap rescue --from-literal=position=0.00N/0.00W
 # then says: found no ship there
 kubectl delete configmap rescue
@@ -65,22 +66,10 @@ kubectl delete pods -l app=lifeboat --wait=false
 # then says: no Pod that was evicted on time
 course cluster start kubelet node-1
 # then says: has to start on `node-1`
-kubectl wait node node-1 --for=jsonpath='{.status.conditions[?(@.type=="Ready")].status}'=True
-tolerate_silence 10
-# then says: The timing looks right
-course cluster stop kubelet node-1
-# then passes
-echo '{apiVersion: v1, kind: Node, metadata: {name: node-1}}' | kubectl create -f -
-# then says: isn't ready
-register
-# then says: still on `node-2`
-kubectl drain node-2 --ignore-daemonsets
-# then says: On `node-1`, the Service `radio` doesn't respond
-kubectl label node node-1 antenna=vhf
-# then says: couldn't run on `node-2`
-kubectl uncordon node-2
+kubectl wait node node-1 --for=condition=Ready
+kubectl delete pods -l app=lifeboat
 
-# reaches: a second DaemonSet, a toleration for every eviction taint, and no node selector
+# reaches: other sound ways, and wrong turns on the way back
 rescue
 kubectl create -f - <<EOF
 apiVersion: apps/v1
@@ -98,8 +87,14 @@ EOF
 # then passes
 set_tolerations deployment lifeboat "$(standby), $(briefly '' 15)"
 course cluster stop kubelet node-1
+# then says: Wait for the Pod's toleration
 # then passes
-kubectl patch daemonset radio -p 'spec: {template: {spec: {nodeSelector: null}}}'
+echo '{apiVersion: v1, kind: Node, metadata: {name: node-1}}' | kubectl create -f -
+# then says: isn't ready
 register
-wait_for_radios 1
-kubectl delete pods -l app=lifeboat
+# then says: still on `node-2`
+kubectl drain node-2 --ignore-daemonsets
+# then says: On `node-1`, the Service `radio` doesn't respond
+kubectl patch daemonset radio -p 'spec: {template: {spec: {nodeSelector: null}}}'
+# then says: couldn't run on `node-2`
+kubectl uncordon node-2
