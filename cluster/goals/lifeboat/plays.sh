@@ -4,7 +4,7 @@ rescue() {
 }
 set_tolerations() {
   kubectl patch "$1" "$2" -p "spec: {template: {spec: {tolerations: [$3]}}}"
-  kubectl rollout status "$1" "$2"
+  kubectl rollout status "$1" "$2" --timeout=90s
 }
 standby() { echo '{key: standby, operator: Exists}'; }
 briefly() { echo "{key: '$1', operator: Exists, effect: NoExecute, tolerationSeconds: $2}"; }
