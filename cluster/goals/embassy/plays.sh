@@ -40,3 +40,10 @@ spec:
   podSelector: { matchLabels: { app: consul } }
   egress: [{ ports: [{ port: 53, protocol: UDP }] }]
 EOF
+
+# misses: the cluster IP of the DNS server's Service
+# says: gets no response
+limit 203.0.113.13/32
+address=$(kubectl get service kube-dns -n kube-system -o 'jsonpath={.spec.clusterIP}')
+kubectl patch networkpolicy consul --type json \
+  -p "[{op: replace, path: /spec/egress/1/to, value: [{ipBlock: {cidr: $address/32}}]}]"

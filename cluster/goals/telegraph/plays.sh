@@ -10,6 +10,11 @@ allow '{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-d
 # says: gets no response
 allow '{to: [{podSelector: {matchLabels: {k8s-app: kube-dns}}}]}'
 
+# misses: the cluster IP of the DNS server's Service
+# says: gets no response
+address=$(kubectl get service kube-dns -n kube-system -o 'jsonpath={.spec.clusterIP}')
+allow "{to: [{ipBlock: {cidr: $address/32}}], ports: [{port: 53, protocol: UDP}, {port: 53}]}"
+
 # misses: no policy at all
 # says: can also reach the newspaper
 kubectl delete networkpolicy secrecy

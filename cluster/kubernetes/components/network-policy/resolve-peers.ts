@@ -49,14 +49,23 @@ export function resolvePeer(
 
 /** Lists the targets that a connection may reach. For a Service, those are its ready endpoints. */
 export function resolveTargets(listers: PeerListers, destination: Destination): ConnectionTarget[] {
-  const { ip, port, protocol } = destination;
+  const { port, protocol } = destination;
   const servicePort =
     destination.pod || destination.madeUp ? undefined : findServicePort(listers, destination);
   if (!servicePort || servicePort.key === 'default/kubernetes')
     return [{ to: resolvePeer(listers, destination), port, protocol }];
   if (servicePort.key === 'kube-system/kube-dns')
-    return [{ to: toConnectionEnd(listers, ip, coreDnsPod), port, protocol }];
+    return [{ to: toConnectionEnd(listers, findCoreDnsIp(listers), coreDnsPod), port, protocol }];
   return listEndpoints(listers, servicePort).map((each) => ({ ...each, protocol }));
+}
+
+/**
+ * Returns an address in the Pod network that no real Pod has, because nodes are numbered from 1. A
+ * policy sees a connection after DNAT, so an `ipBlock` must not match the Service's cluster IP.
+ */
+function findCoreDnsIp({ pods }: PeerListers): string {
+  const pod = pods.list().find(({ spec, status }) => status?.podIP && !spec?.hostNetwork);
+  return (pod?.status?.podIP ?? '10.244.0.0').replace(/\.\d+\.\d+$/, '.0.10');
 }
 
 interface ServicePortName {
