@@ -17,8 +17,8 @@ import {
 import {
   describeConnection,
   describeEndpoint,
+  findOpenPort,
   listSamplePods,
-  listSamplePorts,
 } from '../engine/network/policy-samples.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -132,22 +132,11 @@ async function checkBlocked(
   ...allowedPorts: readonly string[]
 ): Promise<string | undefined> {
   const callers = [...(await listAppPods(cluster, 'consul')), consul];
-  const allPorts = [...(await listSamplePorts(cluster)), 53, 9090];
-  for (const protocol of protocols) {
-    const ports = allPorts.filter((port) => !allowedPorts.includes(`${port}/${protocol}`));
-    const allowedConnection = await findAllowedConnection(
-      cluster,
-      callers,
-      servers,
-      ports,
-      protocol,
-    );
-    if (allowedConnection)
-      return t('A Pod with `app=consul` can reach {server} on {protocol} port {port}.', {
-        server: describeEndpoint(allowedConnection.server),
-        protocol,
-        port: allowedConnection.port,
-      });
-  }
-  return undefined;
+  const open = await findOpenPort(cluster, callers, servers, allowedPorts);
+  if (!open) return undefined;
+  return t('A Pod with `app=consul` can reach {server} on {protocol} port {port}.', {
+    server: describeEndpoint(open.server),
+    protocol: open.protocol,
+    port: open.port,
+  });
 }

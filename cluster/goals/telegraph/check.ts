@@ -1,10 +1,9 @@
-import type { Pod } from 'course/kit';
-import type { Call, CallSummary } from '#scene';
 import { t } from '../../../text/messages.ts';
 import { listServedPorts } from '../../runtime/images/served-ports.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { Decisions } from '../engine/decisions.ts';
 import type { GoalRules } from '../engine/goal.ts';
+import { type DecideCall, summarizeDecision } from '../engine/network/policy-decisions.ts';
 import { allowsAny, canReachDns, externalAddress } from '../engine/network/policy-queries.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
@@ -32,45 +31,28 @@ export const check: GoalRules['check'] = async (cluster) => {
   return undefined;
 };
 
-interface Connection {
-  readonly from: { readonly pod?: Pod };
-  readonly to: { readonly pod?: Pod };
-  readonly protocol: string;
-  readonly port: number;
-}
-
-type DecideCall = Call<[policies: unknown, Connection], { allowed: boolean }>;
-
 export const decisions: Decisions<DecideCall> = {
   exercise: 'proxy/network-policy',
   listens: ['decide'],
   // Every call mentions the goal's name, because it's given all the policies.
   about: '"name":"sender-',
   async summarize(calls) {
-    const describe = (
-      target: string,
-      allowed: boolean,
-      meaning: string,
-    ): CallSummary | undefined => {
-      const asked = `decide(policies, sender → ${target})`;
-      const call = calls.findLast(
-        (each) => formatCall(each) === asked && each.result.allowed === allowed,
-      );
-      return call && { asked, answered: JSON.stringify(call.result), meaning };
-    };
+    const dns = 'sender → coredns:53/UDP';
+    const newspaper = 'sender → newspaper:8080/TCP';
     return [
-      describe(
-        'coredns:53/UDP',
-        false,
+      summarizeDecision(
+        calls,
+        dns,
+        'denied',
         t('The sender was isolated, and no rule matched its DNS query.'),
       ),
-      describe('coredns:53/UDP', true, t('After your change, the same query gets through.')),
-      describe('newspaper:8080/TCP', false, t('The newspaper is still out of reach.')),
+      summarizeDecision(
+        calls,
+        dns,
+        'allowed',
+        t('After your change, the same query gets through.'),
+      ),
+      summarizeDecision(calls, newspaper, 'denied', t('The newspaper is still out of reach.')),
     ];
   },
 };
-
-function formatCall({ args: [, { from, to, port, protocol }] }: DecideCall): string {
-  const [caller, server] = [from, to].map(({ pod }) => pod?.metadata?.name?.split('-')[0]);
-  return `decide(policies, ${caller} → ${server}:${port}/${protocol})`;
-}

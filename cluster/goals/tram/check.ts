@@ -1,10 +1,6 @@
-import { t } from '../../../text/messages.ts';
-import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
-import { hostClient } from '../../runtime/network/firewall.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { canReachTarget } from '../engine/network/trace-request.ts';
-import { listReadyPods } from '../engine/workload-pods.ts';
+import { checkRoute } from '../engine/network/ingress-routes.ts';
 
 const host = 'tram.localhost';
 const pages = {
@@ -20,18 +16,9 @@ export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkRunning(cluster, ...Object.keys(pages));
   if (problem) return problem;
   for (const [app, paths] of Object.entries(pages)) {
-    const pods = await listReadyPods(cluster, app);
     for (const path of paths) {
-      const route = await cluster.queryComponent<RouteResult>({
-        to: 'ingress router',
-        about: { host, path },
-      });
-      if ('status' in route || !(await canReachTarget(cluster, hostClient.ip, route, pods)))
-        return t('A request for `{host}{path}` gets no response from `{app}`.', {
-          host,
-          path,
-          app,
-        });
+      const routeProblem = await checkRoute(cluster, { host, path, app });
+      if (routeProblem) return routeProblem;
     }
   }
   return undefined;

@@ -3,7 +3,12 @@
 import type { LabelSelector, NetworkPolicy } from 'course/kit';
 import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import type { HypotheticalPod, NetworkEndpoint } from './policy-queries.ts';
+import {
+  type AllowedConnection,
+  findAllowedConnection,
+  type HypotheticalPod,
+  type NetworkEndpoint,
+} from './policy-queries.ts';
 
 type Labels = HypotheticalPod['labels'];
 
@@ -38,6 +43,30 @@ export async function listSamplePorts(cluster: GoalCluster): Promise<number[]> {
     .flatMap(({ port, endPort }) => [port, endPort])
     .flatMap((port) => (typeof port === 'number' ? [port, port + 1, port - 1] : []));
   return [...new Set([80, 443, 8080, ...edges])].filter((port) => port > 0 && port < 2 ** 16);
+}
+
+/** A connection that the policies allow, with its protocol. */
+export interface OpenPort extends AllowedConnection<NetworkEndpoint, NetworkEndpoint> {
+  readonly protocol: 'TCP' | 'UDP';
+}
+
+/**
+ * Finds any port on these servers that one of the callers can reach, except for the allowed ones,
+ * which are written like `53/UDP`.
+ */
+export async function findOpenPort(
+  cluster: GoalCluster,
+  callers: readonly NetworkEndpoint[],
+  servers: readonly NetworkEndpoint[],
+  allowedPorts: readonly string[] = [],
+): Promise<OpenPort | undefined> {
+  const allPorts = [...(await listSamplePorts(cluster)), 53, 9090];
+  for (const protocol of ['TCP', 'UDP'] as const) {
+    const ports = allPorts.filter((port) => !allowedPorts.includes(`${port}/${protocol}`));
+    const connection = await findAllowedConnection(cluster, callers, servers, ports, protocol);
+    if (connection) return { ...connection, protocol };
+  }
+  return undefined;
 }
 
 /** Describes an endpoint for use in the middle of a sentence. */
