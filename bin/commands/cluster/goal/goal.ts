@@ -282,7 +282,9 @@ async function checkGoal(
     );
   const judge = await GoalJudge.open(cluster, selected, rules);
   if (isResumed) {
-    // The cluster has only just started, so a check would report a failure that isn't the learner's.
+    // A check restarts the recording of calls. Its result isn't worth showing while the Pods start.
+    await judge.check();
+    await judge.stop();
     print(formatGoalTask(selected, false, formatCd(findWorkspaceRoot(options)), judge.stage));
     return { isReached: false, judge };
   }
