@@ -64,6 +64,7 @@ it.each([
   ['nginx:1.161', 'not found'],
   ['nginx:1.91', 'not found'],
   ['nginx:latest', undefined],
+  [`nginx@sha256:${'4c'.repeat(32)}`, undefined],
   ['nginx:1.14.2', undefined],
   ['nginx:1.27-alpine', undefined],
   ['httpd:2.4.53-alpine', undefined],

@@ -23,5 +23,5 @@ export type Site = (request: IncomingMessage, host: Host) => Page | Promise<Page
 
 /** Returns an image's tag, or '' if it has none. */
 export function getImageTag(image: string): string {
-  return /:([^:/@]+)(?:@.*)?$/.exec(image)?.[1] ?? '';
+  return /^[^@]*:([^:/@]+)(?:@.*)?$/.exec(image)?.[1] ?? '';
 }
