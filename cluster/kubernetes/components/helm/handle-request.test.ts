@@ -22,6 +22,26 @@ it('lets --set override values files, and files override the chart', () => {
   });
 });
 
+// Helm 4.2.3 gives the subchart the same values.
+it.each([
+  { does: "keeps a subchart's global", preset: { disk: { size: 1 } }, expected: { size: 2 } },
+  { does: "deletes a subchart's global", preset: { disk: {} }, expected: {} },
+])('a null $does if the parent has the defaults $preset', ({ preset, expected }) => {
+  const db = { name: 'db', values: { global: { disk: { size: 3 } } }, subcharts: [] };
+  const shop = { name: 'shop', values: { global: preset }, subcharts: [db] };
+  const given = { global: { disk: { size: null } }, db: { global: { disk: { size: 2 } } } };
+  const request = {
+    about: 'values',
+    chart: shop,
+    files: [structuredClone(given)],
+    settings: [],
+  } as const;
+  expect(handleHelmRequest(reference, request)).toEqual({
+    given,
+    all: { global: { disk: {} }, db: { global: { disk: expected } } },
+  });
+});
+
 it('throws on an invalid upgrade plan', () => {
   const upgradeWith = (plan: unknown) => () =>
     handleHelmRequest(
