@@ -19,3 +19,41 @@ kind: RoleBinding
 metadata: { name: bot }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: bot }
 subjects: [{ kind: ServiceAccount, name: bot, namespace: cloakroom }]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: tickets }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: rail }
+spec:
+  replicas: 0
+  selector: { matchLabels: { app: rail } }
+  template:
+    metadata: { labels: { app: rail } }
+    spec:
+      containers: [{ name: rail, image: pause }]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: bot }
+spec:
+  selector: { matchLabels: { app: bot } }
+  template:
+    metadata: { labels: { app: bot } }
+    spec:
+      serviceAccountName: bot
+      containers:
+        - name: bot
+          image: course-bot
+          volumeMounts:
+            - { name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount }
+      volumes:
+        - name: account
+          projected:
+            sources:
+              - serviceAccountToken: { path: token, audience: cloakroom }
+              - configMap: { name: kube-root-ca.crt }
+              - downwardAPI:
+                  items: [{ path: namespace, fieldRef: { fieldPath: metadata.namespace } }]

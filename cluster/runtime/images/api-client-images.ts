@@ -3,6 +3,11 @@ import type { Image } from './image.ts';
 /** The programs in goals and outages that call the apiserver, and their customers. */
 export const apiClientImages: readonly Image[] = [
   {
+    names: ['course-bot'],
+    // Logs its token's claims and the status codes of four requests. It reads RELEASE.
+    runs: 'bot',
+  },
+  {
     names: ['course-clerk'],
     // Sells a ticket every two seconds, and counts it in the ConfigMap `show`.
     runs: 'clerk',

@@ -68,4 +68,11 @@ export type ImageProgram =
     };
 
 /** A built-in program that's controlled by its arguments. */
-export type BuiltInTool = 'agnhost' | 'stress' | 'clerk' | 'crowd' | 'importer' | 'surveyor';
+export type BuiltInTool =
+  | 'agnhost'
+  | 'stress'
+  | 'bot'
+  | 'clerk'
+  | 'crowd'
+  | 'importer'
+  | 'surveyor';

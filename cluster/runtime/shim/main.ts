@@ -14,7 +14,13 @@ else if (mode === 'agnhost')
 else if (mode === 'client')
   import('./clients/run-client.ts').then(({ runClient }) => runClient(args));
 else if (mode === 'stress') import('./stress.ts').then(({ runStress }) => runStress(args));
-else if (mode === 'clerk' || mode === 'crowd' || mode === 'importer' || mode === 'surveyor')
+else if (
+  mode === 'bot' ||
+  mode === 'clerk' ||
+  mode === 'crowd' ||
+  mode === 'importer' ||
+  mode === 'surveyor'
+)
   import('./api-clients/run-api-client.ts').then(({ runApiClient }) => runApiClient(mode));
 else if (mode === 'lease-port')
   import('./leased-port.ts').then(({ leasePort }) => leasePort(args[0]!));

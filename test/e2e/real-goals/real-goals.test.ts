@@ -25,7 +25,6 @@ const names = [
   'car-wash',
   // The later milestones
   'cellar',
-  'cloakroom',
   'toy-shop',
   'campsite',
 ];

@@ -15,7 +15,7 @@ interface CallOptions {
  * message.
  */
 export async function callApi<T>(
-  method: 'GET' | 'POST' | 'PUT' | 'PATCH',
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE',
   path: string,
   { body, timeoutMs }: CallOptions = {},
 ): Promise<T> {
@@ -60,7 +60,8 @@ function parseResponse(status: number, body: string) {
   return value;
 }
 
-function readAccountFile(name: string): string {
+/** Reads a file from the Pod's ServiceAccount volume, such as `token`. */
+export function readAccountFile(name: string): string {
   const { POD_FILES = '' } = process.env;
   return readFileSync(`${POD_FILES}/var/run/secrets/kubernetes.io/serviceaccount/${name}`, 'utf8');
 }
