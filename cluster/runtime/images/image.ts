@@ -1,3 +1,4 @@
+import type { Container } from 'course/kit';
 import type { LayoutName } from '../shim/web/nginx/layouts.ts';
 import type { Pages } from '../shim/web/pages-site.ts';
 import type { SiteName } from '../shim/web/serve-web.ts';
@@ -48,8 +49,8 @@ export type ImageProgram =
       readonly layout?: LayoutName;
       /** The first line that the server logs. */
       readonly greeting?: string;
-      /** The responses of the `pages` site, or a function that returns them for the image's tag. */
-      readonly pages?: Pages | ((tag: string) => Pages);
+      /** The responses of the `pages` site, or a function that returns them for a container. */
+      readonly pages?: Pages | ((tag: string, container: Container) => Pages);
     }
   | BuiltInTool
   | {

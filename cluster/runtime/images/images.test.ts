@@ -115,7 +115,9 @@ it.each([
   ['1.0', 'Version: 1.0'],
   ['2.0', 'Version: 2.0'],
 ])('serves its own page for k8sbook:%s', (tag, text) => {
-  const { pages } = findImage('nigelpoulton/k8sbook')!.runs as { pages(tag: string): string };
+  const { pages } = findImage('nigelpoulton/k8sbook')!.runs as {
+    pages(tag: string, container?: object): string;
+  };
   expect(pages(tag)).toContain(text);
   expect(pages(tag)).toContain('Hostname: $(HOSTNAME)');
 });

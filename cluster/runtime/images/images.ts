@@ -6,6 +6,7 @@ import { demoImages } from './demo-images.ts';
 import { exerciseImages } from './exercise-images.ts';
 import type { Image, ImageProgram } from './image.ts';
 import { versionsUpTo } from './tags.ts';
+import { toysImage } from './toys-image.ts';
 import { webServers } from './web-servers.ts';
 
 /**
@@ -126,6 +127,7 @@ export const images: readonly Image[] = [
   },
   ...databases,
   ...apiClientImages,
+  toysImage,
   {
     names: ['nonewprivs'],
     runs: shell('echo "Effective uid: $(id -u)"'),

@@ -172,7 +172,8 @@ export class LocalPod {
     const { environment } = this.#options;
     if (typeof runs === 'string') return environment.getBuiltInCommand(runs, { image }, context);
     if (!('site' in runs)) return [];
-    const pages = typeof runs.pages === 'function' ? runs.pages(getImageTag(image)) : runs.pages;
+    const pages =
+      typeof runs.pages === 'function' ? runs.pages(getImageTag(image), container) : runs.pages;
     const options = {
       image,
       site: runs.site,

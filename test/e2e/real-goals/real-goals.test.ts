@@ -71,9 +71,9 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
   afterAll(() => apiserver.close());
 
   for (const goal of goals)
-    for (const { title, reaches, expectedMessage = 'reached', script } of readShellAttempts(
-      goal.name,
-    ).filter(({ title }) => !unsupported.includes(title)))
+    for (const { title, reaches, steps, ...last } of readShellAttempts(goal.name).filter(
+      ({ title }) => !unsupported.includes(title),
+    ))
       it(`${goal.name} ${reaches ? 'reaches' : 'misses'}: ${title}`, async () => {
         const connection = new RealConnection(server, goal.name);
         onTestFinished(() => connection.close());
@@ -91,12 +91,16 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
         const helm = `course() { (cd "$COURSE/cluster/charts" && '${clients!.helm}' upgrade ${goal.name} "\${@:3}"); }`;
         const course = goal.name === 'toy-shop' ? helm : fakeCourseCommand;
         const env = { HOME: cwd, COURSE: courseRoot, KUBECONFIG: kubeconfig };
-        await execa('bash', ['-ec', `${kubectl}\n${course}\n${script}`], {
-          cwd,
-          env,
-          timeout: 120_000,
-        });
-        // The garbage collector only discovers new resources every 30 seconds.
-        await expect.poll(check, { timeout: 120_000 }).toContain(expectedMessage);
+        // Only the first stage is played, because the later ones need real containers.
+        for (const { script, expectedMessage = 'reached' } of [...steps, last]) {
+          await execa('bash', ['-ec', `${kubectl}\n${course}\n${script}`], {
+            cwd,
+            env,
+            timeout: 120_000,
+          });
+          // The garbage collector only discovers new resources every 30 seconds.
+          await expect.poll(check, { timeout: 120_000 }).toContain(expectedMessage);
+          if (expectedMessage === 'reached') break;
+        }
       });
 });

@@ -18,7 +18,7 @@ spec:
       {{- end }}
       containers:
         - name: shop
-          image: web:1
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}{{ with .Values.image.digest }}@{{ . }}{{ end }}"
           {{- with .Values.env }}
           env:
             {{- toYaml . | nindent 12 }}
