@@ -8,6 +8,7 @@ import type {
   StorageClass,
   Stored,
 } from '../kubernetes.ts';
+import { explainUnboundClaim } from './named-volume.ts';
 import { buildVolume, defaultClass, noProvisioner, waitsForPod } from './new-volume.ts';
 
 /** The dependencies of a VolumeControl. */
@@ -89,8 +90,22 @@ export class VolumeControl {
     const volumes = client.list('persistentvolumes').items;
     const liveVolumes = volumes.filter(({ metadata }) => !metadata.deletionTimestamp);
     const existing = decide.find(defaulted, liveVolumes, waits);
+    if (!existing && defaulted.spec?.volumeName) {
+      this.#warnAboutNamedVolume(defaulted, volumes);
+      return;
+    }
     const volume = existing ?? this.#createVolume(defaulted, storageClass, waits);
     if (volume) decide.bind(defaulted, volume);
+  }
+
+  /** Records why a claim didn't get the volume that it names. As upstream, a missing volume gets no event. */
+  #warnAboutNamedVolume(
+    claim: Stored<PersistentVolumeClaim>,
+    volumes: readonly Stored<PersistentVolume>[],
+  ): void {
+    const volume = volumes.find(({ metadata }) => metadata.name === claim.spec?.volumeName);
+    const warning = volume && explainUnboundClaim(claim, volume);
+    if (warning) this.#deps.events.event(claim, 'Warning', warning.reason, warning.message);
   }
 
   /** Assigns the default class to a claim that names none, even if the class is created after the claim. */
@@ -114,9 +129,7 @@ export class VolumeControl {
     waits: boolean,
   ): Stored<PersistentVolume> | undefined {
     const { client, events, provisioners } = this.#deps;
-    const { storageClassName: name, volumeName } = claim.spec ?? {};
-    // The claim asks for a specific volume, so don't create one.
-    if (volumeName) return undefined;
+    const name = claim.spec?.storageClassName;
     const recordEvent = (reason: string, message: string, kind: 'Normal' | 'Warning' = 'Normal') =>
       void events.event(claim, kind, reason, message);
     const isRunning = (provisioner = '') =>

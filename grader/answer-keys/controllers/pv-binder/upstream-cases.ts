@@ -194,6 +194,7 @@ export const syncCases: readonly SyncCase[] = [
       claim: c('1Gi', { on: 'v', modes: ['RWX'] }),
       after: { v: 'Available', c: 'Pending on v' },
     },
+    eventReason: 'VolumeMismatch',
   },
   {
     ...{ origin: '1-18 node selected, prebound', claim: c('1Gi', wait), after: bound },
@@ -215,6 +216,7 @@ export const syncCases: readonly SyncCase[] = [
   {
     ...{ origin: '2-6 prebound to a taken volume', volumes: [v('1Gi', other)] },
     ...{ claim: c('1Gi', { on: 'v' }), after: { v: 'Released for other', c: 'Pending on v' } },
+    eventReason: 'FailedBinding',
   },
   {
     ...{ origin: '2-8 prebound, selector does not match', volumes: [v()], after: bound },
@@ -223,10 +225,12 @@ export const syncCases: readonly SyncCase[] = [
   {
     ...{ origin: '2-9 prebound, too small', volumes: [v()], claim: c('2Gi', { on: 'v' }) },
     after: { v: 'Available', c: 'Pending on v' },
+    eventReason: 'VolumeMismatch',
   },
   {
     ...{ origin: '2-10 prebound, other class', volumes: [v('1Gi', gold)] },
     ...{ claim: c('1Gi', { on: 'v' }), after: { v: 'Available', c: 'Pending on v' } },
+    eventReason: 'VolumeMismatch',
   },
   {
     origin: '3-3 claim alone is bound',
@@ -296,6 +300,7 @@ export const syncCases: readonly SyncCase[] = [
     ...{ origin: '14-5-2 prebound, other class', volumes: [v('10Gi', { ...file, ...gold })] },
     claim: c('10Gi', { ...file, ...silver, on: 'v' }),
     after: { v: 'Available', c: 'Pending on v' },
+    eventReason: 'VolumeMismatch',
   },
   {
     ...{ origin: '14-7 prebound volume, block', volumes: [v('10Gi', { ...block, ...byName })] },
@@ -304,6 +309,7 @@ export const syncCases: readonly SyncCase[] = [
   {
     ...{ origin: '14-8 prebound claim, other mode', volumes: [v('10Gi', block)] },
     ...{ claim: c('10Gi', { ...file, on: 'v' }), after: { v: 'Available', c: 'Pending on v' } },
+    eventReason: 'VolumeMismatch',
   },
   {
     ...{ origin: '14-8-1 prebound volume, other mode', claim: c('10Gi', file) },

@@ -1,6 +1,6 @@
-import { defaultClass, type Pod, type StorageClass } from 'course/kit';
+import { defaultClass, type Pod, type StorageClass, VolumeControl } from 'course/kit';
 import { expect, it } from 'vitest';
-import { claim, dataClaim, serverError, volume } from '../objects.ts';
+import { claim, dataClaim, serverError, type Volume, volume } from '../objects.ts';
 import { VolumeBinder } from '../reference.ts';
 import { type InitialState, World } from '../world.ts';
 
@@ -89,6 +89,65 @@ it("doesn't provision a volume or wait for a consumer if the claim names its vol
   world.server.place('persistentvolumes', volume('disk', '5Gi', { type: 'slow' }));
   world.syncUntilStable();
   expect(world.claims()).toEqual({ data: 'Bound on disk' });
+});
+
+const taken = 'Warning FailedBinding: volume "disk" already bound to a different claim.';
+const mismatch = 'Warning VolumeMismatch: Cannot bind to requested volume "disk":';
+const freeDisk = volume('disk', '5Gi');
+const deletedDisk = {
+  ...freeDisk,
+  metadata: { ...freeDisk.metadata, deletionTimestamp: '2025-01-01T00:00:00Z' },
+};
+
+/** Returns the events of a claim that names this volume, if the exercise's code finds it none. */
+function listEventsFor(disk: Volume): string[] {
+  const { cluster } = createWorld({
+    volumes: [disk],
+    claims: [claim('data', '3Gi', { on: 'disk' })],
+  });
+  new VolumeControl(cluster).lookAtAll({ settle() {}, find: () => undefined, bind() {} });
+  return cluster.told.map(({ type, reason, message }) => `${type} ${reason}: ${message}`);
+}
+
+// The messages are those of kube-controller-manager v1.34.
+it.each<[string, Volume, string]>([
+  ['is released', volume('disk', '5Gi', { claim: { name: 'data', uid: 'old' } }), taken],
+  ['is reserved for another name', volume('disk', '5Gi', { claim: { name: 'logs' } }), taken],
+  [
+    'is reserved for another namespace',
+    volume('disk', '5Gi', { claim: { name: 'data', namespace: 'shop' } }),
+    taken,
+  ],
+  ['is both taken and too small', volume('disk', '1Gi', { claim: { name: 'logs' } }), taken],
+  [
+    'is too small',
+    volume('disk', '1Gi', { type: 'fast' }),
+    `${mismatch} requested PV is too small`,
+  ],
+  [
+    'has another class',
+    volume('disk', '5Gi', { type: 'fast', mode: 'Block' }),
+    `${mismatch} storageClassName does not match`,
+  ],
+  [
+    'has another volume mode',
+    volume('disk', '5Gi', { mode: 'Block', modes: ['ROX'] }),
+    `${mismatch} incompatible volumeMode`,
+  ],
+  [
+    'lacks an access mode',
+    volume('disk', '5Gi', { modes: ['ROX'] }),
+    `${mismatch} incompatible accessMode`,
+  ],
+  ['is being deleted', deletedDisk, `${mismatch} the volume is marked for deletion "disk"`],
+])('warns a claim that names a volume that %s', (_, disk, event) => {
+  expect(listEventsFor(disk)).toEqual([event]);
+});
+
+it("doesn't blame a suitable volume that the exercise's code overlooks", () => {
+  const reserved = volume('disk', '5Gi', { type: 'fast', claim: { name: 'data' } });
+  expect(listEventsFor(freeDisk)).toEqual([]);
+  expect(listEventsFor(reserved)).toEqual([]);
 });
 
 it('keeps binding other claims after a rejected write', () => {
