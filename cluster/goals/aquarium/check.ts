@@ -1,12 +1,12 @@
-import { isPodReady, type Pod, type Stored } from 'course/kit';
+import type { Pod, Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
+import { checkStatefulSet } from '../engine/check-statefulset.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import { curlFrom } from '../engine/trials/container-exec.ts';
-import { checkClaim, findClaimAt, findMountAt } from '../engine/volume-claims.ts';
-import { listOwnedPods } from '../engine/workload-pods.ts';
+import { checkClaim, checkOwnClaim, findClaimAt } from '../engine/volume-claims.ts';
 
 const tankCount = 3;
 
@@ -16,29 +16,15 @@ function checkTanks(
     cluster: GoalCluster,
   ) => Promise<string | undefined>,
 ): GoalRules['check'] {
-  return async (cluster) => {
-    const set = await cluster.get('statefulsets', 'tank');
-    if (!set) return t('There is no StatefulSet `tank`.');
-    if (set.spec?.replicas !== tankCount)
-      return t("The StatefulSet isn't set to {tankCount} replicas.", { tankCount });
-    const ready = (await listOwnedPods(cluster, set)).filter(isPodReady);
-    if (ready.length < tankCount)
-      return t('{ready} of {total} tanks are ready.', { ready: ready.length, total: tankCount });
-    return checkReadyPods(ready, cluster);
-  };
+  return (cluster) =>
+    checkStatefulSet(cluster, 'tank', tankCount, (pods) => checkReadyPods(pods, cluster));
 }
 
 const checkClaims = checkTanks(async (pods, cluster) => {
   for (const pod of pods) {
-    const { name } = pod.metadata;
-    const claim = findClaimAt(pod, '/water');
-    if (!claim) return t("In `{name}`, `/water` isn't mounted from a claim.", { name });
-    if (claim !== `${findMountAt(pod, '/water')?.name}-${name}`)
-      return t("The claim `{claim}` isn't one that the StatefulSet creates just for `{name}`.", {
-        claim,
-        name,
-      });
-    const problem = await checkClaim(cluster, claim, '100Mi');
+    const problem =
+      checkOwnClaim(pod, '/water') ??
+      (await checkClaim(cluster, findClaimAt(pod, '/water')!, '100Mi'));
     if (problem) return problem;
   }
   return undefined;

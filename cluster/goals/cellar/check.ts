@@ -8,6 +8,7 @@ import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 import { suggestRestart } from '../engine/suggest-restart.ts';
 import { readContainerFile } from '../engine/trials/container-exec.ts';
+import { describeBinding, findBoundClaim, findWritten } from '../engine/volume-bindings.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 const oldVolume = 'cellar-shelf';
@@ -57,39 +58,28 @@ export const decisions: Decisions<Call> = {
   exercise: 'controllers/pv-binder',
   listens: ['VolumeBinder.sync'],
   async summarize(calls) {
-    const bindings = calls.filter((call) =>
-      findWritten(call, 'updateStatus', 'persistentvolumeclaims'),
-    );
+    const bindings = calls.filter(findBoundClaim);
     const provisioning = bindings.find((call) => findWritten(call, 'create', 'persistentvolumes'));
     const recovery = bindings.findLast(
       (call) => call !== provisioning && call.wrote.some(({ key }) => key.endsWith(oldVolume)),
     );
-    const describe = (call: Call, volume: string): string =>
-      t('binds {claim} to {volume}', {
-        claim: findWritten(call, 'updateStatus', 'persistentvolumeclaims')!,
-        volume,
-      });
     return [
-      provisioning && {
-        asked: 'sync()',
-        answered: describe(provisioning, findWritten(provisioning, 'create', 'persistentvolumes')!),
-        meaning: t(
-          '`sync` asks your `findVolume` which volume a claim should get. It skipped the old volume, so the claim got a new, empty one.',
+      provisioning &&
+        describeBinding(
+          provisioning,
+          findWritten(provisioning, 'create', 'persistentvolumes')!,
+          t(
+            '`sync` asks your `findVolume` which volume a claim should get. It skipped the old volume, so the claim got a new, empty one.',
+          ),
         ),
-      },
-      recovery && {
-        asked: 'sync()',
-        answered: describe(recovery, oldVolume),
-        meaning: t(
-          "Once the old volume no longer had the deleted claim's uid, your `findVolume` picked it, and `sync` wrote the binding.",
+      recovery &&
+        describeBinding(
+          recovery,
+          oldVolume,
+          t(
+            "Once the old volume no longer had the deleted claim's uid, your `findVolume` picked it, and `sync` wrote the binding.",
+          ),
         ),
-      },
     ];
   },
 };
-
-/** Returns the name of the first object that the call wrote in this way. */
-function findWritten({ wrote }: Call, verb: string, resource: string): string | undefined {
-  const write = wrote.find((each) => each.verb === verb && each.resource === resource);
-  return write?.key.split('/').at(-1);
-}

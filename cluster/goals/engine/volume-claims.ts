@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { Pod, VolumeMount } from 'course/kit';
+import type { Pod, Stored, VolumeMount } from 'course/kit';
 import { t } from '../../../text/messages.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { toNanoValue } from './quantities.ts';
@@ -28,6 +28,18 @@ export function findClaimAt(pod: Pod, folder: string, container?: string): strin
   const mount = findMountAt(pod, folder, container);
   const volume = pod.spec?.volumes?.find(({ name }) => name === mount?.name);
   return volume?.persistentVolumeClaim?.claimName;
+}
+
+/** Checks that a StatefulSet's Pod mounts this directory from the claim that's named after it. */
+export function checkOwnClaim(pod: Stored<Pod>, folder: string): string | undefined {
+  const { name } = pod.metadata;
+  const claim = findClaimAt(pod, folder);
+  if (!claim) return t("In `{name}`, `{folder}` isn't mounted from a claim.", { name, folder });
+  if (claim === `${findMountAt(pod, folder)?.name}-${name}`) return undefined;
+  return t("The claim `{claim}` isn't one that the StatefulSet creates just for `{name}`.", {
+    claim,
+    name,
+  });
 }
 
 /**

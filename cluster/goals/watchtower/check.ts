@@ -2,39 +2,17 @@ import { t } from '../../../text/messages.ts';
 import { isReady } from '../../diagnosis/objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { silenceNode } from '../engine/silence-node.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { requirePodStarts } from '../engine/trials/trial-pod.ts';
 import { checkPods, listReadyPods } from '../engine/workload-pods.ts';
 
-type Conditions = readonly { readonly type: string; readonly status: string }[];
-
 const stoppedNode = 'node-2';
-const unknownStatus = {
-  status: 'Unknown',
-  reason: 'NodeStatusUnknown',
-  message: 'Kubelet stopped posting node status.',
-};
 
-/**
- * Stops the kubelet. The node lifecycle controller would take 50 seconds to notice, so this writes
- * the resulting status right away.
- */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(async () => (await checkGuardPods(cluster)) === undefined)))
     throw new Error(t("the Pods of guard didn't become ready"));
-  await cluster.interfere({ do: 'stop-component', component: stoppedNode });
-  const node = await cluster.get('nodes', stoppedNode);
-  const conditions = node?.status?.conditions?.map((each) => ({ ...each, ...unknownStatus }));
-  await setConditions(cluster, `nodes/${stoppedNode}`, conditions);
-  const pod = (await cluster.list('pods')).find(({ spec }) => spec?.nodeName === stoppedNode);
-  const unready = pod?.status?.conditions?.map((each) =>
-    each.type === 'Ready' ? { ...each, status: 'False' } : each,
-  );
-  await setConditions(
-    cluster,
-    `namespaces/${cluster.namespace}/pods/${pod?.metadata.name}`,
-    unready,
-  );
+  await silenceNode(cluster, stoppedNode);
 };
 
 /**
@@ -56,16 +34,4 @@ async function checkGuardPods(cluster: GoalCluster): Promise<string | undefined>
       return t("The node `{name}` isn't ready.", { name });
   }
   return undefined;
-}
-
-async function setConditions(
-  cluster: GoalCluster,
-  path: string,
-  conditions: Conditions = [],
-): Promise<void> {
-  await cluster.request({
-    method: 'PATCH',
-    url: `/api/v1/${path}/status`,
-    body: { status: { conditions } },
-  });
 }

@@ -48,7 +48,7 @@ describeInBrowsers((context) => {
       await readLesson('StatefulSets');
       await pass('controllers/statefulset');
       await readLesson('CSI');
-      await visitor.waitFor(/Checkpoint 12.*Run a database.*cluster goal cellar/s);
+      await visitor.waitFor(/Checkpoint 12.*Run a database.*cluster goal counting-house/s);
       await visitor.click('#next', 'Choose a milestone');
       await visitor.expectText('.later-milestones [data-reached] h4').toBe('Run a database');
     },

@@ -62,7 +62,7 @@ it('continues in the chosen milestone, even after a relaunch', async () => {
 });
 
 it('switches between the components and the milestones', async () => {
-  await launch(itemsFor('cellar').slice(0, 1).reduce(finish, pastCore));
+  await launch(itemsFor('counting-house').slice(0, 1).reduce(finish, pastCore));
   app.press('esc', 'a');
   expect(await app.lastFrame()).toContain('Jobs: running Pods');
   app.press('m');
@@ -114,7 +114,7 @@ it.each([']', 'esc'])(
 );
 
 it("shows the whole of the learner's milestone on the map", async () => {
-  await launch(itemsFor('cellar').slice(0, 1).reduce(finish, pastCore));
+  await launch(itemsFor('counting-house').slice(0, 1).reduce(finish, pastCore));
   app.press('esc');
   expect(await app.lastFrame()).toMatch(/Milestone 12: .*Checkpoint 12/s);
 });
