@@ -27,6 +27,8 @@ export function checkHostPathType(disk: string, { volume, path, type }: HostPath
   const diskPath = join(disk, 'host', path);
   const kind = kinds[type.replace('OrCreate', '')];
   if (!kind) return;
+  // Without bubblewrap, nothing has created the disk before its first volume.
+  mkdirSync(disk, { recursive: true });
   if (creators[type] && !existsSync(diskPath) && isInside(disk, dirname(diskPath)))
     creators[type](diskPath);
   const [label, matches] = kind;
