@@ -1,7 +1,6 @@
 import { t } from '../../../text/messages.ts';
-import { listContainerDevices } from '../engine/container-devices.ts';
+import { checkGpuSlice, listContainerDevices } from '../engine/container-devices.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { suggestRestart } from '../engine/suggest-restart.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const hasLargeGpu: PodCheck = async (pod, cluster) => {
@@ -18,9 +17,6 @@ const hasLargeGpu: PodCheck = async (pod, cluster) => {
 };
 
 /** The learner must replace a claim whose selector just misses the only GPU that is large enough. */
-export const check: GoalRules['check'] = async (cluster) => {
-  const slice = await cluster.get('resourceslices', 'arcade');
-  if (slice?.spec.devices?.map(({ capacity }) => capacity?.memory?.value).join() !== '16Gi,40Gi')
-    return suggestRestart(cluster, t('The ResourceSlice no longer matches the hardware.'));
-  return checkDeploymentPods(cluster, 'simulator', 1, hasLargeGpu);
-};
+export const check: GoalRules['check'] = async (cluster) =>
+  (await checkGpuSlice(cluster, ['16Gi', '40Gi'])) ??
+  checkDeploymentPods(cluster, 'simulator', 1, hasLargeGpu);

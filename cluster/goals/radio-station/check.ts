@@ -14,6 +14,7 @@ import {
 } from '../engine/outage/polling.ts';
 import { describeUnschedulable, TriggerJob } from '../engine/outage/trigger-job.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
+import { showPreemptions } from '../engine/preemptions.ts';
 import { requestsAtLeast } from '../engine/quantities.ts';
 import {
   checkDeploymentPods,
@@ -22,9 +23,8 @@ import {
   type PodCheck,
 } from '../engine/workload-pods.ts';
 
-import { decisions } from './decisions.ts';
-
-export { decisions };
+/** `stream` only preempts if the learner promoted it. */
+export const decisions = showPreemptions('archive', 'ratings', 'stream');
 
 const [tapeLabel, transmitterLabel] = ['radio.example/tape-drive', 'radio.example/transmitter'];
 const transmitterNode = 'node-2';

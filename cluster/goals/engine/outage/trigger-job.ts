@@ -1,4 +1,4 @@
-import { apiResources, type Pod, type PodSpec, type Stored } from 'course/kit';
+import { apiResources, type Pod, type PodSpec } from 'course/kit';
 import { getUnschedulableMessage } from '#kubernetes-logic';
 import { t } from '../../../../text/messages.ts';
 import { resourceUrl } from '../../../kubernetes/objects/resource-url.ts';
@@ -19,7 +19,7 @@ export class TriggerJob {
     await cluster.create('jobs', { metadata: { name: this.name }, spec: { template: { spec } } });
     let obstacle: string | undefined;
     const isStuck = holdsFor(20, async () => {
-      obstacle = await this.#findObstacle(cluster);
+      obstacle = await findJobObstacle(cluster, this.name);
       return obstacle !== undefined;
     });
     await cluster.waitFor(async () => (await this.isRunning(cluster)) || isStuck(), 240);
@@ -31,32 +31,38 @@ export class TriggerJob {
   }
 
   async isRunning(cluster: GoalCluster): Promise<boolean> {
-    return (await this.#findPod(cluster))?.status?.phase === 'Running';
+    const [pod] = await listOwnedPods(cluster, await cluster.get('jobs', this.name));
+    return pod?.status?.phase === 'Running';
   }
 
-  /** Deletes the Job, if there is one, and waits until its Pods are gone. */
-  async remove(cluster: GoalCluster): Promise<void> {
-    const url = resourceUrl(apiResources.jobs, cluster.namespace, this.name);
-    await cluster.request({ method: 'DELETE', url, body: { propagationPolicy: 'Background' } });
-    const listPods = async () =>
-      (await cluster.list('pods')).filter((pod) => pod.metadata.labels?.['job-name'] === this.name);
-    // The learner may have orphaned a Pod, which the garbage collector would leave running.
-    for (const { metadata } of await listPods()) await cluster.delete('pods', metadata.name);
-    await cluster.waitFor(async () => (await listPods()).length === 0);
+  remove(cluster: GoalCluster): Promise<void> {
+    return removeJob(cluster, this.name);
   }
+}
 
-  async #findPod(cluster: GoalCluster): Promise<Stored<Pod> | undefined> {
-    return (await listOwnedPods(cluster, await cluster.get('jobs', this.name)))[0];
-  }
+/** Deletes a Job, if there is one, and waits until its Pods are gone. */
+export async function removeJob(cluster: GoalCluster, name: string): Promise<void> {
+  const url = resourceUrl(apiResources.jobs, cluster.namespace, name);
+  await cluster.request({ method: 'DELETE', url, body: { propagationPolicy: 'Background' } });
+  const listPods = async () =>
+    (await cluster.list('pods')).filter((pod) => pod.metadata.labels?.['job-name'] === name);
+  // The learner may have orphaned a Pod, which the garbage collector would leave running.
+  for (const { metadata } of await listPods()) await cluster.delete('pods', metadata.name);
+  await cluster.waitFor(async () => (await listPods()).length === 0);
+}
 
-  async #findObstacle(cluster: GoalCluster): Promise<string | undefined> {
-    const pod = await this.#findPod(cluster);
-    if (pod) return describeUnschedulable(pod);
-    const uid = (await cluster.get('jobs', this.name))?.metadata.uid;
-    return (await cluster.list('events')).find(
-      ({ reason, involvedObject }) => reason === 'FailedCreate' && involvedObject.uid === uid,
-    )?.message;
-  }
+/** Returns why a Job can't create a Pod, or why one of its Pods can't be scheduled. */
+export async function findJobObstacle(
+  cluster: GoalCluster,
+  name: string,
+): Promise<string | undefined> {
+  const job = await cluster.get('jobs', name);
+  const pods = await listOwnedPods(cluster, job);
+  if (pods.length > 0) return pods.map(describeUnschedulable).find(Boolean);
+  return (await cluster.list('events')).find(
+    ({ reason, involvedObject }) =>
+      reason === 'FailedCreate' && involvedObject.uid === job?.metadata.uid,
+  )?.message;
 }
 
 /** Returns the scheduler's message if it found no node for a Pod, even by preempting others. */

@@ -1,21 +1,23 @@
 import type { Pod, Stored } from 'course/kit';
 import type { Call, CallSummary } from '#scene';
 import { t } from '../../../text/messages.ts';
-import type { Decisions } from '../engine/decisions.ts';
+import type { Decisions } from './decisions.ts';
 
 type PreemptCall = Call<[Stored<Pod>], { nodeName: string; victims: Stored<Pod>[] } | undefined>;
 
-/** Shows each workload's first preemption. `stream` only has one if the learner promoted it. */
-export const decisions: Decisions<PreemptCall> = {
-  exercise: 'scheduler/preemption',
-  listens: ['preempt'],
-  summarize: async (calls) =>
-    ['archive', 'ratings', 'stream'].map((workload) =>
-      describePreemption(
-        calls.find(({ args: [pod], result }) => result && pod.metadata.name.startsWith(workload)),
+/** Shows each workload's first preemption, if it has one. */
+export function showPreemptions(...workloads: readonly string[]): Decisions<PreemptCall> {
+  return {
+    exercise: 'scheduler/preemption',
+    listens: ['preempt'],
+    summarize: async (calls) =>
+      workloads.map((workload) =>
+        describePreemption(
+          calls.find(({ args: [pod], result }) => result && pod.metadata.name.startsWith(workload)),
+        ),
       ),
-    ),
-};
+  };
+}
 
 function describePreemption(call: PreemptCall | undefined): CallSummary | undefined {
   if (!call?.result) return undefined;
