@@ -135,7 +135,7 @@ export const coursePath: CoursePath = {
         'addons/ingress-router',
         'proxy/network-policy',
       ],
-      goal: 'telegraph',
+      goal: 'mall',
     },
     {
       title: msg('milestone::Write an operator'),
@@ -155,10 +155,10 @@ export const coursePath: CoursePath = {
     },
     {
       title: msg('milestone::Run a database'),
-      summary: msg('Bring a ledger through lost claims and a dead node, with every row.'),
+      summary: msg('Keep a ledger through lost claims, a stuck upgrade and a silent node.'),
       lessons: ['controllers/volumes', 'controllers/statefulsets', 'kubelet/mounts'],
       exercises: ['controllers/pv-binder', 'controllers/statefulset'],
-      goal: 'cellar',
+      goal: 'counting-house',
     },
     {
       title: msg('milestone::Control who can do what'),
@@ -238,7 +238,7 @@ export const coursePath: CoursePath = {
         'scheduler/gang-scheduling',
       ],
       exercises: ['controllers/job', 'scheduler/preemption', 'scheduler/device-allocation'],
-      goal: 'radio-station',
+      goal: 'film-lab',
     },
     {
       title: msg('milestone::Handle heavy load'),
@@ -257,7 +257,7 @@ export const coursePath: CoursePath = {
         'proxy/ipvs-balancer',
         'apiserver/flow-control',
       ],
-      goal: 'signal-box',
+      goal: 'food-court',
     },
     {
       title: msg('milestone::Coordinate through etcd'),

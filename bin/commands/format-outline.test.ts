@@ -60,7 +60,7 @@ it('lists the later milestones after the core path, and the steps of the chosen 
   const pastCore = markEndSeen(noProgress, 'short-way');
   const chosen = setCurrent(pastCore, { kind: 'exercise', id: 'controllers/garbage-collector' });
   const text = formatOutline(outline, chosen, false, plainPaint);
-  expect(text).toMatch(/^· Run a database +3 h 20 +controllers\/pv-binder\n +Bring a ledger/m);
+  expect(text).toMatch(/^· Run a database +3 h 20 +controllers\/pv-binder\n +Keep a ledger/m);
   expect(text.match(/^Milestone .*/gm)).toEqual(['Milestone 11: Write an operator']);
   expect(text).toContain('> exercise  controllers/garbage-collector');
   expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);

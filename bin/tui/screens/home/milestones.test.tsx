@@ -70,7 +70,7 @@ it('switches between the components and the milestones', async () => {
 });
 
 it('leads from a closing lesson to the checkpoint, and back to the choice', async () => {
-  await launch(itemsFor('radio-station').slice(0, -1).reduce(finish, pastCore));
+  await launch(itemsFor('film-lab').slice(0, -1).reduce(finish, pastCore));
   expect(front()).toMatchObject({ kind: 'lesson', id: 'scheduler/gang-scheduling' });
   app.press('G');
   expect(await app.lastFrame()).toContain('Next: Checkpoint 17');
@@ -90,13 +90,13 @@ it("doesn't look for programs again on every frame", async () => {
 
 it("says beforehand that a task can't run here, and lets the learner go on", async () => {
   const { goals } = createFixturePorts({});
-  goals.describeObstacle = (goal) => (goal?.name === 'telegraph' ? 'No bubblewrap.' : null);
+  goals.describeObstacle = (goal) => (goal?.name === 'drawbridge' ? 'No etcdctl.' : null);
   await launch(pastCore, { goals });
   app.press('down');
-  expect(await app.lastFrame()).toMatch(/restrict traffic +its task needs bubblewrap/);
-  await launch(itemsFor('telegraph').reduce(finish, pastCore), { goals });
+  expect(await app.lastFrame()).toMatch(/through etcd +its task needs etcdctl/);
+  await launch(itemsFor('drawbridge').reduce(finish, pastCore), { goals });
   app.press('1', 'enter', '1', 'enter', '1', 'enter', 'enter');
-  expect(await app.lastFrame()).toMatch(/No bubblewrap.*press \] to skip/s);
+  expect(await app.lastFrame()).toMatch(/No etcdctl.*press \] to skip/s);
   app.press(']');
   expect(await app.lastFrame()).toContain('▸ ○ Roll out');
 });
