@@ -17,8 +17,9 @@ export function getGoalStage(goal: Goal, index: number): ShownStage {
   const stages = [goal, ...(goal.laterStages ?? [])];
   const { task, hints } = stages[index] ?? goal;
   const label = t('Stage {number} of {total}.', { number: index + 1, total: stages.length });
+  const previous = index > 0 ? `✓ ${t('Stage {number} complete.', { number: index })} ` : '';
   return {
-    task: stages.length > 1 ? `**${label}** ${task}` : task,
+    task: stages.length > 1 ? `${previous}**${label}** ${task}` : task,
     hints,
     hintOffset: stages.slice(0, index).flatMap((stage) => stage.hints).length,
   };

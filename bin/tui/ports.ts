@@ -111,6 +111,8 @@ export interface GoalPort {
   resume(goal: Goal): Promise<boolean>;
   /** Resolves to undefined if the goal isn't set up. */
   open(goal: Goal): Promise<GoalChecker | undefined>;
+  /** Resolves to the stage that the learner is in, if any, without starting the goal's cluster. */
+  findStage(goal: Goal): Promise<number | undefined>;
   /** Stops the goal's throwaway cluster, if any. Only an unfinished goal's files are kept. */
   release(goal: Goal): Promise<void>;
   /** Deletes everything that the goal created. */

@@ -16,7 +16,12 @@ import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
 import { readDebrief } from '../cluster/goal/debrief.ts';
-import { chooseGoalParts, resumeThrowaway, withGoalErrors } from '../cluster/goal/goal.ts';
+import {
+  chooseGoalParts,
+  findStage,
+  resumeThrowaway,
+  withGoalErrors,
+} from '../cluster/goal/goal.ts';
 import { GoalJudge } from '../cluster/goal/goal-judge.ts';
 import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';
@@ -94,6 +99,10 @@ export class GoalManager {
       await this.stopJudges();
       await this.releaseThrowaway();
     });
+  }
+
+  findStage(goal: Goal): Promise<number | undefined> {
+    return findStage(goal, this.workspace);
   }
 
   runShell(goal: Goal, briefing: string): Promise<void> {

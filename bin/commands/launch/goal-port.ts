@@ -29,6 +29,7 @@ export function createGoalPort(
   return {
     setUp: async (goal, onProgress) =>
       (await getManager()).setUp(goal, onProgress).catch(rethrowWithFix),
+    findStage: async (goal) => (await getManager()).findStage(goal),
     release: async (goal) => (await getManager()).release(goal).catch(rethrowWithFix),
     resume: async (goal) => (await getManager()).resume(goal).catch(rethrowWithFix),
     leave: async (goal) => (await getManager()).leave(goal).catch(rethrowWithFix),

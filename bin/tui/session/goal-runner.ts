@@ -1,6 +1,6 @@
 import { catchDiskErrors, logAndDescribeError } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
-import type { Goal, GoalChecker, Ports } from '../ports.ts';
+import type { Goal, GoalChecker, Ports, StageProgress } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
@@ -22,6 +22,8 @@ export class GoalRunner {
   private pendingChanges: Promise<unknown> = Promise.resolve();
   /** The goal whose screen is on the stack, and whether its throwaway cluster stops with it. */
   private held: { readonly goal: Goal; isReleased: boolean } | undefined;
+  /** The stage to show while the followed goal's cluster is stopped or starting. */
+  private savedStage: StageProgress | undefined;
   private checker: GoalChecker | undefined;
   private cancelTimer: () => void = () => {};
 
@@ -60,6 +62,7 @@ export class GoalRunner {
   setUp(goal: Goal, restarts = false): Promise<void> {
     return this.enqueueChange(goal, async () => {
       if (!restarts && (await this.ports.goals.resume(goal))) return;
+      this.savedStage = undefined;
       await this.ports.goals.setUp(goal, (text) => this.reportStatus(goal, 'setting-up', text));
       this.save((progress) => progress.saveGoalHint(goal.name, 0));
     });
@@ -101,6 +104,8 @@ export class GoalRunner {
 
   private async open(goal: Goal): Promise<GoalChecker | undefined> {
     await this.pendingChanges;
+    const index = goal.laterStages && (await this.ports.goals.findStage(goal));
+    this.savedStage = index === undefined ? undefined : { index, canProceed: false, isBusy: false };
     return this.ports.goals.open(goal);
   }
 
@@ -150,7 +155,7 @@ export class GoalRunner {
   }
 
   private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {
-    const stage = this.checker?.getStage();
+    const stage = this.checker?.getStage() ?? this.savedStage;
     this.dispatch({ type: 'goal-updated', goal: name, status, detail, stage });
   }
 }

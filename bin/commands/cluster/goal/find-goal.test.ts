@@ -8,10 +8,10 @@ const goals = readGoals(courseRoot).filter(({ kind }) => kind !== 'outage');
 
 it.each([
   ['rbac', 'archive cloakroom inspector kitchen notary'],
-  ['GPU', 'arcade darkroom'],
+  ['GPU', 'arcade darkroom film-lab'],
   ['taint', 'weather-station'],
   ['node affinity', 'sawmill'],
-  ['dra', 'arcade darkroom'],
+  ['dra', 'arcade darkroom film-lab'],
   ['network-policies', 'airport bank embassy mall railway telegraph'],
   ['netw', 'airport bank embassy mall railway telegraph'],
   ['ingresses', 'jeweller mall tram'],

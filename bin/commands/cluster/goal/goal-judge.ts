@@ -30,7 +30,8 @@ export class GoalJudge {
     private readonly stages: Stages | undefined,
     private readonly prompt: () => string,
   ) {
-    this.#status = stages?.read();
+    // Nothing can start before the first check.
+    this.#status = stages && { ...stages.read(), missing: '' };
   }
 
   /** The stage that the last check found, counting from 0. */

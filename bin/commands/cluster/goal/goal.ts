@@ -144,14 +144,17 @@ async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
   return exitCode.success;
 }
 
-/** Returns the stage that the learner is in, even if the goal's cluster isn't running. */
-async function findStage({ name, throwaway }: Goal, workspace: string): Promise<number> {
+/** Returns the stage that the learner is in, if any, even if the goal's cluster isn't running. */
+export async function findStage(
+  { name, throwaway }: Goal,
+  workspace: string,
+): Promise<number | undefined> {
   const root = throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
   const record = openStageFiles(root).read('stage');
-  return record?.goal === name ? record.index : 0;
+  return record?.goal === name ? record.index : undefined;
 }
 
-function printNextHint(selected: Goal, progress: ProgressFile, stage: number): void {
+function printNextHint(selected: Goal, progress: ProgressFile, stage = 0): void {
   const { hints, hintOffset } = getGoalStage(selected, stage);
   const seen = Math.max(0, goalProgress(progress.read(), selected.name).hints - hintOffset);
   const number = Math.min(seen + 1, hints.length);

@@ -16,8 +16,7 @@ interface ObservedCause {
  */
 export function describeStage(status: StageStatus, action: string): string | undefined {
   if (status.state === 'over') return undefined;
-  if (status.state === 'trial')
-    return `✓ ${t('The test is running. {progress}', { progress: status.progress })}`;
+  if (status.state === 'trial') return `✓ ${t('The test has started.')}\n${status.progress}`;
   if (status.state === 'open') return describeOpenStage(status.missing, status.failure, action);
   const complete = `✓ ${t('Stage {number} complete.', { number: status.index + 1 })}`;
   if (status.state === 'preparing')
@@ -38,7 +37,7 @@ function describeOpenStage(
   const prompt = t("When you're ready for the test, {action}.", { action });
   if (!failure) return missing ?? `✓ ${prompt}`;
   return [
-    t('The last test failed. It reported: {reason}', { reason: failure }),
+    t('The last test failed. {reason}', { reason: failure }),
     missing === undefined ? prompt : t('Before the next test: {missing}', { missing }),
   ].join('\n');
 }

@@ -32,6 +32,8 @@ export interface GoalKeyContext extends MoveKeyContext {
   readonly status: GoalStatus;
   /** Only set while a goal with several stages is in progress. */
   readonly stage: StageProgress | undefined;
+  /** Whether its cluster is stopped in the middle of a stage. */
+  readonly isResumable: boolean;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly isCheckpoint: boolean;
@@ -45,9 +47,10 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],
     description: msg("Set up the goal, start a stage's test, or open the next goal"),
-    footer: ({ status, stage, isCheckpoint }) => {
+    footer: ({ status, stage, isCheckpoint, isResumable }) => {
       if (isCheckpoint && status === 'reached') return { rank: 1, label: msg('key::continue') };
       if (stage) return { rank: 1, label: msg('key::start test') };
+      if (isResumable) return { rank: 1, label: msg('key::continue') };
       return { rank: 1, label: status === 'reached' ? msg('key::next goal') : msg('key::set up') };
     },
     disabledReason: ({ status, hasNext, stage }) => {
@@ -163,9 +166,11 @@ function ifNotSetUp(keyContext: GoalKeyContext): DisabledReason {
 }
 
 function setUp(state: GoalState): Outcome<GoalState> {
+  const restarts = isSetUp(state);
+  const stage = restarts ? undefined : state.stage;
   return {
-    state: { ...state, status: 'setting-up', detail: null, hints: null, top: 0 },
-    effects: [{ effect: 'set-up-goal', goal: state.goal, restarts: isSetUp(state) }],
+    state: { ...state, status: 'setting-up', detail: null, hints: null, stage, top: 0 },
+    effects: [{ effect: 'set-up-goal', goal: state.goal, restarts }],
   };
 }
 

@@ -67,6 +67,8 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   const { goal, status, detail } = state;
   if (status === 'reached')
     return [...(detail ? [detail] : []), messages.explanation(goal), messages.solution(goal)];
+  // The stage isn't known yet.
+  if (status === 'connecting' && goal.laterStages) return [];
   const task = addGoalNotice(goal, currentStage(state).task);
   const obstacle = status === 'absent' && context.goalObstacle(goal);
   if (status !== 'playing') return obstacle ? [`**${obstacle}**`, task] : [task];
@@ -92,14 +94,17 @@ export function shellBriefing(state: GoalState, context: ScreenContext): string 
   return [task, ...hintBlocks(state, context).slice(-1), messages.shellHelp(goal)].join('\n\n');
 }
 
+function describeStatus({ goal, status, stage }: GoalState): string {
+  if (status === 'absent' && stage) return messages.resumable;
+  if (status === 'setting-up' && stage) return messages.resuming;
+  if (status === 'setting-up' && goal.laterStages) return messages.settingUpSlowly;
+  return messages.statuses[status];
+}
+
 /** Renders the goal's status and what to do next. */
-function statusLines(
-  { goal, status, detail, isCheckpoint }: GoalState,
-  context: ScreenContext,
-  width: number,
-): Line[] {
-  const isSlow = status === 'setting-up' && goal.laterStages;
-  const defaultText = t(isSlow ? messages.settingUpSlowly : messages.statuses[status]);
+function statusLines(state: GoalState, context: ScreenContext, width: number): Line[] {
+  const { goal, status, detail, isCheckpoint } = state;
+  const defaultText = t(describeStatus(state));
   if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [
@@ -129,7 +134,7 @@ function statusLines(
 }
 
 /**
- * Renders the goal's Pods, unhealthy ones first. Omitted with a screen reader or reduced motion,
+ * Renders the goal's Pods, unhealthy ones first and without completed ones. Omitted with a screen reader or reduced motion,
  * where `K` shows them instead.
  */
 function podLines(
@@ -139,7 +144,9 @@ function podLines(
 ): Line[] | null {
   if (status !== 'playing' || !view || context.reducedMotion) return null;
   const { columns } = context.size;
-  const objects = view.objects.toSorted((a, b) => Number(a.isWell) - Number(b.isWell));
+  const objects = view.objects
+    .filter(({ state }) => !state.includes('Completed'))
+    .toSorted((a, b) => Number(a.isWell) - Number(b.isWell));
   const rows = objectRows({ ...view, objects }, { resource: 'pods', namespace: goal.name });
   if (rows.length === 0) return null;
   if (maxRows < Math.min(rows.length, minPodRows)) {

@@ -27,6 +27,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     ...scrollEdges(goalPage(state, context), state.top),
     status: state.status,
     stage: state.status === 'playing' && state.goal.laterStages ? state.stage : undefined,
+    isResumable: state.status === 'absent' && state.stage !== undefined,
     hasHint: revealedHints(state, context.progress).length < currentStage(state).hints.length,
     isCheckpoint: state.isCheckpoint === true,
     hasNext: state.isCheckpoint || goalAfter(state.goal, context) !== undefined,
@@ -65,7 +66,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
       ];
     },
     status: (state, context) => {
-      if (state.confirming) return [span(t(messages.confirm[state.confirming]), 'warning')];
+      if (state.confirming) return [span(t(getConfirmation(state)), 'warning')];
       const { atEnd } = scrollEdges(goalPage(state, context), state.top);
       return [
         ...(atEnd ? [] : [span(`${t(messages.moreBelow)}  `, 'muted')]),
@@ -75,3 +76,8 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     body: drawGoal,
   },
 };
+
+function getConfirmation({ confirming, stage }: GoalState): string {
+  if (confirming === 'leave') return messages.confirm.leave;
+  return stage?.index ? messages.confirm.restartStages : messages.confirm.restart;
+}

@@ -57,6 +57,16 @@ it('shows one stage at a time, each with its own hints', async () => {
   expect(await runCheck(undefined)).toMatch(/Model solution.*Stage 1\..*Stage 2\. Look down/s);
 });
 
+it('shows the saved stage while the cluster is stopped, and warns that R goes back to the first', async () => {
+  app = renderApp({
+    progress: partialProgress,
+    ...withGoals(content.goals().map((goal) => ({ ...goal, laterStages }))),
+  });
+  app.ports.goals.stage = secondStage;
+  expect(await app.pressSlowly('r', 'enter')).toMatch(/Stage 2 of 2.*is saved.*Enter continue/s);
+  expect(await app.pressSlowly('enter', 'R')).toContain('Start again from stage 1');
+});
+
 it("stops a reached goal's throwaway cluster when its screen closes, but not before", async () => {
   await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, throwaway: true }))));
   await app.pressSlowly('enter', 'esc', 'enter');

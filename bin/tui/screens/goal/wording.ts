@@ -16,6 +16,8 @@ export const messages = {
     reached: msg("✓ You've reached the goal."),
     leaving: msg('Removing the goal …'),
   },
+  resumable: msg('Your work is saved. Press Enter to continue this stage.'),
+  resuming: msg('Starting the cluster where you left off …'),
   settingUpSlowly: msg('Setting up the goal. This can take a minute …'),
   noTrialYet: msg("There's no test to start right now. The status says what's still missing."),
   lookAround: msg(
@@ -33,6 +35,7 @@ export const messages = {
   solution: (goal: Goal) => `## ${t('Model solution')}\n\n${getModelSolution(goal)}`,
   confirm: {
     restart: msg('Restart this goal and lose your changes to its objects?'),
+    restartStages: msg('Start again from stage 1, and lose your changes?'),
     leave: msg('Leave this goal and delete its objects?'),
   },
   lesson: (title: string) => t('Press `L` to open the lesson “{title}”.', { title }),
