@@ -46,19 +46,21 @@ const parts = listSimulationParts(clusterTarget.id);
 /** An index into each exercise's accepted solutions. It wraps around, and -1 is the last one. */
 const acceptedSet = Number(process.env.COURSE_ACCEPTED_SET ?? -1);
 /**
- * Every run solves these repair and build goals, and tries one shortcut on each. An outage takes a
+ * Every run solves these goals, and tries one shortcut on each. An outage takes a
  * minute here, so every run plays those on a simulated cluster instead.
  */
 const tierOf = defineSample(
   goals.map(({ name }) => name),
-  ['archive', 'clinic', 'aquarium', 'bank', 'pharmacy'],
+  ['archive', 'clinic', 'aquarium', 'bank', 'pharmacy', 'cloakroom'],
 );
 /**
  * The first letters of the goals in each nightly file, which has a cluster of its own. The groups
  * take about equally long.
  */
 const letterGroups = ['a', 'b', 'cde', 'fgh', 'ijklmnop', 'qr', 's', 'tuvwxyz'] as const;
-type Group = 'sample' | 'endings' | (typeof letterGroups)[number];
+/** The same for the milestones' endings, whose scenarios take minutes each. */
+const endingGroups = ['abcde', 'fg', 'hijklmnop', 'qrstuvwxyz'] as const;
+type Group = 'sample' | (typeof letterGroups)[number] | `endings ${(typeof endingGroups)[number]}`;
 /**
  * After the check has rejected a shortcut, the goal must stay unreached for this many more polls.
  */
@@ -181,7 +183,8 @@ function getGroup(goal: Goal, scenario: ShellAttempt, all: readonly ShellAttempt
   const { name, kind, laterStages } = goal;
   const isFirst = all.find(({ reaches }) => reaches === scenario.reaches) === scenario;
   if (isFirst && tierOf(name) !== nightly) return 'sample';
-  if (laterStages && kind !== 'outage') return 'endings';
+  if (laterStages && kind !== 'outage')
+    return `endings ${endingGroups.find((letters) => letters.includes(name[0]!))!}`;
   return letterGroups.find((letters) => letters.includes(name[0]!)) ?? 'a';
 }
 
