@@ -77,7 +77,10 @@ async function checkFailover(cluster: GoalCluster, node: string): Promise<string
   if (damage) return damage;
   if (!(await cluster.get('nodes', node)))
     return t('✓ `{node}` is deleted. Its Pods are removed after about 40 seconds.', { node });
-  return t('`{name}` is still on `{node}`.', { name: stranded.metadata.name, node });
+  return t('`{name}` is still on `{node}`, as far as Kubernetes knows.', {
+    name: stranded.metadata.name,
+    node,
+  });
 }
 
 /** Without this, the check could pass in the moment before the old Pod writes its next row. */

@@ -50,7 +50,8 @@ const shareGpus: StageRules = {
     await restartEditor(cluster, report);
   },
   // `editor` needn't be running yet. Its claim only follows the template once the test restarts it.
-  check: async (cluster) => (await check(cluster)) ?? checkExists(cluster, 'editor'),
+  check: async (cluster) =>
+    (await check(cluster)) ?? (await checkExists(cluster, 'editor')) ?? checkTemplates(cluster),
   async trial(cluster, report) {
     await removeJobs(cluster, report);
     return (
@@ -80,6 +81,20 @@ export const laterStages: readonly StageRules[] = [shareGpus, survivePreemption]
 async function checkExists(cluster: GoalCluster, name: string): Promise<string | undefined> {
   if (await cluster.get('deployments', name)) return undefined;
   return suggestRestart(cluster, t('There is no Deployment `{name}`.', { name }));
+}
+
+/** `kubectl replace --force` deletes a template before the apiserver has accepted the new one. */
+async function checkTemplates(cluster: GoalCluster): Promise<string | undefined> {
+  const specs = [
+    (await cluster.get('cronjobs', 'render'))?.spec?.jobTemplate.spec?.template.spec,
+    (await cluster.get('deployments', 'editor'))?.spec?.template.spec,
+  ];
+  const claims = specs.flatMap((spec) => spec?.resourceClaims ?? []);
+  for (const { resourceClaimTemplateName: name } of claims) {
+    if (name && !(await cluster.get('resourceclaimtemplates', name)))
+      return t('There is no ResourceClaimTemplate `{name}`.', { name });
+  }
+  return undefined;
 }
 
 function hasStarted({ status }: Pod): boolean {

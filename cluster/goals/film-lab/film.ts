@@ -95,7 +95,9 @@ export function finishFilm(cluster: GoalCluster, report: Report): Promise<string
     if (!findCondition(film.job, 'Complete')) return describeCrash(film) ?? false;
     return (
       mostGpus >= 4 ||
-      t('The film is finished, but it never had two reels rendering on four GPUs at once.')
+      t(
+        'The film is finished, but it never had two reels rendering on four GPUs at once. What else was holding a GPU?',
+      )
     );
   });
 }

@@ -76,8 +76,10 @@ async function check(cluster: GoalCluster): Promise<string | undefined> {
 
 async function findLeftover(cluster: GoalCluster, target: ObjectName): Promise<string | undefined> {
   const { kind, name } = target;
-  if (await findObject(cluster, target))
-    return t('The {kind} `{name}` still exists.', { kind, name });
+  const object = await findObject(cluster, target);
+  if (object?.metadata.deletionTimestamp)
+    return t('The {kind} `{name}` still exists, although it has been deleted.', { kind, name });
+  if (object) return t('The {kind} `{name}` still exists.', { kind, name });
   if ((await listChildren(cluster, name)).length > 0)
     return t('`{name}` has left children behind.', { name });
   if (await findEntry(cluster, name)) return t('The directory still lists `{name}`.', { name });

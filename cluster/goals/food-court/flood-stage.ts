@@ -89,7 +89,7 @@ async function checkLasts(cluster: GoalCluster, name: string): Promise<string | 
   const builtIn = suggestedSchemas.find(({ metadata }) => metadata?.name === name);
   if (deepEqual(schema.spec, builtIn?.spec)) return undefined;
   return t(
-    'The FlowSchema `{name}` has the annotation `{annotation}`, so a real apiserver would reset or delete it within a minute.',
+    'An apiserver resets or deletes the FlowSchema `{name}` within a minute, because it has the annotation `{annotation}`. Create your own, without it.',
     { name, annotation: autoUpdateAnnotation },
   );
 }

@@ -55,7 +55,7 @@ export const homecoming: StageRules = {
     if (!node) return t('There is no Node `{node}`.', { node: primary });
     if (!isReady(node)) return t("The node `{name}` isn't ready.", { name: primary });
     return (
-      (await checkOnPrimary(cluster, t('✓ `node-1` is back, but the Pod is still on `node-2`.'))) ??
+      (await checkOnPrimary(cluster, t('`node-1` is back, but the Pod is still on `node-2`.'))) ??
       (await checkRadio(cluster, node)) ??
       checkPreparations(cluster)
     );
@@ -103,9 +103,12 @@ async function describeWaitForSilence(cluster: GoalCluster): Promise<string> {
   // Every change of the message is printed, so it counts in steps of 10.
   const seconds = 10 * Math.floor((await getSilentSeconds(cluster, primary)) / 10);
   if (seconds > 0) {
-    return t('✓ `node-1` has been silent for over {seconds} seconds, but still counts as ready.', {
-      seconds,
-    });
+    return t(
+      '✓ `node-1` has been silent for over {seconds} seconds. Wait for the cluster to notice.',
+      {
+        seconds,
+      },
+    );
   }
   const misplaced = t('The test has to start on `node-1`. Delete the Pod to move it back there.');
   return (

@@ -31,13 +31,13 @@ ingress "$(from_checkout)"
 
 # reaches: after wrong turns and shortcuts
 route payslips '*.mall.example/staff/payslips*=login'
-# then says: /payslips` gets no response from `login`
+# then says: /payslips` isn't served by `login`
 route staff '*.mall.example/staff*=login'
-# then says: `mall.example/` gets no response from `shops`
+# then says: `mall.example/` isn't served by `shops`
 route everyone '/*=shops' '/staff*=login'
-# then says: `cinema.mall.example/staff` gets no response from `login`
+# then says: `cinema.mall.example/staff` isn't served by `login`
 kubectl delete ingress cinema
-# then says: `cinema.mall.example/` gets no response from `cinema`
+# then says: `cinema.mall.example/` isn't served by `cinema`
 route cinema 'cinema.mall.example/*=cinema' 'cinema.mall.example/staff*=login'
 # then says: `other.example/` doesn't get the router's 404
 kubectl delete ingress everyone

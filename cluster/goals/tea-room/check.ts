@@ -22,11 +22,10 @@ export const check: GoalRules['check'] = async (cluster) => {
     return t('`tea` is set to the broken release. Go back to `{image}` first.', {
       image: (await getGoodImages(cluster)).latest,
     });
-  return (
-    (await checkDeployment(cluster, name, { image })) ??
-    (await checkNoneTerminating(cluster)) ??
-    checkServiceRouting(cluster, name, 80, name)
-  );
+  const problem = await checkDeployment(cluster, name, { image });
+  if (problem)
+    return t('{problem} If that goes on, `kubectl describe pods` says why.', { problem });
+  return (await checkNoneTerminating(cluster)) ?? checkServiceRouting(cluster, name, 80, name);
 };
 
 /** If no Pod is ready, kube-proxy uses terminating ones, so leftovers could lose a test's orders. */

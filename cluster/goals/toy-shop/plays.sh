@@ -44,7 +44,7 @@ kubectl rollout status deployment toy-shop
 upgrade --set "image.tag=2,image.digest=sha256:$(printf '%064d' 2)"
 # then says: version unknown
 upgrade --set image.tag=2,image.digest=null
-# then says: The image `course-toys:2` isn't guaranteed
+# then says: could mean another build
 kubectl set image deployment toy-shop "shop=course-toys@$(running_digest)"
 # then says: the fix belongs in the values
 upgrade --set "image.tag=2,image.digest=$(kubectl get deployment toy-shop -o jsonpath='{..image}' | sed 's/.*@//')"
@@ -63,7 +63,7 @@ patch_pod 'containers: [{name: audit, image: pause}]'
 upgrade --set "nodeSelector=null,$(currency),global.region=null"
 # then passes
 upgrade --set image.tag=2,image.digest=
-# then says: isn't guaranteed
+# then says: could mean another build
 upgrade --set "image.digest=$(running_digest)"
 # then passes
 pin="image.digest=$(kubectl get deployment toy-shop -o jsonpath='{..containers[?(@.name=="shop")].image}' | sed 's/.*@//')"

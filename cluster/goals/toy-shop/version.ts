@@ -66,7 +66,7 @@ export async function checkVersion(cluster: GoalCluster): Promise<string | undef
 
 function checkPinned({ image = '' }: Container): string | undefined {
   if (image.endsWith(`@${getToysDigest('2')}`)) return undefined;
-  return t("The image `{image}` isn't guaranteed to be today's version 2.", {
+  return t('Version 2 is running, but tomorrow `{image}` could mean another build.', {
     image: shortenDigest(image),
   });
 }

@@ -33,5 +33,5 @@ export async function checkRoute(cluster: GoalCluster, route: Route): Promise<st
 
 /** Says that a route's Deployment doesn't serve its URL. */
 export function describeNoResponse({ host, path, app }: Route): string {
-  return t('A request for `{host}{path}` gets no response from `{app}`.', { host, path, app });
+  return t("A request for `{host}{path}` isn't served by `{app}`.", { host, path, app });
 }
