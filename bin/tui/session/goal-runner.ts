@@ -63,6 +63,7 @@ export class GoalRunner {
     return this.enqueueChange(goal, async () => {
       if (!restarts && (await this.ports.goals.resume(goal))) return;
       this.savedStage = undefined;
+      this.reportStatus(goal, 'setting-up');
       await this.ports.goals.setUp(goal, (text) => this.reportStatus(goal, 'setting-up', text));
       this.save((progress) => progress.saveGoalHint(goal.name, 0));
     });
@@ -154,8 +155,8 @@ export class GoalRunner {
     catchDiskErrors(() => this.saver.save(write), this.dispatch);
   }
 
-  private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {
-    const stage = this.checker?.getStage() ?? this.savedStage;
-    this.dispatch({ type: 'goal-updated', goal: name, status, detail, stage });
+  private reportStatus(goal: Goal, status: GoalStatus, detail: string | null = null): void {
+    const stage = goal.laterStages && (this.checker?.getStage() ?? this.savedStage);
+    this.dispatch({ type: 'goal-updated', goal: goal.name, status, detail, stage });
   }
 }

@@ -26,7 +26,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   keyContext: (state, context) => ({
     ...scrollEdges(goalPage(state, context), state.top),
     status: state.status,
-    stage: state.status === 'playing' && state.goal.laterStages ? state.stage : undefined,
+    stage: state.status === 'playing' ? state.stage : undefined,
     isResumable: state.status === 'absent' && state.stage !== undefined,
     hasHint: revealedHints(state, context.progress).length < currentStage(state).hints.length,
     isCheckpoint: state.isCheckpoint === true,
