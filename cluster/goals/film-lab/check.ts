@@ -122,6 +122,10 @@ function scaleEditor(cluster: GoalCluster, replicas: number): Promise<void> {
 async function restartEditor(cluster: GoalCluster, report: Report): Promise<string | undefined> {
   report(t('Starting `editor` once every GPU is free …'));
   await scaleEditor(cluster, 0);
+  // A pending Pod has no GPU to give up, but it has to go too, because its claim is out of date.
+  await cluster.waitFor(async () =>
+    (await cluster.list('pods')).every(({ metadata }) => metadata.labels?.app !== 'editor'),
+  );
   await cluster.waitFor(async () =>
     (await cluster.list('resourceclaims')).every(({ status }) => !status?.allocation),
   );
