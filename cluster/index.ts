@@ -20,6 +20,7 @@ import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
 import type { SetUpOptions } from './goals/engine/set-up-goal.ts';
+import type { StageStore } from './goals/engine/stages/stage-store.ts';
 import type { Stages } from './goals/engine/stages/stages.ts';
 import type { JoinOptions, JoinProblem } from './join/join.ts';
 import type { NftablesReport, ServiceReport, SyncReport } from './nftables/run-nftables.ts';
@@ -52,7 +53,6 @@ export { findIsolation } from './runtime/isolation/find-isolation.ts';
 
 import { requireUnix } from './daemon/require-unix.ts';
 
-export { openStageFiles } from './daemon/stage-files.ts';
 export { listDecisions, readDecisions } from './goals/engine/decisions.ts';
 export type { Goal, GoalNeed, GoalRules, GoalStage } from './goals/engine/goal.ts';
 export type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
@@ -239,6 +239,11 @@ export async function clearGoals(connection: GoalConnection): Promise<'throwaway
   if (await connection.throwaway?.remove()) return 'throwaway';
   await (await import('./goals/engine/clear-goals.ts')).clearGoals(connection);
   return 'objects';
+}
+
+/** Opens the records of the stages of the goal on the cluster in `root`. */
+export async function openStageFiles(root: string): Promise<StageStore> {
+  return (await import('./daemon/stage-files.ts')).openStageFiles(root);
 }
 
 /** Follows a goal's stages. Returns undefined if it has only one. */

@@ -30,6 +30,8 @@ type WithCluster = <T>(send: (cluster: RunningCluster) => Promise<T>) => Promise
 export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
   const workspace = findWorkspaceRoot(options);
   const throwaway = await getThrowawayCluster(workspace);
+  const ownStore = await openStageFiles(workspace);
+  const throwawayStore = await openStageFiles(throwaway.root);
   let isOnThrowaway = false;
   let withCluster: WithCluster;
   const switchCluster = (toThrowaway: boolean): void => {
@@ -61,7 +63,7 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
       makeResumable: () => throwaway.makeResumable(),
     },
     get stageStore() {
-      return openStageFiles(isOnThrowaway ? throwaway.root : workspace);
+      return isOnThrowaway ? throwawayStore : ownStore;
     },
   };
 }

@@ -150,7 +150,7 @@ export async function findStage(
   workspace: string,
 ): Promise<number | undefined> {
   const root = throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
-  const record = openStageFiles(root).read('stage');
+  const record = (await openStageFiles(root)).read('stage');
   return record?.goal === name ? record.index : undefined;
 }
 
