@@ -16,12 +16,8 @@ import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
 import { readDebrief } from '../cluster/goal/debrief.ts';
-import {
-  chooseGoalParts,
-  findStage,
-  resumeThrowaway,
-  withGoalErrors,
-} from '../cluster/goal/goal.ts';
+import { withGoalErrors } from '../cluster/goal/goal.ts';
+import { chooseGoalParts, findStage, resumeThrowaway } from '../cluster/goal/goal-cluster.ts';
 import { GoalJudge } from '../cluster/goal/goal-judge.ts';
 import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';

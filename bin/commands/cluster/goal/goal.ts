@@ -5,13 +5,11 @@ import {
   isGoalSetUp,
   loadRules,
   openGoalCluster,
-  openStageFiles,
   readGoals,
   runsLearnerFiles,
   setUpGoal,
 } from '../../../../cluster/index.ts';
 import { getGoalStage } from '../../../../content/index.ts';
-import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import {
   findWorkspace,
@@ -30,7 +28,6 @@ import { getActiveLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { CancelledError, waitForAbort, withInterrupt } from '../../../interrupt.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
-import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../../own-parts.ts';
 import {
   type ClusterOptions,
   findWorkspaceRoot,
@@ -40,6 +37,7 @@ import { connectGoal } from './connect-goal.ts';
 import { readDebrief } from './debrief.ts';
 import { findGoal } from './find-goal.ts';
 import { followGoal } from './follow-goal.ts';
+import { chooseGoalParts, findStage, resumeThrowaway } from './goal-cluster.ts';
 import { GoalJudge } from './goal-judge.ts';
 import { formatGoalList, suggestNextGoal } from './goal-list.ts';
 import { findMissingPrerequisites, requirePrerequisites } from './prerequisites.ts';
@@ -144,16 +142,6 @@ async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
   return exitCode.success;
 }
 
-/** Returns the stage that the learner is in, if any, even if the goal's cluster isn't running. */
-export async function findStage(
-  { name, throwaway }: Goal,
-  workspace: string,
-): Promise<number | undefined> {
-  const root = throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
-  const record = (await openStageFiles(root)).read('stage');
-  return record?.goal === name ? record.index : undefined;
-}
-
 function printNextHint(selected: Goal, progress: ProgressFile, stage = 0): void {
   const { hints, hintOffset } = getGoalStage(selected, stage);
   const seen = Math.max(0, goalProgress(progress.read(), selected.name).hints - hintOffset);
@@ -211,26 +199,6 @@ async function setUpAndTrackGoal(
   const isResumable = selected.throwaway === true && runsLearnerFiles(rules);
   if (!isReached) print(formatQuitMessage(selected, isResumable));
   return { isReached, judge };
-}
-
-/** Starts the goal's throwaway cluster if the learner had quit it. Returns whether they had. */
-export async function resumeThrowaway(selected: Goal, options: ClusterOptions): Promise<boolean> {
-  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
-  if (!(await throwaway.isSuspended(selected.name))) return false;
-  await throwaway.resume(await chooseGoalParts(selected, options));
-  return true;
-}
-
-/**
- * Returns the exercises that use the learner's file on a goal's throwaway cluster. Only a goal
- * that shows what those files did has any.
- */
-export async function chooseGoalParts(
-  { name, throwaway }: Goal,
-  options: OwnPartsOptions,
-): Promise<readonly string[]> {
-  if (!throwaway || !runsLearnerFiles(await loadRules(name))) return [];
-  return (await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options)).own;
 }
 
 /**

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { getClusterEnvironment } from '../../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../../bin/commands/cluster/goal/connect-goal.ts';
 import { readDebrief } from '../../../../bin/commands/cluster/goal/debrief.ts';
-import { chooseGoalParts } from '../../../../bin/commands/cluster/goal/goal.ts';
+import { chooseGoalParts } from '../../../../bin/commands/cluster/goal/goal-cluster.ts';
 import { GoalJudge } from '../../../../bin/commands/cluster/goal/goal-judge.ts';
 import { findMissingPrerequisites } from '../../../../bin/commands/cluster/goal/prerequisites.ts';
 import { clusterTarget } from '../../../../bin/commands/own-parts.ts';
