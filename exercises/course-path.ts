@@ -28,17 +28,6 @@ export interface CoursePath {
   readonly later: readonly MilestoneDefinition[];
 }
 
-/**
- * The goals that closed these milestones in 0.10.0, by the goal that does now. Whoever reached one
- * of them in that version has finished the checkpoint.
- */
-export const formerGoals: Readonly<Record<string, string>> = {
-  mall: 'telegraph',
-  'counting-house': 'cellar',
-  'film-lab': 'radio-station',
-  'food-court': 'signal-box',
-};
-
 /** The lessons that aren't listed here come last, as the epilogue. */
 export const coursePath: CoursePath = {
   core: [

@@ -12,7 +12,6 @@ export { firstOutageId, primerId, storyId } from './course-ids.ts';
 export {
   type CoursePath,
   coursePath,
-  formerGoals,
   type MilestoneDefinition,
 } from './course-path.ts';
 export { isBuiltIn, toWarning, warnIfCustom } from './custom-content.ts';

@@ -1,8 +1,9 @@
 // Each milestone ends with a checkpoint: a few questions from the lessons so far, then a goal that
 // runs the learner's code. It's derived from the progress, and never blocks anything.
-import { formerGoals } from '../../exercises/index.ts';
+
 import { t } from '../../text/messages.ts';
 import { exerciseProgress, withExercise } from '../progress/exercise-progress.ts';
+import { formerGoals } from '../progress/former-goals.ts';
 import {
   getOwn,
   goalProgress,

@@ -1,4 +1,5 @@
-import { formerGoals, primerId } from '../../exercises/index.ts';
+import { primerId } from '../../exercises/index.ts';
+import { formerGoals } from './former-goals.ts';
 
 /** A scroll position: the block at the top of the screen, and the line within it. */
 export interface Position {
