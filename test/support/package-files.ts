@@ -10,7 +10,7 @@ const patterns: readonly RegExp[] = [
   /^exercises\/[^/]+\/[^/]+\/(exercise\.json|(brief|hints|guide)(\.[\w-]+)?\.md|(stub|simulation|scene)\.ts)$/,
   /^grader\/answer-keys\/[^/]+\/[^/]+\/(reference\.ts|interview\.yaml)$/,
   /^cluster\/charts\/[^/]+\/.+\.(yaml|tpl|txt)$/,
-  /^cluster\/goals\/[^/]+\/(goal\.json|goal(\.[\w-]+)?\.md|(objects|values)\.yaml)$/,
+  /^cluster\/goals\/[^/]+\/(goal\.json|goal(\.[\w-]+)?\.md|(objects(-\d)?|values)\.yaml)$/,
   /^(grader\/)?classroom\/pipelines\/(github-workflow\.yml|(gradescope|workers)\/[^/]+(?<!\.ts))$/,
   /^dist\/(THIRD-PARTY-LICENSES\.txt|[^/]+\.json|(chunks\/)?[^/]+\.[cm]?js|.+\.json\.gz|kit-types\/.+\.\w+)$/,
 ];
