@@ -134,11 +134,13 @@ export {
   scoreRecord,
   type VerdictLookup,
 } from './plan/assignment-status.ts';
+export { readComponentPlan } from './plan/component-plan.ts';
 export { listDueDays } from './plan/due-days.ts';
 export { findAssignments } from './plan/find-assignment.ts';
 export { followAssignment } from './plan/follow-assignment.ts';
 export { formatTermPlan } from './plan/format-term-plan.ts';
-export { readPlan, type Week } from './plan/plan.ts';
+export { planMilestones } from './plan/milestone-plan.ts';
+export type { Period, Week } from './plan/week.ts';
 export { formatAssignment } from './plan/week-assignment.ts';
 export { assignmentMessages } from './plan/wording.ts';
 export {

@@ -8,6 +8,7 @@ import { addMarkingCommands } from './marking-commands.ts';
 import {
   collect,
   collectAnswer,
+  collectMilestones,
   parseNonNegativeInt,
   parsePercent,
   parsePositiveInt,
@@ -29,7 +30,22 @@ export function addClassCommands(program: Command, run: LazyAction): void {
   classCommand
     .command('plan')
     .helpGroup(classGroups.start)
-    .description('show a twelve-week plan; with --start, write its assignments')
+    .description('show a plan for your class; with --start, write its assignments')
+    .option(
+      '--weeks <count>',
+      'follow the milestones for this many weeks (default: twelve weeks by component)',
+      parsePositiveInt,
+    )
+    .addOption(
+      new Option('--days <count>', "like --weeks, for a workshop that does a week's work each day")
+        .argParser(parsePositiveInt)
+        .conflicts('weeks'),
+    )
+    .option(
+      '--milestones <numbers...>',
+      'the milestones to teach first after the core path, in order, such as 11,19',
+      collectMilestones,
+    )
     .option(
       '--start <date>',
       "the first day of week 1; each assignment is due on its week's last day",
@@ -48,7 +64,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     .option('--force', 'overwrite existing files whose content differs')
     .addHelpText(
       'after',
-      '\nExample:\n  npx course class plan --start 2027-01-11 --skip 2027-02-15',
+      '\nExample:\n  npx course class plan --weeks 8 --start 2027-01-11 --skip 2027-02-15',
     )
     .action(run(async () => (await import('../commands/class/class-plan.ts')).classPlan));
   classCommand

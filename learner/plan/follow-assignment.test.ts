@@ -55,6 +55,46 @@ it('overwrites a file that the teacher edited only with --force', async () => {
   expect((await runAsTeacher(`${planCommand} --force`)).out).toMatch(/week-03.*\(replaced\)/);
 });
 
+it('keeps the files of a running term if only their goals differ', async () => {
+  const earlier = readFileSync(weekPath('03'), 'utf8').replace(
+    '"goals": []',
+    '"goals": ["hospital"]',
+  );
+  writeFileSync(weekPath('03'), earlier);
+  expect(await runAsTeacher(planCommand)).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/week-03.*\(kept; --force updates its goals\)/),
+  });
+  expect(readFileSync(weekPath('03'), 'utf8')).toBe(earlier);
+});
+
+it('mentions the plan by milestone only to those who asked for the other one', async () => {
+  expect((await runAsTeacher('class plan')).out).toContain('npx course class plan --weeks 8');
+  expect((await runAsTeacher(planCommand)).out).toContain('npx course class plan --weeks 8');
+  expect((await runAsTeacher('class plan --weeks 4')).out).not.toContain('--weeks 8');
+});
+
+it('writes a plan by milestone that the course accepts', async () => {
+  await runAsTeacher(`${planCommand} --weeks 5 --milestones 19,11 --out five`);
+  const names = readdirSync(join(folder, 'five'));
+  const copies = [];
+  for (const name of names) copies.push((await runAsTeacher(`class assignment five/${name}`)).out);
+  expect(copies.map((text) => JSON.parse(text)).map(({ title, goals }) => [title, goals])).toEqual([
+    ['Week 1: Milestones 1 to 3', ['observatory', 'ski-lift', 'glassworks']],
+    ['Week 2: Milestones 4 to 6', ['ferry', 'box-office', 'chocolatier']],
+    ['Week 3: Milestones 7 and 8', ['hotel', 'car-wash']],
+    ['Week 4: Coordinate through etcd', ['drawbridge']],
+    ['Week 5: Write an operator', ['florist']],
+  ]);
+});
+
+it('points out the files that a longer plan left behind', async () => {
+  const { out } = await runAsTeacher(`${planCommand} --weeks 4 --milestones 19 --out five`);
+  expect(out).toContain(
+    `The files from ${join('five', 'week-05.json')} on belong to another plan.`,
+  );
+});
+
 it('reports an unknown lesson to the teacher', async () => {
   writeFileSync(weekPath('04'), '{"lessons": ["etcd/wach"]}');
   expect((await runAsTeacher(`class assignment ${weekPath('04')}`)).err).toContain(

@@ -1,27 +1,37 @@
 import { sum } from '../../platform/index.ts';
 import { line, renderLines, wrapLine } from '../../text/index.ts';
-import { estimateHours, type Week } from './plan.ts';
+import type { Milestone } from '../outline/outline.ts';
+import { formatMilestoneList } from './milestone-plan.ts';
+import { estimateHours, formatWeekTitle, type Period, type Week } from './week.ts';
 
-/** Formats the term plan for a teacher, in 80 columns. */
-export function formatTermPlan(weeks: readonly Week[]): string {
-  const hours = sum(weeks.map(({ items }) => estimateHours(items)));
-  const footer = [
-    `About ${hours} hours in total. This adds up the estimated times of the lessons`,
-    "and exercises; it hasn't been measured with a real class. Allow more time for",
-    'beginners. Goals are optional and take extra time. The last week ends on call:',
-    'npx course cluster goal outages',
-    '',
-    'To write the assignments: npx course class plan --start YYYY-MM-DD',
+/** Formats a plan for a teacher, in 80 columns. `unplanned` are milestones to choose instead. */
+export function formatTermPlan(
+  weeks: readonly Week[],
+  period: Period,
+  unplanned: readonly Milestone[],
+): string {
+  const total = [
+    `About ${sum(weeks.map(estimateHours))} hours in total. This adds up our estimates, and hasn't been measured`,
+    'with a real class. Allow more time for beginners. Goals earn no points.',
   ];
-  return `${[...weeks.map(formatWeek), footer.join('\n')].join('\n\n')}\n`;
+  const paragraphs = [...weeks.map((week) => formatWeek(week, period)), total.join('\n')];
+  if (unplanned.length > 0) {
+    const heading =
+      'To teach any of these after the core path, pass their numbers to --milestones:';
+    paragraphs.push(`${heading}\n${formatMilestoneList(unplanned)}`);
+  }
+  return `${paragraphs.join('\n\n')}\n`;
 }
 
-function formatWeek(week: Week): string {
+function formatWeek(week: Week, period: Period): string {
+  const heading = `${formatWeekTitle(week, period)} (about ${estimateHours(week)} h)`;
+  const milestones = week.milestones.map(
+    ({ number, title, summary = title }) => `  ${number}. ${summary}`,
+  );
   const rows = (['lessons', 'exercises', 'goals'] as const)
     .filter((kind) => week[kind].length > 0)
     .flatMap((kind) => listRows(kind, week[kind]));
-  const heading = `Week ${week.number}: ${week.title} (about ${estimateHours(week.items)} h)`;
-  return [heading, ...rows].join('\n');
+  return [heading, ...milestones, ...rows].join('\n');
 }
 
 function listRows(label: string, ids: readonly string[]): string[] {

@@ -1,8 +1,9 @@
 import type { ScoringMode } from '../../grader/index.ts';
-import type { Week } from './plan.ts';
+import { formatWeekTitle, type Period, type Week } from './week.ts';
 
 /** The teacher's settings for a week's assignment. */
 export interface WeekRules {
+  readonly period: Period;
   /** Such as `2027-01-17`. */
   readonly dueDay: string;
   readonly timeZone: string;
@@ -19,12 +20,12 @@ const minutesPerPoint = 5;
  * learners as is.
  */
 export function formatAssignment(week: Week, rules: WeekRules): string {
-  const { dueDay, timeZone, percentPerDay, count = 'tests' } = rules;
+  const { period, dueDay, timeZone, percentPerDay, count = 'tests' } = rules;
   const points = week.items
     .filter((item) => item.kind === 'exercise')
     .map(({ id, exercise }) => [id, Math.ceil(exercise.minutes / minutesPerPoint)]);
   const assignment = {
-    title: `Week ${week.number}: ${week.title}`,
+    title: formatWeekTitle(week, period),
     lessons: week.lessons,
     exercises: Object.fromEntries(points),
     goals: week.goals,

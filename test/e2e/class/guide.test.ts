@@ -41,8 +41,8 @@ it.skipIf(!hasBubblewrap)("the commands in the teacher's guide work as written",
   const scripts = listCodeBlocks('sh').filter((script) => !script.includes('class mark'));
   for (const script of scripts) run(script);
 
-  expect(read('grades.csv')).toMatch(/Ada Abel.*,1,37\b/);
-  expect(read('grades.csv')).toMatch(/Ben Brandt.*,0,37\b/);
-  expect(read('term.csv')).toMatch(/Ada Abel.*,graded,17\.57,/);
+  expect(read('grades.csv')).toMatch(/Ada Abel.*,1,40\b/);
+  expect(read('grades.csv')).toMatch(/Ben Brandt.*,0,40\b/);
+  expect(read('term.csv')).toMatch(/Ada Abel.*,graded,21\.25,/);
   expect(read('term.csv')).toMatch(/Ben Brandt.*,excused,/);
 });

@@ -9,13 +9,13 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { buildOutline } from '../outline/build-outline.ts';
 import { listPathTexts } from '../outline/core-path-texts.ts';
-import { listDueDays } from './due-days.ts';
-import { estimateHours, readPlan } from './plan.ts';
+import { readComponentPlan } from './component-plan.ts';
+import { estimateHours } from './week.ts';
 import { formatAssignment } from './week-assignment.ts';
 
 const lessons = readLessons(courseRoot);
 const goals = readGoals(courseRoot);
-const weeks = readPlan(courseRoot, buildOutline(lessons, readCatalog(courseRoot)), goals);
+const weeks = readComponentPlan(courseRoot, buildOutline(lessons, readCatalog(courseRoot)), goals);
 const plannedItems = weeks.flatMap(({ items }) => items);
 
 it('has twelve weeks and lists only existing items, each once', () => {
@@ -51,14 +51,25 @@ it('puts each goal in the week of the last lesson it needs', () => {
   expect(weeks[11]!.goals).toEqual(expect.arrayContaining(outages));
 });
 
+it('assigns no goal before its own lesson', () => {
+  const early = weeks.flatMap((week, index) => {
+    const taught = weeks.slice(0, index + 1).flatMap(({ lessons }) => lessons);
+    return goals.filter(
+      ({ name, lesson }) => week.goals.includes(name) && !taught.includes(lesson),
+    );
+  });
+  expect(early.map(({ name }) => name)).toEqual([]);
+});
+
 it('matches the weeks and hours in docs/plan.md', () => {
   const path = join(courseRoot, 'docs', 'plan.md');
-  const rows = weeks.map(({ number, title, lessons, exercises, items }) => {
+  const rows = weeks.map((week) => {
+    const { number, title, lessons, exercises } = week;
     const cells = [number, title, lessons.length, exercises.map((id) => `\`${id}\``).join(', ')];
-    return `| ${cells.join(' | ')} | ${estimateHours(items)} |\n`;
+    return `| ${cells.join(' | ')} | ${estimateHours(week)} |\n`;
   });
   const wanted = readFileSync(path, 'utf8').replace(
-    /(?<=\| Hours \|\n[-|]+\n)(\|.*\n)*/,
+    /(?<=\| Exercises \| Hours \|\n[-|]+\n)(\|.*\n)*/,
     rows.join(''),
   );
   if (process.env.RECORD === '1') writeFileSync(path, wanted);
@@ -70,21 +81,11 @@ it.each([
   [undefined, 'tests'],
   ['steps', 'steps'],
 ] as const)('writes the count option %s to the assignment as %s', (count, written) => {
-  const text = formatAssignment(weeks[0]!, { dueDay: '2027-01-17', timeZone: 'UTC', count });
+  const text = formatAssignment(weeks[0]!, {
+    period: 'week',
+    dueDay: '2027-01-17',
+    timeZone: 'UTC',
+    count,
+  });
   expect(JSON.parse(text).count).toBe(written);
-});
-
-it('postpones later weeks for holidays, skipping each week only once', () => {
-  expect(listDueDays('2026-12-14', 3, ['2026-12-21', '2026-12-27', '2027-01-01'])).toEqual([
-    '2026-12-20',
-    '2027-01-10',
-    '2027-01-17',
-  ]);
-});
-
-it.each([
-  ['2027-01-11', ['2027-01-10'], 'outside the term'],
-  ['2027-01-11', ['2027-02-01'], 'outside the term'],
-])('rejects a holiday outside the term: %s %s', (start, holidays, message) => {
-  expect(() => listDueDays(start, 3, holidays)).toThrow(message);
 });
