@@ -81,6 +81,7 @@ export { type CourseOutline, readCourseOutline } from './outline/course-outline.
 export {
   announceMilestone,
   canChooseMilestone,
+  canLeaveCorePath,
   findFirstUnfinished,
   findMilestoneOf,
   findMilestoneReachedBy,
@@ -99,6 +100,7 @@ export {
   getEpilogue,
   getFullPath,
   getRecommendedOrder,
+  isBonus,
   isDone,
   isExercise,
   itemsOf,
@@ -115,6 +117,7 @@ export {
 } from './outline/outline.ts';
 export {
   formatStepTitle,
+  listAssignedSteps,
   nextFromLastScreen,
   nextStep,
   type PathStep,

@@ -84,7 +84,7 @@ function formatSuggestions(
     ...suggestGuide(exercise),
     ...announceEnding(session),
     ...suggestNextStep(session),
-    ...(obstacle && !session.outline.assignment ? [`\n${obstacle}`] : []),
+    ...(obstacle ? [`\n${obstacle}`] : []),
   ];
   return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';
 }

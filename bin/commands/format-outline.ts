@@ -11,7 +11,9 @@ import {
   formatPathProgress,
   getCheckpointStatus,
   getEpilogue,
+  isBonus,
   isDone,
+  listAssignedSteps,
   listCoreMilestones,
   listLaterMilestones,
   type Milestone,
@@ -19,6 +21,7 @@ import {
   milestoneMinutesLeft,
   nextItem,
   nextMilestone,
+  nextStep,
   type Outline,
   type OutlineItem,
   type Progress,
@@ -51,11 +54,11 @@ export function formatOutline(
   getVerdict: VerdictLookup = () => null,
 ): string {
   const pendingFinalSummary = findDueEnding(outline, progress);
-  const next = pendingFinalSummary ? undefined : nextItem(outline, progress);
+  const next = !pendingFinalSummary && nextStep(outline, progress) && nextItem(outline, progress);
   const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
   const line = (item: OutlineItem) =>
     `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', t('  <- next')) : ''}`;
-  const assigned = formatAssignment(outline, progress, mark, getVerdict);
+  const assigned = formatAssignment(outline, progress, mark, paint, getVerdict);
   const isAssignmentActive = outline.assignment?.isActive;
   const sections = showAll
     ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
@@ -156,6 +159,7 @@ function formatAssignment(
   outline: Outline,
   progress: Progress,
   mark: (item: OutlineItem) => string,
+  paint: Paint,
   getVerdict: VerdictLookup,
 ): string[] {
   const { assignment } = outline;
@@ -164,12 +168,20 @@ function formatAssignment(
   );
   if (!assignment?.isActive) return head ? [head, ...statusLines] : [];
   const { exercises } = scoreAssignment(assignment, getVerdict);
-  const note = ({ kind, id }: OutlineItem) =>
-    kind === 'exercise' ? formatEarnedPoints(exercises.get(id)!) : undefined;
+  const note = ({ kind, id }: OutlineItem) => {
+    if (kind !== 'exercise') return undefined;
+    return isBonus(outline, id) ? t('exercise::optional') : formatEarnedPoints(exercises.get(id)!);
+  };
+  const itemRows = formatCompactRows(assignment.items, mark, note);
+  const rows = listAssignedSteps(outline, progress).map((step) =>
+    'milestone' in step
+      ? formatCheckpointRow(step.milestone, progress, paint)
+      : itemRows[assignment.items.indexOf(step)]!,
+  );
   const goals = (assignment.goals ?? []).map((name) =>
     escapeControlChars(assignmentMessages.goal(name)),
   );
-  return [head!, ...formatCompactRows(assignment.items, mark, note), ...goals, '', ...statusLines];
+  return [head!, ...rows, ...goals, '', ...statusLines];
 }
 
 const star = '★';

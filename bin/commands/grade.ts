@@ -7,7 +7,7 @@ import {
   openGrader,
   type ResultRecord,
 } from '../../grader/index.ts';
-import { installIfNew, isStarted, type LearnerSession } from '../../learner/index.ts';
+import { installIfNew, isBonus, isStarted, type LearnerSession } from '../../learner/index.ts';
 import { lazy, UsageError } from '../../platform/index.ts';
 import {
   findExercise,
@@ -47,10 +47,12 @@ export async function grade(ids: readonly string[], flags: GradeCommandOptions):
       return await watchWithLinesReporter(grader, session, exercises);
     if (options.watch) return await gradeOnSave(grader, session, exercises[0]!, options);
     const verdicts = gradeEach(grader, session, exercises, options);
-    return getExitCode(
+    const graded =
       options.reporter === 'text'
         ? await printVerdicts(verdicts, grader, session, options)
-        : await printAsReport(verdicts, session, options),
+        : await printAsReport(verdicts, session, options);
+    return getExitCode(
+      graded.filter(({ exercise }) => !(options.assigned && isBonus(session.outline, exercise.id))),
     );
   } finally {
     await grader.close();
@@ -96,14 +98,14 @@ async function chooseExercises(
   return exercises;
 }
 
-/** Lists the exercises that `hand-in` reports on: the assignment's, or else the started ones. */
+/** Lists the assignment's exercises except an unstarted bonus, or else the started ones. */
 function listAssignedIds({ outline, catalog, workspace }: LearnerSession): string[] {
   for (const note of [outline.assignmentError, outline.assignmentChoice])
     if (note) printText(`${note}\n`, process.stderr);
-  const exercises =
-    outline.assignment?.exercises.map(({ exercise }) => exercise) ??
-    catalog.filter((exercise) => isStarted(workspace, exercise));
-  return exercises.map(({ id }) => id);
+  const assigned = outline.assignment?.exercises.map(({ exercise }) => exercise);
+  return (assigned ?? catalog)
+    .filter((each) => (assigned && !isBonus(outline, each.id)) || isStarted(workspace, each))
+    .map(({ id }) => id);
 }
 
 interface Graded {

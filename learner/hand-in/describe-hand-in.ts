@@ -10,6 +10,7 @@ import type { ResultRecord } from '../../grader/index.ts';
 import { getMessages, t, withMessages } from '../../text/messages.ts';
 import {
   formatEarnedPoints,
+  listRequiredExercises,
   type Score,
   type Scores,
   scoreAssignment,
@@ -74,14 +75,17 @@ function formatHandIn(
 ): string {
   const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
   const due = assignment?.dueMs ?? null;
+  const required =
+    assignment && listRequiredExercises(assignment).map(({ exercise }) => exercise.id);
+  const formatStatus = ({ exercise: { id }, record }: HandInPart): string =>
+    !record && required && !required.includes(id)
+      ? t('optional: not started')
+      : formatPartStatus(record, scores?.exercises.get(id));
   return [
     assignment ? t('{title}: your submission', { title: assignment.title }) : t('Your submission'),
     ...(from ? [formatSignature(from)] : []),
     '',
-    ...parts.map(
-      ({ exercise, record }) =>
-        `  ${exercise.file.padEnd(width)}  ${formatPartStatus(record, scores?.exercises.get(exercise.id))}`,
-    ),
+    ...parts.map((part) => `  ${part.exercise.file.padEnd(width)}  ${formatStatus(part)}`),
     '',
     ...(assignment && scores
       ? [

@@ -23,6 +23,7 @@ import {
   isSameItem,
   type Milestone,
   type Outline,
+  type OutlineItem,
 } from './outline.ts';
 
 /** About three minutes for the questions, and the rest for the goal. */
@@ -102,8 +103,8 @@ export function findInterruptedCheckpoint(
 
 /**
  * Returns the milestone whose checkpoint comes next. That's only the case right after the learner
- * has finished it, so nobody is sent back to earlier ones. An assignment sets its own order.
- * With `from`, the checkpoint must also follow that item.
+ * has finished it, so nobody is sent back to earlier ones. With `from`, the checkpoint must
+ * also follow that item.
  */
 export function findDueCheckpoint(
   outline: Outline,
@@ -114,11 +115,12 @@ export function findDueCheckpoint(
   if (from && !isSameItem(from, current)) return undefined;
   const milestone = findPendingCheckpoint(outline, progress);
   if (!milestone || !isMilestoneReached(milestone, progress)) return undefined;
+  // A class may come to a core milestone after the path's ending.
   const isDue = milestone.heart
-    ? !seenEnd &&
+    ? (!seenEnd || getAssignedPath(outline).includes(milestone.items.at(-1)!)) &&
       current?.kind === 'exercise' &&
       findLastPassed(getCorePath(outline), progress) === current.id
-    : isDone(milestone.items.at(-1)!, progress);
+    : isDone(getClosingItem(outline, milestone), progress);
   return isDue ? milestone : undefined;
 }
 
@@ -135,16 +137,20 @@ export function findCheckpointAfter(
   const hasTried = ({ id }: ItemRef): boolean => exerciseProgress(progress, id).status !== 'none';
   if (
     milestone &&
-    isSameItem(from, milestone.items.at(-1)) &&
+    isSameItem(from, getClosingItem(outline, milestone)) &&
     milestone.items.filter(isExercise).every(hasTried)
   )
     return milestone;
   return findDueCheckpoint(outline, progress, from);
 }
 
+/** Returns the item that a checkpoint follows. An assignment may reorder items or leave some out. */
+export function getClosingItem(outline: Outline, { items }: Milestone): OutlineItem {
+  return getAssignedPath(outline).findLast((item) => items.includes(item)) ?? items.at(-1)!;
+}
+
 /** Returns the current item's milestone, if its checkpoint is still to come. */
 function findPendingCheckpoint(outline: Outline, progress: Progress): Milestone | undefined {
-  if (getAssignedPath(outline).length > 0) return undefined;
   const milestone = findMilestoneOf(outline, progress.current);
   return milestone && isCheckpointPending(milestone, progress) ? milestone : undefined;
 }

@@ -52,6 +52,17 @@ export function isPastCorePath(outline: Outline, progress: Progress): boolean {
   );
 }
 
+/**
+ * Returns whether the last checkpoint can end the core path with exercises left. In a class, it
+ * can't unless the assignment is the path's last stretch, because the rest may be still to come.
+ */
+export function canLeaveCorePath(outline: Outline, progress: Progress): boolean {
+  if (!outline.assignment || progress.seenEnd) return true;
+  const assigned = outline.assignment.required.filter(isExercise);
+  const lastStretch = getCorePath(outline).filter(isExercise).slice(-assigned.length);
+  return lastStretch.every((item) => assigned.includes(item));
+}
+
 /** Returns whether the later milestones are on offer, which they aren't during an assignment. */
 export function canChooseMilestone(outline: Outline, progress: Progress): boolean {
   return (
@@ -103,9 +114,14 @@ export function announceMilestone(
   const milestone = findMilestoneReachedBy(outline, progress, exercise);
   if (!milestone) return undefined;
   const { number, title, heart } = milestone;
-  if (!heart) return t("You've built everything for “{title}”.", { title });
-  const total = listCoreMilestones(outline).length;
-  return t('Milestone {number} of {total} reached: {title}.', { number, total, title });
+  const core = listCoreMilestones(outline);
+  // A class may take the milestones in another order, and then the number isn't a count.
+  const isCount =
+    !outline.assignment ||
+    core.every((each) => isMilestoneReached(each, progress) === each.number <= number);
+  return heart && isCount
+    ? t('Milestone {number} of {total} reached: {title}.', { number, total: core.length, title })
+    : t("You've built everything for “{title}”.", { title });
 }
 
 /** Returns the milestone that the learner reached by passing this exercise, if any. */

@@ -1,4 +1,5 @@
 // Decides what a learner should do next.
+import { warmUpId } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { lessonProgress, type Progress } from '../progress/progress-state.ts';
 import {
@@ -16,7 +17,6 @@ import {
   isExercise,
   listCoreMilestones,
   listLaterMilestones,
-  listUnfinished,
   type Milestone,
   type Outline,
   type OutlineItem,
@@ -88,12 +88,18 @@ export function currentExercise(outline: Outline, progress: Progress): Exercise 
   return (listAssignedNext(outline, progress).find(isExercise) ?? candidate)?.exercise;
 }
 
+/** Bonus work comes last, unless it's in progress. The warm-up keeps its place at any worth. */
 function listAssignedNext({ assignment }: Outline, progress: Progress): OutlineItem[] {
   if (!assignment?.isActive) return [];
-  const unfinished = listUnfinished(assignment, progress);
-  return rotateToCurrent(assignment.items, progress.current).filter((item) =>
-    unfinished.includes(item),
+  const { current } = progress;
+  const pending = rotateToCurrent(assignment.items, current).filter(
+    (item) => !isDone(item, progress),
   );
+  const comesFirst = (item: OutlineItem): boolean =>
+    assignment.required.includes(item) ||
+    isInProgress(item, current) ||
+    (isExercise(item) && item.exercise.component === warmUpId);
+  return [...pending.filter(comesFirst), ...pending.filter((item) => !comesFirst(item))];
 }
 
 function chooseNext<Item extends OutlineItem = OutlineItem>(

@@ -24,6 +24,8 @@ export interface Outline {
 export interface ResolvedAssignment extends Assignment {
   /** Its lessons and exercises in working order. */
   readonly items: readonly OutlineItem[];
+  /** The same, without the bonus exercises and the lessons that only they need. */
+  readonly required: readonly OutlineItem[];
   /** Whether "Next" follows this assignment. False once it's too late to submit. */
   readonly isActive: boolean;
   readonly isPastDue: boolean;
@@ -126,9 +128,19 @@ export function getAssignedPath({ assignment }: Outline): readonly OutlineItem[]
   return assignment?.isActive ? assignment.items : [];
 }
 
-/** Returns an assignment's unfinished items. */
-export function listUnfinished({ items }: ResolvedAssignment, progress: Progress): OutlineItem[] {
-  return items.filter((item) => !isDone(item, progress));
+/** Returns what an assignment still requires. */
+export function listUnfinished(
+  { required }: ResolvedAssignment,
+  progress: Progress,
+): OutlineItem[] {
+  return required.filter((item) => !isDone(item, progress));
+}
+
+/** Returns whether the assignment offers this exercise without requiring it. */
+export function isBonus({ assignment }: Outline, id: string): boolean {
+  const isIt = (item: OutlineItem): boolean => isExercise(item) && item.id === id;
+  if (!assignment) return false;
+  return assignment.items.some(isIt) && !assignment.required.some(isIt);
 }
 
 /** Returns the items that build the cluster, which is the full path except the warm-up. */

@@ -1,7 +1,7 @@
 import { t } from '../../text/messages.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { itemAfter } from './active-path.ts';
-import { findCheckpointAfter, formatCheckpointTitle } from './checkpoints.ts';
+import { findCheckpointAfter, formatCheckpointTitle, getClosingItem } from './checkpoints.ts';
 import {
   canChooseMilestone,
   findChosenMilestone,
@@ -12,8 +12,10 @@ import {
 } from './milestones.ts';
 import { nextItem } from './next-item.ts';
 import {
+  getAssignedPath,
   type ItemRef,
   isDone,
+  isExercise,
   itemsOf,
   listLaterMilestones,
   type Milestone,
@@ -45,10 +47,35 @@ export function formatStepTitle(step: PathStep): string {
   return step.kind === 'milestone' ? t('Choose a milestone') : titleOf(step);
 }
 
-/** Returns the next item, unless the learner is between two milestones and has a choice to make. */
+/**
+ * Lists an assignment's items, and the checkpoint of each milestone that it finishes. Earlier
+ * assignments may have covered part of that milestone.
+ */
+export function listAssignedSteps(outline: Outline, progress: Progress): PathStep[] {
+  const assigned = getAssignedPath(outline);
+  const finished = outline.milestones.filter(({ items }) => {
+    const exercises = items.filter(isExercise);
+    const others = exercises.filter((item) => !assigned.includes(item));
+    return others.length < exercises.length && isMilestoneReached({ items: others }, progress);
+  });
+  return assigned.flatMap((item) => [
+    item,
+    ...finished
+      .filter((milestone) => getClosingItem(outline, milestone) === item)
+      .map((milestone) => toStep('checkpoint', milestone)),
+  ]);
+}
+
+/**
+ * Returns the next item, unless the learner is between two milestones and has a choice to make.
+ * Nothing follows a finished assignment, because only the teacher knows what comes next.
+ */
 export function nextStep(outline: Outline, progress: Progress): PathStep | undefined {
   const milestone = recommendMilestone(outline, progress);
-  return milestone ? toStep('milestone', milestone) : nextItem(outline, progress);
+  if (milestone) return toStep('milestone', milestone);
+  const assigned = getAssignedPath(outline);
+  const isFinished = assigned.length > 0 && assigned.every((item) => isDone(item, progress));
+  return isFinished ? undefined : nextItem(outline, progress);
 }
 
 /** Returns where "Next" leads from an item. It never enters a later milestone without asking. */

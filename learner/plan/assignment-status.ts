@@ -24,6 +24,14 @@ export interface Scores extends Score {
   readonly exercises: ReadonlyMap<string, Score>;
 }
 
+/** An exercise worth 0 points is a bonus, unless the whole assignment is ungraded practice. */
+export function listRequiredExercises({
+  exercises,
+}: Pick<Assignment, 'exercises'>): Assignment['exercises'] {
+  const counted = exercises.filter(({ points }) => points > 0);
+  return counted.length > 0 ? counted : exercises;
+}
+
 /**
  * Scores the learner's results the way the teacher's grading will. `count` is the assignment's rule
  * for turning a result into a fraction of the exercise's points.
@@ -83,8 +91,8 @@ export function formatDeadline({ dueMs, isPastDue }: ResolvedAssignment): string
 }
 
 /**
- * Returns whether the assignment is still open and all its exercises pass. Unread lessons don't
- * matter.
+ * Returns whether the assignment is still open and all its required exercises pass. Unread lessons
+ * and checkpoints don't matter.
  */
 export function isReadyToHandIn({ assignment }: Outline, progress: Progress): boolean {
   if (!assignment?.isActive) return false;

@@ -1,4 +1,5 @@
 import {
+  appendFileSync,
   copyFileSync,
   mkdtempSync,
   readdirSync,
@@ -138,4 +139,33 @@ it('points to the next assigned item after a pass, and to hand-in while everythi
   expect((await runAsLearner('list')).out).toContain('npx course hand-in');
   copyFileSync(join(taints.dir, 'stub.ts'), join(workspace, taints.file));
   expect((await runAsLearner(`grade ${taints.id}`)).out).toContain('1 exercise left');
+});
+
+it('never asks for a bonus exercise, whether it is untouched or failing', async () => {
+  const bonus = catalog.find(({ id }) => id === 'etcd/lease')!;
+  copyFileSync(join(taints.answerKey, 'reference.ts'), join(workspace, taints.file));
+  writeAssignment({ exercises: { [bonus.id]: 0, [taints.id]: 9 } });
+  const untouched = await runAsLearner('grade --assigned');
+  expect(untouched).toMatchObject({ code: 0, out: expect.stringContaining('npx course hand-in') });
+  expect(untouched.out).not.toContain(bonus.id);
+  expect((await listAsJson()).assignment.left).toEqual([{ kind: 'lesson', id: taints.lesson }]);
+  expect((await runAsLearner('list')).out).toMatch(/etcd\/lease .* optional/);
+  expect((await runAsLearner('hand-in')).out).toMatch(/lease\.ts +optional: not started/);
+  appendFileSync(join(workspace, bonus.file), 'export const attempt = 1;\n');
+  expect(await runAsLearner('grade --assigned')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining(bonus.id),
+  });
+  expect((await runAsLearner(`grade ${bonus.id}`)).code).toBe(1);
+});
+
+it('requires every exercise of an assignment that is worth no points', async () => {
+  writeAssignment({ exercises: { 'etcd/watch': 0, [taints.id]: 0 } });
+  expect((await runAsLearner('list')).out).toContain('1 exercise left');
+});
+
+it("lists an assigned milestone's checkpoint, and suggests no goal outside the assignment", async () => {
+  writeAssignment({ exercises: ['etcd/watch'] });
+  expect((await runAsLearner('list')).out).toContain('npx course quiz checkpoint-7');
+  expect((await runAsLearner('cluster goal')).out).not.toContain('Next: npx course cluster goal');
 });

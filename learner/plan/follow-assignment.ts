@@ -4,7 +4,8 @@ import { joinItems, t } from '../../text/messages.ts';
 import { mirrorAssignments } from '../mirror/sync-mirror.ts';
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import type { CourseOutline } from '../outline/course-outline.ts';
-import type { Outline } from '../outline/outline.ts';
+import type { Outline, OutlineItem } from '../outline/outline.ts';
+import { listRequiredExercises } from './assignment-status.ts';
 import { findAssignments } from './find-assignment.ts';
 
 /** How long an assignment stays active after its deadline if it doesn't set `closesAfterDays`. */
@@ -41,9 +42,15 @@ export async function followAssignment(course: CourseOutline, dir: string): Prom
 /** Returns the outline with the assignment resolved as of `nowMs`. */
 export function withAssignment(outline: Outline, assignment: Assignment, nowMs: number): Outline {
   const { lessons = [], dueMs, late } = assignment;
-  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const items = listAssignedItems(outline, { lessons, exercises });
+  const listItems = (exercises: Assignment['exercises']): OutlineItem[] =>
+    listAssignedItems(outline, {
+      lessons,
+      exercises: exercises.map(({ exercise }) => exercise.id),
+    });
+  const items = listItems(assignment.exercises);
+  const required = listItems(listRequiredExercises(assignment));
   const lateDays = dueMs === null ? 0 : (nowMs - dueMs) / dayMs;
   const isActive = items.length > 0 && lateDays <= (late?.closesAfterDays ?? defaultLateDays);
-  return { ...outline, assignment: { ...assignment, items, isActive, isPastDue: lateDays > 0 } };
+  const isPastDue = lateDays > 0;
+  return { ...outline, assignment: { ...assignment, items, required, isActive, isPastDue } };
 }

@@ -1,6 +1,7 @@
 import { warmUpId } from '../../content/index.ts';
 import type { Progress } from '../../learner/index.ts';
 import {
+  canLeaveCorePath,
   clusterItems,
   type ExerciseItem,
   getRecommendedOrder,
@@ -65,7 +66,9 @@ export function findEnding(outline: Outline, progress: Progress): Ending | null 
   if (exercises.filter((item) => isDone(item, progress)).length <= exercises.length / 2)
     return null;
   const last = listCoreMilestones(outline).at(-1);
-  return last && !isCheckpointPending(last, progress) ? 'moved-on' : null;
+  const hasLeft =
+    last && !isCheckpointPending(last, progress) && canLeaveCorePath(outline, progress);
+  return hasLeft ? 'moved-on' : null;
 }
 
 /**

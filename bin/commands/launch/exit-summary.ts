@@ -11,10 +11,10 @@ import {
   formatEarnedPoints,
   formatPathProgress,
   formatStepTitle,
+  isMilestoneReached,
   isReadyToHandIn,
   isWorkspace,
   nextFromLastScreen,
-  nextMilestone,
   readVerdict,
   scoreRecord,
 } from '../../../learner/index.ts';
@@ -39,7 +39,7 @@ export function printExitSummary(
     const { outline } = context.course;
     const progress = context.session.progress.read();
     const { workspace } = context.session;
-    const next = isReadyToHandIn(outline, progress) ? null : getNextTitle(outline, progress);
+    const next = getNextTitle(outline, progress);
     const progressLines = outline.assignment?.isActive
       ? formatAssignmentLines(outline, progress, (each) => readVerdict(workspace, each))
       : [formatPathProgress(outline, progress)];
@@ -47,7 +47,7 @@ export function printExitSummary(
     const text = [...progressLines, formatExitMessage(lastVerdict, next, outline, command)].join(
       '\n',
     );
-    const isNewToPath = !outline.assignment && nextMilestone(outline, progress)?.number === 1;
+    const isNewToPath = !outline.milestones.some((each) => isMilestoneReached(each, progress));
     const obstacle = (isNewToPath || progress.place.inCheckpoint) && describeCheckpointObstacle();
     if (obstacle) printText(`${obstacle}\n\n`);
     printText(wrapExitMessage(text, getTerminalInfo().columns, command));
@@ -132,6 +132,6 @@ export function getNextTitle(outline: Outline, progress: Progress): string | nul
   if (milestone) return formatCheckpointTitle(milestone);
   const ending = findDueEnding(outline, progress);
   if (ending) return builtWords.endingTitles[ending];
-  const next = nextFromLastScreen(outline, progress);
+  const next = !isReadyToHandIn(outline, progress) && nextFromLastScreen(outline, progress);
   return next ? formatStepTitle(next) : null;
 }

@@ -18,6 +18,8 @@ export interface PlayerStatus {
   readonly progress: Progress;
   /** The prerequisites that this machine is missing. */
   readonly lacking: readonly GoalNeed[];
+  /** Whether an assignment decides what comes next. */
+  readonly isAssigned?: boolean | undefined;
 }
 
 const levels = { easy: msg('Easy'), medium: msg('Medium'), hard: msg('Hard') };
@@ -116,6 +118,7 @@ export function suggestNextGoal(
   player: PlayerStatus,
   played?: Goal,
 ): string {
+  if (player.isAssigned) return t('See your assignment for what comes next: npx course list');
   const unreached = listNextGoals(goals, player.progress, played);
   const next = unreached.find((goal) => getUnmetNeeds(goal, player).length === 0) ?? unreached[0];
   return next

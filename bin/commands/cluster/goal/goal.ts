@@ -13,14 +13,17 @@ import { getGoalStage } from '../../../../content/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import {
   findWorkspace,
+  followAssignment,
   formatCd,
   goalProgress,
   markGoalReached,
   noProgress,
   openProgress,
   type ProgressFile,
+  readCourseOutline,
   revealGoalHint,
   tryFindWorkspace,
+  type Workspace,
 } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
@@ -39,7 +42,7 @@ import { findGoal } from './find-goal.ts';
 import { followGoal } from './follow-goal.ts';
 import { chooseGoalParts, findStage, resumeThrowaway } from './goal-cluster.ts';
 import { GoalJudge } from './goal-judge.ts';
-import { formatGoalList, suggestNextGoal } from './goal-list.ts';
+import { formatGoalList, type PlayerStatus, suggestNextGoal } from './goal-list.ts';
 import { findMissingPrerequisites, requirePrerequisites } from './prerequisites.ts';
 import {
   formatGoalHint,
@@ -114,20 +117,33 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   }
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
-  const player = { progress: progress.read(), lacking: findMissingPrerequisites(goals) };
+  const player = await readPlayer(goals, workspace);
   const next = suggestNextGoal(goals, player, selected);
   print(formatGoalReached(selected, player.progress, next, { debrief, isKept }));
   return exitCode.success;
 }
 
-function listGoals(
+async function readPlayer(
+  goals: readonly Goal[],
+  workspace: Workspace | null,
+): Promise<PlayerStatus> {
+  const lacking = findMissingPrerequisites(goals);
+  if (!workspace) return { progress: noProgress, lacking };
+  const { outline } = await followAssignment(await readCourseOutline(courseRoot), workspace.dir);
+  return {
+    progress: openProgress(workspace).read(),
+    lacking,
+    isAssigned: outline.assignment?.isActive,
+  };
+}
+
+async function listGoals(
   goals: readonly Goal[],
   { workspace, domain }: GoalOptions,
   topic?: string,
-): ExitCode {
+): Promise<ExitCode> {
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
-  const player = { progress, lacking: findMissingPrerequisites(goals) };
+  const player = await readPlayer(goals, existingWorkspace);
   print(formatGoalList(goals, player, getPageStyle(), domain?.toLowerCase(), topic));
   return exitCode.success;
 }

@@ -1,4 +1,4 @@
-import { formatCheckpointTitle } from '../../../../learner/index.ts';
+import { formatCheckpointTitle, isReadyToHandIn } from '../../../../learner/index.ts';
 import { checkpointWords } from '../../../../presenter/index.ts';
 import { fitBlock, indentLines, type Line, span } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
@@ -44,5 +44,7 @@ export const checkpointScreen: Screen<CheckpointState, CheckpointKeyContext> = {
 function drawStatus(state: CheckpointState, context: ScreenContext): Line {
   if (!scrollEdges(checkpointPage(state, context), state.top).atEnd)
     return [span(t(goalMessages.moreBelow), 'muted')];
+  if (isReadyToHandIn(context.outline, context.progress))
+    return [span(t('Ready for npx course hand-in. This checkpoint earns no points.'), 'pass')];
   return state.isJustOpened && getQuestion(state) ? [span(checkpointWords.about(), 'muted')] : [];
 }

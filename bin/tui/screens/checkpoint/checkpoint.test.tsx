@@ -1,7 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { readAssignment } from '../../../../classroom/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
 import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
 import { getCorePath } from '../../../../learner/outline/outline.ts';
+import { withAssignment } from '../../../../learner/plan/follow-assignment.ts';
 import { recordGrading } from '../../../../learner/progress/exercise-progress.ts';
 import { answerQuestion, noProgress } from '../../../../learner/progress/progress-state.ts';
 import { LearnerContext } from '../../../../presenter/index.ts';
@@ -25,13 +27,21 @@ let app: TestApp;
 const front = () => frontScreen(app.session.current());
 
 /** Passes the core path up to an exercise, the last one while its screen is open. */
-async function passUpTo(id: string, start = noProgress, size = small): Promise<void> {
+async function passUpTo(
+  id: string,
+  start = noProgress,
+  size = small,
+  followed = outline,
+): Promise<void> {
   const passed = { status: 'passed', points: 100, maxPoints: 100 } as const;
   const before = exercises
     .slice(0, exercises.indexOf(id))
     .reduce((progress, exercise) => recordGrading(progress, { ...passed, exercise }, 1), start);
   const progress = { ...before, place: { screen: 'exercise', id } } as const;
-  app = renderApp({ outline, progress, real: { content } }, size);
+  app = renderApp(
+    { outline, progress, real: { content: { ...content, outline: () => followed } } },
+    size,
+  );
   await app.lastFrame();
   app.ports.saveAndGrade({ ...passedRecord, exercise: id });
 }
@@ -196,4 +206,34 @@ it("comes before the finale, and doesn't come back after it", async () => {
   expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
   await relaunch();
   expect(await app.lastFrame()).toContain('The core path is complete');
+});
+
+describe('in an assignment', () => {
+  async function passAssignedUpTo(id: string, assigned: readonly string[]): Promise<void> {
+    const file = { text: JSON.stringify({ exercises: assigned }), path: '' };
+    const assignment = await readAssignment(file, course.catalog);
+    await passUpTo(id, noProgress, small, withAssignment(outline, assignment, 0));
+  }
+
+  it('says that the work is ready before the last checkpoint, and ends on the map', async () => {
+    await passAssignedUpTo(fit, exercises.slice(0, 2));
+    expect(await app.lastFrame()).toContain('Ready for npx course hand-in. Next: Checkpoint 1');
+    app.press('escape');
+    expect(await app.lastFrame()).toMatch(/Checkpoint 1 .*hand-in\. Next: Checkpoint 1/s);
+    app.press('c');
+    expect(await app.lastFrame()).toMatch(/Question 1 of 3.*Ready for npx course hand-in/s);
+    await startTask();
+    await reachTask();
+    app.press('enter');
+    expect(front().kind).toBe('home');
+  });
+
+  it('leads from the last checkpoint of the core path to the finale', async () => {
+    await passAssignedUpTo(exercises.at(-1)!, exercises.slice(-2));
+    expect(await app.lastFrame()).toContain('Ready for npx course hand-in. Next: Checkpoint 8');
+    app.press(']');
+    await app.lastFrame();
+    app.press(']', ']');
+    expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
+  });
 });

@@ -5,9 +5,7 @@ import {
   findAssignmentOf,
   formatEarnedPoints,
   formatStepTitle,
-  getAssignedPath,
   hasPassed,
-  isReadyToHandIn,
   scoreRecord,
 } from '../../../../learner/index.ts';
 import {
@@ -43,6 +41,7 @@ import { componentOf, getAdjacentItem, type ScreenContext } from '../../session/
 import { clampTop, topLineAt, visibleLines } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
 import { checkpointNotice } from '../checkpoint/checkpoint-navigation.ts';
+import { handInNotice } from '../home/assignment-lines.ts';
 import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
@@ -62,10 +61,7 @@ import { messages } from './wording.ts';
 export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,
   status: (state, context) =>
-    resetStatus(state) ??
-    checkpointNotice(state, context) ??
-    completionNotice(context) ??
-    drawStatus(state, context),
+    resetStatus(state) ?? milestoneStatus(state, context) ?? drawStatus(state, context),
   body: drawBody,
 };
 
@@ -99,6 +95,12 @@ function resetStatus({ reset, overlay }: ExerciseState): Line | null {
   return overlay?.kind === 'warnings' ? [span(t(messages.confirmWarnings), 'warning')] : null;
 }
 
+/** Announces a checkpoint or a summary, which must not hide that the assignment is ready. */
+function milestoneStatus(state: ExerciseState, context: ScreenContext): Line | null {
+  const notice = checkpointNotice(state, context) ?? completionNotice(context);
+  return notice && (handInNotice(state, context) ?? notice);
+}
+
 /**
  * Renders the most urgent status: an internal error, an unseen verdict, the search, or what to do
  * next.
@@ -115,9 +117,8 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
     );
   const next = getAdjacentItem(context, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
-    const isAssigned = getAssignedPath(context.outline).some(({ id }) => id === state.id);
-    if (isAssigned && isReadyToHandIn(context.outline, context.progress))
-      return [span(assignmentWords.handIn, 'pass')];
+    const handIn = handInNotice(state, context);
+    if (handIn) return handIn;
     return next
       ? clickable([span(messages.next(formatStepTitle(next)), 'muted')], { key: ']' })
       : [];

@@ -19,6 +19,7 @@ import {
   type GoalStatus,
   goalAfter,
   isSetUp,
+  leadsToCourse,
   revealedHints,
 } from './goal-state.ts';
 import { messages } from './wording.ts';
@@ -37,6 +38,7 @@ export interface GoalKeyContext extends MoveKeyContext {
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly isCheckpoint: boolean;
+  readonly leadsToCourse: boolean;
 }
 
 /**
@@ -47,8 +49,9 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],
     description: msg("Set up the goal, start a stage's test, or open the next goal"),
-    footer: ({ status, stage, isCheckpoint, isResumable }) => {
-      if (isCheckpoint && status === 'reached') return { rank: 1, label: msg('key::continue') };
+    footer: ({ status, stage, isResumable, ...keys }) => {
+      if (keys.leadsToCourse && status === 'reached')
+        return { rank: 1, label: msg('key::continue') };
       if (stage) return { rank: 1, label: msg('key::start test') };
       if (isResumable) return { rank: 1, label: msg('key::continue') };
       return { rank: 1, label: status === 'reached' ? msg('key::next goal') : msg('key::set up') };
@@ -176,6 +179,7 @@ function setUp(state: GoalState): Outcome<GoalState> {
 
 function openNext(state: GoalState, context: ScreenContext): Outcome<GoalState> {
   if (state.isCheckpoint) return continueAfterCheckpoint(state, context);
+  if (leadsToCourse(state, context)) return { state, navigation: { to: 'map' } };
   return {
     state,
     navigation: { to: 'screen', screen: createGoalState(goalAfter(state.goal, context)!) },

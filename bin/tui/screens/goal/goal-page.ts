@@ -22,7 +22,13 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page, visibleLines } from '../../text/page.ts';
 import { ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
-import { currentStage, type GoalState, goalAfter, revealedHints } from './goal-state.ts';
+import {
+  currentStage,
+  type GoalState,
+  goalAfter,
+  leadsToCourse,
+  revealedHints,
+} from './goal-state.ts';
 import { messages } from './wording.ts';
 
 /** With room for fewer rows than this, a count says more than a few of the Pods would. */
@@ -110,7 +116,9 @@ function statusLines(state: GoalState, context: ScreenContext, width: number): L
     const suggestions = [
       goal.kind === 'outage' && t(messages.lookAround),
       !isCheckpoint && lesson && messages.lesson(titleOf(lesson)),
-      isCheckpoint ? t(messages.continueCourse) : messages.next(goalAfter(goal, context)),
+      leadsToCourse(state, context)
+        ? t(messages.continueCourse)
+        : messages.next(goalAfter(goal, context)),
     ];
     return [
       [span(defaultText, 'pass')],

@@ -11,6 +11,7 @@ import {
   type GoalState,
   goalAfter,
   isSetUp,
+  leadsToCourse,
   revealedHints,
 } from './goal-state.ts';
 import { messages } from './wording.ts';
@@ -30,7 +31,8 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     isResumable: state.status === 'absent' && state.stage !== undefined,
     hasHint: revealedHints(state, context.progress).length < currentStage(state).hints.length,
     isCheckpoint: state.isCheckpoint === true,
-    hasNext: state.isCheckpoint || goalAfter(state.goal, context) !== undefined,
+    leadsToCourse: leadsToCourse(state, context),
+    hasNext: leadsToCourse(state, context) || goalAfter(state.goal, context) !== undefined,
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-updated' || action.goal === goal.name,
   reducers: {

@@ -77,6 +77,11 @@ export function goalAfter(goal: Goal, { goals, progress }: ScreenContext): Goal 
   return listNextGoals(goals, progress, goal)[0];
 }
 
+/** Returns whether reaching the goal leads back to the course, rather than to another goal. */
+export function leadsToCourse({ isCheckpoint }: GoalState, { outline }: ScreenContext): boolean {
+  return isCheckpoint === true || outline.assignment?.isActive === true;
+}
+
 /** Returns the outage to offer: the first that isn't reached, or else the very first. */
 export function findOfferedOutage({
   goals,

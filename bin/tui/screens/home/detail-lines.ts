@@ -11,6 +11,7 @@ import {
   isPassing,
   minutesLeft,
   nextItem,
+  nextStep,
   titleOf,
 } from '../../../../learner/index.ts';
 import { builtWords, checkpointWords, findEnding, findItem } from '../../../../presenter/index.ts';
@@ -110,7 +111,8 @@ function summaryOf(item: Entry, context: ScreenContext): string {
 
 /** Names the next item in a few words. */
 export function nextLine(context: ScreenContext): Line {
-  const next = nextItem(context.outline, context.progress);
+  const { outline, progress } = context;
+  const next = nextStep(outline, progress) && nextItem(outline, progress);
   const title = pendingCompletionTitle(context) ?? (next && titleOf(next));
   if (!title) return [span(t('all done'), 'pass')];
   return [span(t('next: '), 'muted'), span(title, 'accent'), span(' (c)', 'muted')];

@@ -6,6 +6,7 @@ import {
   formatMinutes,
   getCheckpointMinutes,
   getCheckpointStatus,
+  isBonus,
   isMilestoneReached,
   type Milestone,
   milestoneMinutesLeft,
@@ -50,9 +51,10 @@ import { componentName } from './map-components.ts';
  * Computes the line of every list entry. Each section has a title line with a blank line above it.
  */
 export function homeList(state: HomeState, context: ScreenContext): HomeList<Entry> {
-  const { outline, size, screenReader } = context;
+  const { outline, progress, size, screenReader } = context;
   return layOutList(
     outline,
+    progress,
     listedGoals(state, context),
     size,
     screenReader,
@@ -63,6 +65,7 @@ export function homeList(state: HomeState, context: ScreenContext): HomeList<Ent
 const layOutList = memoizeLast(
   (
     outline: ScreenContext['outline'],
+    progress: ScreenContext['progress'],
     goals: ScreenContext['goals'],
     size: ScreenContext['size'],
     screenReader: boolean,
@@ -70,7 +73,7 @@ const layOutList = memoizeLast(
   ): HomeList<Entry> => {
     const items: HomeList<Entry>['items'][number][] = [];
     let line = 0;
-    for (const { title, entries } of getSections({ outline, goals }, listing)) {
+    for (const { title, entries } of getSections({ outline, goals, progress }, listing)) {
       line += line === 0 ? 1 : 2;
       for (const item of entries) {
         const searchText = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
@@ -214,7 +217,8 @@ function noteOf(entry: Entry, { context, width }: RowOptions): string {
     return tools ? `${t('its task needs {tools}', { tools })}  ${time}` : time;
   }
   const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
-  if (score) return formatEarnedPoints(score);
+  if (score)
+    return isBonus(context.outline, entry.id) ? t('exercise::optional') : formatEarnedPoints(score);
   if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')
     return width >= wideListWidth ? t('{minutes} min', { minutes: minutesOf(entry) }) : '';
   return formatExerciseProgress(entry.exercise, context.progress);

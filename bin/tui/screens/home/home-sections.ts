@@ -6,6 +6,7 @@ import {
   getCorePath,
   getEpilogue,
   isMilestoneReached,
+  listAssignedSteps,
   listCoreMilestones,
   listLaterMilestones,
   type Milestone,
@@ -73,7 +74,7 @@ const goalsFrom = memoizeLast((goals: readonly Goal[], start: number, outage: Go
  * component followed by the goals.
  */
 export function getSections(
-  { outline, goals }: Pick<ScreenContext, 'outline' | 'goals'>,
+  { outline, goals, progress }: Pick<ScreenContext, 'outline' | 'goals' | 'progress'>,
   listing: Listing,
 ): Section[] {
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
@@ -81,7 +82,10 @@ export function getSections(
   if (listing === 'milestones') return wholePathSections(outline);
   if (listing === 'core-path' && assignment?.isActive)
     return [
-      { title: escapeControlChars(assignment.title), entries: assignment.items },
+      {
+        title: escapeControlChars(assignment.title),
+        entries: listAssignedSteps(outline, progress),
+      },
       {
         title: t('Goals for this assignment (no points)'),
         entries: entries.filter(({ id }) => assignment.goals?.includes(id)),

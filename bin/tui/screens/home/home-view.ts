@@ -25,7 +25,12 @@ import { searchLine } from '../../components/search-line.ts';
 import { corePathSymbol, statusLegend } from '../../components/symbols.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
-import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
+import {
+  assignedMinutes,
+  assignmentLine,
+  getAssignmentScores,
+  handInLine,
+} from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';
 import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from './detail-lines.ts';
 import { findOfferedScene } from './home-actions.ts';
@@ -130,8 +135,9 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
   if (search)
     return searchLine(search, findListMatches(search.query, homeList(state, context)).length);
   if (context.notices.length > 0) return [span(joinSentences(context.notices), 'note')];
-  const completionTitle =
-    !isReadyToHandIn(context.outline, context.progress) && pendingCompletionTitle(context);
+  const completionTitle = pendingCompletionTitle(context);
+  if (completionTitle && isReadyToHandIn(context.outline, context.progress))
+    return handInLine(completionTitle, 'c');
   if (completionTitle)
     return [span(t('Next: {title} (press {key})', { title: completionTitle, key: 'c' }), 'pass')];
   if (state.selected?.kind === 'milestone')

@@ -27,7 +27,7 @@ import {
 } from '../../session/screen-context.ts';
 import { scrollPercent, topLineAt, visibleLines } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
-import { getAssignmentScores } from '../home/assignment-lines.ts';
+import { getAssignmentScores, handInNotice } from '../home/assignment-lines.ts';
 import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
 import { type LessonLayout, lessonLayout, outlineGap } from './lesson-layout.ts';
@@ -69,6 +69,8 @@ function drawStatus(state: LessonState, context: ScreenContext): Line {
 
 /** Names the next item, for a reader who has reached the end. */
 function nextStep(state: LessonState, context: ScreenContext): Line {
+  const handIn = handInNotice(state, context);
+  if (handIn) return handIn;
   const next = getAdjacentItem(context, { kind: 'lesson', id: state.id }, 1);
   return next
     ? clickable(
