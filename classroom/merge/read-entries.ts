@@ -106,7 +106,8 @@ function getValue(row: Adjustment): LogEntry['value'] {
 /** Hashes a row without its student's id and its attempt number, which can differ between copies. */
 export function hashRow(row: Adjustment): string {
   const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
-  const content = { ...toAdjustmentRow(row), table: row.table, ...varying };
+  // Each copy fills in the worth of an older release's points for itself.
+  const content = { ...toAdjustmentRow(row), table: row.table, ...varying, worth: undefined };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }
 

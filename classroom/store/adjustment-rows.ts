@@ -21,8 +21,9 @@ export function toAdjustmentRow(adjustment: Adjustment): Row {
 function toColumns(adjustment: Adjustment): Row {
   switch (adjustment.table) {
     case 'overrides': {
-      const { group, beforeLateness, ...rest } = adjustment;
-      return { ...rest, part: group ?? (beforeLateness ? wholeBeforeLateness : null) };
+      const { group, beforeLateness, worth = null, percent = null, ...rest } = adjustment;
+      const part = group ?? (beforeLateness ? wholeBeforeLateness : null);
+      return { ...rest, part, worth, percent };
     }
     case 'marks':
       return { ...adjustment, marked: Number(adjustment.marked) };

@@ -23,6 +23,13 @@ export interface Override extends Attribution {
   readonly group?: string | null;
   readonly points: number | null;
   /**
+   * What the exercise or group was worth when the points were set. Older releases didn't record
+   * it, and their points are out of what it's worth in the class that holds them.
+   */
+  readonly worth?: number | null;
+  /** The percentage of `worth` that the teacher entered, if they didn't enter points. */
+  readonly percent?: number | null;
+  /**
    * For the whole exercise only: whether the late penalty applies to these points. If absent,
    * they're final.
    */

@@ -112,4 +112,8 @@ create table time_corrections (
   reason text not null, at_ms real not null, author text
 ) strict;
 `,
+  `
+alter table overrides add column worth real;
+alter table overrides add column percent real;
+`,
 ];

@@ -134,6 +134,10 @@ create table time_corrections (
   rowid bigserial
 );
 `,
+  `
+alter table overrides add column worth double precision;
+alter table overrides add column percent double precision;
+`,
 ];
 
 /** A class with a higher version was created by a newer release of the course. */
