@@ -23,6 +23,7 @@ import { type GradeChange, listChangedJobs, listGradeChanges } from './gradebook
 import type { GradedJob } from './gradebook/describe-job-change.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
+import { getOriginalWorth } from './gradebook/overrides.ts';
 import { formatShortfall, listShortfalls } from './gradebook/shortfalls.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import { gradeJobs } from './grading/grade-jobs.ts';
@@ -164,6 +165,8 @@ export class CourseClass extends AdjustableClass {
       await this.saveBaselineGrades();
       this.cachedRules = toGradingRules({ ...assignment, excused });
       return async (data: ClassStore['data']) => {
+        const old = await data.facts.get('rules');
+        if (old) await data.adjustments.recordWorths((one) => getOriginalWorth(one, old));
         await data.facts.set('rules', this.cachedRules);
         await data.facts.set('names', listKnownNames(roster ?? []));
         if (groups) await data.facts.set('groups', groups);
@@ -343,5 +346,8 @@ function toGradingRules({ exercises, goals = [], ...rules }: Assignment): Gradin
   const columns = exercises.map(({ exercise, points }) => {
     return { id: exercise.id, title: exercise.title, points };
   });
-  return { ...rules, goals, exercises: columns };
+  const groupPoints = Object.fromEntries(
+    exercises.map(({ exercise }) => [exercise.id, exercise.points]),
+  );
+  return { ...rules, goals, exercises: columns, groupPoints };
 }

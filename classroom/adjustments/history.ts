@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { getShownPoints, isFinal } from '../gradebook/overrides.ts';
+import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 
@@ -88,8 +88,8 @@ function describeChange(change: Change, previous: Change | undefined, rules: Gra
   switch (change.table) {
     case 'overrides': {
       const target = change.group ? `the points for "${change.group}"` : 'the points';
-      const from = previous?.table === 'overrides' ? getShownPoints(previous, rules) : null;
-      const to = getShownPoints(change, rules);
+      const from = previous?.table === 'overrides' ? formatShownPoints(previous, rules) : null;
+      const to = formatShownPoints(change, rules);
       if (to === null)
         return `removed the override of ${target}${from === null ? '' : ` (${from})`}`;
       const penaltyNote = isFinal(change) ? ', with no late penalty' : '';

@@ -1,7 +1,8 @@
 import { resolveGroup } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { type GradebookCell, listAllGroups } from '../gradebook/cell.ts';
-import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
+import { getWorth, rescale } from '../gradebook/overrides.ts';
+import { applyPercent, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Attribution, Override } from '../store/adjustments.ts';
 import { findLearnerCell } from './find-learner-row.ts';
@@ -38,8 +39,12 @@ export async function createOverride(
   const { cell, id } = await findLearnerCell(course, options.learner, options.exercise);
   const { exercise } = cell;
   const group = options.group === undefined ? null : findGroup(course, exercise, options.group);
-  const maxPoints = group === null ? cell.of : course.exercise(exercise).points[group]!;
-  if (cell.of === 0 && options.bonus && (group !== null || options.unit === 'percent'))
+  const worth = getWorth({ exercise, group }, course.rules());
+  const maxPoints = worth ?? course.exercise(exercise).points[group!]!;
+  const isShare = options.unit === 'percent' || group !== null;
+  // On the pages, every group of such an exercise shows 0 of 0.
+  const isOutOfZero = group !== null && options.unit === 'assignment' && options.points !== null;
+  if (cell.of === 0 && (isOutOfZero || (options.bonus && isShare)))
     throw new ClassInputError(
       `${exercise} is worth 0 points, so any share of it is 0 too.`,
       'To award a bonus, set a number of points for the whole exercise.',
@@ -57,7 +62,24 @@ export async function createOverride(
       `The late penalty applies to all of ${exercise}, not to a single test group.`,
       'Remove --group and set the points for the whole exercise.',
     );
-  return { learner: id, exercise, group, points, reason, beforeLateness: latePenalty };
+  const fields = { learner: id, exercise, group, points, reason, beforeLateness: latePenalty };
+  const percent = await findPercent(course, options, fields);
+  return { ...fields, worth: maxPoints, percent };
+}
+
+/** The marking page resends the points if only their reason changes, and a percentage stays one. */
+async function findPercent(
+  course: OpenedClass,
+  { points, unit }: SetPointsOptions,
+  next: Omit<Override, keyof Attribution>,
+): Promise<number | null> {
+  if (unit !== 'assignment') return unit ? points : null;
+  const last = (await course.store.data.adjustments.list('overrides')).findLast(
+    ({ learner, exercise, group }) =>
+      learner === next.learner && exercise === next.exercise && group === next.group,
+  );
+  const isSame = last && rescale(last, course.rules()).points === next.points;
+  return isSame ? (last.percent ?? null) : null;
 }
 
 function convertPoints(
@@ -67,8 +89,7 @@ function convertPoints(
   maxPoints: number,
 ): number | null {
   if (points === null || unit === undefined) return points;
-  if (unit === 'percent')
-    return points === 100 ? maxPoints : roundPoints((points * maxPoints) / 100);
+  if (unit === 'percent') return applyPercent(points, maxPoints);
   if (group === null) return points;
   // Editing only the reason resends the rounded points, so keep the exact stored value.
   const stored = listAllGroups(cell).find((override) => override.group === group)?.points;

@@ -54,7 +54,7 @@ export interface GradebookCell {
   readonly attempts: number;
   /** True if nothing was found, but an unmatched submission may be this student's. */
   readonly open?: boolean;
-  /** True if the grade is on hold until the teacher answers a question about which work counts. */
+  /** True if the grade is on hold until the teacher answers a question. */
   readonly held?: boolean;
   /** True if a person has finished marking the work that counts. */
   readonly marked?: boolean;

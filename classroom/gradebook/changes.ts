@@ -137,7 +137,9 @@ function listReasons(
   const serializeOverrides = ({ override, groups }: GradebookCell) =>
     JSON.stringify([override, groups]);
   const reasons = [
-    serializeOverrides(before) !== serializeOverrides(after) && 'points were set manually',
+    before.of === after.of &&
+      serializeOverrides(before) !== serializeOverrides(after) &&
+      'points were set manually',
     before.held !== after.held && (after.held ? 'a question is open' : 'a question was answered'),
     before.open !== after.open &&
       (after.open

@@ -16,6 +16,7 @@ import type { TimedUpload } from './date-works.ts';
 import type { Evidence } from './evidence.ts';
 import { type ManualExtensions, withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
+import { askAboutScales, rescale } from './overrides.ts';
 import { sumPoints } from './points.ts';
 import {
   filterUnanswered,
@@ -100,7 +101,10 @@ export interface GradebookInput {
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
   const works = groupBy(input.works, cellKey);
-  const overrides = groupBy(input.overrides, cellKey);
+  const overrides = groupBy(
+    input.overrides.map((one) => rescale(one, rules)),
+    cellKey,
+  );
   // The last decision on each topic wins.
   const decisions = new Map(
     (input.decisions ?? []).map((decision) => [`${decision.learner}\n${decision.about}`, decision]),
@@ -110,7 +114,11 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   const uploads = new Map(
     learners.map((learner) => [learner.id, timeUploads(learner, rules, input)]),
   );
-  const unanswered = filterUnanswered(input.questions ?? [], input.decisions ?? [], uploads);
+  const ownOverrides = groupBy(input.overrides, ({ learner }) => learner);
+  const unanswered = [
+    ...filterUnanswered(input.questions ?? [], input.decisions ?? [], uploads),
+    ...learners.flatMap((one) => askAboutScales(one, ownOverrides.get(one.id) ?? [], rules)),
+  ];
   const rows = learners.map((learner) => {
     const { id } = learner;
     const evidence = input.evidence?.get(id);

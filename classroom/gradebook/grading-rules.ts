@@ -8,6 +8,8 @@ const GradebookColumnSchema = v.object({ id: v.string(), title: v.string(), poin
 export const GradingRulesSchema = v.object({
   title: v.string(),
   exercises: listOf(GradebookColumnSchema),
+  /** What each test group is worth, by exercise. Older releases didn't record it. */
+  groupPoints: v.exactOptional(v.record(v.string(), v.record(v.string(), v.number()))),
   /** The names of the assigned goals, which earn no points. */
   goals: listOf(v.string()),
   dueMs: v.nullable(v.number()),

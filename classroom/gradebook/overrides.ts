@@ -1,17 +1,99 @@
+// Manual points belong to the scale that they were set on. If that changes, a percentage follows
+// it. A number of points could mean either the number or the share, so the teacher is asked.
+import { quoteShellArg } from '../../platform/index.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import type { Override } from '../store/adjustments.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import type { GradingRules } from './grading-rules.ts';
-import { scalePoints } from './points.ts';
+import { applyPercent, scalePoints } from './points.ts';
+import type { Question } from './questions.ts';
+
+/** The `worth` of an older release's points for an exercise that had already been unassigned. */
+const unknownWorth = -1;
 
 /** Returns whether an override's points are exempt from the late penalty. */
 export function isFinal({ group, beforeLateness }: Override): boolean {
   return !group && !beforeLateness;
 }
 
-/** Returns an override's points on the assignment's scale, which is what the pages show. */
-export function getShownPoints(
-  { exercise, group, points }: Override,
+/** Returns what an exercise or one of its test groups is worth, if the rules say. */
+export function getWorth(
+  { exercise, group }: Pick<Override, 'exercise' | 'group'>,
   rules: GradingRules,
-): number | null {
-  const column = rules.exercises.find(({ id }) => id === exercise);
-  return group && column && points !== null ? scalePoints(points, column.points) : points;
+): number | undefined {
+  if (group) return rules.groupPoints?.[exercise]?.[group];
+  return rules.exercises.find(({ id }) => id === exercise)?.points;
+}
+
+/** Returns the `worth` of an override, even if it has none. `rules` are those of its own class. */
+export function getOriginalWorth(override: Override, rules: GradingRules): number | null {
+  return override.worth ?? getWorth(override, rules) ?? (override.group ? null : unknownWorth);
+}
+
+/** Puts an override on today's scale. If that would take a guess, it has no points. */
+export function rescale(override: Override, rules: GradingRules): Override {
+  if (!hasOtherScale(override, rules)) return override;
+  const { points, worth, percent = null } = override;
+  if (percent !== null)
+    return { ...override, points: applyPercent(percent, getWorth(override, rules)!) };
+  return points === 0 && worth !== 0 ? override : { ...override, points: null };
+}
+
+/** Formats an override's points on the assignment's scale, which is what the pages show. */
+export function formatShownPoints(override: Override, rules: GradingRules): string | null {
+  const { exercise, group, points } = override;
+  if (points === null) return null;
+  if (hasOtherScale(override, rules)) return formatOriginalPoints(override);
+  const of = getWorth({ exercise }, rules);
+  return String(group && of !== undefined ? scalePoints(points, of) : points);
+}
+
+/** Asks about each of a student's manual points that can't be rescaled. `overrides` is the log. */
+export function askAboutScales(
+  learner: StoredLearner,
+  overrides: readonly Override[],
+  rules: GradingRules,
+): Question[] {
+  const latest = new Map(overrides.map((one) => [`${one.exercise}\n${one.group ?? ''}`, one]));
+  return [...latest.values()]
+    .filter((one) => one.points !== null && rescale(one, rules).points === null)
+    .map((one) => ({
+      about: 'points',
+      learners: [learner.id],
+      exercises: [one.exercise],
+      text: `How many manual points does ${formatLearnerName(learner)} get for ${one.group ? `"${one.group}" of ` : ''}${one.exercise}? You gave ${formatOriginalPoints(one)}, but it's now worth ${getWorth(one, rules)}.`,
+      remedy: formatRemedy(one, getWorth(one, rules)!),
+    }));
+}
+
+function hasOtherScale(override: Override, rules: GradingRules): boolean {
+  const { points, worth = null } = override;
+  return points !== null && worth !== null && worth !== (getWorth(override, rules) ?? worth);
+}
+
+function formatOriginalPoints({ points, worth, percent = null }: Override): string {
+  if (percent !== null) return `${applyPercent(percent, 100)}%`;
+  return worth === unknownWorth ? `${points}` : `${points} of ${worth}`;
+}
+
+function formatRemedy(override: Override, worthNow: number): string {
+  const points = override.points!;
+  const worth = override.worth!;
+  const keepShare = formatCommand(override, `${points}/${worth}`, points > worth);
+  return [
+    'Set them again, in `class mark` or with a command:',
+    ...(worth > 0 ? [`  ${keepShare}  keeps the share`] : []),
+    `  ${formatCommand(override, `${points}`, points > worthNow)}  keeps the number`,
+  ].join('\n');
+}
+
+function formatCommand(override: Override, points: string, isBonus: boolean): string {
+  const { learner, exercise, group, reason } = override;
+  const args = [
+    ...[learner, exercise, points, '--reason', reason.replace(/\s+/g, ' ')],
+    ...(group ? ['--group', group] : []),
+    ...(isBonus ? ['--bonus'] : []),
+    ...(isFinal(override) ? ['--no-late-penalty'] : []),
+  ];
+  return `npx course class override ${args.map(quoteShellArg).join(' ')} --out FOLDER`;
 }

@@ -8,6 +8,11 @@ export function sumPoints(points: readonly number[]): number {
   return roundPoints(points.reduce((total, value) => total + value, 0));
 }
 
+/** Returns a percentage of a maximum. 100% is exactly the maximum, so it counts as complete. */
+export function applyPercent(percent: number, maxPoints: number): number {
+  return percent === 100 ? maxPoints : roundPoints((percent * maxPoints) / 100);
+}
+
 /**
  * The internal total of every exercise's test groups. Records and group overrides are stored on
  * this scale.
@@ -27,7 +32,7 @@ export function scalePoints(internalPoints: number, maxPoints: number): number {
  * the group counts as complete.
  */
 export function unscalePoints(points: number, maxPoints: number, groupPoints: number): number {
-  return points === scalePoints(groupPoints, maxPoints) || maxPoints === 0
+  return points === scalePoints(groupPoints, maxPoints)
     ? groupPoints
     : (points / maxPoints) * internalMaxPoints;
 }

@@ -7,7 +7,7 @@ import type { TimedUpload } from './date-works.ts';
 const strings = listOf(v.string());
 
 const QuestionSchema = v.object({
-  about: v.picklist(['groups', 'owner', 'attempt', 'time', 'unread', 'person']),
+  about: v.picklist(['groups', 'owner', 'attempt', 'time', 'unread', 'person', 'points']),
   /** The subject to use with `--answer`, if the question is answered that way. */
   subject: v.optional(v.string()),
   /** The ids of the students whose grades depend on it. */

@@ -164,7 +164,7 @@ function hasOwnCode(cell: GradebookCell): boolean {
 
 /** Returns why a student can't be asked about an exercise, or null if they can. */
 function findSkipReason({ status, job, isStub, held, open }: GradebookCell): string | null {
-  if (held || open) return "it isn't settled which work counts; see the class report";
+  if (held || open) return 'the grade is waiting for your answer; see the class report';
   if (status === 'not-submitted') return 'nothing was submitted';
   if (job === null) return "the file couldn't be read; see the class report";
   return isStub ? 'the file is the unchanged stub' : null;

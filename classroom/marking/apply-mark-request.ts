@@ -31,6 +31,7 @@ export async function applyMarkRequest(
   for (let attempt = 1; ; attempt++) {
     const before = await getWorkView(course, request.learner, request.exercise);
     rejectOutdatedCode(before, request);
+    rejectOutdatedScale(before, request);
     const expectedValues = [
       request.was,
       ...('sent' in request && request.sent !== undefined ? [request.sent] : []),
@@ -63,6 +64,14 @@ function rejectOutdatedCode(view: WorkView, request: MarkRequest): void {
     throw new ClassInputError(
       `Another upload now counts for ${view.name}. Copy what you typed, and reload the page.`,
       'Then mark the new code.',
+    );
+}
+
+function rejectOutdatedScale(view: WorkView, request: MarkRequest): void {
+  if (request.do === 'points' && (request.of ?? view.of) !== view.of)
+    throw new ClassInputError(
+      `The exercise is now worth ${view.of} points, not ${request.of}. Reload the page.`,
+      'Then enter the points again.',
     );
 }
 

@@ -19,7 +19,7 @@ export function describeCauses(
     cell.aside !== null && `Set aside: ${cell.aside}. \`class grade\` will retry it.`,
     record?.problem && reportWords.problem(record.problem),
     cell.status === 'waiting' && "This hasn't been graded yet. Run `class grade` again.",
-    cell.held && "It's unclear which work counts. Answer the question about this student.",
+    cell.held && 'This grade is on hold. Answer the question about this student.',
     cell.open &&
       "No work was found, but some uploads weren't matched to any student. `class grade` lists them.",
   ].filter((cause) => typeof cause === 'string');

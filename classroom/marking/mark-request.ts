@@ -41,6 +41,8 @@ export const markSchema = v.variant('do', [
     group: v.nullable(v.string()),
     points: pointsSchema,
     reason: textSchema,
+    /** What the exercise is worth on the page. */
+    of: v.optional(v.number()),
     bonus: v.optional(v.boolean()),
     latePenalty: v.optional(v.boolean()),
     was: pointsSchema,

@@ -131,6 +131,7 @@ export class ClassMerge {
   async report(): Promise<MergeReport> {
     const pair = await pairClasses(this.course, this.copy);
     const { conflicts, skipped } = this.#plan;
+    const { questions } = await this.course.gradebook();
     return {
       isShared: shareStore(this.course.out, this.copy.out),
       mergedCount: new Set(Array.from(this.#merged.values(), ({ row }) => hashRow(row))).size,
@@ -140,7 +141,10 @@ export class ClassMerge {
         groupConflicts(conflicts).map((same) => describeConflict(pair, same)),
       ),
       warnings: await this.#listWarnings(pair),
-      questions: await askAboutRenamed(pair),
+      questions: [
+        ...(await askAboutRenamed(pair)),
+        ...questions.filter(({ about }) => about === 'points'),
+      ],
       skipped: [...skipped, ...(await listMissingWork(pair))],
     };
   }

@@ -1,5 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
+import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import {
@@ -54,6 +55,8 @@ export function translateRows(
     };
     const learner = pair.ids.get(row.learner);
     if (learner === undefined) return skip("this student isn't in both classes");
+    if (row.table === 'overrides')
+      return [{ ...row, learner, worth: getOriginalWorth(row, pair.theirs.course.rules()) }];
     if (!isChoice(row)) return [{ ...row, learner }];
     // Without the last choice, an earlier one would count.
     if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)

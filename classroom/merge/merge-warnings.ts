@@ -47,12 +47,10 @@ async function listCellCaveats(
     (await readSubmissionHash(mine, my.job)) !== (await readSubmissionHash(theirs, markedJob));
   const isGone = isComment && (await placeComment(row, mine, theirs.course)) === null;
   const isHidden = !isComment && row.group && my.override && !their?.override;
-  const isRescaled = !isComment && !row.group && their && their.of !== my.of;
   return [
     ...(isOtherWork ? ['this is about older or other work than what counts now'] : []),
     ...(isGone ? ["the line is gone, so the student won't see the comment"] : []),
     ...(isHidden ? ["this can't count together with points for the whole exercise"] : []),
-    ...(isRescaled ? [`given out of ${their.of}, but the exercise is now worth ${my.of}`] : []),
   ];
 }
 

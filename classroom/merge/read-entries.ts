@@ -1,4 +1,5 @@
-import { isFinal } from '../gradebook/overrides.ts';
+import type { GradingRules } from '../gradebook/grading-rules.ts';
+import { isFinal, rescale } from '../gradebook/overrides.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { toAdjustmentRow } from '../store/adjustment-rows.ts';
@@ -47,7 +48,15 @@ export async function readEntries(
     if (!isRenumbering) counts.set(content, (counts.get(content) ?? 0) + 1);
     lastContents.set(subject, content);
     const id = `${content} ${counts.get(content)}`;
-    entries.push({ id, subject, parent, value: getValue(row), row, takenBack, line });
+    entries.push({
+      id,
+      subject,
+      parent,
+      value: getValue(row, mine.course.rules()),
+      row,
+      takenBack,
+      line,
+    });
   }
   return entries;
 }
@@ -83,10 +92,12 @@ function getSubject(
  * Returns what a row sets its subject to, or null if it removes it. A reason that only teachers see
  * is never part of that, so two markers who excuse the same student agree.
  */
-function getValue(row: Adjustment): LogEntry['value'] {
+function getValue(row: Adjustment, rules: GradingRules): LogEntry['value'] {
   switch (row.table) {
-    case 'overrides':
-      return row.points === null ? null : JSON.stringify([row.points, isFinal(row), row.reason]);
+    case 'overrides': {
+      const points = rescale(row, rules).points ?? [row.points, row.worth];
+      return row.points === null ? null : JSON.stringify([points, isFinal(row), row.reason]);
+    }
     case 'decisions':
       return row.value;
     case 'comments':

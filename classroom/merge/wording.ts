@@ -1,6 +1,6 @@
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { getShownPoints, isFinal } from '../gradebook/overrides.ts';
+import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { Entry } from './read-entries.ts';
 
 /** Names what an entry sets for its student, such as `points for etcd/lease`. */
@@ -30,7 +30,7 @@ export function describeValue({ row, value }: Entry, rules: GradingRules): strin
   if (value === null) return row.table === 'time_corrections' ? "the upload's own time" : 'removed';
   switch (row.table) {
     case 'overrides':
-      return `${getShownPoints(row, rules)}${isFinal(row) ? ' with no late penalty' : ''}, ${JSON.stringify(row.reason)}`;
+      return `${formatShownPoints(row, rules)}${isFinal(row) ? ' with no late penalty' : ''}, ${JSON.stringify(row.reason)}`;
     case 'decisions':
       if (row.about === 'attempt') return `attempt ${row.value}`;
       return row.value ? 'excused' : 'not excused';

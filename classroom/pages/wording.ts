@@ -50,7 +50,7 @@ export const words = {
   penaltyTaken: (percentOff: number, points: number) =>
     `The ${percentOff}% late penalty applies to the manually set points, which leaves ${points}.`,
   penaltyWaived: 'This was submitted late, but the penalty is waived for the manually set points.',
-  held: "Your teacher needs to decide which work counts. This doesn't lower your grade.",
+  held: "Your teacher needs to check something first. This doesn't lower your grade.",
   group: ({ group, points, reason }: GroupOverride, worth: number, of: number) =>
     `${group}: manually set to ${scalePoints(points, of)} of ${scalePoints(worth, of)}${reason ? `: ${reason}` : '.'}`,
   count: {

@@ -5,6 +5,7 @@ import type {
   AdjustmentsByTable,
   AdjustmentTable,
   Attribution,
+  Override,
 } from './adjustments.ts';
 import { getAuthorName } from './author.ts';
 import { type Database, insertRows } from './database.ts';
@@ -119,6 +120,15 @@ export class AdjustmentLog {
       );
     }
     return ids;
+  }
+
+  /** Fills in the `worth` that older releases didn't record. Call it before the rules change. */
+  async recordWorths(getWorth: (override: Override) => number | null): Promise<void> {
+    const sql = 'select rowid, exercise, part from overrides where worth is null';
+    for (const row of await this.database.all(sql)) {
+      const worth = getWorth(parseAdjustmentRow('overrides', row) as never);
+      await this.database.run('update overrides set worth = ? where rowid = ?', worth, row.rowid);
+    }
   }
 
   /** Replaces the student ids in a table, in the order of `listLearners`. */

@@ -285,7 +285,8 @@ it('says which marks are about older work or another maximum, and finds conflict
   await run('teacher', 'grade');
   await run('teacher', 'comment', '1001', exercise, '2', 'Good name');
   const { out } = await merge();
-  expect(out).toMatch(/points for .*older.*given out of 10, but the exercise is now worth 20/);
+  expect(out).toMatch(/points for .*older/);
+  expect(out).toContain("You gave 7 of 10, but it's now worth 20.");
   expect(out).toContain('the line is gone');
   expect(out).toMatch(/1 conflict.*"Good name".*"Why\?"/s);
   expect(out).not.toContain('Not merged');

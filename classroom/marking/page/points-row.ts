@@ -8,6 +8,8 @@ export interface RowView {
   /** The test results, formatted. */
   readonly computed: string;
   readonly maxPoints: number;
+  /** What the whole exercise is worth. */
+  readonly of: number;
   /** The late penalty in percent. Always 0 for a group. */
   readonly percentOff: number;
   readonly override: ManualPoints | null;
@@ -119,12 +121,13 @@ export class PointsRow {
 
   /** `sent` is the value of an earlier save that's still in flight. */
   async #send(fields: string, sent?: number | null): Promise<boolean> {
-    const { group, override, maxPoints } = this.#view;
+    const { group, override, maxPoints, of } = this.#view;
     const points = this.#readPoints();
     const result = await this.#saveDecision({
       do: 'points',
       group,
       points,
+      of,
       reason: this.#reason.value.trim(),
       bonus: points !== null && points > maxPoints,
       latePenalty: group !== null || !this.#waived.checked,

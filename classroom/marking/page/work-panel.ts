@@ -151,11 +151,12 @@ function formatPoints({ excused, isDecided, points, of }: WorkView): string {
 /** Returns one row for the whole exercise and one for each test group. */
 function listRows({ of, percentOff, override, groups }: WorkView): RowView[] {
   return [
-    { group: null, computed: `of ${of}`, maxPoints: of, percentOff, override },
+    { group: null, computed: `of ${of}`, maxPoints: of, of, percentOff, override },
     ...groups.map(({ group, good, all, earned, worth, override: groupOverride }) => ({
       group,
       computed: `${good}/${all} tests, ${earned} of ${worth}`,
       maxPoints: worth,
+      of,
       percentOff: 0,
       override: groupOverride,
     })),
