@@ -12,7 +12,7 @@ import { listTakenFrom, rediscoverSubmissions } from './discovery/rediscover-sub
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
 import { collectEvidence } from './gradebook/evidence.ts';
-import type { Question } from './gradebook/questions.ts';
+import { getQuestionKey, type Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
 import { formatNameList } from './pages/format-name-list.ts';
 import { restoreCells } from './setup/saved-roster.ts';
@@ -124,7 +124,7 @@ async function describeMissingRemarks(
 
 /** Stored uploads lack the files around them, and don't say which teammate handed them in. */
 function canRecheck(
-  { about, subject, text }: Question,
+  { about, subject, basis }: Question,
   learner: LearnerSubmissions,
   { unparsed, learners }: ClassSubmissions,
   { assignment }: ReadClassOptions,
@@ -132,7 +132,7 @@ function canRecheck(
   const { attempts, isRestored } = learner;
   if (!isRestored) return true;
   const unmatched = learners.flatMap((one) => (one.inRoster ? [] : one.attempts));
-  if (about === 'owner') return !unmatched.some(({ name }) => text.includes(name));
+  if (about === 'owner') return !unmatched.some(({ name }) => basis?.includes(name));
   if (about !== 'unread' || !subject) return about !== 'groups';
   if (unparsed.some((one) => one.origin === 'roster' && one.subject === subject)) return true;
   // Work that's on time settles why there was none.
@@ -145,15 +145,16 @@ function replaceQuestions(
   current: readonly Question[],
   isReplaced: (id: string, question: Question) => boolean,
 ): Question[] {
-  const isIn = (questions: readonly Question[], { text, learners }: Question): boolean =>
-    learners.length > 1 &&
-    questions.some((one) => one.text === text && `${one.learners}` === `${learners}`);
+  const findIn = (questions: readonly Question[], question: Question): Question | undefined =>
+    questions.find(
+      (one) => one.learners.length > 1 && getQuestionKey(one) === getQuestionKey(question),
+    );
   const limit = (question: Question, toReplaced: boolean): Question[] => {
     const learners = question.learners.filter((id) => isReplaced(id, question) === toReplaced);
     return learners.length > 0 ? [{ ...question, learners }] : [];
   };
   return [
-    ...asked.flatMap((one) => (isIn(current, one) ? one : limit(one, false))),
-    ...current.flatMap((one) => (isIn(asked, one) ? [] : limit(one, true))),
+    ...asked.flatMap((one) => findIn(current, one) ?? limit(one, false)),
+    ...current.flatMap((one) => (findIn(asked, one) ? [] : limit(one, true))),
   ];
 }

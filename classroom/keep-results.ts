@@ -67,7 +67,7 @@ async function keepResult(
   const before = enrolled.filter((one) => one.attempt === number);
   const previous = before.find(({ exercise }) => exercise === work.exercise);
   // An upload without any exercise only awaits the teacher until the student has other work.
-  if (previous && before.some(({ job }) => job) && !dependsOnAdditions(attempt, options))
+  if (previous && before.some(({ job }) => job) && !dependsOnAdditions(attempt, work, options))
     return { ...previous, attempt: attempt.number! };
   if (!job) return work;
   // Taking work back reveals the upload that it hid, whose records were archived.
@@ -91,8 +91,13 @@ function findEnrolledNumber(
   return hasSameCount && uploads.includes(attempt) ? uploads.indexOf(attempt) + 1 : undefined;
 }
 
-function dependsOnAdditions({ origin, key }: LoadedAttempt, { takenFrom }: KeepOptions): boolean {
-  return origin === 'added' || takenFrom.has(key!);
+/** A stub only counts as long as there's no work for its exercise. */
+function dependsOnAdditions(
+  { origin, key, matches }: LoadedAttempt,
+  { exercise }: StoredWork,
+  { takenFrom }: KeepOptions,
+): boolean {
+  return origin === 'added' || takenFrom.has(key!) || matches.untouched.has(exercise);
 }
 
 /** Returns the first candidate with the same solution if `job` would grade that differently. */

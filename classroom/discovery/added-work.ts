@@ -5,7 +5,6 @@ import { isTrusted, type UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { listUploadTimes } from './class-submissions.ts';
 import type { HistoryOptions } from './earlier-uploads.ts';
-import { dropRedundantStubs } from './split-uploads.ts';
 import { restoreUpload } from './upload-history.ts';
 
 /** Places the work from `class add` among the attempts of its student and their team, by time. */
@@ -26,9 +25,8 @@ export function insertAddedWork(
         isBefore(attempts[index]!, time, work, assignment.dueMs),
       );
       const index = order.findLastIndex(Boolean) + 1;
-      const [withoutStubs] = dropRedundantStubs([attempt, ...attempts]);
       const hasUnsureOrder = order.at(-1) === null;
-      attempts = attempts.toSpliced(index, 0, { ...withoutStubs!, hasUnsureOrder });
+      attempts = attempts.toSpliced(index, 0, { ...attempt, hasUnsureOrder });
     }
     return { ...learner, attempts };
   });

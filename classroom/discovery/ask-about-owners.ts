@@ -60,6 +60,7 @@ function askAboutUpload(
       about: 'owner',
       learners: members.map(({ person }) => person.id),
       exercises: affected,
+      basis: formatAttempt(unmatched).split('/'),
       text: `Is "${formatAttempt(unmatched)}" another upload from ${team ?? formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`,
       remedy: owner.inRoster
         ? formatRemedy(unmatched, team ?? id, 'it counts as one of their uploads')
@@ -85,6 +86,7 @@ function askAboutStubs(
       about: 'owner',
       learners: ids,
       exercises: affected,
+      basis: formatAttempt(unmatched).split('/'),
       text: `Whose work is "${formatAttempt(unmatched)}"? It isn't matched to anyone, and these students would be graded on unchanged stubs: ${formatNameList(withStubs.map(formatLearner))}.`,
       remedy: formatRemedy(unmatched, ids.length > 1 ? 'STUDENT' : ids[0]!, 'it is their work'),
     },

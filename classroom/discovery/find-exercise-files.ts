@@ -104,8 +104,8 @@ export function listStartedExercises(
 }
 
 /**
- * Returns a key for comparing an exercise's content across attempts, or null if the attempt doesn't
- * include it.
+ * Returns a key for comparing an exercise's content across attempts, or null if the attempt has no
+ * work on it.
  */
 export function getContentKey(
   attempt: LoadedAttempt,
@@ -113,6 +113,7 @@ export function getContentKey(
   exercises: readonly string[],
 ): string | null {
   const result = findExerciseFiles(attempt, exercises).get(id)!;
-  if ('file' in result) return attempt.matches.hashes.get(id)!;
+  if ('file' in result)
+    return attempt.matches.untouched.has(id) ? null : attempt.matches.hashes.get(id)!;
   return result.missing === 'not-gradable' ? 'unreadable' : null;
 }

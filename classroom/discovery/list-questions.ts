@@ -89,6 +89,7 @@ function askWhichAttemptCounts(
       about: 'attempt',
       learners: [person.id],
       exercises: affected,
+      basis: attempts.map((attempt) => identifyChoice(attempt, affected[0]!)),
       text: `Which attempt of ${formatLearner(learner)} counts? They differ in ${formatNameList(affected)}, and the course cannot tell which is the newest: ${choices}.`,
       remedy: areNumbered(attempts)
         ? `${formatAnswerInstructions(numberedNamesQuestion.subject, numberedNamesQuestion.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
@@ -97,9 +98,19 @@ function askWhichAttemptCounts(
   ];
 }
 
+function identifyChoice(attempt: LoadedAttempt, exercise: string): string {
+  const { origin } = attempt;
+  const isEarlier = origin === 'commit' || origin === 'kept';
+  return isEarlier ? `${origin}:${formatAttempt(attempt)}` : locateFile(attempt, exercise);
+}
+
 function formatChoice(attempt: LoadedAttempt, exercise: string): string {
   if (attempt.origin === 'commit') return `${formatAttempt(attempt)}, an earlier commit`;
   if (attempt.origin === 'kept') return `${formatAttempt(attempt)}, from another download`;
+  return locateFile(attempt, exercise);
+}
+
+function locateFile(attempt: LoadedAttempt, exercise: string): string {
   const isPacked = attempt.upload !== '' || attempt.kind === 'typescript';
   return formatAttempt(
     isPacked ? attempt : { ...attempt, upload: attempt.matches.files.get(exercise) ?? '' },

@@ -7,6 +7,7 @@ import { insertCommits } from './commit-attempts.ts';
 import { type HistoryOptions, mergeEarlierUploads } from './earlier-uploads.ts';
 import { assignRosterTimes } from './roster-times.ts';
 import { findUnchangedWork } from './same-work.ts';
+import { dropRedundantStubs } from './split-uploads.ts';
 
 /**
  * Returns the stored time of a student's unchanged submission in epoch ms, or null if there is
@@ -34,7 +35,8 @@ export async function completeAttempts(
   );
   const learners: LearnerSubmissions[] = [];
   for (const learner of insertAddedWork(dated.learners, assignment, options)) {
-    const numbered = insertCommits(learner, assignment, options).map((one, index) => ({
+    const attempts = dropRedundantStubs(insertCommits(learner, assignment, options));
+    const numbered = attempts.map((one, index) => ({
       ...one,
       number: index + 1,
     }));

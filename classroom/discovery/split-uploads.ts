@@ -214,13 +214,17 @@ function isOutdated(other: string, file: string, { times }: AttemptContents): bo
 }
 
 /**
- * Drops an unchanged stub if another upload has real work for that exercise. Every workspace has
- * all the stubs, so a stub must not replace earlier work.
+ * Drops an unchanged stub if another upload has real work for that exercise, or can't be read. Every
+ * workspace has all the stubs, so a stub says no more than a missing file.
  */
 export function dropRedundantStubs<Upload extends UploadFiles>(
   uploads: readonly Upload[],
 ): Upload[] {
-  const isWorkedOn = (id: string) => uploads.some(({ matches }) => hasStarted(matches, id));
+  const isWorkedOn = (id: string) =>
+    uploads.some(
+      ({ contents, matches }) =>
+        hasStarted(matches, id) || matches.ambiguous.has(id) || contents.problem !== null,
+    );
   return uploads.map((upload) => {
     const { matches } = upload;
     const files = [...matches.files].filter(

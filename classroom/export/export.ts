@@ -5,6 +5,7 @@ import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isQuestionOpen } from '../gradebook/questions.ts';
 import { readReportedGoals } from '../gradebook/reported-goals.ts';
 import { formatShortfall, listShortfalls } from '../gradebook/shortfalls.ts';
+import { describeOpenConflicts } from '../merge/open-conflicts.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
@@ -64,6 +65,7 @@ export async function exportClass(
     ...questions.map(({ text, remedy }) => `${text} ${remedy}`),
     ...describeUncertainGrades({ ...grades, rows }),
     ...(await listShortfalls(course, { ...grades, rows })).map(formatShortfall),
+    ...(await describeOpenConflicts(course.store.data, chosen && [chosen.learner.id])),
     ...staleness.remarks,
   ];
   return {

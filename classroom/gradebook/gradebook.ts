@@ -221,7 +221,11 @@ function createRow(
   excused: boolean,
 ): GradebookRow {
   const submitted = cells.filter(({ attempt }) => attempt !== null);
-  const late = submitted.length > 0 ? submitted : [getAttemptLateness({}, learner, rules)];
+  const started = submitted.filter(
+    ({ isStub, override, groups }) => !isStub || override || groups.length > 0,
+  );
+  const dated = started.length > 0 ? started : submitted;
+  const late = dated.length > 0 ? dated : [getAttemptLateness({}, learner, rules)];
   const undecided = cells.filter((cell) => !isDecided(cell)).map(({ of }) => of);
   return {
     learner,

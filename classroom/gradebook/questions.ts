@@ -20,6 +20,12 @@ const QuestionSchema = v.object({
   attempts: v.optional(listOf(v.number())),
   /** The uploads whose times answer it if the teacher sets them, by student and attempt. */
   settledBy: v.optional(listOf(pairOf(v.number()))),
+  /**
+   * The input that it's about: the parts of an unmatched entry's path, the attempts to choose from, or the unparsed
+   * values. Null if an older release didn't list them all.
+   */
+  basis: v.optional(v.nullable(strings)),
+  /** Only for people to read. It changes between releases, so no decision may depend on it. */
   text: v.string(),
   /** Instructions for answering. */
   remedy: v.string(),
@@ -49,11 +55,24 @@ export function toStoredQuestions(
   previous: readonly StoredQuestion[] | null,
   decisionCount: number,
 ): StoredQuestion[] {
-  const sinceByText = new Map(previous?.map(({ text, since }) => [text, since]));
+  const sinceByKey = new Map(previous?.map((one) => [getQuestionKey(one), one.since]));
   return questions.map((question) => ({
+    basis: [],
     ...question,
-    since: sinceByText.get(question.text) ?? (previous ? decisionCount : 0),
+    since: sinceByKey.get(getQuestionKey(question)) ?? (previous ? decisionCount : 0),
   }));
+}
+
+/** Returns a key that stays the same for as long as a question does, however it's worded. */
+export function getQuestionKey({
+  about,
+  subject,
+  learners,
+  exercises,
+  attempts,
+  basis = [],
+}: Question): string {
+  return JSON.stringify([about, subject, learners, exercises, attempts, basis]);
 }
 
 /** Filters out the questions that the teacher answered by choosing an attempt or setting a time. */

@@ -7,6 +7,7 @@ import { hashBytes } from '../intake/hash-tree.ts';
 import { adjustmentTables, ConcurrentChangeError } from '../store/adjustment-log.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import { getAuthorName } from '../store/author.ts';
+import type { Fact } from '../store/fact-schemas.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
@@ -14,6 +15,7 @@ import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
 import { type Conflict, type LogMerge, listLatest, mergeLogs, type Side } from './merge-logs.ts';
 import { askAboutRenamed, listCaveats, listMissingWork, listOwnCaveats } from './merge-warnings.ts';
+import { saveConflicts } from './open-conflicts.ts';
 import { type Entry, hashRow, readEntries } from './read-entries.ts';
 import { describeSubject, describeValue } from './wording.ts';
 
@@ -127,19 +129,25 @@ export class ClassMerge {
     this.#settledCount += groupConflicts(settled).length;
   }
 
-  /** Call this last, since added work changes which code the adjustments apply to. */
+  /**
+   * Also saves the conflicts for exports to mention. Call this last, since added work changes which
+   * code the adjustments apply to.
+   */
   async report(): Promise<MergeReport> {
     const pair = await pairClasses(this.course, this.copy);
     const { conflicts, skipped } = this.#plan;
     const { questions } = await this.course.gradebook();
+    const groups = groupConflicts(conflicts);
+    await saveConflicts(
+      this.course.store.data,
+      groups.map((same) => summarizeConflict(pair, same)),
+    );
     return {
       isShared: shareStore(this.course.out, this.copy.out),
       mergedCount: new Set(Array.from(this.#merged.values(), ({ row }) => hashRow(row))).size,
       authors: [...new Set(Array.from(this.#merged.values(), formatAuthor))],
       settledCount: this.#settledCount,
-      conflicts: await Promise.all(
-        groupConflicts(conflicts).map((same) => describeConflict(pair, same)),
-      ),
+      conflicts: await Promise.all(groups.map((same) => describeConflict(pair, same))),
       warnings: await this.#listWarnings(pair),
       questions: [
         ...(await askAboutRenamed(pair)),
@@ -180,6 +188,18 @@ function getCode({ mine, theirs }: Conflict<Entry>, side: Side): string {
 /** If both sides marked a whole team, its members have the same conflict. */
 function groupConflicts(conflicts: readonly Conflict<Entry>[]): Conflict<Entry>[][] {
   return [...groupBy(conflicts, (conflict) => getCode(conflict, 'mine')).values()];
+}
+
+function summarizeConflict(
+  pair: ClassPair,
+  same: readonly Conflict<Entry>[],
+): Fact<'conflicts'>[number] {
+  const members = same.map(({ theirs }) => theirs[0]!);
+  return {
+    subject: formatSubject(pair, members[0]!, members),
+    learners: members.map(({ row }) => row.learner),
+    rows: same[0]!.theirs.map(({ row }) => hashRow(row)),
+  };
 }
 
 async function describeConflict(

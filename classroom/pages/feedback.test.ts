@@ -87,6 +87,14 @@ describe('feedback', () => {
     );
   });
 
+  it("leads with the manual score and its reason, not with the tests' points", () => {
+    const override = { points: 8, reason: 'talked' };
+    const cell = { ...grades.rows[0]!.cells[0]!, points: 8, override };
+    const [html, markdown] = renderBothFormats('ada', { cell });
+    expect(html).toMatch(/score 8 of 10<.*Manually set to 8.*<table>/s);
+    expect(markdown).toMatch(/\*\*, 8 of 10 points\n\nManually set to 8: talked\.\n\n\| Group/);
+  });
+
   it("shows the teacher's comment next to the code, with HTML escaped", () => {
     const code = [7, 8].map((line) => ({ line, text: `<b>${line}</b>` }));
     const comments = [{ line: 8, text: 'Why <b>?', code }];

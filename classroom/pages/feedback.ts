@@ -175,18 +175,20 @@ function formatExercise(row: GradebookRow, part: ExerciseFeedback): string {
   const { exercise } = part;
   const record = getVisibleRecord(part);
   const score = formatExerciseScore(row, part);
-  const notes = [...listExerciseNotes(row, part), score && `Score: ${score}.`];
-  const body = record
-    ? formatExerciseMarkdown({ exercise, record })
-    : `## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`;
+  const notes = [...listExerciseNotes(row, part), score && !record ? `Score: ${score}.` : ''];
+  const note = notes.filter(Boolean).map(escapeMarkdown).join(' ');
+  // The tests' own points would read as the grade.
+  const graded = record && (score ? { ...record, points: part.cell.points } : record);
+  const body = graded
+    ? [formatExerciseMarkdown({ exercise, record: graded }, note)]
+    : [`## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`, note];
   const lineComments = part.comments ?? [];
   const comments = lineComments.length > 0 ? [`### ${words.comments}`] : [];
   for (const { line, text, code } of lineComments) {
     comments.push(formatCodeBlock(code.map((one) => `${one.line}  ${one.text}`).join('\n')));
     comments.push(formatBlockQuote(`Line ${line}: ${text}`));
   }
-  const notesText = notes.filter(Boolean).map(escapeMarkdown).join(' ');
-  return [body, notesText, ...comments].filter(Boolean).join('\n\n');
+  return [...body, ...comments].filter(Boolean).join('\n\n');
 }
 
 /**

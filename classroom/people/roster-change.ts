@@ -202,16 +202,13 @@ export class RosterChange {
     await data.facts.set('grades before', { ...before, rows });
   }
 
-  /** Questions are recognized by their text, so a new name would reopen an answered one. */
+  /** Questions are recognized by their students, so a new id would reopen an answered one. */
   async #updateQuestions(data: ClassData): Promise<void> {
     const before = await data.facts.get('questions');
-    const questions = before?.map((question) => {
-      const owner = this.#getPrevious(question.learners[0] ?? '');
-      const now = this.#learners.find(({ person }) => person.id === this.#find(owner));
-      if (!now) return question;
-      const label = formatLearner({ ...now, person: { ...now.person, ...owner } });
-      return { ...question, text: question.text.replace(label, () => formatLearner(now)) };
-    });
+    const questions = before?.map((question) => ({
+      ...question,
+      learners: question.learners.map((id) => this.getCurrentId(id)),
+    }));
     if (questions) await data.facts.set('questions', questions);
   }
 

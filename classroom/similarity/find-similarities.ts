@@ -4,6 +4,7 @@ import { publicFiles, secretFiles } from '../../exercises/index.ts';
 import { addToGroup } from '../../platform/index.ts';
 import { isSameCode } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
+import { isUnchangedStub } from '../intake/exercise-files/stubs.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { fileExists } from '../store/missing-file.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
@@ -63,7 +64,9 @@ export async function findSimilarities(
     );
     if (copies.length > 0)
       references.push({ exercise: id, learners: copies.flatMap(({ learners }) => learners) });
-    const candidates = all.filter((each) => each.text !== stub && !copies.includes(each));
+    const candidates = all.filter(
+      (each) => !isUnchangedStub(each.text, course.exercise(id)) && !copies.includes(each),
+    );
     for (const { learners } of candidates)
       if (countTeams(learners.map((one) => byId.get(one)!)) > 1)
         equal.push({ exercise: id, learners });

@@ -54,6 +54,11 @@ export const factSchemas = {
   'unsure times': v.optional(UncertainTimesSchema, {}),
   /** Null until a run has looked for questions. */
   questions: v.nullish(listOf(StoredQuestionSchema), null),
+  /** The conflicts that merges left. Each is settled once the class has the copy's rows. */
+  conflicts: v.optional(
+    listOf(v.object({ subject: v.string(), learners: strings, rows: strings })),
+    [],
+  ),
   'not matched': v.optional(strings, []),
   notes: v.optional(strings, []),
   /**

@@ -71,6 +71,7 @@ export function listNotes({ rules, rows, weeks, tables, unenrolled, linkNotes }:
     ...(unknown.length > 0
       ? [`Not in any roster, so not graded: ${formatNameList(unknown)}.`]
       : []),
+    ...weeks.flatMap(({ folder, conflicts = [] }) => conflicts.map((text) => `${folder}: ${text}`)),
     ...weeks
       .filter(({ shortfalls = [] }) => shortfalls.length > 0)
       .map(

@@ -6,6 +6,7 @@ import { defaultTitle } from '../assignment/assignment.ts';
 import { ClassInputError, NoClassError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
+import { describeOpenConflicts } from '../merge/open-conflicts.ts';
 import type { Identity } from '../people/identity.ts';
 import { createNameLookup, type KnownNames } from '../people/known-names.ts';
 import { readRosterHistory } from '../people/roster-history.ts';
@@ -31,6 +32,8 @@ export interface Week {
   readonly copies?: readonly string[];
   /** One line for each exercise that earns less than `hand-in` recorded. */
   readonly shortfalls?: readonly string[];
+  /** A warning if merges left conflicts. */
+  readonly conflicts?: readonly string[];
   readonly hasOutdatedPages?: boolean;
 }
 
@@ -110,6 +113,7 @@ async function readWeek(
       links: new Map(await data.facts.get('links')),
       copies: await course.listCopies(grades),
       shortfalls: await course.listShortfalls(grades),
+      conflicts: await describeOpenConflicts(data),
       inputs: await readGradedInputs(data, course.out),
       hasOutdatedPages: !(await course.snapshotPages()).isCurrent(),
     };

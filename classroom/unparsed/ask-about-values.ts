@@ -8,7 +8,6 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
-import { formatLearner } from '../discovery/format-learner.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
@@ -71,6 +70,7 @@ export function askAboutValues(submissions: ClassSubmissions, assignment: Assign
           learner,
           exercises,
           evidence: describeValue(value) + (learner.attempts.length > 0 ? '' : ' and no work'),
+          value: abbreviate(value.text),
           choices,
           alternative: concern && adviceByConcern[concern],
         }),
@@ -126,14 +126,13 @@ function listFindings(submissions: ClassSubmissions, assignment: Assignment): Va
   });
 }
 
-/** A long question doesn't quote every student's value, so the others' count as unchanged. */
-function wasAsked({ value, learner }: Candidate, { asked = [] }: ClassSubmissions): boolean {
-  const prefix = `${formatLearner(learner)} has `;
-  return asked
-    .filter(
-      ({ subject, learners }) => subject === value.subject && learners.includes(value.learner),
-    )
-    .some(({ text }) => text.includes(prefix + describeValue(value)) || !text.includes(prefix));
+function wasAsked({ value }: Candidate, { asked = [] }: ClassSubmissions): boolean {
+  return asked.some(
+    ({ subject, learners, basis }) =>
+      subject === value.subject &&
+      learners.includes(value.learner) &&
+      (basis?.includes(abbreviate(value.text)) ?? true),
+  );
 }
 
 /**

@@ -19,6 +19,8 @@ export interface GradeIssue {
   readonly exercises: readonly string[];
   /** What was found for this student. */
   readonly evidence: string;
+  /** The unparsed value, if the issue is about one. */
+  readonly value?: string;
   readonly choices: Choices;
   /** The number of the attempt whose time would settle it. */
   readonly attempt?: number | undefined;
@@ -49,6 +51,7 @@ export function toQuestions(issues: readonly GradeIssue[]): Question[] {
       settledBy: group.flatMap(({ learner, attempt }) =>
         attempt ? [[learner.person.id, attempt] as const] : [],
       ),
+      basis: [...new Set(group.flatMap(({ value }) => value ?? []))],
       text: escapeControlChars(`${group[0]!.question}: ${formatNameList([...new Set(details)])}.`),
       remedy: [remedy, ...new Set(group.flatMap(({ alternative }) => alternative || []))].join(
         '\n',

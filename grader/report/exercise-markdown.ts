@@ -11,9 +11,12 @@ const maxDetailedFailures = 5;
 
 /**
  * Formats one exercise as Markdown: its groups and points, the first failures in full, the rest by
- * name, and what to implement next.
+ * name, and what to implement next. `note` is Markdown that explains the points.
  */
-export function formatExerciseMarkdown({ exercise, record }: GradedExercise): string {
+export function formatExerciseMarkdown(
+  { exercise, record }: GradedExercise,
+  note: string = '',
+): string {
   const groups = getGroupRows({ exercise, record }).map(
     ({ group, state, passedCount, testCount, earned, worth }) =>
       `| ${wording.symbols[state]} ${escapeMarkdown(group)} | ${passedCount} of ${testCount} | ${earned} of ${worth} |`,
@@ -21,6 +24,7 @@ export function formatExerciseMarkdown({ exercise, record }: GradedExercise): st
   return [
     `## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`,
     `${getVerdictSymbol(record)} **${getVerdictLabel(record)}**, ${record.points} of ${record.maxPoints} points`,
+    note,
     record.output ? formatCodeBlock(wording.topLevelOutput(record)) : '',
     record.problem ? formatCodeBlock(wording.problem(record.problem)) : '',
     record.tests.length > 0

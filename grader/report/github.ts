@@ -17,7 +17,7 @@ export function formatGithubSummary(graded: readonly GradedExercise[]): string {
       `| ${escapeMarkdown(exercise.id)} | ${getVerdictSymbol(record)} ${getVerdictLabel(record)} | ${record.points} of ${record.maxPoints} |`,
   );
   const table = ['| Exercise | Verdict | Points |', '|---|---|---:|', ...rows].join('\n');
-  return `${[table, ...graded.map(formatExerciseMarkdown)].join('\n\n')}\n`;
+  return `${[table, ...graded.map((one) => formatExerciseMarkdown(one))].join('\n\n')}\n`;
 }
 
 /** GitHub shows only this many annotations per level and workflow step, and drops the rest. */

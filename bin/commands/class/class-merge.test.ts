@@ -353,3 +353,37 @@ it.skipIf(!findPostgres())(
     }
   },
 );
+
+it.each(['mine', 'theirs'])('mentions a conflict in exports until --keep %s', async (side) => {
+  const exportCsv = () => run('teacher', 'export', '--format', 'csv');
+  copy('teacher', 'lee');
+  await setPoints('teacher', '1001', '5');
+  await setPoints('kim', '1001', '7');
+  await merge();
+  await run('teacher', 'merge', 'lee');
+  const subject = `Ada Abel (1001), points for ${exercise}`;
+  expect(await exportCsv()).toMatchObject({ code: 0, err: expect.stringContaining(subject) });
+  expect((await run('term', 'term', 'teacher')).out).toContain(subject);
+  const forBen = await run('teacher', 'export', '--format', 'github', '--learner', '1002');
+  expect(forBen.err).not.toContain('conflict');
+  await merge('--keep', side);
+  expect((await exportCsv()).err).not.toContain('conflict');
+});
+
+it("rescales a colleague's percentage, and asks about their points", async () => {
+  await setPoints('kim', '1001', '80%');
+  await setPoints('kim', '1002', '8');
+  writeFiles(folder, { 'week.json': assignment(40) });
+  await run('teacher', 'grade');
+  expect(await merge()).toMatchObject({ code: 1, out: expect.stringContaining('gave 8 of 10') });
+  expect(await readRows()).toMatchObject([{ total: 32 }, { undecided: 40 }]);
+});
+
+it("doesn't take the same number on different scales for agreement", async () => {
+  await setPoints('kim', '1001', '8');
+  writeFiles(folder, { 'week.json': assignment(40) });
+  await run('teacher', 'grade');
+  await setPoints('teacher', '1001', '8');
+  expect((await merge()).out).toMatch(/mine: +8, .*theirs: 8 of 10, /s);
+  expect((await readTotals())[0]).toBe(8);
+});

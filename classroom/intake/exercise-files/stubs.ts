@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
+import {
+  listStubVersions,
+  readStubHistory,
+  stubHistoryFile,
+} from '../../../exercises/stub-updates/index.ts';
 import { isSameCode } from '../../../text/index.ts';
 import { getExportedNames } from './exported-names.ts';
 
@@ -9,6 +14,8 @@ export interface Stub {
   readonly text: string;
   readonly exports: ReadonlySet<string>;
 }
+
+const importPattern = /^import\b[\w\s$,*{}]{1,2000}['"]([^'"\n]+)['"];?/gm;
 
 const stubsByDir = new Map<string, Stub>();
 
@@ -23,9 +30,21 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
 }
 
 /**
- * Returns whether the code is still the stub, ignoring formatting and comments, which may be from
- * an older version.
+ * Returns whether the code is still the stub of any release. Formatting and comments don't count,
+ * and neither does an editor's sorting of imports or removal of unused ones.
  */
-export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
-  return isSameCode(text, getStub(exercise).text, { ignoreComments: true });
+export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir' | 'file'>): boolean {
+  const current = getStub(exercise).text;
+  if (text === current) return true;
+  const history = readStubHistory(join(exercise.dir, '..', '..', stubHistoryFile));
+  const code = text.replace(importPattern, '');
+  return [current, ...listStubVersions(history, exercise.file)].some(
+    (stub) =>
+      isSameCode(code, stub.replace(importPattern, ''), { ignoreComments: true }) &&
+      listImports(text).every((path) => listImports(stub).includes(path)),
+  );
+}
+
+function listImports(text: string): string[] {
+  return Array.from(text.matchAll(importPattern), ([, path]) => path!);
 }

@@ -10,6 +10,7 @@ import { createNameLookup } from '../../people/known-names.ts';
 import type { LearnerHistory } from '../../times/upload-record.ts';
 import type { Fact, FactName } from '../fact-schemas.ts';
 import type { StoredLearner } from '../parse-rows.ts';
+import { addBases } from './migrate-questions.ts';
 import { migrateUploads, type StoredHistory } from './migrate-uploads.ts';
 
 /** The rest of the class, from which a missing value is derived. */
@@ -30,7 +31,8 @@ export const factMigrations: Partial<
   uploads: (stored: readonly StoredHistory[] | undefined, source) =>
     stored ? migrateUploads(stored) : listClaims(source),
   'unsure times': omitDerivedDoubts,
-  questions: addSettledBy,
+  questions: (stored: readonly Question[] | undefined, source) =>
+    addSettledBy(stored && addBases(stored), source),
   notes: (notes?: readonly string[]) => notes?.filter((note) => !isTimeWarning(note)),
 };
 
