@@ -29,7 +29,7 @@ import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
 import type { Staleness } from './setup/staleness.ts';
 import type { Override } from './store/adjustments.ts';
 import type { ClassStore } from './store/class-store.ts';
-import { fileExists, ignoreMissing } from './store/missing-file.ts';
+import { fileExists, tolerate } from './store/file-errors.ts';
 import type { StoredWork } from './store/parse-rows.ts';
 import { readCorrectedUploads } from './times/corrections.ts';
 
@@ -132,7 +132,7 @@ export class OpenedClass {
   async readGradedJob(job: string): Promise<GradedJob> {
     const record = await this.store.data.getRecord(job);
     // Missing files must not prevent a report or an export.
-    const found = await this.locateSubmittedFile(job).catch(ignoreMissing);
+    const found = await this.locateSubmittedFile(job).catch((error) => tolerate('missing', error));
     const isStored = found && fileExists(join(found.root, found.file));
     return {
       submission: isStored ? hashSolution(openSourceTree(found.root), found.file) : null,

@@ -1,5 +1,6 @@
 // Students ask for extensions before a week is graded, when it has neither a roster nor a deadline.
 // Such requests wait in the week's folder, as they were typed, until `class grade` applies them.
+
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
@@ -9,6 +10,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { DateRules } from '../assignment/parse-date-time.ts';
 import { parseExtension, validateExtension } from '../assignment/parse-extension.ts';
 import { parseValidatedJson } from '../assignment/parse-validated-json.ts';
+import { canOpenFolder } from '../intake/entry.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import {
   type LearnerNames,
@@ -20,7 +22,7 @@ import { formatLearnerName, formatLearners } from '../people/learner-name.ts';
 import { shortenPath } from '../setup/input-files.ts';
 import { listChildren } from '../setup/other-weeks.ts';
 import { getAuthorName } from '../store/author.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import { hasClass } from '../store/open-store.ts';
 import { findRecipients, listExtendedMembers } from './teams.ts';
 
@@ -144,10 +146,10 @@ function resolveRequest(
   };
 }
 
-/** A request in the wrong folder would wait forever. */
+/** A request in the wrong folder would wait forever. Someone else's private folder doesn't count. */
 function rejectMistypedFolder(out: string): void {
   const graded = (
-    existsSync(out) ? listChildren(out).filter(isReadable) : listOtherSpellings(out)
+    existsSync(out) ? listChildren(out).filter(canOpenFolder) : listOtherSpellings(out)
   ).findLast(hasClass);
   if (graded)
     throw new ClassInputError(
@@ -168,13 +170,8 @@ function listOtherSpellings(out: string): string[] {
     ...siblings.flatMap(listChildren),
     ...siblings,
   ].filter(
-    (folder) => folder !== out && normalize(folder) === normalize(out) && isReadable(folder),
+    (folder) => folder !== out && normalize(folder) === normalize(out) && canOpenFolder(folder),
   );
-}
-
-/** Someone else's private folder isn't one that the teacher mistyped. */
-function isReadable(folder: string): boolean {
-  return existsSync(`${folder}/.`);
 }
 
 function describe(

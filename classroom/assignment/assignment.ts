@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type ScoringMode, scoringModes } from '../../grader/index.ts';
 import { sum } from '../../platform/index.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';

@@ -2,12 +2,13 @@
 // Such a folder is a team, which shares one grade, or a section, whose students work alone. The
 // roster's groups decide first, then the teacher's answer, and then a guess from the folder's name
 // and contents. If that's unclear, the teacher is asked.
+
 import { basename, dirname, relative } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
-import { readDirectory } from '../intake/file-name.ts';
+import { isEmptyFolder } from '../intake/entry.ts';
 import type { EntryDirectory, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind, isSortingFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
@@ -45,7 +46,7 @@ export function labelSharedWork(
 ): readonly EntryLabel[] {
   const members = entries.filter((entry) => entry.kind === 'folder' && !isWorkspacePart(entry));
   const kind = classifyFolder(basename(dir));
-  const areEmpty = () => members.every(({ path }) => readDirectory(path).length === 0);
+  const areEmpty = () => members.every(({ path }) => isEmptyFolder(path));
   const mayBeTeam = dir === rootDir ? kind === 'team' && areEmpty() : kind === 'team' || areEmpty();
   if (!mayBeTeam || kind === 'section' || members.length === 0) return labels;
   const owners = [{ ids: [formatFolder(rootDir, dir)], name: basename(dir) }];

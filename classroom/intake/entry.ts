@@ -1,4 +1,5 @@
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
+import { tryRead } from '../store/file-errors.ts';
 import { type DecodedName, encodePath, readDirectory } from './file-name.ts';
 
 /**
@@ -129,13 +130,17 @@ export function isOutputDir(path: string, stat: Stats): boolean {
  * either, so that the teacher can ignore it. Otherwise, reading it as a submission reports it.
  */
 export function listDirNames(folder: string): string[] {
-  try {
-    return readdirSync(encodePath(folder));
-  } catch (error) {
-    const { code = '' } = error as NodeJS.ErrnoException;
-    if (['ENOENT', 'ENOTDIR', 'ELOOP', 'EACCES', 'EPERM'].includes(code)) return [];
-    throw error;
-  }
+  return tryRead('forbidden', () => readdirSync(encodePath(folder))) ?? [];
+}
+
+/** Returns whether a path is a folder that we may both list and enter. */
+export function canOpenFolder(folder: string): boolean {
+  return tryRead('forbidden', () => readdirSync(encodePath(`${folder}/.`))) !== null;
+}
+
+/** A folder that we may not open doesn't count as empty. */
+export function isEmptyFolder(folder: string): boolean {
+  return canOpenFolder(folder) && listDirNames(folder).length === 0;
 }
 
 /** Determines an entry's kind from its name and what's on disk. */

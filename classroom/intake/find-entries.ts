@@ -4,13 +4,14 @@ import { checkSubmissionCount, downloadLimits } from './download-limits.ts';
 import { labelIlias } from './downloads/ilias.ts';
 import { countOwners } from './downloads/label-entries.ts';
 import {
+  canOpenFolder,
   draftsFolderPattern,
   type EntryListing,
+  isEmptyFolder,
   listDirNames,
   readSubmissionsDir,
   type SubmissionEntry,
 } from './entry.ts';
-import { readDirectory } from './file-name.ts';
 import { classifyFolder, isSortingFolder } from './folder-names.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { readArchiveEntries } from './readers/archive-entries.ts';
@@ -147,6 +148,7 @@ function expand(
     depth <= maxDepth &&
     (!hasOwners || ((classifyFolder(entry.name) || isGeneric(entry.name)) && !isOwned(entry))) &&
     !context.isWorkspacePart(entry) &&
+    canOpenFolder(entry.path) &&
     (wrapsDownload || listDirNames(entry.path).length <= downloadLimits.submissions);
   const directLearners = new Set(listLearners([directory], context));
   const folders = entries.filter(mayOpen).flatMap((entry) => {
@@ -248,10 +250,7 @@ function findTeams(siblings: readonly EntryDirectory[], context: SearchContext):
   const names = teams.flatMap(listMembers).map(({ name }) => name);
   const hasPartner = teams
     .map(listMembers)
-    .some(
-      (members) =>
-        members.length > 1 && members.some(({ path }) => readDirectory(path).length === 0),
-    );
+    .some((members) => members.length > 1 && members.some(({ path }) => isEmptyFolder(path)));
   return hasPartner && new Set(names).size === names.length ? teams : [];
 }
 

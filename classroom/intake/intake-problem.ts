@@ -1,3 +1,5 @@
+import { tolerate } from '../store/file-errors.ts';
+
 /**
  * Thrown when a student's submission can't be read at all. The message describes the problem and is
  * shown to the teacher.
@@ -21,16 +23,8 @@ export function assertUnreadable(error: unknown): asserts error is IntakeProblem
 
 export const linkAdvice = "it's a link or a device, not a regular file";
 
-/** The errors that the names and links in a submission can cause. */
-const layoutErrors = /^(?:ENOENT|ENOTDIR|EISDIR|EEXIST|ELOOP|ENAMETOOLONG|EINVAL|EILSEQ)$/;
-
-/** Rethrows an error unless a path caused it. A full disk or a permission is this machine's problem. */
-export function assertBadPath(error: unknown): asserts error is NodeJS.ErrnoException {
-  if (!layoutErrors.test((error as NodeJS.ErrnoException).code ?? '')) throw error;
-}
-
 /** Describes why a path in a submission can't be used. Rethrows any other error. */
 export function describeBadPath(error: unknown): string {
-  assertBadPath(error);
-  return `the operating system returned an error (${error.code})`;
+  tolerate('bad-path', error);
+  return `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`;
 }

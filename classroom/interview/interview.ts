@@ -13,7 +13,7 @@ import type { OpenedClass } from '../opened-class.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { readWeekInputs } from '../setup/graded-inputs.ts';
 import { readSavedCopy } from '../setup/input-files.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { renderInterviewPage, type Sheet } from './interview-page.ts';
 

@@ -6,7 +6,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
 import { unpack } from '../setup/unpack.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import { hasClass } from '../store/open-store.ts';
 
 const howToMerge = "Pass your colleague's copy of the week's folder, or a zip file of it.";

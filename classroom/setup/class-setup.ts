@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import { TrimmedSchema } from '../assignment/roster-sheet.ts';
+import { isForbidden } from '../store/file-errors.ts';
 import { listOf } from '../store/stored-json.ts';
 
 const RememberedFileSchema = v.object({
@@ -67,6 +68,6 @@ function isOutOfReach(path: string): boolean {
   try {
     return !statSync(path);
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EACCES';
+    return isForbidden(error);
   }
 }

@@ -6,7 +6,7 @@ import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import type { Addition } from '../store/adjustments.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import { shortenPath } from './input-files.ts';
 import { hashArchive, hashStream, shortHashLength } from './unpack.ts';
 

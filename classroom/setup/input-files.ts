@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import type { ClassSetup, RememberedFile, SavedFile } from './class-setup.ts';
 
 /** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */

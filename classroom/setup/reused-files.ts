@@ -8,7 +8,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';

@@ -4,7 +4,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getBaseName } from '../intake/exercise-files/normalize-file-name.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { hashOriginal, type InputFile, readSavedCopy } from './input-files.ts';
 

@@ -5,8 +5,8 @@ import { Answers } from '../assignment/answers.ts';
 import { checkSuites } from '../assignment/check-suites.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { tolerate } from '../store/file-errors.ts';
 import { olderClassError } from '../store/migration/unsaved-setup.ts';
-import { ignoreMissing } from '../store/missing-file.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import { readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy } from './input-files.ts';
@@ -40,7 +40,7 @@ export async function readSavedInputs(
   if (theirs?.setup.roster) versions.push(...(await readSavedRoster(theirs, undefined, [])));
   const dir = findGradedFolder(setup);
   // An unreadable folder must stop the command before it adds anything.
-  await readdir(dir).catch(ignoreMissing);
+  await readdir(dir).catch((error) => tolerate('missing', error));
   return {
     dir,
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],

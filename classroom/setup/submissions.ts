@@ -1,9 +1,8 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { assertBadPath } from '../intake/intake-problem.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists, tolerate } from '../store/file-errors.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { recordDownload } from './copied-work.ts';
 import { saveWallTimes } from './download-times.ts';
@@ -81,7 +80,7 @@ export async function hashChangedDownload({ download }: ClassSetup): Promise<str
 }
 
 function hashIfPresent(path: string): Promise<string | undefined> {
-  return hashArchive(path).catch((error: unknown) => void assertBadPath(error));
+  return hashArchive(path).catch((error: unknown) => void tolerate('bad-path', error));
 }
 
 /** Returns true for a folder and false for an archive. Throws ClassInputError for anything else. */

@@ -5,8 +5,8 @@ import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
-import { assertBadPath } from '../intake/intake-problem.ts';
 import { type ArchiveEntry, readArchiveEntries } from '../intake/readers/archive-entries.ts';
+import { tolerate } from '../store/file-errors.ts';
 import { checkDownload } from './check-download.ts';
 import type { WallTimes } from './download-times.ts';
 
@@ -46,7 +46,7 @@ export async function unpack(
     return wallTimes;
   } catch (error) {
     if (error instanceof ClassInputError) throw error;
-    if ((error as NodeJS.ErrnoException).syscall) assertBadPath(error);
+    if ((error as NodeJS.ErrnoException).syscall) tolerate('bad-path', error);
     throw new ClassInputError(
       `Can't unpack ${archive}: ${describeUnpackError(error as Error)}.`,
       'Download it again, or unpack it yourself and pass the path of the new folder.',

@@ -5,7 +5,7 @@ import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
-import { ignoreMissing } from '../store/missing-file.ts';
+import { tolerate } from '../store/file-errors.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { createFingerprinter, type Fingerprint, getSolutionFingerprints } from './fingerprint.ts';
 
@@ -67,7 +67,7 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
     if (id in cached) current[id] = cached[id] ?? null;
     else {
       // A missing file must not prevent the report.
-      const text = await course.readSolutionText(id).catch(ignoreMissing);
+      const text = await course.readSolutionText(id).catch((error) => tolerate('missing', error));
       fingerprinters[exercise] ??= createFingerprinter(course.exercise(exercise));
       if (text !== null) current[id] = fingerprinters[exercise](text);
     }

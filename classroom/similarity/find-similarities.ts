@@ -6,7 +6,7 @@ import { isSameCode } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { isUnchangedStub } from '../intake/exercise-files/stubs.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { fileExists } from '../store/missing-file.ts';
+import { fileExists } from '../store/file-errors.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
 import { countTeams, listJobs } from './copies.ts';
 

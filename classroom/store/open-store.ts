@@ -7,8 +7,8 @@ import { courseVersion } from '../../grader/index.ts';
 import { writeAtomically } from '../../platform/atomic-write.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
+import { fileExists } from './file-errors.ts';
 import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
-import { fileExists } from './missing-file.ts';
 import type { ClassDatabase } from './postgres/class-database.ts';
 
 const format = 'course/class-place/v1';

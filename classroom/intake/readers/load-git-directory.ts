@@ -1,4 +1,5 @@
 // Gives git the refs and objects of a student's repository, and nothing that leads out of it.
+
 import {
   accessSync,
   constants,
@@ -10,8 +11,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { tryRead } from '../../store/file-errors.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
-import { assertBadPath, describeBadPath, IntakeProblem } from '../intake-problem.ts';
+import { describeBadPath, IntakeProblem } from '../intake-problem.ts';
 import { isIrrelevantPath } from '../side-file.ts';
 import type { Git } from './git.ts';
 import { readSmallFile } from './read-small-file.ts';
@@ -61,12 +63,7 @@ function isLinkedWorktree(gitDir: string): boolean {
 }
 
 function findRealPath(path: string): string | null {
-  try {
-    return realpathSync.native(encodePath(path));
-  } catch (error) {
-    assertBadPath(error);
-    return null;
-  }
+  return tryRead('forbidden', () => realpathSync.native(encodePath(path)));
 }
 
 /** Has git parse a config without applying it, and without the files that it includes. */

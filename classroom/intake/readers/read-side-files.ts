@@ -2,11 +2,11 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { groupBy } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { tolerate } from '../../store/file-errors.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { assertBadPath } from '../intake-problem.ts';
 import { decodeIfText, isIrrelevantPath, type SideFile } from '../side-file.ts';
 
 /**
@@ -37,7 +37,7 @@ export async function readSideFiles(
       );
     return files;
   } catch (error) {
-    if (!(error instanceof ClassInputError)) assertBadPath(error);
+    if (!(error instanceof ClassInputError)) tolerate('bad-path', error);
     // A damaged workbook is reported as unreadable, like a binary file.
     return [{ name, text: null }];
   }

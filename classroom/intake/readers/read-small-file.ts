@@ -1,6 +1,6 @@
 import { lstatSync, readFileSync } from 'node:fs';
+import { tryRead } from '../../store/file-errors.ts';
 import { encodePath } from '../file-name.ts';
-import { assertBadPath } from '../intake-problem.ts';
 
 const maxTextBytes = 1024 * 1024;
 
@@ -9,13 +9,10 @@ const maxTextBytes = 1024 * 1024;
  * follow symlinks.
  */
 export function readSmallBytes(path: string, maxBytes: number): Buffer | null {
-  try {
+  return tryRead('bad-path', () => {
     const stat = lstatSync(encodePath(path));
     return stat.isFile() && stat.size <= maxBytes ? readFileSync(encodePath(path)) : null;
-  } catch (error) {
-    assertBadPath(error);
-    return null;
-  }
+  });
 }
 
 /** Like `readSmallBytes`, for UTF-8 text. */
