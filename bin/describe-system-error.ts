@@ -1,8 +1,7 @@
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { MachineFault, toMissingPackageFault } from '../grader/index.ts';
-import { getPermissionFixCommand, isInUserOwnedDir } from '../learner/index.ts';
-import { isWindows, windowsAdvice } from '../platform/index.ts';
+import { isWindows, suggestPermissionFix } from '../platform/index.ts';
 
 /** Explanations and fixes for problems such as a full disk, by system or SQLite error code. */
 const systemErrors: Readonly<Record<string, readonly [problem: string, fix: string]>> = {
@@ -61,11 +60,4 @@ export function describeSystemError(error: unknown): string | undefined {
   // A failed write doesn't say which disk it was on.
   const where = !path && fix.endsWith('space') ? ` (also check ${tmpdir()})` : '';
   return `${problem} (${path ?? error.message})\n${fix}${where}, then run the same command again.`;
-}
-
-function suggestPermissionFix(path: string): string {
-  if (isWindows) return windowsAdvice.lockedFile;
-  return isInUserOwnedDir(resolve(path))
-    ? `Fix the permissions with ${getPermissionFixCommand(resolve(path))}`
-    : 'Ask its owner for access, or choose a directory that you own';
 }

@@ -12,6 +12,7 @@ import {
   hasOnlyUnrelatedFiles,
 } from './discovery/find-exercise-files.ts';
 import type { Findings } from './discovery/findings.ts';
+import { describeOtherAssignment } from './discovery/other-assignment.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
@@ -102,9 +103,7 @@ export async function createRows(
   const suites = await loadSuiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
-  const learners = submitted.map((learner) =>
-    toStoredLearner(learner, ids, listUploadTimes(learner, assignment)),
-  );
+  const learners = submitted.map((learner) => toStoredLearner(learner, assignment));
   const works: StoredWork[] = [];
   const jobs = new Map<string, NewJob>();
   for (const learner of submitted) {
@@ -178,9 +177,11 @@ export async function readStoredTimes(
 
 function toStoredLearner(
   { person, inRoster, attempts, possibleMatches }: LearnerSubmissions,
-  exercises: readonly string[],
-  times: readonly UploadTime[],
+  assignment: Assignment,
 ): StoredLearner {
+  const assigned = assignment.exercises.map(({ exercise }) => exercise);
+  const exercises = assigned.map(({ id }) => id);
+  const times = listUploadTimes({ person, attempts }, assignment);
   const { id, name, email, group, extension, excused } = person;
   const last = attempts.at(-1);
   return {
@@ -200,6 +201,7 @@ function toStoredLearner(
     // Learners see these remarks, so they must not name anyone else.
     remarks: [
       ...new Set([
+        ...describeOtherAssignment(attempts, assignment.title, assigned),
         ...attempts.flatMap((attempt) => [
           ...attempt.contents.remarks,
           ...(attempt.contents.problem === null ? describeAttemptProblems(attempt, exercises) : []),

@@ -27,7 +27,7 @@ export * from './lazy.ts';
 export type { MergeReport } from './merge/class-merge.ts';
 export { formatLearnerName, formatLearners } from './people/learner-name.ts';
 export type { ClassRun } from './setup/class-run.ts';
-export { readInputBytes } from './setup/input-files.ts';
+export { readInputBytes } from './setup/read-input-bytes.ts';
 export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';

@@ -12,7 +12,7 @@ export {
 } from './diff.ts';
 export { createFile } from './disk/create-file.ts';
 export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
-export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/permissions.ts';
+export { findUnwritable } from './disk/permissions.ts';
 export { checkWorkspaceExists } from './disk/state-lock.ts';
 export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './editor.ts';
 export { findLineToEdit } from './find-line-to-edit.ts';

@@ -6,6 +6,7 @@ export { enableCompileCache, getCompileCacheEnv } from './compile-cache.ts';
 export { addToGroup, groupBy } from './group-by.ts';
 export { isNewerVersion } from './is-newer-version.ts';
 export { lazy } from './lazy.ts';
+export { getPermissionFixCommand, suggestPermissionFix } from './permissions.ts';
 export { quoteShellArg } from './shell-quote.ts';
 export { sleep } from './sleep.ts';
 export { sum } from './sum.ts';

@@ -113,7 +113,7 @@ it.runIf(isRoot())(
     expect(list.find(({ name }) => name === 'workspace')).toMatchObject({
       state: 'bad',
       found: expect.stringContaining(`${verdictsDir} isn't writable`),
-      advice: `sudo chown -R "$(id -un)" '${join(home, 'my-cluster')}'`,
+      advice: `sudo chown -R "$(id -un)" '${join(home, 'my-cluster')}' && chmod -R u+rwX '${join(home, 'my-cluster')}'`,
     });
   },
 );

@@ -13,13 +13,13 @@ import {
   findProjectProblems,
   findUnwritable,
   findWorkspace,
-  getPermissionFixCommand,
   planScaffoldUpdate,
   restoreEditor,
   statePath,
   type Workspace,
 } from '../../learner/index.ts';
 import {
+  getPermissionFixCommand,
   isWindows,
   quoteShellArg,
   UsageError,

@@ -1,4 +1,4 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { groupBy } from '../../platform/index.ts';
@@ -6,10 +6,12 @@ import { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { LoadedAttempt } from '../discovery/class-submissions.ts';
 import { describeAttemptProblems } from '../discovery/describe-attempt.ts';
+import { describeOtherAssignment } from '../discovery/other-assignment.ts';
 import { readUploads } from '../discovery/read-uploads.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { AttemptPart } from '../intake/attempt.ts';
 import { getEntryKind } from '../intake/entry.ts';
+import { fileExists } from '../store/file-errors.ts';
 
 export interface Storage {
   readonly trees: string;
@@ -39,6 +41,11 @@ export async function readWork(
   );
   const { contents, matches } = combined;
   const name = parts.map(({ entry }) => entry.name).join(', ');
+  if (contents.forbidden)
+    throw new ClassInputError(
+      `Can't add "${name}": ${contents.problem}.`,
+      `${contents.forbidden.fix}, then run the same command again.`,
+    );
   if (hasSeveral) for (const id of exercises) assertOneVersion(combined, id);
   const problems = describeAttemptProblems(combined, exercises);
   if (parts.some(({ file }) => contents.skippedFiles.includes(file)))
@@ -46,6 +53,8 @@ export async function readWork(
   if (!hasSeveral && uploads.length > 1) problems.push('It contains several versions of the work.');
   if (problems.length === 0 && exercises.some((id) => matches.files.has(id)))
     return hasSeveral ? { ...combined, name, kind: 'folder' } : combined;
+  const assigned = storage.catalog.filter(({ id }) => exercises.includes(id));
+  problems.unshift(...describeOtherAssignment([combined], rules.title, assigned));
   throw new ClassInputError(
     `Can't add "${name}": ${problems.join(' ') || "it has none of the assignment's exercises."}`,
     "Pass zip files or folders with the student's work, or .ts files named after their exercises.",
@@ -53,7 +62,7 @@ export async function readWork(
 }
 
 function toPart(given: string, hasSeveral: boolean): AttemptPart {
-  if (!existsSync(given))
+  if (!fileExists(given))
     throw new ClassInputError(`There is no file or folder ${given}.`, 'Check the path.');
   const [path, name] = [realpathSync(given), basename(given)];
   const entry = { name, stem: name, path, kind: getEntryKind(path, name), modifiedMs: 0 };

@@ -1,4 +1,5 @@
 import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
+import { listOtherAssignmentColumns } from '../tables/gradescope-gradebook.ts';
 import type { TableRow } from '../tables/table.ts';
 import { type Account, parseAccount } from './account.ts';
 import type { Answers } from './answers.ts';
@@ -34,7 +35,9 @@ export function classifyColumns(
   titles: readonly string[],
   rows: readonly TableRow[],
   answers: Answers,
+  assignmentTitle = '',
 ): RosterColumn[] {
+  const unrelated = listOtherAssignmentColumns(titles, assignmentTitle);
   // The teacher's answer about a group column outranks its header, and "Team" outranks "Group name".
   const hasSeveralGroups = titles.filter((title) => getColumnKind(title) === 'group').length > 1;
   const getKind = (title: string): ColumnKind | undefined => {
@@ -58,7 +61,8 @@ export function classifyColumns(
     const isAnswered = !isUsed && answers.has(name);
     const repeatsGroups =
       /group.?id$/i.test(title) && areOneToOne(rows, index, kinds.indexOf('group'));
-    return { title, name, kind, isUsed: isUsed || repeatsGroups, isAnswered };
+    const isSkipped = repeatsGroups || unrelated.includes(title);
+    return { title, name, kind, isUsed: isUsed || isSkipped, isAnswered };
   });
 }
 

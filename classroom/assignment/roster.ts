@@ -95,7 +95,7 @@ export function parseRoster(
   const scores = title === undefined ? [] : findScoreColumns(table.header, title);
   const lineById = new Map<string, number>();
   const parseWorksheetRow = createWorksheetParser({ ...table, rows }, clockZone, dueMs);
-  const header = classifyColumns(table.header, rows, answers);
+  const header = classifyColumns(table.header, rows, answers, title);
   const parseGroup = createGroupParser(header, rows);
   const rules = { timeZone, clockZone, dueMs };
   const learners = rows.map(({ line, cells }) => {

@@ -56,8 +56,12 @@ export async function mergeEarlierUploads(
       if (one.files.length === 0 || attempts.some(({ key }) => key === one.key)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);
+      const isHidden = attempts.some(
+        ({ path, contents }) => contents.forbidden && path === one.path,
+      );
       if (
         one.origin === 'kept' ||
+        isHidden ||
         isReplaced ||
         (await isRepacked(one, attempts, exercises, options))
       )

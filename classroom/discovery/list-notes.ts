@@ -5,6 +5,7 @@ import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
 import { hasOnlyStubs } from './find-exercise-files.ts';
 import { formatLearner } from './format-learner.ts';
+import { describeOtherAssignment } from './other-assignment.ts';
 
 const sectionsNote =
   "The roster's groups look like sections, so each student is graded individually. If they are teams, add `--groups teams`.";
@@ -14,6 +15,7 @@ export function listNotes(discovered: ClassSubmissions, assignment: Assignment):
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const { learners } = discovered;
   return [
+    ...learners.flatMap((learner) => describeWrongArchive(learner, assignment)),
     ...describeUntouchedStubs(learners, exercises),
     ...describeDividedTeams(discovered, exercises),
     ...(discovered.assumesSections ? [sectionsNote] : []),
@@ -22,6 +24,13 @@ export function listNotes(discovered: ClassSubmissions, assignment: Assignment):
     ...describeOlderUploads(learners),
     ...describeNonUtf8Names(discovered),
   ];
+}
+
+function describeWrongArchive(learner: LearnerSubmissions, assignment: Assignment): string[] {
+  const exercises = assignment.exercises.map(({ exercise }) => exercise);
+  return describeOtherAssignment(learner.attempts, assignment.title, exercises).map(
+    (text) => `${formatLearner(learner)}: ${text} Ask for the right one, and use \`class add\`.`,
+  );
 }
 
 /** Reports students who only submitted stubs, whose grade may surprise the teacher. */

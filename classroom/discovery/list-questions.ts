@@ -9,6 +9,7 @@ import { askAboutValues } from '../unparsed/ask-about-values.ts';
 import { askAboutPartners } from '../unparsed/partners.ts';
 import { askAboutGroups } from './ask-about-groups.ts';
 import { askAboutOwners } from './ask-about-owners.ts';
+import { askAboutPermissions } from './ask-about-permissions.ts';
 import { askAboutMissingUpload, askAboutTimes } from './ask-about-times.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { askAboutEarlyExtensions } from './early-extensions.ts';
@@ -33,6 +34,7 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
     ({ person }) => !groupQuestions[0]?.learners.includes(person.id),
   );
   return [
+    ...askAboutPermissions(discovered, assignment),
     ...groupQuestions,
     ...askAboutValues(discovered, assignment),
     ...askAboutEarlyExtensions(discovered, assignment),
@@ -58,7 +60,7 @@ function askWhichAttemptCounts(
   exercises: readonly string[],
 ): Question[] {
   const { person, attempts } = learner;
-  if (attempts.length < 2) return [];
+  if (attempts.length < 2 || attempts.some(({ contents }) => contents.forbidden)) return [];
   const affected = exercises.filter((id) => {
     const withExercise = attempts.filter(
       (attempt) => getContentKey(attempt, id, exercises) !== null,

@@ -147,6 +147,8 @@ async function readOtherFiles(
   const documents = hasOnlyDocuments
     ? parts.map(({ entry: { name } }) => ({ name, text: null }))
     : [];
-  const sideFiles = [...innerFiles, ...noteFiles.flat(), ...(asNotes ?? documents)];
+  const sideFiles: SideFile[] = [...innerFiles, ...noteFiles.flat(), ...(asNotes ?? documents)];
+  const { forbidden } = combined.contents;
+  if (forbidden) sideFiles.push({ name: combined.name, text: null, forbidden });
   return { sideFiles, isNotes, isDocument: hasOnlyDocuments };
 }

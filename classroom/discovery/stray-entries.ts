@@ -5,7 +5,7 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
-import { containsCode, type SideFile } from '../intake/side-file.ts';
+import { containsCode, isDocumentName, type SideFile } from '../intake/side-file.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
@@ -44,13 +44,11 @@ export async function readAsNotes({ parts }: LocatedAttempt): Promise<SideFile[]
     parts.map(({ entry }) => readSideFiles(entry.path, entry.name)),
   );
   const files = filesByPart.flat();
-  const isNote = ({ name, text }: SideFile) =>
-    text !== null && !containsCode(text) && !/\.(?:icloud|rtf|pdf|url|gdoc|webloc)$/i.test(name);
+  const isNote = ({ name, text, forbidden }: SideFile) =>
+    (text === null ? forbidden !== undefined : !containsCode(text)) &&
+    !/\.(?:icloud|rtf|pdf|url|gdoc|webloc)$/i.test(name);
   return files.length > 0 && files.every(isNote) ? files : null;
 }
-
-const documentExtensions =
-  /\.(?:docx?|odt|rtf|pages|pdf|gdoc|gslides|msg|pptx?|odp|key|xlsx?|ods|wps|png|jpe?g|gif|heic|webp|bmp|svg|mp4|mov)$/i;
 
 /**
  * A document about an extension or an excuse may be the teacher's, even if it's named after a
@@ -62,9 +60,7 @@ const exemptionPattern = /extension|excuse|verlängerung|entschuldig|延期|请�
 export function isDocument({ parts }: LocatedAttempt, isNotes: boolean): boolean {
   return parts.every(
     ({ entry: { name, kind } }) =>
-      kind === 'unknown' &&
-      (isNotes || documentExtensions.test(name)) &&
-      !exemptionPattern.test(name),
+      kind === 'unknown' && (isNotes || isDocumentName(name)) && !exemptionPattern.test(name),
   );
 }
 
@@ -83,7 +79,7 @@ export function attachDocuments(learners: readonly MatchedLearner[]): MatchedLea
   for (const document of learners.filter(isUnmatchedDocument)) {
     const name = document.submissions[0]!.names[0]!;
     // A text file with only a first name may be the teacher's note about that student.
-    const [owner, ...others] = findOwners(name, documentExtensions.test(name));
+    const [owner, ...others] = findOwners(name, isDocumentName(name));
     const isAmbiguous =
       others.length > 0 || document.possibleMatches.some((warning) => ownerWarnings.has(warning));
     if (isAmbiguous || !owner?.submissions.some(({ files }) => files?.length)) continue;

@@ -14,7 +14,12 @@ import { Inventory } from './inventory.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
 import { parseRecordedScores } from './recorded-scores.ts';
 import { containsCode, decodeIfText, isIrrelevantPath } from './side-file.ts';
-import { findCreatedText, handInFileName, parseSignature } from './signature.ts';
+import {
+  findCreatedText,
+  handInFileName,
+  parseAssignmentTitle,
+  parseSignature,
+} from './signature.ts';
 import type { SourcedTime } from './sourced-time.ts';
 
 const maxRemarkLength = 300;
@@ -191,7 +196,7 @@ export class FileCollector {
   }
 
   private recordHandIn(path: string, content: Buffer, time: SourcedTime | null): void {
-    const { signatures, goalReports, scoresByFolder, handIns } = this.inventory;
+    const { signatures, goalReports, scoresByFolder, titlesByFolder, handIns } = this.inventory;
     const from = parseSignature(content);
     if (from && signatures.size < maxNames) signatures.add(from);
     const report = parseGoalReport(content.toString('latin1'));
@@ -199,6 +204,8 @@ export class FileCollector {
     const folder = path.slice(0, -handInFileName.length);
     if (scoresByFolder.size < maxNames)
       scoresByFolder.set(folder, parseRecordedScores(decodeText(content)));
+    const title = parseAssignmentTitle(content);
+    if (title && scoresByFolder.has(folder)) titlesByFolder.set(folder, title);
     try {
       handIns.set(path, parseDateTime(findCreatedText(content) ?? '', path));
     } catch {

@@ -1,4 +1,5 @@
 import { addToGroup } from '../../platform/index.ts';
+import { tryRead } from '../store/file-errors.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
 import { decodeName } from './file-name.ts';
@@ -28,9 +29,11 @@ export function readFileLists(
   );
 }
 
-/** A link or a huge file has no rows, because a list is only an extra hint. */
+/** A link, or a huge or forbidden file, has no rows, because a list is only an extra hint. */
 function readRows({ name, path }: SubmissionEntry): string[][] {
-  const bytes = /\.[ct]sv$/i.test(name) && readSmallBytes(path, intakeLimits.listBytes);
+  const bytes =
+    /\.[ct]sv$/i.test(name) &&
+    tryRead('forbidden', () => readSmallBytes(path, intakeLimits.listBytes));
   if (!bytes) return [];
   const text = decodeName(bytes)[0]!.name.replace(/^\uFEFF/, '');
   const lines = text.normalize().split(/\r?\n/);

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { codePages } from '../tables/code-pages.ts';
 import { decodeAs, listLikelyDecodings } from '../tables/likely-decodings.ts';
 
@@ -44,6 +44,11 @@ export function encodePath(path: string): Buffer {
       index % 2 === 0 ? Buffer.from(part) : Buffer.of(part.charCodeAt(0) - escapeBase),
     ),
   );
+}
+
+/** Returns whether the path in one of Node's errors is `dir`, or is below it. */
+export function isInside(errorPath: string, dir: string): boolean {
+  return (errorPath + sep).startsWith(encodePath(dir).toString() + sep);
 }
 
 /**

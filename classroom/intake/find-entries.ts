@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { tolerate } from '../store/file-errors.ts';
 import { checkSubmissionCount, downloadLimits } from './download-limits.ts';
 import { labelIlias } from './downloads/ilias.ts';
 import { countOwners } from './downloads/label-entries.ts';
@@ -115,8 +116,8 @@ async function listZip(path: string): Promise<string[]> {
       if (names.size > intakeLimits.files) break;
     }
   } catch (error) {
-    // Damage is reported later, when the archive is read as a submission.
-    if ((error as NodeJS.ErrnoException).syscall) throw error;
+    // Damage or a missing permission is reported later, when the archive is read as a submission.
+    if ((error as NodeJS.ErrnoException).syscall) tolerate('forbidden', error);
   }
   return [...names];
 }

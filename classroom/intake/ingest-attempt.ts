@@ -1,18 +1,23 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
+import { isForbidden } from '../store/file-errors.ts';
 import type { LocatedAttempt } from './attempt.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
 import { FileCollector } from './file-collector.ts';
+import { isInside } from './file-name.ts';
+import { mayBeImported, toForbiddenFile } from './forbidden-file.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { assertUnreadable, IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { Inventory } from './inventory.ts';
 import { storeTree } from './pack-tree.ts';
 import { readArchive } from './readers/read-archive.ts';
 import { readPart } from './readers/read-part.ts';
+import type { ForbiddenFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 
 /**
@@ -33,6 +38,8 @@ export interface AttemptContents extends Readonly<Inventory> {
   readonly time: SourcedTime | null;
   /** Why none of it can be graded, or null if it was read successfully. */
   readonly problem: string | null;
+  /** Set if the problem is a permission, which only the teacher can fix. */
+  readonly forbidden?: ForbiddenFile | undefined;
 }
 
 /**
@@ -69,15 +76,18 @@ export function ingestAttempt(
       const overlooked = imported.size === 0 ? files.findOverlookedImports() : noImports;
       // Read it again, so that the readers also date those files.
       if (overlooked.size > 0) return await read(maxTries, overlooked);
+      for (const [name, error] of files.inventory.dispensable) {
+        if (mayBeImported(name, [...files.contents.values()])) throw error;
+      }
       const time = getAttemptTime(attempt, contentTimes);
       const stored = storeTree(files.contents, trees);
       return { ...files.inventory, ...stored, imported, time, problem: null };
     } catch (error) {
       if (error instanceof IntakeInterrupted && triesLeft > 1) return read(triesLeft - 1, imported);
-      if (!(error instanceof IntakeProblem)) throw error;
+      const failure = describeFailure(error, attempt);
       const time = getAttemptTime(attempt, []);
       const nothing = createContents('', new Map());
-      return { ...nothing, ...files.inventory, imported, time, problem: error.message };
+      return { ...nothing, ...files.inventory, imported, time, ...failure };
     } finally {
       removeTempFolder(archiveDir);
     }
@@ -85,7 +95,23 @@ export function ingestAttempt(
   return read(maxTries);
 }
 
-/** Reads each part of an attempt. An unreadable part doesn't affect the others. */
+/** Rethrows an error that isn't about the attempt's own files, such as one about `trees`. */
+function describeFailure(
+  error: unknown,
+  { parts }: LocatedAttempt,
+): Pick<AttemptContents, 'problem' | 'forbidden'> {
+  if (error instanceof IntakeProblem) return { problem: error.message };
+  if (!isForbidden(error)) throw error;
+  const part = parts.find(({ entry }) => isInside(error.path, entry.path));
+  if (!part) throw error;
+  const problem = `permission was denied for ${JSON.stringify(basename(error.path))}`;
+  return {
+    problem: escapeControlChars(problem),
+    forbidden: toForbiddenFile(error.path, part.entry.path),
+  };
+}
+
+/** Reads each part of an attempt. A damaged part doesn't affect the others. */
 async function readParts(
   { parts }: LocatedAttempt,
   files: FileCollector,

@@ -35,6 +35,8 @@ export class Inventory {
   readonly notes: string[] = [];
   /** The ungraded and hidden files, with their text. Excludes files that can't affect a grade. */
   readonly sideFiles: SideFile[] = [];
+  /** The errors for the forbidden files and folders that only matter if they're imported, by name. */
+  readonly dispensable: Map<string, Error> = new Map();
   readonly branches: Branch[] = [];
   /** The author names from the hand-in.txt files that `course hand-in` writes. */
   readonly signatures: Set<string> = new Set();
@@ -44,6 +46,8 @@ export class Inventory {
   readonly goalReports: GoalReport[] = [];
   /** The scores in each hand-in.txt, by its folder, which is empty or ends in a slash. */
   readonly scoresByFolder: Map<string, ReadonlyMap<string, RecordedScore>> = new Map();
+  /** The title of the assignment that each hand-in.txt names, by the same folder. */
+  readonly titlesByFolder: Map<string, string> = new Map();
   /** The modification times of stored and inspected files, by path. */
   readonly times: Map<string, SourcedTime> = new Map();
   /** The commits of the stored files that are in a git repository, by path. */

@@ -10,6 +10,15 @@ export interface SideFile {
   readonly name: string;
   /** Null if the file is binary or too large. A workbook is converted to CSV. */
   readonly text: string | null;
+  /** Set if it, or something in it, could affect a grade but may not be read. */
+  readonly forbidden?: ForbiddenFile;
+}
+
+/** Something in the submissions directory that the teacher has no permission to read. */
+export interface ForbiddenFile {
+  readonly path: string;
+  /** An unfinished sentence that says how to get access. */
+  readonly fix: string;
 }
 
 /**
@@ -29,6 +38,14 @@ export function isIrrelevantPath(path: string): boolean {
     irrelevantFiles.test(path.slice(folders.length)) ||
     irrelevantFolders.test(folders)
   );
+}
+
+const documentExtensions =
+  /\.(?:docx?|odt|rtf|pages|pdf|gdoc|gslides|msg|pptx?|odp|key|xlsx?|ods|wps|png|jpe?g|gif|heic|webp|bmp|svg|mp4|mov)$/i;
+
+/** Returns whether a file is named like a document, an image or a video, which the course can't read. */
+export function isDocumentName(name: string): boolean {
+  return documentExtensions.test(name);
 }
 
 /**

@@ -25,3 +25,8 @@ export function parseSignature(content: Buffer): string | undefined {
 export function findCreatedText(content: Buffer): string | undefined {
   return /^Created (.{1,60}) with course version/m.exec(content.toString())?.[1];
 }
+
+/** Returns the title of the assignment that a hand-in.txt was written for, if it names one. */
+export function parseAssignmentTitle(content: Buffer): string | undefined {
+  return /^(.{1,200}): your submission\r?\n/.exec(content.toString())?.[1];
+}

@@ -8,6 +8,7 @@ import { listDirNames, readSubmissionsDir, type SubmissionEntry } from '../intak
 import { decodeName } from '../intake/file-name.ts';
 import { isArchive, readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { createLearnerFinder } from '../matching/find-learner.ts';
+import { tolerate } from '../store/file-errors.ts';
 
 /**
  * The most class downloads we expect in one folder. Any more archives must be students'
@@ -72,8 +73,8 @@ async function listShallowNames(path: string): Promise<string[]> {
       if (names.size > 100 || bytes > 2 ** 28) break;
     }
   } catch (error) {
-    // The intake step reports damaged archives.
-    if ((error as NodeJS.ErrnoException).syscall) throw error;
+    // The intake step reports damaged and forbidden archives.
+    if ((error as NodeJS.ErrnoException).syscall) tolerate('forbidden', error);
   }
   return [...names];
 }

@@ -1,9 +1,10 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import { fileExists } from '../store/file-errors.ts';
 import type { ClassSetup, RememberedFile, SavedFile } from './class-setup.ts';
+import { type InputKind, readInputBytes } from './read-input-bytes.ts';
 
 /** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */
 export interface InputFile extends RememberedFile {
@@ -18,23 +19,8 @@ export interface RosterInput extends InputFile {
   readonly sheet?: string | undefined;
 }
 
-/**
- * Reads the raw bytes of a file that the teacher specified. Throws ClassInputError if it can't be
- * read.
- */
-export function readInputBytes(path: string, label: string): Uint8Array {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    throw new ClassInputError(
-      `Can't read the ${label} ${path} (${(error as NodeJS.ErrnoException).code}).`,
-      'Check the path.',
-    );
-  }
-}
-
 /** Reads a file, but returns the class's `saved` copy if the teacher has declined this version. */
-export function readInputFile(path: string, label: string, saved?: SavedFile | null): InputFile {
+export function readInputFile(path: string, label: InputKind, saved?: SavedFile | null): InputFile {
   const bytes = readInputBytes(path, label);
   const isDeclined =
     saved?.path === resolve(path) &&
@@ -58,7 +44,7 @@ export function readSavedCopy({ path, base64, trimmed }: SavedFile): InputFile {
 }
 
 /** Reads a remembered file from disk, or falls back to the saved copy. */
-export function readSavedFile(saved: SavedFile, label: string): InputFile {
+export function readSavedFile(saved: SavedFile, label: InputKind): InputFile {
   const copy = readSavedCopy(saved);
   // A script may have passed it through a pipe.
   if (!fileExists(saved.path) || !statSync(saved.path).isFile()) return { ...copy, change: 'gone' };

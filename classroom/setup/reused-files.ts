@@ -66,7 +66,10 @@ export async function assertNotRefilled(
   if (download || getAnswer(request, 'download') || !isStillUsed(submissions, request.submissions))
     return;
   const present = new Set(learners.map(getWorkKey));
-  const replaced = inputs.learners.filter((one) => one.tree && !present.has(getWorkKey(one)));
+  const unreadable = new Set(learners.filter(({ tree }) => !tree).map(({ entry }) => entry));
+  const replaced = inputs.learners.filter(
+    (one) => one.tree && !present.has(getWorkKey(one)) && !unreadable.has(one.entry),
+  );
   if (replaced.length === 0) return;
   const others = await requireOtherWeeks('download', inputs, request);
   const week = others.find(({ setup }) => setup.submissions === submissions);

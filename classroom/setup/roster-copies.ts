@@ -1,10 +1,11 @@
 import { lstatSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { canOpenFolder } from '../intake/entry.ts';
 import { getBaseName } from '../intake/exercise-files/normalize-file-name.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { fileExists } from '../store/file-errors.ts';
+import { fileExists, tryRead } from '../store/file-errors.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { hashOriginal, type InputFile, readSavedCopy } from './input-files.ts';
 
@@ -36,7 +37,7 @@ export function findRosterCopies(
   return listFiles(downloads, extname(file.path), maxDepth).filter(
     (path) =>
       path !== resolve(file.path) &&
-      hashBytes(readFileSync(encodePath(path))) === hash &&
+      tryRead('forbidden', () => hashBytes(readFileSync(encodePath(path)))) === hash &&
       !readDirectory(dirname(path)).some(({ name }) => cells.has(name.normalize())),
   );
 }
@@ -49,7 +50,8 @@ export function emptyRosterCopies(paths: readonly string[]): void {
 function listFiles(dir: string, extension: string, depth: number): string[] {
   return readDirectory(dir).flatMap(({ name, path }) => {
     const stat = lstatSync(encodePath(path));
-    if (stat.isDirectory()) return depth > 1 ? listFiles(path, extension, depth - 1) : [];
+    if (stat.isDirectory())
+      return depth > 1 && canOpenFolder(path) ? listFiles(path, extension, depth - 1) : [];
     return stat.isFile() && extname(name) === extension ? [path] : [];
   });
 }

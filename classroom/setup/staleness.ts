@@ -1,5 +1,6 @@
 // Finds out whether a class's grades still reflect its input files. It compares what the files
 // mean, so saving one again changes nothing. A missing file is fine, since the class has a copy.
+
 import { readFileSync, statSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
@@ -10,10 +11,12 @@ import { type Assignment, defaultTitle, parseAssignment } from '../assignment/as
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
+import { isForbidden } from '../store/file-errors.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { GradedInputs, GradeUse, InputChange } from './graded-inputs.ts';
 import { findAssignmentFile, readSavedFile, shortenPath } from './input-files.ts';
 import { listOtherWeeks } from './other-weeks.ts';
+import { toReadError } from './read-input-bytes.ts';
 import { findWeekOfDownload } from './reused-files.ts';
 import { findRosterChanges } from './roster-changes.ts';
 import { downloadFolder, hashChangedDownload } from './submissions.ts';
@@ -47,7 +50,7 @@ export async function checkStaleness(
     ...(await findRosterChanges(inputs, use).catch(toInvalidInput)).map(
       (change): InputChange => ({ ...change, input: 'roster' }),
     ),
-    ...(await findDownloadChanges(inputs, use)),
+    ...(await findDownloadChanges(inputs, use).catch(toInvalidInput)),
   ];
   return describeChanges(changes, out);
 }
@@ -95,6 +98,7 @@ function describeChanges(changes: readonly InputChange[], out: string): Stalenes
 }
 
 function toInvalidInput(error: unknown): InputChange[] {
+  if (isForbidden(error)) return toInvalidInput(toReadError(error.path, error));
   if (!(error instanceof ClassInputError)) throw error;
   return [{ isStale: true, text: `${error.message} ${error.fix}` }];
 }

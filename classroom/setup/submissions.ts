@@ -7,6 +7,7 @@ import type { ClassSetup } from './class-setup.ts';
 import { recordDownload } from './copied-work.ts';
 import { saveWallTimes } from './download-times.ts';
 import { findSubmissionsRoot } from './find-download.ts';
+import { toReadError } from './read-input-bytes.ts';
 import { hashArchive, unpack } from './unpack.ts';
 
 /** Where a run finds the submissions. */
@@ -35,8 +36,8 @@ export async function openDownload(
   getUnpackRoot: () => string,
   print?: (line: string) => void,
 ): Promise<Omit<SubmissionsLocation, 'path'>> {
-  const hash = await hashArchive(archive).catch(({ code }) => {
-    throw new ClassInputError(`Can't read ${archive} (${code}).`, 'Check the path.');
+  const hash = await hashArchive(archive).catch((error) => {
+    throw toReadError(archive, error);
   });
   const isUnpacked = fileExists(downloadFolder(out, hash));
   const folder = downloadFolder(isUnpacked ? out : getUnpackRoot(), hash);

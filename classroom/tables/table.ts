@@ -2,10 +2,13 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { countColumnNames } from './column-kinds.ts';
 import { detectEncoding, type Encoding } from './encoding.ts';
 import { type CellSpan, type ScannedRow, type ScanResult, scanCells } from './scan-cells.ts';
+import { maxCells } from './workbook-parts.ts';
 
 const separators = [',', ';', '\t', '|'];
 /** How many rows to search for the header, which may follow a title and some notes. */
 const maxHeaderSearchRows = 20;
+/** Five for each student in the largest download. */
+const maxRows = 100_000;
 
 /** A row below the header. */
 export interface TableRow {
@@ -54,6 +57,7 @@ export function readTable(
   // Separators, quotes and line breaks are the same single bytes in every encoding except UTF-16,
   // so cells can be located before decoding.
   const text = unitBytes === 2 ? encoding.decode(content) : Buffer.from(content).toString('latin1');
+  checkSize(text, path);
   const textOf = ({ from, to, quoted }: CellSpan) => {
     const cell = encoding.decode(content.subarray(from * unitBytes, to * unitBytes)).trim();
     return quoted ? cell.slice(1, -1).replaceAll('""', '"').trim() : cell;
@@ -80,6 +84,21 @@ export function readTable(
       ),
     },
   };
+}
+
+/** Counts before parsing, because a table's cells take up far more memory than its text. */
+function checkSize(text: string, path: string): void {
+  const exceeds = (pattern: RegExp, limit: number): boolean => {
+    let count = 0;
+    while (count <= limit && pattern.test(text)) count += 1;
+    return count > limit;
+  };
+  const hasTooManyCells = separators.some((one) => exceeds(new RegExp(`[${one}]`, 'g'), maxCells));
+  if (hasTooManyCells || exceeds(/[\r\n]+/g, maxRows))
+    throw new ClassInputError(
+      `${path} is too large. The limit for a table is ${maxRows.toLocaleString('en')} rows and ${maxCells / 1e6} million cells.`,
+      "Remove the rows and columns that this class doesn't need.",
+    );
 }
 
 interface Candidate {

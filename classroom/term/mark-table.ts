@@ -6,7 +6,7 @@ import { noStudentsError } from '../export/lms-table/find-rows.ts';
 import { findScaleLabel } from '../export/lms-table/grade-column.ts';
 import { type EditableTable, openTable } from '../export/lms-table/open-table.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
-import { readInputBytes } from '../setup/input-files.ts';
+import { readInputBytes } from '../setup/read-input-bytes.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { isCanvasMetadataRow, isTestStudent } from '../tables/canvas-gradebook.ts';
 import { parseNumber } from '../tables/numbers.ts';

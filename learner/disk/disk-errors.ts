@@ -1,6 +1,5 @@
-import { UsageError } from '../../platform/index.ts';
+import { getPermissionFixCommand, UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
-import { getPermissionFixCommand } from './permissions.ts';
 
 type Advice = (dir: string, path: string) => { problem: string; fix: string };
 

@@ -2,6 +2,7 @@ import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync, writeFileSync 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { describeSystemError } from '../../bin/describe-system-error.ts';
+import { getPermissionFixCommand } from '../../platform/index.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { revealHint } from '../progress/exercise-progress.ts';
@@ -11,7 +12,6 @@ import { createTempDir, createTestCourse } from '../testing/temporary-course.ts'
 import { asUnprivilegedUser, nobodyUid } from '../testing/unprivileged-user.ts';
 import { learnerFile } from '../workspace.ts';
 import { withDiskErrors } from './disk-errors.ts';
-import { getPermissionFixCommand } from './permissions.ts';
 
 const onlyAsRoot = { skip: nobodyUid === undefined };
 if (nobodyUid === undefined) reportSkipped('the file ownership tests must run as root');
@@ -37,12 +37,10 @@ it('suggests chown if a directory belongs to another user', onlyAsRoot, () => {
   const path = join(dir, "root's", 'progress.json');
   const write = () => withDiskErrors(dir, () => writeFileSync(path, ''));
   expect(asUnprivilegedUser(() => catchFix(write))).toContain(
-    `(sudo chown -R "$(id -un)" '${dir}')`,
+    `(sudo chown -R "$(id -un)" '${dir}' && chmod -R u+rwX '${dir}')`,
   );
   expect(asUnprivilegedUser(() => getPermissionFixCommand(path))).toContain('sudo chown -R');
-  expect(getPermissionFixCommand(path)).toBe(
-    `chmod -R u+rwX '${path.replace("root's", "root'\\''s")}'`,
-  );
+  expect(getPermissionFixCommand(path)).toBe(`chmod -R u+rwX '${join(dir, "root'\\''s")}'`);
 });
 
 it('suggests chown on the topmost foreign directory if no directory is given', onlyAsRoot, () => {
@@ -52,7 +50,7 @@ it('suggests chown on the topmost foreign directory if no directory is given', o
   mkdirSync(join(dir, 'cluster', 'state'), { recursive: true });
   expect(
     asUnprivilegedUser(() => getPermissionFixCommand(join(dir, 'cluster', 'state', 'db'))),
-  ).toBe(`sudo chown -R "$(id -un)" '${join(dir, 'cluster')}'`);
+  ).toContain(`sudo chown -R "$(id -un)" '${join(dir, 'cluster')}' &&`);
 });
 
 it('never suggests taking ownership of a system directory', onlyAsRoot, () => {

@@ -3,6 +3,7 @@ import { quoteShellArg } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 
 const maxAnswers = 10;
+const manyQuestions = 4;
 
 /**
  * Prints what needs the teacher's attention at the end of `course class grade`. Returns true if a
@@ -53,11 +54,15 @@ export function printFindings(
 }
 
 export function printQuestions(questions: readonly { text: string; remedy: string }[]): void {
+  const ignorable = questions.filter(({ remedy }) => /--answer .*=ignore\b/.test(remedy));
   printSection(
     'Questions for you',
     questions.map(({ text, remedy }, index) =>
       remedy === questions[index + 1]?.remedy ? text : `${text}\n${remedy.replace(/^/gm, '    ')}`,
     ),
+    ignorable.length >= manyQuestions
+      ? `To answer "ignore" to ${ignorable.length} questions at once, add --answer ${quoteShellArg('*=ignore')} to \`class grade\`. Other answers still apply, but this week won't ask such questions again.`
+      : '',
   );
 }
 

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { tryRead } from '../../store/file-errors.ts';
 import type { SubmissionEntry } from '../entry.ts';
-import { encodePath } from '../file-name.ts';
+import { readSmallFile } from '../readers/read-small-file.ts';
 import type { EntryLabel, LabelContext } from './label.ts';
 import { parsePlatformTime } from './parse-platform-time.ts';
 
@@ -42,7 +42,8 @@ export function labelBlackboard(
  * 2, 2026 10:11:12 AM CET`.
  */
 function readReceipt(path: string): { name?: string; login?: string; zone?: string } {
-  const text = readFileSync(encodePath(path), 'utf8').slice(0, 2000);
+  // A forbidden receipt is reported when it's read as one of the attempt's notes.
+  const text = tryRead('forbidden', () => readSmallFile(path))?.slice(0, 2000) ?? '';
   const [, name, login] = /^\uFEFF?Name:\s*(.*?)\s*\(([^()]+)\)\s*$/m.exec(text) ?? [];
   const [, zone] =
     /^[^:\n]+:.*\d[:.h]\d\d.*\s(?![AP]M\b)([A-Z]{2,5}(?:[+-]\d\d:?\d\d)?)\s*$/m.exec(text) ?? [];

@@ -11,8 +11,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { tryRead } from '../../store/file-errors.ts';
-import { encodePath, readDirectory } from '../file-name.ts';
+import { isForbidden, tryRead } from '../../store/file-errors.ts';
+import { encodePath, isInside, readDirectory } from '../file-name.ts';
 import { describeBadPath, IntakeProblem } from '../intake-problem.ts';
 import { isIrrelevantPath } from '../side-file.ts';
 import type { Git } from './git.ts';
@@ -37,6 +37,9 @@ export async function loadGitDirectory(git: Git, path: string): Promise<string> 
     if (isLinked) copyRefs(gitDir, join(git.dir, 'worktrees/linked'));
     return isLinked ? 'worktrees/linked/HEAD' : 'HEAD';
   } catch (error) {
+    // A `.git` file can point anywhere, and the teacher must not be told to take that over.
+    if (isForbidden(error) && !isInside(error.path, path))
+      throw new IntakeProblem('its .git points to a repository that you may not read');
     throw new IntakeProblem(describeBadPath(error));
   }
 }

@@ -1,10 +1,12 @@
 import { closeSync, constants, lstatSync, openSync, readFileSync } from 'node:fs';
 import { toolFolders } from '../../../grader/index.ts';
+import { isForbidden } from '../../store/file-errors.ts';
 import { isGitDirectory } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
+import { isDispensable } from '../forbidden-file.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { assertUnreadable, describeBadPath, IntakeProblem, linkAdvice } from '../intake-problem.ts';
+import { describeBadPath, IntakeProblem, linkAdvice } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime } from '../sourced-time.ts';
 
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
@@ -61,8 +63,8 @@ function listSubfolder(folder: string, name: string, files: FileSink): ListedIte
   try {
     return listFolder(folder);
   } catch (error) {
-    assertUnreadable(error);
-    files.skip(name, error.message);
+    if (error instanceof IntakeProblem) files.skip(name, error.message);
+    else doWithout(`${name}/`, error, files);
     return [];
   }
 }
@@ -73,11 +75,23 @@ export function readSingleFile(path: string, name: string, files: FileSink): Sou
   if (!stat) throw new IntakeProblem('it changed while it was being read. Grade it again');
   const storedPath = stat.isFile() ? files.offer(name, stat.size) : null;
   if (storedPath === null) return null;
-  const fd = openSync(encodePath(path), openFlags);
+  let fd: number;
+  try {
+    fd = openSync(encodePath(path), openFlags);
+  } catch (error) {
+    return doWithout(name, error, files);
+  }
   try {
     const time: SourcedTime = { ms: stat.mtimeMs, source: 'files' };
     return files.add(storedPath, readFileSync(fd), time) ? time : null;
   } finally {
     closeSync(fd);
   }
+}
+
+/** Rethrows an error, unless it's about a forbidden file or folder that grading may not need. */
+function doWithout(name: string, error: unknown, { inventory }: FileSink): null {
+  if (!isForbidden(error) || !isDispensable(name)) throw error;
+  inventory.dispensable.set(name, error);
+  return null;
 }

@@ -2,12 +2,15 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { groupBy } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { tolerate } from '../../store/file-errors.ts';
+import { isForbidden, tolerate } from '../../store/file-errors.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
+import { toForbiddenFile } from '../forbidden-file.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { decodeIfText, isIrrelevantPath, type SideFile } from '../side-file.ts';
+import { decodeIfText, isDocumentName, isIrrelevantPath, type SideFile } from '../side-file.ts';
+
+const workbookName = /\.xls[xm]$/i;
 
 /**
  * Recursively reads the ungraded files at `path`, without following symlinks. Skips `excludedPaths`
@@ -31,13 +34,17 @@ export async function readSideFiles(
       getEntryKind(path, name, stat) === 'folder' && !draftsFolderPattern.test(basename(name));
     if (name !== '' && !shouldDescend) return [{ name, text: null }];
     const files: SideFile[] = [];
-    for (const item of readDirectory(path))
+    // The dot makes a folder that we may list, but not enter, fail as a whole.
+    for (const item of readDirectory(`${path}/.`))
       files.push(
         ...(await readSideFiles(item.path, `${name}${name && '/'}${item.name}`, excludedPaths)),
       );
     return files;
   } catch (error) {
-    if (!(error instanceof ClassInputError)) tolerate('bad-path', error);
+    // Unlike other documents, a workbook is read.
+    if (isForbidden(error) && (workbookName.test(name) || !isDocumentName(name)))
+      return [{ name, text: null, forbidden: toForbiddenFile(error.path, path) }];
+    if (!(error instanceof ClassInputError)) tolerate('forbidden', error);
     // A damaged workbook is reported as unreadable, like a binary file.
     return [{ name, text: null }];
   }
@@ -46,7 +53,7 @@ export async function readSideFiles(
 async function readFile(path: string, name: string): Promise<SideFile[]> {
   const bytes = readFileSync(encodePath(path));
   if (bytes.length === 0) return [];
-  if (!/\.xls[xm]$/i.test(name)) return [{ name, text: decodeIfText(bytes) }];
+  if (!workbookName.test(name)) return [{ name, text: decodeIfText(bytes) }];
   return (await readSheets(bytes, name)).map((sheet) => ({ name, text: withComments(sheet) }));
 }
 

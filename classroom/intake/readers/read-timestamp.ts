@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { isInIgnoredFolder } from '../classify-path.ts';
 import { parsePlatformTime } from '../downloads/parse-platform-time.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { listFolder } from './read-folder.ts';
@@ -13,7 +14,8 @@ import { readSmallFile } from './read-small-file.ts';
  */
 export function readTimestamp(folder: string): SourcedTime | null {
   const subfolders = listFolder(folder).filter((entry) => entry.isFolder);
-  const folders = subfolders.length === 1 ? [folder, subfolders[0]!.path] : [folder];
+  const hasOne = subfolders.length === 1 && !isInIgnoredFolder(`${subfolders[0]!.name}/`);
+  const folders = hasOne ? [folder, subfolders[0]!.path] : [folder];
   for (const path of folders.map((dir) => join(dir, 'timestamp.txt'))) {
     const time = parsePlatformTime(readSmallFile(path) ?? '');
     // If the zone is ambiguous, the file is handled like any other ungraded file.
