@@ -10,24 +10,28 @@ export class Assistant {
   readonly overruled = new Set<Student>();
   readonly #unmerged = new Map<Student, number>();
   readonly #out: string;
+  /** The copy keeps its assignment, whatever the teacher changes. */
+  readonly #worth: number;
 
   constructor(
     readonly teacher: Teacher,
     readonly week: Week,
   ) {
     this.#out = `${week.out}-assistant`;
+    this.#worth = week.worth;
     const { dir } = week.school;
     cpSync(join(dir, week.out), join(dir, this.#out), { recursive: true });
   }
 
-  /** `points` must differ from any that the teacher gives. */
-  async mark(student: Student, points: number): Promise<void> {
+  /** `percent` must differ from any that the teacher gives. */
+  async mark(student: Student, percent: number): Promise<void> {
     const { computer } = this.teacher;
     await computer.takeChanges(this.#out);
+    const points = (percent * this.#worth) / 100;
     const args = [student.first, exercise, `${points}`, '--no-late-penalty', '--reason', 'style'];
     const scope = { out: this.#out, students: [student] };
     expect((await computer.run(['override', ...args], scope)).code).toBe(0);
-    this.#unmerged.set(student, points);
+    this.#unmerged.set(student, percent);
   }
 
   /** Merges twice, settling any conflicts for one side, and then brings the copy up to date. */
@@ -49,7 +53,7 @@ export class Assistant {
     if (conflicts.length > 0) await merge(side === 'mine' ? [] : conflicts, '--keep', side);
     expect(await merge([])).toBe(0);
     for (const student of side === 'mine' ? agreed : marked)
-      week.manualPoints.set(student, this.#unmerged.get(student)!);
+      week.marks.set(student, { percent: this.#unmerged.get(student)! });
     const { out } = await computer.run(['merge', week.out], { out: this.#out });
     expect(out).toMatch(/Merged \d|Nothing new/);
     expect(out).not.toContain('conflict');

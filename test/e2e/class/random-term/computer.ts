@@ -7,6 +7,7 @@ import { openClass } from '../../../../classroom/index.ts';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
 import type { Student, Week } from './school.ts';
+import { getTruePoints } from './true-grades.ts';
 
 const catalog = readCatalog(courseRoot);
 const timeZones = ['Pacific/Kiritimati', 'UTC', 'Asia/Kolkata', 'Pacific/Pago_Pago'];
@@ -56,19 +57,19 @@ export class Computer {
     const now = new Map<string, unknown>();
     for (const { first } of this.students) {
       const row = rows.find(({ learner }) => learner.inRoster && learner.name.includes(first));
-      now.set(first, row && `${row.total} ${row.undecided} ${row.excused}`);
+      now.set(first, row && (row.excused ? 'excused' : row.undecided > 0 ? 'held' : row.total));
     }
     const before = this.#grades.get(out) ?? now;
     this.#grades.set(out, now);
     return [...now.keys()].filter((first) => before.get(first) !== now.get(first));
   }
 
-  /** Checks the grades of a week that's up to date, before later events can hide a mistake. */
-  expectTrueGrades(week: Week): void {
-    for (const student of week.students)
-      expect(this.#grades.get(week.out)!.get(student.first), student.first).toBe(
-        `${week.getTruePoints(student)} 0 false`,
-      );
+  /** Checks a week that's up to date. A grade may wait for an answer, but may never be wrong. */
+  expectNoWrongGrades(week: Week): void {
+    for (const student of week.students) {
+      const grade = this.#grades.get(week.out)!.get(student.first);
+      if (grade !== 'held') expect(grade, student.first).toBe(getTruePoints(week, student));
+    }
   }
 
   #listAllowed({ students }: Scope, { out }: CourseRun): string[] {

@@ -1,28 +1,41 @@
-// What really happens in a simulated term, and the files that its platforms would produce. The true
-// grades are computed here, without any of the classroom's code.
+// What really happens in a simulated term, and the files that its platforms would produce.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
-import { sum } from '../../../../platform/index.ts';
+import { courseRoot } from '../../../../grader/index.ts';
 
 export const dayMs = 24 * 3_600_000;
 export const exercise = 'start/warm-up';
+const stub = readFileSync(join(courseRoot, 'exercises', exercise, 'stub.ts'), 'utf8');
 
 export interface Student {
   /** Never changes. The platforms' own ids are derived from it. */
   readonly index: number;
+  /** Stays part of their name, so that the test can find them in any output. */
   readonly first: string;
+  /** A given name that a rename puts before `first`, with its space. */
+  prefix: string;
   last: string;
   number: string;
   email: string;
   readonly firstWeek: number;
   /** A remark in the roster, which excuses any lateness if the teacher is asked about it. */
   readonly hasDoctorsNote: boolean;
-  /** Whether they always work in a team, and leave the uploads to their partner. */
-  readonly needsPartner: boolean;
   /** The roster's extension, which applies to every week. */
   extraDays: number;
+}
+
+export interface Code {
+  readonly isCorrect: boolean;
+  readonly version: number;
+}
+
+/** Manual points. */
+export interface Mark {
+  readonly percent: number;
+  /** The team that they were given to, if any. */
+  readonly team?: string | undefined;
 }
 
 export interface Upload {
@@ -31,7 +44,8 @@ export interface Upload {
   readonly submittedMs: number;
   /** By the student's clock. */
   readonly packedMs: number;
-  readonly isCorrect: boolean;
+  /** Null for the untouched stub. */
+  readonly code: Code | null;
   readonly isEmailed: boolean;
 }
 
@@ -44,20 +58,25 @@ export interface School {
   readonly sharesRoster: boolean;
   /** Those who have joined so far. */
   readonly students: Student[];
+  renames: number;
 }
 
-/** One assignment, worth 10 points, with a penalty of 10% for each day late. */
+/** One assignment, with a penalty of 10% for each day late. */
 export class Week {
   readonly uploads: Upload[] = [];
-  readonly manualPoints = new Map<Student, number>();
-  readonly extensionDays = new Map<Student, number>();
+  readonly marks = new Map<Student, Mark>();
+  readonly ownDays = new Map<Student, number>();
+  /** The extension that a student got as a member of their team. */
+  readonly teamDays = new Map<Student, number>();
+  readonly teams = new Map<Student, string>();
+  readonly #downloaded = new Set<Upload>();
+  readonly #unusedTeamNames = ['Quorum', 'Raft', 'Paxos', 'Gossip', 'Lease', 'Ledger', 'Shard'];
   /** Times that the teacher has looked up and entered in the roster. */
   readonly enteredTimes = new Map<Student, number>();
   /** The times in the roster file, whether entered or from Moodle. */
   readonly rosterTimes = new Map<Student, number | undefined>();
   usesPlatformRoster = false;
-  /** Who uploads the team's work. */
-  partner!: Student;
+  worth = 10;
   dueMs: number;
   nowMs: number;
 
@@ -83,44 +102,42 @@ export class Week {
     return `results/week-${this.number}`;
   }
 
-  getUploader(student: Student): Student {
-    return student.needsPartner ? this.partner : student;
-  }
-
   /** Returns a student and their teammates. */
   getTeam(student: Student): Student[] {
-    return this.students.filter((one) => this.getUploader(one) === this.getUploader(student));
+    const team = this.teams.get(student);
+    return team ? this.students.filter((one) => this.teams.get(one) === team) : [student];
   }
 
-  getTruePoints(student: Student): number {
-    const days = this.extensionDays.get(student) ?? student.extraDays;
-    const dueMs = student.hasDoctorsNote ? Infinity : this.dueMs + days * dayMs;
-    const score = (upload: Upload | undefined) =>
-      upload?.isCorrect
-        ? Math.max(0, 10 - Math.max(0, Math.ceil((upload.submittedMs - dueMs) / dayMs)))
-        : 0;
-    const own = this.uploads.filter((upload) => upload.student === this.getUploader(student));
-    const onTime = own.findLast(
-      ({ submittedMs, isEmailed }) => !isEmailed && submittedMs <= this.dueMs,
-    );
-    const attempts =
-      this.school.attempts === 'last'
-        ? [own.at(-1)]
-        : [
-            onTime,
-            ...own.filter(({ isEmailed, submittedMs }) => isEmailed || submittedMs > this.dueMs),
-          ];
-    return this.manualPoints.get(student) ?? Math.max(...attempts.map(score));
+  /** Moves a student to the host's team, or to none. What their old team was given stays behind. */
+  move(student: Student, host: Student | undefined): void {
+    if (this.marks.get(student)?.team) this.marks.delete(student);
+    this.teamDays.delete(student);
+    this.teams.delete(student);
+    if (!host) return;
+    const team = this.teams.get(host) ?? this.#unusedTeamNames.shift()!;
+    this.teams.set(host, team).set(student, team);
+  }
+
+  /** Lists a team's uploads, except those that were replaced before anyone downloaded them. */
+  listUploads(student: Student): Upload[] {
+    const isKept = (upload: Upload) =>
+      this.school.platform === 'git' ||
+      upload.isEmailed ||
+      this.#downloaded.has(upload) ||
+      upload === this.findUpload(upload.student);
+    const team = this.getTeam(student);
+    return this.uploads.filter((upload) => team.includes(upload.student) && isKept(upload));
   }
 
   /** Commits an upload's code now, after a comment that's different each time. */
   commit(upload: Upload): void {
     const dir = join(this.dir, 'repositories', getLogin(upload.student));
     const date = new Date(this.nowMs).toISOString();
-    writeFiles(dir, { [`${exercise}.ts`]: `// Saved on ${date}\n${formatCode(upload)}` });
+    const comment = upload.code ? `// Saved on ${date}\n` : '';
+    writeFiles(dir, { [`${exercise}.ts`]: comment + formatCode(upload) });
     if (!existsSync(join(dir, '.git'))) git(dir, date, 'init', '--quiet');
     git(dir, date, 'add', '--all');
-    git(dir, date, 'commit', '--quiet', '--message=work');
+    git(dir, date, 'commit', '--quiet', '--allow-empty', '--message=work');
   }
 
   /** Returns the student's upload that the platform has now. */
@@ -131,7 +148,7 @@ export class Week {
   writeAssignment(): void {
     const assignment = {
       title: `Week ${this.number}`,
-      exercises: { [exercise]: 10 },
+      exercises: { [exercise]: this.worth },
       due: new Date(this.dueMs).toISOString(),
       timeZone: 'UTC',
       attempts: this.school.attempts,
@@ -141,22 +158,25 @@ export class Week {
   }
 
   writeRoster(): void {
-    const rows = (this.school.sharesRoster ? this.school : this).students.map((student) => {
-      const entered = this.enteredTimes.get(student);
-      const isWorksheet = this.school.platform === 'moodle' && this.usesPlatformRoster;
-      this.rosterTimes.set(
-        student,
-        entered ?? (isWorksheet ? this.findUpload(student)?.submittedMs : undefined),
-      );
-      const submitted = entered ? new Date(entered).toISOString() : '';
-      return {
-        ...this.#getRosterRow(student),
-        ...(this.enteredTimes.size > 0 && { submitted }),
-        Team: this.getTeam(student).length > 1 ? ['Quorum', 'Raft'][this.partner.index % 2] : '',
-        Extension: student.extraDays > 0 ? `${student.extraDays}d` : '',
-        Notes: student.hasDoctorsNote ? "doctor's note" : '',
-      };
-    });
+    const { students } = this.school.sharesRoster ? this.school : this;
+    const rows = students
+      .toSorted((a, b) => a.last.localeCompare(b.last))
+      .map((student) => {
+        const entered = this.enteredTimes.get(student);
+        const isWorksheet = this.school.platform === 'moodle' && this.usesPlatformRoster;
+        this.rosterTimes.set(
+          student,
+          entered ?? (isWorksheet ? this.findUpload(student)?.submittedMs : undefined),
+        );
+        const submitted = entered ? new Date(entered).toISOString() : '';
+        return {
+          ...this.#getRosterRow(student),
+          ...(this.enteredTimes.size > 0 && { submitted }),
+          Team: this.teams.get(student) ?? '',
+          Extension: student.extraDays > 0 ? `${student.extraDays}d` : '',
+          Notes: student.hasDoctorsNote ? "doctor's note" : '',
+        };
+      });
     const lines = [Object.keys(rows[0]!), ...rows.map(Object.values)];
     writeFileSync(this.rosterPath, lines.map((cells) => `"${cells.join('","')}"\n`).join(''));
   }
@@ -173,8 +193,10 @@ export class Week {
     if (this.school.platform === 'git') return join(this.dir, 'repositories');
     const uploads = this.students.flatMap((student) => this.findUpload(student) ?? []);
     const files: Record<string, string | Buffer> = {};
-    for (const upload of uploads)
+    for (const upload of uploads) {
+      this.#downloaded.add(upload);
       files[this.#getEntryName(upload)] = readFileSync(this.pack(upload));
+    }
     if (this.school.platform === 'gradescope')
       files['submission_metadata.yml'] = uploads.map(formatMetadata).join('');
     const path = join(this.dir, `download-${this.nowMs}.zip`);
@@ -182,11 +204,12 @@ export class Week {
     return path;
   }
 
-  #getEntryName({ student: { index, first, last }, serial, submittedMs }: Upload): string {
+  #getEntryName({ student, serial, submittedMs }: Upload): string {
+    const { index, prefix, first, last } = student;
     const late = submittedMs > this.dueMs ? 'LATE_' : '';
     return {
-      canvas: `${(last + first).toLowerCase()}_${late}${48_210 + index}_${serial}_work.zip`,
-      moodle: `${first} ${last}_${this.#getParticipant(index)}_assignsubmission_file/work.zip`,
+      canvas: `${(last + prefix.trim() + first).toLowerCase()}_${late}${48_210 + index}_${serial}_work.zip`,
+      moodle: `${getName(student)}_${this.#getParticipant(index)}_assignsubmission_file/work.zip`,
       git: '',
       gradescope: `submission_${serial}/work.zip`,
     }[this.school.platform];
@@ -198,8 +221,8 @@ export class Week {
   }
 
   #getRosterRow(student: Student): Record<string, string | number> {
-    const { index, first, last, number, email } = student;
-    const name = `${first} ${last}`;
+    const { index, prefix, first, last, number, email } = student;
+    const name = getName(student);
     const upload = this.findUpload(student);
     if (this.school.platform === 'git')
       return { id: number, name, email, github: getLogin(student) };
@@ -207,7 +230,7 @@ export class Week {
     return {
       gradescope: { Name: name, SID: number, Email: email },
       canvas: {
-        Student: `${last}, ${first}`,
+        Student: `${last}, ${prefix}${first}`,
         ID: 48_210 + index,
         'SIS User ID': number,
         'SIS Login ID': email.split('@')[0]!,
@@ -219,7 +242,7 @@ export class Week {
         'Email address': email,
         Status: upload ? 'Submitted for grading' : 'No submission',
         Grade: '',
-        'Maximum Grade': '10.00',
+        'Maximum Grade': this.worth.toFixed(2),
         'Grade can be changed': 'Yes',
         'Last modified (submission)': upload ? formatMoodleTime(upload.submittedMs) : '-',
         'Last modified (grade)': '-',
@@ -228,21 +251,20 @@ export class Week {
   }
 }
 
-/** Returns a student's term grade, from 0 to 100. */
-export function getTrueTermGrade(weeks: readonly Week[], student: Student): number {
-  const attended = weeks.filter(({ students }) => students.includes(student));
-  return (10 * sum(attended.map((week) => week.getTruePoints(student)))) / attended.length;
+function getName({ prefix, first, last }: Student): string {
+  return `${prefix}${first} ${last}`;
 }
 
 function getLogin({ index }: Student): string {
   return `coder-${'wxyzv'[index]}`;
 }
 
-function formatCode({ isCorrect, serial }: Upload): string {
-  const body = isCorrect
+function formatCode({ code }: Upload): string {
+  if (!code) return stub;
+  const body = code.isCorrect
     ? 'return nodes.filter((n) => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null;'
     : "return 'nowhere';";
-  return `export function chooseNode(nodes) { ${body} }\nexport const version = ${serial};\n`;
+  return `export function chooseNode(nodes) { ${body} }\nexport const version = ${code.version};\n`;
 }
 
 /** Like most zip files, this has the school's local time (UTC), but doesn't name the zone. */
@@ -255,7 +277,7 @@ function writeZip(path: string, files: Record<string, string | Buffer>, ms: numb
 function formatMetadata({ student, serial, submittedMs }: Upload): string {
   return `submission_${serial}:
   :submitters:
-  - :name: ${student.first} ${student.last}
+  - :name: ${getName(student)}
     :sid: '${student.number}'
     :email: ${student.email}
   :created_at: ${new Date(submittedMs).toISOString().replace('T', ' ').replace('Z', ' Z')}

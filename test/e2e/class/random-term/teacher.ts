@@ -1,16 +1,22 @@
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import type { CourseRun } from '../../../../bin/testing/course-process.ts';
 import type { Computer } from './computer.ts';
-import type { Student, Week } from './school.ts';
+import { exercise, type Student, type Upload, type Week } from './school.ts';
+import { getTrueExtensionDays, getTruePoints, listWork } from './true-grades.ts';
 
 /** How often the teacher follows a command's advice before giving up on it. */
 const maxRounds = 6;
+/** An extension that outlasts the term. */
+const sickDays = 60;
 
 /** A teacher who knows the truth, but only acts on it when a command says what to do. */
 export class Teacher {
   /** Whether a student's name or number has been corrected, which matters to every week. */
   hasCorrectedRoster = false;
   readonly #downloadedUploads = new Map<Week, number>();
+  /** The attempts that the teacher chose, because they were the newest work at the time. */
+  readonly #choices = new Set<{ week: Week; student: Student; upload: Upload }>();
   readonly #excusedIn = new Set<Week>();
 
   constructor(
@@ -26,7 +32,7 @@ export class Teacher {
 
   /** Downloads unless the class already has every upload. No tool can know about the others. */
   async catchUp(week: Week): Promise<void> {
-    if (this.#downloadedUploads.get(week) !== countUploads(week)) await this.download(week);
+    if (this.#isBehind(week)) await this.download(week);
   }
 
   /** Grades a week with a roster that was just edited for it, and with every upload. */
@@ -39,13 +45,17 @@ export class Teacher {
 
   /** Runs `class grade`, and follows its advice until it exits with 0. */
   async grade(week: Week, ...firstArgs: string[]): Promise<void> {
+    await this.#dropOutdatedChoices();
     let args = firstArgs;
     for (let round = 0; round < maxRounds; round++) {
       let result = await this.computer.run(['grade', ...args], { out: week.out });
       if (result.err.includes('roster=saved')) result = await this.#chooseRoster(week, args);
       const { code, out, err } = result;
+      if (code > 1) throw new Error(`class grade exited with ${code}: ${err}`);
+      // A student's grade can't reflect an entry that the command says it couldn't match.
+      if (!this.#isBehind(week) && !out.includes('Not in the roster'))
+        this.computer.expectNoWrongGrades(week);
       if (code === 0) return;
-      if (code !== 1) throw new Error(`class grade exited with ${code}: ${err}`);
       args = await this.#followAdvice(week, (out + err).replace(/\s+/g, ' '));
     }
     throw new Error("The advice of class grade doesn't lead to exit code 0.");
@@ -57,6 +67,50 @@ export class Teacher {
     const scope = { out: week.out, students: isShared ? week.getTeam(student) : [student] };
     const { code, err } = await this.computer.run([command, student.first, ...args], scope);
     if (code !== 0 && code !== 1) throw new Error(`class ${command} exited with ${code}: ${err}`);
+  }
+
+  override(week: Week, student: Student, points: string, ...flags: string[]): Promise<void> {
+    const options = ['--no-late-penalty', '--reason', 'interview', ...flags];
+    return this.adjust(week, 'override', student, exercise, points, ...options);
+  }
+
+  /** Changes one student's extension, even if it came from their team. */
+  async extend(week: Week, student: Student, usualDays: number): Promise<void> {
+    const days = student.hasDoctorsNote ? sickDays : usualDays;
+    week.ownDays.set(student, days);
+    week.teamDays.delete(student);
+    await this.adjust(week, 'extend', student, `${days}d`);
+  }
+
+  async extendTeam(week: Week, student: Student, days: number): Promise<void> {
+    for (const member of week.getTeam(student)) {
+      if (member.hasDoctorsNote) await this.extend(week, member, sickDays);
+      week.teamDays.set(member, days);
+    }
+    await this.adjust(week, 'extend', student, `${days}d`, '--team');
+  }
+
+  /** Brings a week up to date if the export says so, and checks its points and extensions. */
+  async checkExport(week: Week): Promise<void> {
+    await this.catchUp(week);
+    const run = () =>
+      this.computer.run(['export', '--format', 'json'], { out: week.out, students: [] });
+    let result = await run();
+    if (result.code === 1) {
+      await this.grade(week);
+      result = await run();
+    }
+    expect(result.code).toBe(0);
+    const rows: { name: string }[] = JSON.parse(result.out).learners;
+    for (const student of week.students) {
+      expect(
+        rows.find(({ name }) => name.includes(student.first)),
+        student.first,
+      ).toMatchObject({
+        total: getTruePoints(week, student),
+        extensionDays: getTrueExtensionDays(week, student),
+      });
+    }
   }
 
   /** Runs `class term`, follows its advice until it exits with 0, and returns its rows. */
@@ -100,23 +154,25 @@ export class Teacher {
 
   /** Does what the output says, and returns the arguments for the next run. */
   async #followAdvice(week: Week, text: string): Promise<string[]> {
-    const links = this.confirmSamePeople(text);
+    const links = [...this.confirmSamePeople(text), ...this.#assignEntries(text)];
     if (links.length > 0) return links;
+    if (text.includes('--groups teams')) return ['--groups', 'teams'];
     const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
-    if (text.includes('Notes=ignore')) await this.adjust(week, 'extend', patient, '60d');
+    if (text.includes('Notes=ignore')) await this.extend(week, patient, sickDays);
     if (text.includes('Download the submissions again')) return [this.#fetch(week)];
     // Looking up a time on the platform shows the teacher that there are newer uploads.
-    const isBehind = this.#downloadedUploads.get(week) !== countUploads(week);
+    const isBehind = this.#isBehind(week);
+    if (!isBehind) await this.#chooseAttempt(week, text);
     const answers: string[] = [];
     for (const question of text.split('When did ').slice(1)) {
       const student = this.students.find(({ first }) => question.split('?')[0]!.includes(first))!;
-      const { submittedMs } = week.findUpload(week.getUploader(student))!;
+      const upload = week.listUploads(student).findLast(({ isEmailed }) => !isEmailed)!;
+      const { submittedMs } = upload;
       const confirmation = /--answer '([^']*=roster)'/.exec(question)?.[1];
       if (confirmation && week.rosterTimes.get(student) === submittedMs)
         answers.push('--answer', confirmation);
       else if (!question.includes('Set the time with')) continue;
-      else if (!week.school.sharesRoster)
-        week.enteredTimes.set(week.getUploader(student), submittedMs);
+      else if (!week.school.sharesRoster) week.enteredTimes.set(upload.student, submittedMs);
       else if (!isBehind) {
         const number = /class attempt \S+ (\d+)/.exec(question)?.slice(1) ?? [];
         await this.adjust(
@@ -142,6 +198,43 @@ export class Teacher {
           this.students.some(({ first }) => subject!.includes(first) && value!.includes(first)),
       )
       .flatMap(([, subject, value]) => ['--answer', `${subject}=${value}`]);
+  }
+
+  /** Chooses a team's newest work, if the command can't tell which that is. */
+  async #chooseAttempt(week: Week, text: string): Promise<void> {
+    const [, name, list = ''] =
+      /Which attempt of ([^?]*)\? They differ (.*?) Choose/.exec(text) ?? [];
+    const student = this.students.find(({ first }) => name?.includes(first));
+    if (!student) return;
+    const upload = listWork(week, student).at(-1)!;
+    const clue = upload.isEmailed ? upload.serial : upload.student.first;
+    const [, number = ''] = [...list.matchAll(new RegExp(`(\\d+) is "[^"]*${clue}`, 'gi'))].at(-1)!;
+    await this.adjust(week, 'attempt', student, number);
+    this.#choices.add({ week, student, upload });
+  }
+
+  async #dropOutdatedChoices(): Promise<void> {
+    for (const choice of this.#choices) {
+      const { week, student, upload } = choice;
+      if (listWork(week, student).at(-1) === upload) continue;
+      this.#choices.delete(choice);
+      await this.computer.run(['attempt', student.first, 'none'], {
+        out: week.out,
+        students: week.students,
+      });
+    }
+  }
+
+  /** Says whose the unmatched entries are, which still have the name from before a rename. */
+  #assignEntries(text: string): string[] {
+    return [...text.matchAll(/--answer '([^'=]*)=ignore'/g)].flatMap(([, entry = '']) => {
+      const owner = this.students.find(({ first }) => new RegExp(first, 'i').test(entry));
+      return owner ? ['--answer', `${entry}=${owner.first}`] : [];
+    });
+  }
+
+  #isBehind(week: Week): boolean {
+    return this.#downloadedUploads.get(week) !== countUploads(week);
   }
 
   #fetch(week: Week): string {

@@ -1,0 +1,60 @@
+// The rules of the teacher's manual, applied to what really happened. This file uses none of the
+// classroom's code. It never reads a name, so a rename can't change a true grade.
+import { sum } from '../../../../platform/index.ts';
+import { dayMs, type Student, type Upload, type Week } from './school.ts';
+
+/** Returns a student's term grade, from 0 to 100. */
+export function getTrueTermGrade(weeks: readonly Week[], student: Student): number {
+  const attended = weeks.filter(({ students }) => students.includes(student));
+  return sum(attended.map((week) => getTruePercent(week, student))) / attended.length;
+}
+
+/** Returns a student's points, out of what the exercise is worth today. */
+export function getTruePoints(week: Week, student: Student): number {
+  return (getTruePercent(week, student) * week.worth) / 100;
+}
+
+/** Returns a student's grade for a week, from 0 to 100. */
+export function getTruePercent(week: Week, student: Student): number {
+  const mark = week.marks.get(student);
+  if (mark) return mark.percent;
+  const work = listWork(week, student);
+  const candidates = week.school.attempts === 'last' ? work.slice(-1) : listVersions(week, work);
+  const scores = candidates
+    .filter(({ code }) => code?.isCorrect)
+    .map((upload) => 100 - getPercentOff(week, student, findOriginal(work, upload)));
+  return Math.max(0, ...scores);
+}
+
+/** A command's extension replaces the roster's, but a team's doesn't shorten a member's own. */
+export function getTrueExtensionDays(week: Week, student: Student): number {
+  const given = [week.ownDays.get(student), week.teamDays.get(student)].flatMap(
+    (days) => days ?? [],
+  );
+  return given.length > 0 ? Math.max(...given) : student.extraDays;
+}
+
+/** Lists the uploads of a student's present team, oldest first. A stub isn't work. */
+export function listWork(week: Week, student: Student): Upload[] {
+  return week.listUploads(student).filter(({ code }) => code);
+}
+
+/** Of a repository's on-time commits, only the last is an attempt. */
+function listVersions({ dueMs }: Week, work: readonly Upload[]): Upload[] {
+  const onTime = work.filter(({ isEmailed, submittedMs }) => !isEmailed && submittedMs <= dueMs);
+  const isReplaced = (upload: Upload) =>
+    onTime.includes(upload) &&
+    onTime.findLast(({ student }) => student === upload.student) !== upload;
+  return work.filter((upload) => !isReplaced(upload));
+}
+
+/** Uploading the same code again isn't new work, so the code keeps its earlier time. */
+function findOriginal(work: readonly Upload[], upload: Upload): Upload {
+  return work.find(({ code }) => code === upload.code)!;
+}
+
+function getPercentOff(week: Week, student: Student, { submittedMs }: Upload): number {
+  if (student.hasDoctorsNote) return 0;
+  const daysLate = (submittedMs - week.dueMs) / dayMs - getTrueExtensionDays(week, student);
+  return 10 * Math.max(0, Math.ceil(daysLate));
+}
