@@ -30,7 +30,7 @@ const eventNames = Object.keys(events) as EventName[];
 type Term = Omit<Turn, 'week' | 'student'>;
 
 /** The seeds from 1 to this one always run, and must find an occasion for the whole script. */
-const sampleSize = 2;
+const sampleSize = 3;
 /** Every term's events. The order gives the later ones something to get wrong. */
 const script: (EventName | 'any')[] = [
   'a teammate uploads the same code late',
