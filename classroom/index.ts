@@ -1,7 +1,6 @@
 // The classroom's public API.
 
 export type { EarlyRequest } from './adjustments/early-requests.ts';
-export type { Recipients } from './adjustments/teams.ts';
 export type { Assignment } from './assignment/assignment.ts';
 export { ClassInputError, NoClassError } from './assignment/class-input-error.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
@@ -32,6 +31,7 @@ export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';
 export { isXlsx } from './tables/encoding.ts';
+export type { Recipients } from './teams/recipients.ts';
 export { termFormats } from './term/formats.ts';
 export { parsePoints } from './term/parse-mark.ts';
 export type { TermRequest } from './term/summarize-term.ts';

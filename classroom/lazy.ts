@@ -24,12 +24,7 @@ export const findLearnerCell = lazy(
 
 /** Finds the student or the team that a teacher names. Throws ClassInputError. */
 export const findRecipients = lazy(
-  async () => (await import('./adjustments/teams.ts')).findRecipients,
-);
-
-/** Lists the members who get a team's extension. Throws ClassInputError. */
-export const listExtendedMembers = lazy(
-  async () => (await import('./adjustments/teams.ts')).listExtendedMembers,
+  async () => (await import('./teams/recipients.ts')).findRecipients,
 );
 
 /** Lists the marking that needs another look after a run or a merge. */

@@ -18,7 +18,6 @@ import { getExtendedDueMs } from './assignment/late-policy.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { getShareByTests } from './gradebook/cell.ts';
 import type { GradedJob } from './gradebook/describe-job-change.ts';
-import { getActiveExtensions } from './gradebook/extensions.ts';
 import { computeGradebook, type Gradebook, type GradebookRow } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
@@ -31,6 +30,7 @@ import type { Override } from './store/adjustments.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { fileExists, tolerate } from './store/file-errors.ts';
 import type { StoredWork } from './store/parse-rows.ts';
+import { Teams } from './teams/teams.ts';
 import { readCorrectedUploads } from './times/corrections.ts';
 
 /**
@@ -62,17 +62,19 @@ export class OpenedClass {
     const overrides = await data.adjustments.list('overrides');
     const records = await this.loadRecordsForScoring(works, overrides);
     const { count } = this.rules();
+    const learners = await data.learners();
+    const uploads = await readCorrectedUploads(data);
     const grades = computeGradebook(this.rules(), {
       works,
       overrides,
-      uploads: await readCorrectedUploads(data),
+      learners,
+      uploads,
       unsureTimes: await data.facts.get('unsure times'),
       questions: (await data.facts.get('questions')) ?? [],
       evidence: new Map(await data.facts.get('evidence')),
-      learners: await data.learners(),
       jobs: await data.jobs(),
       decisions: await data.adjustments.list('decisions'),
-      extensions: getActiveExtensions(await data.adjustments.list('extensions')),
+      extensions: await data.adjustments.list('extensions'),
       getShare: (id, job, groupOverrides) => {
         const record = (job?.done && records.get(job.id)) || null;
         const usesJobPoints = groupOverrides.length === 0 && (count === 'tests' || !record);
@@ -81,7 +83,7 @@ export class OpenedClass {
           : scoreFraction(count, this.exercise(id), record, groupOverrides);
       },
     });
-    return addMarking(grades, data.adjustments);
+    return addMarking(grades, data.adjustments, Teams.fromStored(learners, uploads));
   }
 
   /** Checks whether the input files have changed since the class was graded. */

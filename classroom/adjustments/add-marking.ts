@@ -1,6 +1,7 @@
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import type { AdjustmentLog } from '../store/adjustment-log.ts';
+import type { Teams } from '../teams/teams.ts';
 
 /**
  * Returns an id for the submission that counts. It survives regrading, but changes with a new
@@ -15,12 +16,20 @@ export function needsMarking({ excused }: GradebookRow, { status }: GradebookCel
   return !excused && status !== 'not-submitted';
 }
 
-/** Adds the overall comments and the "marked" flags to a gradebook. Neither affects any grade. */
+/**
+ * Adds the overall comments and the "marked" flags to a gradebook. Neither affects any grade. A
+ * student doesn't see the comment for a team that they've left.
+ */
 export async function addMarking(
   grades: Gradebook,
   adjustments: AdjustmentLog,
+  teams: Teams,
 ): Promise<Gradebook> {
-  const comments = await adjustments.getOverallComments();
+  const comments = new Map(
+    (await adjustments.listOverallComments())
+      .filter((comment) => !teams.hasLeft(comment))
+      .map(({ learner, text }) => [learner, text]),
+  );
   const marks = new Map(
     (await adjustments.list('marks')).map((entry) => [
       `${entry.learner}\n${entry.exercise}\n${entry.upload}`,

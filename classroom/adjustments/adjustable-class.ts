@@ -6,6 +6,7 @@ import { OpenedClass } from '../opened-class.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
 import type { AdjustmentTable } from '../store/adjustments.ts';
+import { findRecipients, type Recipients, saveExtension } from '../teams/recipients.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
 import { CommentedFiles } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
@@ -13,7 +14,6 @@ import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 import { type HistoryEntry, readHistory } from './history.ts';
 import { createOverride, type SetPointsOptions } from './set-points.ts';
-import { createTeamExtensions, findRecipients } from './teams.ts';
 
 /** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */
 type Request<Fields> = Readonly<
@@ -25,7 +25,7 @@ type Request<Fields> = Readonly<
 >;
 
 /** With `recipients`, the same change is stored for each of them. They should include the learner. */
-type TeamRequest<Fields> = Request<Fields & { recipients?: readonly GradebookRow[] }>;
+type TeamRequest<Fields> = Request<Fields & { recipients?: Recipients }>;
 
 /**
  * A class with the teacher's manual adjustments, which survive a regrade. Each method throws
@@ -53,16 +53,15 @@ export class AdjustableClass extends OpenedClass {
 
   /**
    * Grants an extension. `text` is a duration such as `48h` or `2d`, a date or a timestamp. Null
-   * restores the roster's value.
+   * restores the roster's value. Returns the recipients who get it.
    */
-  async extend(request: TeamRequest<{ text: string | null; reason: string }>): Promise<void> {
-    const { text, reason, recipients = [], since } = request;
-    const learner = await this.#findId(request.learner);
+  async extend(
+    request: TeamRequest<{ text: string | null; reason: string }>,
+  ): Promise<GradebookRow[]> {
+    const { text, reason, since } = request;
+    const recipients = request.recipients ?? (await findRecipients(this, request.learner));
     const extension = text === null ? null : parseExtension(text, this.rules());
-    const fields = { learner, extension, text, reason };
-    const rows =
-      recipients.length > 1 ? await createTeamExtensions(this, recipients, fields) : fields;
-    await this.store.data.adjustments.append('extensions', rows, since);
+    return saveExtension(this, recipients, { extension, text, reason }, since);
   }
 
   /**
@@ -152,10 +151,10 @@ export class AdjustableClass extends OpenedClass {
   /** Returns who adjusted grades manually and when, for one learner, a team or everyone. */
   async history(name?: string): Promise<HistoryEntry[]> {
     if (!name) return readHistory(this);
-    const { recipients } = await findRecipients(this, name);
+    const { rows } = await findRecipients(this, name);
     return readHistory(
       this,
-      recipients.map(({ learner }) => learner.id),
+      rows.map(({ learner }) => learner.id),
     );
   }
 
@@ -164,7 +163,11 @@ export class AdjustableClass extends OpenedClass {
     fields: NewAdjustment<Table>,
     { recipients, since }: TeamRequest<object>,
   ): Promise<void> {
-    const copies = recipients?.map(({ learner }) => ({ ...fields, learner: learner.id }));
+    const copies = recipients?.rows.map(({ learner }) => ({
+      ...fields,
+      learner: learner.id,
+      team: recipients.team,
+    }));
     return this.store.data.adjustments.append(table, copies ?? fields, since);
   }
 

@@ -1,8 +1,10 @@
 import { groupBy } from '../../platform/index.ts';
-import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
+import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
+import { readTeams } from '../teams/read-teams.ts';
+import type { Teams } from '../teams/teams.ts';
 import { CommentedFiles } from './commented-files.ts';
 
 /** Lists the marking that needs another look after a run or a merge. Call it before `takeChanges`. */
@@ -10,7 +12,30 @@ export async function listChangeNotes(course: OpenedClass): Promise<string[]> {
   const before = await course.store.data.facts.get('grades before');
   if (!before) return [];
   const { rows } = await course.gradebook();
-  return [...(await describeLostComments(course, before, rows)), ...describeUnequalTeams(rows)];
+  const teams = await readTeams(course.store.data);
+  return [
+    ...(await describeLostComments(course, before, rows)),
+    ...(await describeFormerComments(course, before, teams)),
+    ...describeUnequalTeams(rows, teams),
+  ];
+}
+
+async function describeFormerComments(
+  course: OpenedClass,
+  before: Gradebook,
+  teams: Teams,
+): Promise<string[]> {
+  const log = await course.store.data.adjustments.listAll(['comments', 'overall_comments']);
+  const ids = new Set(
+    log.filter((one) => one.text && teams.hasLeft(one)).map((one) => one.learner),
+  );
+  const names = before.rows
+    .filter(({ learner }) => ids.has(learner.id) && learner.group !== teams.get(learner.id)?.name)
+    .map(({ learner }) => formatLearnerName(learner));
+  if (names.length === 0) return [];
+  return [
+    `The comments for their former team are now hidden from ${formatNameList(names)}. \`class history\` still has them.`,
+  ];
 }
 
 async function describeLostComments(
@@ -32,22 +57,24 @@ async function describeLostComments(
   ];
 }
 
-/** Marks stay with a student, so someone who joins a team doesn't get the team's. */
-function describeUnequalTeams(rows: readonly GradebookRow[]): string[] {
+/** Someone who joins a team doesn't get what the team was given before. */
+function describeUnequalTeams(rows: readonly GradebookRow[], teams: Teams): string[] {
   const getMarks = ({ extended, learner, cells }: GradebookRow): string =>
     JSON.stringify([
       extended && learner.extension,
       cells.map(({ override, earned, groups }) => [override?.points, groups.length > 0 && earned]),
     ]);
-  const members = rows.filter(({ learner, excused }) => learner.group !== '' && !excused);
-  const teams = [...groupBy(members, ({ learner }) => learner.group)]
-    .filter(([, team]) => new Set(team.map(getMarks)).size > 1)
-    .map(
-      ([name, team]) =>
-        `${name} (${team.map((row) => `${row.learner.name} has ${row.total}`).join(', ')})`,
-    );
-  if (teams.length === 0) return [];
+  const graded = rows.filter(hasGrade);
+  const unequal = [
+    ...groupBy(graded, ({ learner }) => teams.get(learner.id)?.members[0] ?? learner).values(),
+  ]
+    .filter((members) => new Set(members.map(getMarks)).size > 1)
+    .map((members) => {
+      const totals = members.map(({ learner, total }) => `${learner.name} has ${total}`);
+      return `${teams.get(members[0]!.learner.id)!.name || 'a team'} (${totals.join(', ')})`;
+    });
+  if (unequal.length === 0) return [];
   return [
-    `Members of these teams have different manual points or extensions: ${formatNameList(teams)}. A student who changes teams keeps theirs, and their comments. To even them out, repeat the change with --team.`,
+    `Members of these teams have different manual points or extensions: ${formatNameList(unequal)}. To even them out, repeat the change with --team.`,
   ];
 }

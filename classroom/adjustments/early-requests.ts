@@ -24,7 +24,7 @@ import { listChildren } from '../setup/other-weeks.ts';
 import { getAuthorName } from '../store/author.ts';
 import { fileExists } from '../store/file-errors.ts';
 import { hasClass } from '../store/open-store.ts';
-import { findRecipients, listExtendedMembers } from './teams.ts';
+import { findRecipients, saveExtension } from '../teams/recipients.ts';
 
 const format = 'course/early-requests/v1';
 
@@ -130,18 +130,14 @@ function resolveRequest(
   const extension = parseExtension(text, rules);
   return {
     async apply(course) {
-      const found = await findRecipients(course, learner.id);
-      const members = listExtendedMembers(
-        isTeam ? found.team : found.recipients,
-        text,
-        course.rules(),
+      const recipients = await findRecipients(course, learner.id, isTeam);
+      const members = await saveExtension(course, recipients, { ...fields, extension, text });
+      const others = [...recipients.rows, ...recipients.others].filter(
+        (row) => !members.includes(row),
       );
-      const rows = members.map((row) => ({ ...fields, learner: row.learner.id, extension, text }));
-      await course.store.data.adjustments.append('extensions', rows);
-      const others = found.team.filter((row) => !members.includes(row));
       const exception =
         others.length > 0 ? `, but not for ${formatLearners(others)} in the same team` : '';
-      return describe(request, formatLearners(members)) + exception;
+      return describe(request, formatLearners(members) || 'the team') + exception;
     },
   };
 }

@@ -1,7 +1,7 @@
 import { resolveGroup } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { type GradebookCell, listAllGroups } from '../gradebook/cell.ts';
-import { getWorth, rescale } from '../gradebook/overrides.ts';
+import { formatTarget, getWorth, rescale } from '../gradebook/overrides.ts';
 import { applyPercent, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Attribution, Override } from '../store/adjustments.ts';
@@ -50,7 +50,7 @@ export async function createOverride(
       'To award a bonus, set a number of points for the whole exercise.',
     );
   const points = convertPoints(options, cell, group, maxPoints);
-  const target = group === null ? exercise : `"${group}" of ${exercise}`;
+  const target = formatTarget({ exercise, group });
   const [unit, maxLabel] = options.unit === 'percent' ? ['%', '100%'] : ['points', maxPoints];
   if (points !== null && points > maxPoints && !options.bonus)
     throw new ClassInputError(

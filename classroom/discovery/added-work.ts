@@ -1,5 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { AddedWork } from '../store/adjustments.ts';
+import { Teams } from '../teams/teams.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { isTrusted, type UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
@@ -17,9 +18,13 @@ export function insertAddedWork(
     const owner = learners.find(({ person }) => person.id === learner);
     return owner ? { owner, work: work!, attempt: toAttempt(learner, work!, options) } : [];
   });
+  const teams = new Teams(learners);
   return learners.map((learner) => {
     let { attempts } = learner;
-    for (const { work, attempt } of added.filter(({ owner }) => sharesWork(owner, learner))) {
+    const shared = added.filter(({ owner }) =>
+      teams.areTeammates(owner.person.id, learner.person.id),
+    );
+    for (const { work, attempt } of shared) {
       attempts = attempts.flatMap((one) => withoutAddedFiles(one, work));
       const order = listUploadTimes({ ...learner, attempts }, assignment).map((time, index) =>
         isBefore(attempts[index]!, time, work, assignment.dueMs),
@@ -41,13 +46,6 @@ function withoutAddedFiles(attempt: LoadedAttempt, work: AddedWork): LoadedAttem
     [...matches.files].filter(([, path]) => !added.has(contents.files.get(path)!)),
   );
   return files.size > 0 ? [{ ...attempt, matches: { ...matches, files } }] : [];
-}
-
-function sharesWork(a: LearnerSubmissions, b: LearnerSubmissions): boolean {
-  if (a === b || (a.person.group !== '' && a.person.group === b.person.group)) return true;
-  return a.attempts.some(
-    ({ path, origin }) => !origin && b.attempts.some((one) => one.path === path),
-  );
 }
 
 function toAttempt(

@@ -1,8 +1,9 @@
 import { quoteShellArg } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatTeam } from '../matching/team-names.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
+import { formatTeam } from '../teams/team-names.ts';
+import { Teams } from '../teams/teams.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { getContentKey, hasOnlyStubs, listStartedExercises } from './find-exercise-files.ts';
 import { formatAttempt, formatLearner } from './format-learner.ts';
@@ -54,11 +55,10 @@ function askAboutUpload(
   if (affected.length === 0) return [];
   const { id, group } = owner.person;
   const team = namedTeams.has(group) ? formatTeam(group) : undefined;
-  const members = group ? learners.filter(({ person }) => person.group === group) : [owner];
   return [
     {
       about: 'owner',
-      learners: members.map(({ person }) => person.id),
+      learners: new Teams(learners).get(id)?.members ?? [id],
       exercises: affected,
       basis: formatAttempt(unmatched).split('/'),
       text: `Is "${formatAttempt(unmatched)}" another upload from ${team ?? formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`,

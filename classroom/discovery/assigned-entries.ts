@@ -5,8 +5,8 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Submission } from '../intake/submission.ts';
 import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
-import { formatTeam } from '../matching/team-names.ts';
 import { formatIdentity } from '../people/identity.ts';
+import { formatTeam } from '../teams/team-names.ts';
 import { meanings } from '../unparsed/meanings.ts';
 
 /** A student, or the name of a team. */

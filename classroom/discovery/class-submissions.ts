@@ -121,5 +121,9 @@ export interface ClassSubmissions {
   readonly assumesSections: boolean;
   readonly answers: Answers;
   /** The last run's questions, under this run's student ids. */
-  readonly asked?: readonly { subject?: string; learners: readonly string[]; basis?: readonly string[] | null }[];
+  readonly asked?: readonly {
+    subject?: string;
+    learners: readonly string[];
+    basis?: readonly string[] | null;
+  }[];
 }

@@ -15,6 +15,7 @@ import { readSideFiles } from '../intake/readers/read-side-files.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
+import { isMarkedLate } from '../times/time-evidence.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
@@ -114,7 +115,7 @@ export async function discoverSubmissions(
     { answers, groups: options.roster?.some(({ group }) => group) ? undefined : groups },
   ).map((learner): LearnerSubmissions => {
     const uploads = listAttempts(learner).map((attempt) => uploadsByAttempt.get(attempt)!);
-    const sorted = sortAttempts(uploads).map((attempt) => applyLateMark(attempt, learner));
+    const sorted = sortAttempts(uploads, learner).map((attempt) => applyLateMark(attempt, learner));
     // An untouched starter, such as a teammate's, must not replace the work in another entry.
     const attempts = learner.submissions.length > 1 ? dropRedundantStubs(sorted) : sorted;
     return { ...learner, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
@@ -222,10 +223,34 @@ function isEmpty({ contents }: LoadedAttempt): boolean {
 }
 
 /**
+ * Members' entries come in the order of their names, which must not decide a grade. Where no time
+ * says which is older, the other clues do, and as a last resort the content.
+ */
+function sortTeamAttempts(
+  attempts: readonly AttemptUploads[],
+  learner: MatchedLearner,
+): AttemptUploads[] {
+  const isLate = (attempt: LoadedAttempt): number =>
+    Number(isMarkedLate(applyLateMark(attempt, learner).evidence) === true);
+  return attempts.toSorted(
+    ({ combined: a }, { combined: b }) =>
+      (a.serial ?? 0) - (b.serial ?? 0) ||
+      isLate(a) - isLate(b) ||
+      (a.evidence.packedMs ?? 0) - (b.evidence.packedMs ?? 0) ||
+      a.contents.tree.localeCompare(b.contents.tree, 'en'),
+  );
+}
+
+/**
  * Lists the attempts, oldest first. Those without work, such as a teammate's note, are dropped if
  * another one has work.
  */
-function sortAttempts(attempts: readonly AttemptUploads[]): LoadedAttempt[] {
+function sortAttempts(
+  unsorted: readonly AttemptUploads[],
+  learner: MatchedLearner,
+): LoadedAttempt[] {
+  const isTeamwork = learner.person.group !== '' && learner.submissions.length > 1;
+  const attempts = isTeamwork ? sortTeamAttempts(unsorted, learner) : unsorted;
   const withWork = attempts.filter(hasWork);
   const rest = attempts.filter(({ combined }) => !isEmpty(combined)).slice(-1);
   // A copy in "Late" has the same times as the original, which must stay on time.

@@ -4,7 +4,14 @@ import { expect, it } from 'vitest';
 import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { catalog, clone, commit, file, root, setUpRepository } from '../testing/student-repository.ts';
+import {
+  catalog,
+  clone,
+  commit,
+  file,
+  root,
+  setUpRepository,
+} from '../testing/student-repository.ts';
 import { type Files, writeFiles } from '../testing/write-archives.ts';
 
 setUpRepository();

@@ -1,4 +1,4 @@
-import type { ExerciseMetadata } from '../../exercises/index.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
@@ -10,7 +10,7 @@ import type { LoadedAttempt } from './class-submissions.ts';
 export function describeOtherAssignment(
   attempts: readonly LoadedAttempt[],
   title: string,
-  exercises: readonly Pick<ExerciseMetadata, 'id' | 'file'>[],
+  exercises: readonly Pick<Exercise, 'id' | 'file'>[],
 ): string[] {
   const missing = exercises.filter(({ id }) => !attempts.some((one) => one.matches.files.has(id)));
   const notes = attempts.flatMap(({ contents: { titlesByFolder, scoresByFolder } }) =>

@@ -1,7 +1,8 @@
 // Every member's history has the whole team's uploads. When teams change, the uploads that are no
 // longer in the download have to follow whoever handed them in, as the current ones do.
 import { groupBy } from '../../platform/index.ts';
-import { joinTeamName } from '../matching/team-names.ts';
+import { joinTeamName } from '../teams/team-names.ts';
+import { areRosterTeammates } from '../teams/teams.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
@@ -12,8 +13,7 @@ export function listTeamUploads(
   learners: readonly LearnerSubmissions[],
 ): readonly UploadRecord[] {
   if (!learners.some(hasMoved)) return learner.history?.uploads ?? [];
-  const { group } = learner.person;
-  const team = [learner, ...learners.filter(({ person }) => group && person.group === group)];
+  const team = learners.filter(({ person }) => areRosterTeammates(person, learner.person));
   const uploads = team
     .flatMap(({ history }) => history?.uploads ?? [])
     .filter((upload) => listAuthors(upload, learners).some((one) => team.includes(one)));

@@ -38,12 +38,21 @@ export function dateWorks(
     return { ...work, upload, time, submittedMs: time.ms };
   });
   return dated.reduce<DatedWork[]>(insertByTime, []).map((work) => {
-    const unchangedSince = work.upload?.unchangedSince?.[work.exercise];
-    const first = dated.find((one) => getAttemptNumber(one) === unchangedSince);
-    if (!first || isEarlier(work, first)) return work;
+    const first = findEarliestCopy(work, dated);
+    if (first === work) return work;
     const { time, submittedMs, late } = first;
-    return { ...work, time, submittedMs, late, unchangedSince };
+    return { ...work, time, submittedMs, late, unchangedSince: getAttemptNumber(first) };
   });
+}
+
+/** Teammates' times may only be known after their uploads were numbered, so compare them all. */
+function findEarliestCopy(work: DatedWork, works: readonly DatedWork[]): DatedWork {
+  const getOriginal = (one: DatedWork): number =>
+    one.upload?.unchangedSince?.[one.exercise] ?? getAttemptNumber(one);
+  return works
+    .slice(0, works.indexOf(work) + 1)
+    .filter((one) => getOriginal(one) === getOriginal(work))
+    .reduce((earliest, one) => (isEarlier(one, earliest) ? one : earliest));
 }
 
 /** A corrected time can change which attempt is the last. The attempts keep their numbers. */

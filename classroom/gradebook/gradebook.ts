@@ -1,7 +1,9 @@
 import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import type { Decision, Override } from '../store/adjustments.ts';
+import type { Decision, ManualExtension, Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import { askAboutTeamExtension, askAboutTeamPoints } from '../teams/former-teams.ts';
+import { Teams } from '../teams/teams.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { getAttemptLateness, getDeadline } from '../times/upload-time.ts';
@@ -14,9 +16,9 @@ import {
 } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
 import type { Evidence } from './evidence.ts';
-import { type ManualExtensions, withExtension } from './extensions.ts';
+import { getActiveExtensions, withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
-import { askAboutScales, rescale } from './overrides.ts';
+import { askAboutScale, listActiveOverrides, rescale } from './overrides.ts';
 import { sumPoints } from './points.ts';
 import {
   filterUnanswered,
@@ -77,10 +79,10 @@ export interface GradebookInput {
   /** Each student's attempts at an exercise must be ordered oldest first. */
   readonly works: readonly StoredWork[];
   readonly jobs: readonly JobSummary[];
-  /** Overrides and decisions must be ordered oldest first. */
+  /** Overrides, decisions and extensions must be ordered oldest first. */
   readonly overrides: readonly Override[];
   readonly decisions?: readonly Decision[];
-  readonly extensions?: ManualExtensions;
+  readonly extensions?: readonly ManualExtension[];
   readonly questions?: readonly StoredQuestion[];
   /** By student id. */
   readonly uploads?: ReadonlyMap<string, readonly CorrectedUpload[]>;
@@ -101,23 +103,26 @@ export interface GradebookInput {
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
   const works = groupBy(input.works, cellKey);
+  const teams = Teams.fromStored(input.learners, input.uploads);
   const overrides = groupBy(
-    input.overrides.map((one) => rescale(one, rules)),
+    input.overrides.map((one) =>
+      teams.hasLeft(one) ? { ...one, points: null } : rescale(one, rules),
+    ),
     cellKey,
   );
+  const extensions = getActiveExtensions(input.extensions ?? []);
   // The last decision on each topic wins.
   const decisions = new Map(
     (input.decisions ?? []).map((decision) => [`${decision.learner}\n${decision.about}`, decision]),
   );
   const hasUnmatched = hasUnmatchedWork(input.learners);
-  const learners = input.learners.map((stored) => withExtension(stored, input.extensions));
+  const learners = input.learners.map((stored) => withExtension(stored, extensions));
   const uploads = new Map(
     learners.map((learner) => [learner.id, timeUploads(learner, rules, input)]),
   );
-  const ownOverrides = groupBy(input.overrides, ({ learner }) => learner);
   const unanswered = [
     ...filterUnanswered(input.questions ?? [], input.decisions ?? [], uploads),
-    ...learners.flatMap((one) => askAboutScales(one, ownOverrides.get(one.id) ?? [], rules)),
+    ...askAboutAdjustments(input, teams, rules),
   ];
   const rows = learners.map((learner) => {
     const { id } = learner;
@@ -141,7 +146,7 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
     const excuseDecision = decisions.get(`${id}\nexcused`);
     const excused = Boolean(excuseDecision?.value ?? isExcused(learner, rules));
     const choice = decisions.get(`${id}\nattempt`) ?? null;
-    const extension = input.extensions?.get(id);
+    const extension = extensions.get(id);
     const extended = extension?.text;
     const manual = { excuse: excuseDecision?.reason ?? '', choice, ...(extended && { extended }) };
     const listedBy = learner.excused ? evidence?.excused : 'the assignment';
@@ -163,6 +168,30 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
   const unsureTimes = listUncertainTimes({ rows, rules, questions }, uploads, input.unsureTimes);
   return { rules, rows, of, questions, unsureTimes };
+}
+
+/** Asks about the adjustments that have outlived their scale or their team. */
+function askAboutAdjustments(
+  { learners, overrides, extensions = [] }: GradebookInput,
+  teams: Teams,
+  rules: GradingRules,
+): Question[] {
+  const points = groupBy(listActiveOverrides(overrides), ({ learner }) => learner);
+  const activeExtensions = getActiveExtensions(extensions);
+  const questions: Question[] = [];
+  for (const learner of learners) {
+    for (const override of points.get(learner.id) ?? []) {
+      if (teams.hasLeft(override)) questions.push(askAboutTeamPoints(learner, override, rules));
+      else if (rescale(override, rules).points === null)
+        questions.push(askAboutScale(learner, override, rules));
+    }
+    const extension = activeExtensions.get(learner.id);
+    if (extension && rules.late && teams.hasLeft(extension)) {
+      const own = extensions.findLast((one) => one.learner === learner.id && !one.team);
+      questions.push(askAboutTeamExtension(learner, extension, own, rules));
+    }
+  }
+  return questions;
 }
 
 function formatAuthor({ author }: Pick<Decision, 'author'>): string {

@@ -49,7 +49,13 @@ describe('manual points when the worth changes', () => {
     ['points wait at 0', 10, { points: 8 }, [0], "You gave 8 of 10, but it's now worth 0."],
     ['a bonus waits', 0, { points: 3, bonus: true }, [5], "You gave 3 of 0, but it's now worth 5."],
     ['a zero bonus waits', 0, { points: 0 }, [5], "You gave 0 of 0, but it's now worth 5."],
-    ['they wait after a gap', 10, { points: 8 }, [null, 9], "You gave 8 of 10, but it's now worth 9."],
+    [
+      'they wait after a gap',
+      10,
+      { points: 8 },
+      [null, 9],
+      "You gave 8 of 10, but it's now worth 9.",
+    ],
   ])('%s', async (_, worth, options, later, expected) => {
     await setWorth(worth);
     await course.override({ ...request, points: null, ...options });

@@ -1,6 +1,6 @@
 // Manual points belong to the scale that they were set on. If that changes, a percentage follows
 // it. A number of points could mean either the number or the share, so the teacher is asked.
-import { quoteShellArg } from '../../platform/index.ts';
+import { groupBy, quoteShellArg } from '../../platform/index.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
@@ -48,22 +48,56 @@ export function formatShownPoints(override: Override, rules: GradingRules): stri
   return String(group && of !== undefined ? scalePoints(points, of) : points);
 }
 
-/** Asks about each of a student's manual points that can't be rescaled. `overrides` is the log. */
-export function askAboutScales(
+/** Returns the last entry of the log for each exercise or test group, unless that's a removal. */
+export function listActiveOverrides(log: readonly Override[]): Override[] {
+  const latest = groupBy(log, ({ learner, exercise, group }) =>
+    [learner, exercise, group].join('\n'),
+  );
+  return [...latest.values()].map((rows) => rows.at(-1)!).filter(({ points }) => points !== null);
+}
+
+/** Asks about manual points that can't be rescaled. */
+export function askAboutScale(
   learner: StoredLearner,
-  overrides: readonly Override[],
+  override: Override,
   rules: GradingRules,
-): Question[] {
-  const latest = new Map(overrides.map((one) => [`${one.exercise}\n${one.group ?? ''}`, one]));
-  return [...latest.values()]
-    .filter((one) => one.points !== null && rescale(one, rules).points === null)
-    .map((one) => ({
-      about: 'points',
-      learners: [learner.id],
-      exercises: [one.exercise],
-      text: `How many manual points does ${formatLearnerName(learner)} get for ${one.group ? `"${one.group}" of ` : ''}${one.exercise}? You gave ${formatOriginalPoints(one)}, but it's now worth ${getWorth(one, rules)}.`,
-      remedy: formatRemedy(one, getWorth(one, rules)!),
-    }));
+): Question {
+  const { points, worth, team } = override;
+  const worthNow = getWorth(override, rules)!;
+  const keepShare = formatOverrideCommand(override, `${points}/${worth}`, points! > worth!);
+  const keepNumber = formatOverrideCommand(override, `${points}`, points! > worthNow);
+  return {
+    about: 'points',
+    learners: [learner.id],
+    exercises: [override.exercise],
+    text: `How many manual points does ${formatLearnerName(learner)} get for ${formatTarget(override)}? You gave ${formatOriginalPoints(override)}, but it's now worth ${worthNow}.`,
+    remedy: [
+      `Set them again, in \`class mark\` or with a command${team ? ' (add --team for the whole team)' : ''}:`,
+      ...(worth! > 0 ? [`  ${keepShare}  keeps the share`] : []),
+      `  ${keepNumber}  keeps the number`,
+    ].join('\n'),
+  };
+}
+
+/** Names the exercise or the test group that an override is for. */
+export function formatTarget({ exercise, group }: Pick<Override, 'exercise' | 'group'>): string {
+  return group ? `"${group}" of ${exercise}` : exercise;
+}
+
+/** Returns the command that sets other points, or `none`, and keeps the rest of an override. */
+export function formatOverrideCommand(
+  override: Override,
+  value: string,
+  isBonus: boolean = false,
+): string {
+  const { learner, exercise, group, reason } = override;
+  const args = [learner, exercise, value, ...(group ? ['--group', group] : [])];
+  if (value !== 'none') {
+    args.push('--reason', reason.replace(/\s+/g, ' '));
+    if (isBonus) args.push('--bonus');
+    if (isFinal(override)) args.push('--no-late-penalty');
+  }
+  return `npx course class override ${args.map(quoteShellArg).join(' ')} --out FOLDER`;
 }
 
 function hasOtherScale(override: Override, rules: GradingRules): boolean {
@@ -74,26 +108,4 @@ function hasOtherScale(override: Override, rules: GradingRules): boolean {
 function formatOriginalPoints({ points, worth, percent = null }: Override): string {
   if (percent !== null) return `${applyPercent(percent, 100)}%`;
   return worth === unknownWorth ? `${points}` : `${points} of ${worth}`;
-}
-
-function formatRemedy(override: Override, worthNow: number): string {
-  const points = override.points!;
-  const worth = override.worth!;
-  const keepShare = formatCommand(override, `${points}/${worth}`, points > worth);
-  return [
-    'Set them again, in `class mark` or with a command:',
-    ...(worth > 0 ? [`  ${keepShare}  keeps the share`] : []),
-    `  ${formatCommand(override, `${points}`, points > worthNow)}  keeps the number`,
-  ].join('\n');
-}
-
-function formatCommand(override: Override, points: string, isBonus: boolean): string {
-  const { learner, exercise, group, reason } = override;
-  const args = [
-    ...[learner, exercise, points, '--reason', reason.replace(/\s+/g, ' ')],
-    ...(group ? ['--group', group] : []),
-    ...(isBonus ? ['--bonus'] : []),
-    ...(isFinal(override) ? ['--no-late-penalty'] : []),
-  ];
-  return `npx course class override ${args.map(quoteShellArg).join(' ')} --out FOLDER`;
 }

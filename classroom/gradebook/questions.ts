@@ -7,7 +7,16 @@ import type { TimedUpload } from './date-works.ts';
 const strings = listOf(v.string());
 
 const QuestionSchema = v.object({
-  about: v.picklist(['groups', 'owner', 'attempt', 'time', 'unread', 'person', 'points']),
+  about: v.picklist([
+    'groups',
+    'owner',
+    'attempt',
+    'time',
+    'unread',
+    'person',
+    'points',
+    'extension',
+  ]),
   /** The subject to use with `--answer`, if the question is answered that way. */
   subject: v.optional(v.string()),
   /** The ids of the students whose grades depend on it. */
@@ -21,8 +30,8 @@ const QuestionSchema = v.object({
   /** The uploads whose times answer it if the teacher sets them, by student and attempt. */
   settledBy: v.optional(listOf(pairOf(v.number()))),
   /**
-   * The input that it's about: the parts of an unmatched entry's path, the attempts to choose from, or the unparsed
-   * values. Null if an older release didn't list them all.
+   * The input that it's about: the parts of an unmatched entry's path, the attempts to choose from,
+   * or the unparsed values. Null if an older release didn't list them all.
    */
   basis: v.optional(v.nullable(strings)),
   /** Only for people to read. It changes between releases, so no decision may depend on it. */
@@ -129,12 +138,12 @@ export function isQuestionOpen(
   question: Question,
   rows: readonly { learner: { id: string }; excused: boolean; cells: readonly GradebookCell[] }[],
 ): boolean {
-  const { about, learners, attempts = [] } = question;
+  const { about, learners, attempts } = question;
   // Comments and excuses depend on who a student is, even if all their points are set manually.
   if (about === 'person') return true;
   const dependsOn = (cell: GradebookCell, learner: string) =>
-    about === 'time'
-      ? takesPenalty(cell) && attempts.includes(getDatedAttempt(cell))
+    about === 'time' || about === 'extension'
+      ? takesPenalty(cell) && (attempts?.includes(getDatedAttempt(cell)) ?? about === 'extension')
       : cell.held && listHeldExercises(question, learner).includes(cell.exercise);
   return rows.some(
     ({ learner, excused, cells }) =>

@@ -3,11 +3,11 @@ import type { AdjustableClass } from '../adjustments/adjustable-class.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { getCell } from '../gradebook/get-cell.ts';
-import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
+import type { Recipients } from '../teams/recipients.ts';
 import type { MarkRequest } from './mark-request.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
-import { listReachedTeammates } from './team-marks.ts';
+import { listMarkRecipients } from './team-marks.ts';
 
 /** The outcome of a request, and the student's exercise as it is now. */
 export interface SaveResult {
@@ -42,14 +42,17 @@ export async function applyMarkRequest(
     )
       return { saved: false, work: before };
     const found = await findLearnerCell(course, before.learner, request.exercise);
-    const teammates = request.team ? await listReachedTeammates(course, found, request) : [];
-    const recipients = [found.row, ...teammates];
+    const recipients = await listMarkRecipients(course, found, request);
+    const change = { ...request, recipients, since: before.version };
     try {
-      await saveChange(course, { ...request, recipients, since: before.version });
+      const rows =
+        change.do === 'extend'
+          ? await course.extend({ ...change, reason: '' })
+          : await saveChange(course, change).then(() => recipients.rows);
       const work = await getWorkView(course, request.learner, request.exercise);
       return {
         saved: true,
-        work: { ...work, savedFor: recipients.map(({ learner }) => learner.id) },
+        work: { ...work, savedFor: rows.map(({ learner }) => learner.id) },
       };
     } catch (error) {
       if (!(error instanceof ConcurrentChangeError) || attempt === maxTries) throw error;
@@ -109,7 +112,10 @@ function findOverride(view: WorkView, group: string | null): ManualPoints | null
 
 function saveChange(
   course: AdjustableClass,
-  request: MarkRequest & { readonly since: number; readonly recipients: readonly GradebookRow[] },
+  request: Exclude<MarkRequest, { do: 'extend' }> & {
+    readonly since: number;
+    readonly recipients: Recipients;
+  },
 ): Promise<unknown> {
   switch (request.do) {
     case 'comment':
@@ -118,7 +124,7 @@ function saveChange(
       return course.commentOverall(request);
     case 'marked': {
       const { exercise, marked, recipients, since } = request;
-      const marks = recipients.map((row) => {
+      const marks = recipients.rows.map((row) => {
         const upload = getUploadId(row, getCell(row, exercise));
         return { learner: row.learner.id, exercise, upload, marked };
       });
@@ -128,8 +134,6 @@ function saveChange(
       return course.override({ ...request, group: request.group ?? undefined, unit: 'assignment' });
     case 'excuse':
       return course.excuse(request);
-    case 'extend':
-      return course.extend({ ...request, reason: '' });
     case 'attempt':
       return course.chooseAttempt(request);
   }

@@ -2,11 +2,11 @@
 // team would overwrite. It therefore skips teammates who have a different value or file.
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import type { FoundCell } from '../adjustments/find-learner-row.ts';
-import { listExtendedMembers, listTeammates } from '../adjustments/teams.ts';
 import { listAllGroups } from '../gradebook/cell.ts';
 import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { listRecipients, type Recipients } from '../teams/recipients.ts';
 import type { MarkRequest } from './mark-request.ts';
 
 /** A student's team, as the marking page shows it. */
@@ -21,7 +21,7 @@ export async function getTeamView(
   { rows, row, cell, questions }: FoundCell,
   files: CommentedFiles,
 ): Promise<TeamView> {
-  const teammates = await listTeammates(course, rows, row);
+  const { others: teammates } = await listRecipients(course, { rows, row }, false);
   const [own, ...others] = await Promise.all(
     [row, ...teammates].map((member) => readMarks(files, member, cell.exercise)),
   );
@@ -36,27 +36,26 @@ export async function getTeamView(
   };
 }
 
-/** Lists the teammates whom a change for the whole team reaches. */
-export async function listReachedTeammates(
+/** Returns whom a change from the page is for. */
+export async function listMarkRecipients(
   course: OpenedClass,
-  { rows, row, cell }: FoundCell,
+  found: FoundCell,
   request: MarkRequest,
-): Promise<GradebookRow[]> {
-  if (request.do === 'excuse' || request.do === 'attempt') return [];
-  const teammates = await listTeammates(course, rows, row);
-  if (request.do === 'extend')
-    return listExtendedMembers([row, ...teammates], request.text, course.rules()).filter(
-      (member) => member !== row,
-    );
+): Promise<Recipients> {
+  const isPersonal = request.do === 'excuse' || request.do === 'attempt';
+  const recipients = await listRecipients(course, found, request.team === true && !isPersonal);
+  if (recipients.rows.length === 1 || request.do === 'extend') return recipients;
+  const { exercise, job } = found.cell;
   const files = await CommentedFiles.read(course);
-  const [own, ...others] = await Promise.all(
-    [row, ...teammates].map(async (member) =>
-      (await readMarks(files, member, cell.exercise)).get(getKey(request)),
+  const values = await Promise.all(
+    recipients.rows.map(async (row) =>
+      (await readMarks(files, row, exercise)).get(getKey(request)),
     ),
   );
-  return teammates
-    .filter((_, index) => others[index] === undefined || others[index] === own)
-    .filter((one) => request.do === 'overall' || getCell(one, cell.exercise).job === cell.job);
+  const rows = recipients.rows
+    .filter((_, index) => values[index] === undefined || values[index] === values[0])
+    .filter((row) => request.do === 'overall' || getCell(row, exercise).job === job);
+  return { ...recipients, rows, others: recipients.rows.filter((row) => !rows.includes(row)) };
 }
 
 /** Returns the values in a student's fields for an exercise, by the key of a request to set them. */

@@ -1,4 +1,5 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { areRosterTeammates } from '../teams/teams.ts';
 import { type Match, uncertainMatch } from './match-owner.ts';
 import { couldBeSamePerson } from './name-words.ts';
 
@@ -54,7 +55,5 @@ function matchFromStatement(match: Match, reason: string, names: string): Match 
 
 function agrees(owners: readonly RosterLearner[], { match, names }: Statement): boolean {
   if (!match) return owners.some(({ id, name }) => id === name || couldBeSamePerson(names, name));
-  return owners.some((owner) =>
-    match.learners.some((one) => one === owner || (one.group !== '' && one.group === owner.group)),
-  );
+  return owners.some((owner) => match.learners.some((one) => areRosterTeammates(one, owner)));
 }

@@ -1,3 +1,4 @@
+import { teamLabelPattern } from '../teams/team-names.ts';
 import type { Clue } from './clue.ts';
 import { isYearOfDate, looksLikeDate } from './dates.ts';
 import {
@@ -10,7 +11,6 @@ import {
 import { getNameWords, isGenericWord } from './name-words.ts';
 import { innerSeparators, listCommon, NamingPatterns } from './naming-patterns.ts';
 import type { RosterIndex } from './roster-index.ts';
-import { teamLabelPattern } from './team-names.ts';
 
 /**
  * Finds out which students a string such as a file name refers to. The string is split into words,

@@ -4,13 +4,14 @@ import { getOwnerId, getOwnerKey } from '../intake/downloads/label.ts';
 import type { Submission } from '../intake/submission.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
+import { formatTeam } from '../teams/team-names.ts';
+import { areRosterTeammates } from '../teams/teams.ts';
 import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
 import type { Claim } from './list-claims.ts';
 import { RosterIndex } from './roster-index.ts';
 import { findSimilarNames } from './similar-names.ts';
 import { listClaimsWithTeams } from './team-claims.ts';
-import { formatTeam } from './team-names.ts';
 
 /** A student and the submissions that were matched to them. */
 export interface MatchedLearner {
@@ -61,8 +62,7 @@ export function matchLearners(
   const enrolled = index.learners.map((person): MatchedLearner => {
     const learnerClaims = getGroupClaims(person, claimsByLearner);
     const ownClaims = claimsByLearner.get(person)!.filter((one) => !one.assumesTeam);
-    const sharesWork = (one: RosterLearner) =>
-      one.group ? one.group === person.group : one === person;
+    const sharesWork = (one: RosterLearner) => areRosterTeammates(one, person);
     return {
       person,
       inRoster: true,
@@ -123,7 +123,7 @@ function getGroupClaims(
 ): Claim[] {
   if (!person.group) return claimsByLearner.get(person)!;
   return [...claimsByLearner].flatMap(([other, claims]) =>
-    other.group === person.group ? claims : [],
+    areRosterTeammates(other, person) ? claims : [],
   );
 }
 

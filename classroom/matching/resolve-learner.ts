@@ -5,8 +5,8 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
+import { TeamNames } from '../teams/team-names.ts';
 import { joinName, listNameVariants, normalizeId, splitName } from './normalize.ts';
-import { formatTeam, joinTeamName, listTeamAliases } from './team-names.ts';
 
 /** The ways a teacher can refer to a student. */
 export interface LearnerNames {
@@ -30,13 +30,6 @@ const matchers: readonly ((learner: LearnerNames, query: string) => boolean)[] =
   ({ name }, query) => listNameVariants(name).includes(joinName(query)),
   (learner, query) => normalizeId(formatIdentity(learner)) === normalizeId(query),
   fitsLearner,
-];
-
-const groupMatchers: readonly ((group: string, query: string) => boolean)[] = [
-  (group, query) => [group, formatTeam(group)].includes(query),
-  (group, query) => normalizeId(formatTeam(group)) === normalizeId(query),
-  (group, query) => joinTeamName(query) !== '' && joinTeamName(group) === joinTeamName(query),
-  (group, query) => listTeamAliases(group).map(joinTeamName).includes(joinTeamName(query)),
 ];
 
 /**
@@ -91,12 +84,8 @@ export function listMembers<T>(
   learners: readonly T[],
   namesOf: (one: T) => LearnerNames,
   query: string,
-): T[] {
-  const grouped = learners.filter((one) => namesOf(one).group);
-  const found = groupMatchers.map((matches) =>
-    grouped.filter((one) => matches(namesOf(one).group!, query)),
-  );
-  return found.find((members) => members.length > 0) ?? [];
+): readonly T[] {
+  return new TeamNames(learners, (one) => namesOf(one).group).find(query);
 }
 
 /** Lists the students that match a query best. */

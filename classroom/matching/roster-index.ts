@@ -1,8 +1,8 @@
 import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { TeamNames } from '../teams/team-names.ts';
 import { getNameWords } from './name-words.ts';
 import { joinName, listNameVariants, normalizeId } from './normalize.ts';
-import { joinTeamName, listTeamAliases } from './team-names.ts';
 
 export type LearnerSet = ReadonlySet<RosterLearner>;
 
@@ -48,20 +48,17 @@ export class RosterIndex {
   readonly names = new LearnerLookup();
   /** Keyed by each word of the name. */
   readonly words = new LearnerLookup();
-  readonly groups = new LearnerLookup();
   readonly #accounts = new LearnerLookup();
-  readonly #teams = new LearnerLookup(joinTeamName);
-  readonly #teamAliases = new LearnerLookup(joinTeamName);
+  readonly #teams: TeamNames<RosterLearner>;
+  readonly #withTeams: boolean;
 
   constructor(
     readonly learners: readonly RosterLearner[],
     { withTeams = false } = {},
   ) {
     for (const learner of learners) this.#add(learner);
-    for (const member of learners.filter(({ group }) => withTeams && group)) {
-      this.#teams.add(member, member.group);
-      this.#teamAliases.add(member, ...listTeamAliases(member.group));
-    }
+    this.#teams = new TeamNames(learners, ({ group }) => group);
+    this.#withTeams = withTeams;
   }
 
   /** Looks up students by their account on a platform. */
@@ -74,19 +71,18 @@ export class RosterIndex {
     return this.names.find(joinName(name));
   }
 
+  /** Looks up a team's members by its full name. */
   findGroup(name: string): LearnerSet {
-    const members = this.groups.find(name);
-    return members.size > 0 ? members : this.groups.find(joinTeamName(name));
+    return new Set(this.#teams.find(name, { withAliases: false }));
   }
 
   /** Looks up a team's members by some of a text's words. Finds no one without `withTeams`. */
   findTeam(name: string): LearnerSet {
-    const members = this.#teams.find(name);
-    return members.size > 0 ? members : this.#teamAliases.find(name);
+    return this.#withTeams ? new Set(this.#teams.find(name)) : noLearners;
   }
 
   #add(learner: RosterLearner): void {
-    const { id, name, email, entry, group, logins = [], accounts = [] } = learner;
+    const { id, name, email, entry, logins = [], accounts = [] } = learner;
     const ids = [id, email, ...logins];
     if (entry !== id) this.entries.add(learner, entry);
     if (entry !== id) this.fuzzyEntries.add(learner, entry);
@@ -96,7 +92,6 @@ export class RosterIndex {
     this.mailboxes.add(learner, ...mailboxes);
     this.names.add(learner, ...(learner.aliases ?? [name]).flatMap(listNameVariants));
     this.words.add(learner, ...getNameWords(name));
-    this.groups.add(learner, group, joinTeamName(group), ...listNameVariants(group));
     this.#accounts.add(learner, ...accounts.map(accountKey));
     // At many schools, students use their school login on GitHub.
     if (accounts.every(({ platform }) => platform !== 'GitHub'))

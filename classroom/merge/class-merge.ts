@@ -151,7 +151,7 @@ export class ClassMerge {
       warnings: await this.#listWarnings(pair),
       questions: [
         ...(await askAboutRenamed(pair)),
-        ...questions.filter(({ about }) => about === 'points'),
+        ...questions.filter(({ about }) => about === 'points' || about === 'extension'),
       ],
       skipped: [...skipped, ...(await listMissingWork(pair))],
     };

@@ -47,23 +47,31 @@ export function translateRows(
   const known = new Set(myRows.map(hashRow));
   const lastChoices = new Map(theirRows.filter(isChoice).map((row) => [row.learner, row]));
   const skipped = new Set<string>();
-  const rows = theirRows.flatMap((row): Adjustment[] => {
-    const skip = (reason: string) => {
-      if (!known.has(hashRow(row)))
-        skipped.add(`${formatStudent(pair.theirs, row.learner)}: ${reason}`);
-      return [];
-    };
-    const learner = pair.ids.get(row.learner);
-    if (learner === undefined) return skip("this student isn't in both classes");
-    if (row.table === 'overrides')
-      return [{ ...row, learner, worth: getOriginalWorth(row, pair.theirs.course.rules()) }];
-    if (!isChoice(row)) return [{ ...row, learner }];
-    // Without the last choice, an earlier one would count.
-    if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)
-      return skip("the chosen attempt is an upload that you don't have");
-    return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
-  });
+  const rows = theirRows
+    .map((row) => translateTeam(pair, row))
+    .flatMap((row): Adjustment[] => {
+      const skip = (reason: string) => {
+        if (!known.has(hashRow(row)))
+          skipped.add(`${formatStudent(pair.theirs, row.learner)}: ${reason}`);
+        return [];
+      };
+      const learner = pair.ids.get(row.learner);
+      if (learner === undefined) return skip("this student isn't in both classes");
+      if (row.table === 'overrides')
+        return [{ ...row, learner, worth: getOriginalWorth(row, pair.theirs.course.rules()) }];
+      if (!isChoice(row)) return [{ ...row, learner }];
+      // Without the last choice, an earlier one would count.
+      if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)
+        return skip("the chosen attempt is an upload that you don't have");
+      return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
+    });
   return { rows, skipped: [...skipped] };
+}
+
+function translateTeam({ ids }: ClassPair, row: Adjustment): Adjustment {
+  if (!('team' in row) || !row.team) return row;
+  const members = row.team.members.map((id) => ids.get(id) ?? id);
+  return { ...row, team: { ...row.team, members } };
 }
 
 function translateAttempt(

@@ -117,8 +117,9 @@ function getValue(row: Adjustment, rules: GradingRules): LogEntry['value'] {
 /** Hashes a row without its student's id and its attempt number, which can differ between copies. */
 export function hashRow(row: Adjustment): string {
   const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
-  // Each copy fills in the worth of an older release's points for itself.
-  const content = { ...toAdjustmentRow(row), table: row.table, ...varying, worth: undefined };
+  // Each copy fills these in for an older release's rows by itself.
+  const migrated = { worth: undefined, team: undefined, members: undefined };
+  const content = { ...toAdjustmentRow(row), table: row.table, ...varying, ...migrated };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }
 

@@ -7,6 +7,7 @@ import { formatNameList } from '../pages/format-name-list.ts';
 import { formatIdentity } from '../people/identity.ts';
 import { tolerate } from '../store/file-errors.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import { readTeams } from '../teams/read-teams.ts';
 import { createFingerprinter, type Fingerprint, getSolutionFingerprints } from './fingerprint.ts';
 
 /** Students whose files for an exercise have identical tokens. */
@@ -29,6 +30,7 @@ const cacheKey = `${courseVersion} 2`;
 /** Finds graded files that match a course solution or the file of a student outside the team. */
 export async function findCopies(course: OpenedClass, grades: Gradebook): Promise<Copies[]> {
   const fingerprints = await updateFingerprints(course);
+  const teams = await readTeams(course.store.data);
   return grades.rules.exercises.flatMap(({ id: exercise }) => {
     const sets = new Map<string, StoredLearner[]>();
     for (const [learner, job] of listJobs(grades, exercise)) {
@@ -43,18 +45,15 @@ export async function findCopies(course: OpenedClass, grades: Gradebook): Promis
         learners,
         isSolution: solutions.has(fingerprint),
       }))
-      .filter(({ learners, isSolution }) => isSolution || countTeams(learners) > 1);
+      .filter(
+        ({ learners, isSolution }) => isSolution || teams.count(learners.map(({ id }) => id)) > 1,
+      );
   });
 }
 
 /** Describes one set of identical files in a line. */
 export function describeCopies({ exercise, learners, isSolution }: Copies): string {
   return `${exercise}, identical to ${isSolution ? 'a course solution' : 'each other'}: ${formatNameList(learners.map(formatIdentity))}`;
-}
-
-/** Counts distinct teams. A student without a group is a team of one. */
-export function countTeams(learners: readonly Pick<StoredLearner, 'id' | 'group'>[]): number {
-  return new Set(learners.map(({ id, group }) => group || `alone ${id}`)).size;
 }
 
 /** Returns the fingerprints of all attempts, reading only the files of new jobs. */

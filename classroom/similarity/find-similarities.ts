@@ -7,8 +7,9 @@ import type { Gradebook } from '../gradebook/gradebook.ts';
 import { isUnchangedStub } from '../intake/exercise-files/stubs.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { fileExists } from '../store/file-errors.ts';
+import { readTeams } from '../teams/read-teams.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
-import { countTeams, listJobs } from './copies.ts';
+import { listJobs } from './copies.ts';
 
 /** Two distinct submitted files with substantial overlap. */
 export interface SimilarPair {
@@ -55,7 +56,7 @@ export async function findSimilarities(
   const references: SharedFile[] = [];
   const pairs: SimilarPair[] = [];
   const grades = await course.gradebook();
-  const byId = new Map(grades.rows.map(({ learner }) => [learner.id, learner]));
+  const teams = await readTeams(course.store.data);
   for (const { id } of course.rules().exercises) {
     const { stub, reference } = readProvidedFiles(course, id);
     const all = await listDistinctFiles(course, grades, id);
@@ -68,8 +69,7 @@ export async function findSimilarities(
       (each) => !isUnchangedStub(each.text, course.exercise(id)) && !copies.includes(each),
     );
     for (const { learners } of candidates)
-      if (countTeams(learners.map((one) => byId.get(one)!)) > 1)
-        equal.push({ exercise: id, learners });
+      if (teams.count(learners) > 1) equal.push({ exercise: id, learners });
     pairs.push(...(await comparePairs(id, candidates, compare, `${stub}\n${reference}`)));
   }
   pairs.sort((a, b) => b.comparison.similarity - a.comparison.similarity);

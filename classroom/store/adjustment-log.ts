@@ -5,10 +5,12 @@ import type {
   AdjustmentsByTable,
   AdjustmentTable,
   Attribution,
+  OverallComment,
   Override,
 } from './adjustments.ts';
 import { getAuthorName } from './author.ts';
 import { type Database, insertRows } from './database.ts';
+import { teamTables } from './migration/add-teams.ts';
 
 /** The tables of manual adjustments. Each has the columns `learner`, `at_ms` and `author`. */
 export const adjustmentTables = [
@@ -98,15 +100,12 @@ export class AdjustmentLog {
     return adjustments as never;
   }
 
-  /**
-   * Returns only each student's latest overall comment, by student id, because the marking page
-   * autosaves many versions.
-   */
-  async getOverallComments(): Promise<Map<string, string | null>> {
+  /** Returns only each student's latest overall comment, because the marking page autosaves many. */
+  async listOverallComments(): Promise<OverallComment[]> {
     const rows = await this.database.all(
-      'select learner, text from overall_comments where rowid in (select max(rowid) from overall_comments group by learner)',
+      'select * from overall_comments where rowid in (select max(rowid) from overall_comments group by learner)',
     );
-    return new Map(rows.map(({ learner, text }) => [learner as string, text as string | null]));
+    return rows.map((row) => parseAdjustmentRow('overall_comments', row)) as never;
   }
 
   /** Returns the student id of every adjustment, by table and oldest first. */
@@ -128,6 +127,19 @@ export class AdjustmentLog {
     for (const row of await this.database.all(sql)) {
       const worth = getWorth(parseAdjustmentRow('overrides', row) as never);
       await this.database.run('update overrides set worth = ? where rowid = ?', worth, row.rowid);
+    }
+  }
+
+  /** Replaces the student ids in the teams that adjustments were given to. */
+  async reassignMembers(getId: (id: string) => string): Promise<void> {
+    for (const table of teamTables) {
+      const sql = `select rowid, members from ${table} where members is not null`;
+      for (const { rowid, members } of await this.database.all(sql)) {
+        const before: string[] = JSON.parse(members as string);
+        if (before.every((id) => getId(id) === id)) continue;
+        const after = JSON.stringify(before.map(getId));
+        await this.database.run(`update ${table} set members = ? where rowid = ?`, after, rowid);
+      }
     }
   }
 

@@ -2,10 +2,17 @@
 import * as v from 'valibot';
 import { resolveGroup } from '../../exercises/index.ts';
 import { ExtensionSchema } from '../assignment/late-policy.ts';
+import type { Team } from '../teams/teams.ts';
 import { UploadIdSchema } from '../times/upload-record.ts';
-import { AddedWorkSchema, type Adjustment, type AdjustmentTable } from './adjustments.ts';
+import {
+  AddedWorkSchema,
+  type Adjustment,
+  type AdjustmentTable,
+  ,
+} from './adjustments.ts';
 import type { Row } from './database.ts';
-import { parseStored } from './stored-json.ts';
+import { teamTables } from './migration/add-teams.ts';
+import { listOf, parseStored } from './stored-json.ts';
 
 /**
  * The `part` column's value for a whole-exercise override that the late penalty applies to. Null
@@ -14,8 +21,11 @@ import { parseStored } from './stored-json.ts';
 const wholeBeforeLateness = '';
 
 export function toAdjustmentRow(adjustment: Adjustment): Row {
-  const { table: _table, atMs, author = null, ...columns } = toColumns(adjustment);
-  return { ...columns, at_ms: atMs, author };
+  const { table: _table, atMs, author = null, team, ...columns } = toColumns(adjustment);
+  const row = { ...columns, at_ms: atMs, author };
+  if (!teamTables.some((table) => table === adjustment.table)) return row;
+  const { name = null, members } = (team as Team | null) ?? {};
+  return { ...row, team: name, members: members ? JSON.stringify(members) : null };
 }
 
 function toColumns(adjustment: Adjustment): Row {
@@ -47,8 +57,9 @@ function toColumns(adjustment: Adjustment): Row {
 
 /** Returns the fields of the adjustment in a row. Throws ClassInputError if its JSON is invalid. */
 export function parseAdjustmentRow(table: AdjustmentTable, stored: Row): Row {
-  const { rowid: _rowid, at_ms: atMs, ...columns } = stored;
-  const row: Row = { ...columns, atMs };
+  const { rowid: _rowid, at_ms: atMs, team: name, members, ...columns } = stored;
+  const team = members && { name, members: parseStored(listOf(v.string()), members, 'teams') };
+  const row: Row = { ...columns, atMs, ...(team ? { team } : {}) };
   switch (table) {
     case 'overrides': {
       const { part, ...rest } = row;

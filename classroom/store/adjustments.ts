@@ -3,6 +3,7 @@ import type { Extension } from '../assignment/late-policy.ts';
 import { entryKinds } from '../intake/entry.ts';
 import { GoalReportSchema } from '../intake/goal-report.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
+import type { Team } from '../teams/teams.ts';
 import type { UploadId } from '../times/upload-record.ts';
 import { listOf, pairOf } from './stored-json.ts';
 
@@ -12,8 +13,13 @@ export interface Attribution {
   readonly author?: string | null;
 }
 
+interface TeamAttribution extends Attribution {
+  /** The team that the student got this with, as it was then. Null if it's their own. */
+  readonly team?: Team | null;
+}
+
 /** Points that a teacher awarded manually. Null `points` removes an earlier override. */
-export interface Override extends Attribution {
+export interface Override extends TeamAttribution {
   readonly learner: string;
   readonly exercise: string;
   /**
@@ -52,7 +58,7 @@ export interface Decision extends Attribution {
 /**
  * A deadline extension that a teacher granted. The latest one wins, and null reverts to the roster.
  */
-export interface ManualExtension extends Attribution {
+export interface ManualExtension extends TeamAttribution {
   readonly learner: string;
   readonly extension: Extension | null;
   /** The extension as the teacher typed it. */
@@ -98,7 +104,7 @@ export interface TimeCorrection extends Attribution {
 }
 
 /** A teacher's comment on a line of a student's file. Null `text` deletes it. */
-export interface LineComment extends Attribution {
+export interface LineComment extends TeamAttribution {
   readonly learner: string;
   readonly exercise: string;
   /**
@@ -114,7 +120,7 @@ export interface LineComment extends Attribution {
  * A teacher's comment on a student's whole submission. The latest one wins, and null `text` deletes
  * it.
  */
-export interface OverallComment extends Attribution {
+export interface OverallComment extends TeamAttribution {
   readonly learner: string;
   readonly text: string | null;
 }

@@ -35,7 +35,7 @@ export async function classAttempt(
     return { found: await findRecipients(course, id), total: await describeTotal(course, id) };
   });
   const outcome = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
-  printText(`${outcome} for ${formatLearners(found.recipients)}, who now has ${total}.\n`);
+  printText(`${outcome} for ${formatLearners(found.rows)}, who now has ${total}.\n`);
   printText(describeUnaffected(found, 'To include them, repeat this for each.'));
 }
 

@@ -51,14 +51,14 @@ async function commentOverall(
 ): Promise<void> {
   const text = rawText === 'none' ? null : rawText.trim() || null;
   const lines = await changeClass(out, async (course) => {
-    const found = await findRecipients(course, learner, team);
-    const { recipients } = found;
-    await course.commentOverall({ learner: recipients[0]!.learner.id, recipients, text });
-    const oldTexts = recipients.map(({ comment }) => comment);
+    const recipients = await findRecipients(course, learner, team);
+    const { rows } = recipients;
+    await course.commentOverall({ learner: rows[0]!.learner.id, recipients, text });
+    const oldTexts = rows.map(({ comment }) => comment);
     return [
-      `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${formatLearners(recipients)}.\n`,
-      describeReplaced(recipients, oldTexts, text),
-      describeUnaffected(found),
+      `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${formatLearners(rows)}.\n`,
+      describeReplaced(rows, oldTexts, text),
+      describeUnaffected(recipients),
     ];
   });
   printText(lines.join(''));
@@ -76,23 +76,23 @@ async function commentLine(
     );
   const text = rawText === 'none' ? null : rawText;
   const lines = await changeClass(out, async (course) => {
-    const found = await findRecipients(course, learner, team);
-    const { recipients } = found;
-    const { id, cell } = await findLearnerCell(course, recipients[0]!.learner.id, exercise);
-    const others = recipients.filter((row) => getCell(row, cell.exercise).job !== cell.job);
+    const recipients = await findRecipients(course, learner, team);
+    const { rows } = recipients;
+    const { id, cell } = await findLearnerCell(course, rows[0]!.learner.id, exercise);
+    const others = rows.filter((row) => getCell(row, cell.exercise).job !== cell.job);
     if (others.length > 0)
       throw new ClassInputError(
         `Another version of ${cell.exercise} counts for ${formatLearners(others)}, so line ${number} isn't the same for the whole team.`,
         'Comment for each student separately, or use `class attempt` to choose one attempt for all.',
       );
     const oldTexts = await Promise.all(
-      recipients.map((row) => course.findComment(row, cell.exercise, number)),
+      rows.map((row) => course.findComment(row, cell.exercise, number)),
     );
     const code = await course.comment({ learner: id, recipients, exercise, line: number, text });
     return [
-      `${text === null ? 'No comment' : 'Your comment'} for ${formatLearners(recipients)} appears next to line ${number}: ${code.trim()}\n`,
-      describeReplaced(recipients, oldTexts, text),
-      describeUnaffected(found),
+      `${text === null ? 'No comment' : 'Your comment'} for ${formatLearners(rows)} appears next to line ${number}: ${code.trim()}\n`,
+      describeReplaced(rows, oldTexts, text),
+      describeUnaffected(recipients),
     ];
   });
   printText(lines.join(''));

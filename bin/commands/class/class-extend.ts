@@ -1,8 +1,4 @@
-import {
-  findRecipients,
-  formatLearnerName,
-  listExtendedMembers,
-} from '../../../classroom/index.ts';
+import { findRecipients, formatLearnerName } from '../../../classroom/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { describeTotal } from './change-class.ts';
 import { changeOrSave } from './change-or-save.ts';
@@ -25,13 +21,14 @@ export async function classExtend(
   await changeOrSave(out, { learner, extension: time, team, reason, undo }, async (course) => {
     const text = undo ? null : time;
     const found = await findRecipients(course, learner, team);
-    const recipients = await listExtendedMembers(found.recipients, text, course.rules());
-    await course.extend({ learner: recipients[0]!.learner.id, recipients, text, reason });
-    const { recipients: rows } = await findRecipients(course, learner, team);
+    const extended = await course.extend({ learner, recipients: found, text, reason });
+    const { rows } = await findRecipients(course, learner, team);
     const lines: string[] = [];
     for (const row of rows) {
       const { id, name } = row.learner;
-      const note = (row.extended ?? null) === text ? '' : ' Their own, longer extension stays.';
+      const note = extended.some((one) => one.learner.id === id)
+        ? ''
+        : ' Their own, longer extension stays.';
       lines.push(
         `Deadline for ${formatLearnerName(row.learner)}: ${course.formatDeadline(row) ?? 'none'}.${note}`,
       );

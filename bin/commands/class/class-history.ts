@@ -10,9 +10,7 @@ export async function classHistory(
 ): Promise<void> {
   const entries = await readClass(out, async (course) => {
     if (learner)
-      logStatus(
-        `Changes for ${formatLearners((await findRecipients(course, learner)).recipients)}:`,
-      );
+      logStatus(`Changes for ${formatLearners((await findRecipients(course, learner)).rows)}:`);
     return course.history(learner);
   });
   const lines = entries.map(({ when, author, learner, exercise, text }) => {

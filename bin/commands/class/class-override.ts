@@ -50,10 +50,10 @@ export async function classOverride(
       'Remove the option, or pass a number of points.',
     );
   const lines = await changeClass(out, async (course) => {
-    const found = await findRecipients(course, learner, team);
-    const { recipients } = found;
+    const recipients = await findRecipients(course, learner, team);
+    const { rows } = recipients;
     const saved = await course.override({
-      learner: recipients[0]!.learner.id,
+      learner: rows[0]!.learner.id,
       recipients,
       exercise: exerciseName,
       group,
@@ -64,11 +64,11 @@ export async function classOverride(
       latePenalty,
     });
     const outcomes: string[] = [];
-    for (const row of recipients)
+    for (const row of rows)
       outcomes.push(await describeOutcome(course, row.learner.id, exerciseName, points, options));
-    const oldPoints = recipients.map((row) => formatPoints(findOverride(row, saved)));
-    const replaced = describeReplaced(recipients, oldPoints, formatPoints(saved));
-    return [...outcomes, replaced, describeUnaffected(found)];
+    const oldPoints = rows.map((row) => formatPoints(findOverride(row, saved)));
+    const replaced = describeReplaced(rows, oldPoints, formatPoints(saved));
+    return [...outcomes, replaced, describeUnaffected(recipients)];
   });
   printText(lines.join(''));
 }

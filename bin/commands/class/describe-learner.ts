@@ -14,10 +14,9 @@ export async function describeLearner(course: CourseClass, learner: string): Pro
 
 /** Returns a line that names the teammates whom a change leaves alone, if there are any. */
 export function describeUnaffected(
-  { recipients, team }: Recipients,
+  { others }: Recipients,
   advice: string = 'To include them, add --team.',
 ): string {
-  const others = team.filter((row) => !recipients.includes(row));
   if (others.length === 0) return '';
   return `The rest of the team isn't affected: ${formatLearners(others)}.\n${advice && `${advice}\n`}`;
 }

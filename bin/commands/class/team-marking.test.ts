@@ -145,6 +145,105 @@ it("gives members their own extensions back when the team's is shortened", async
   expect(await readExtensions()).toEqual([{ days: 1 }, { days: 3 }, { days: 5 }, null]);
 });
 
+it("doesn't take a team's extension for a member's own, although only one member got it", async () => {
+  await run('extend', 'ben', '7d');
+  await run('extend', 'cy', '7d');
+  for (const time of ['5d', '10d', '1d']) await run('extend', 'quorum', time);
+  expect(await readExtensions()).toEqual([{ days: 1 }, { days: 7 }, { days: 7 }, null]);
+});
+
+describe('when teams change', () => {
+  const changeRoster = (...edits: [from: string | RegExp, to: string][]) => {
+    const text = edits.reduce((before, [from, to]) => before.replace(from, to), roster);
+    writeFiles(folder, { 'roster.csv': text });
+    return grade('week');
+  };
+  const moveBen = () => changeRoster(['Brandt,Quorum', 'Brandt,Abel']);
+  const readFeedback = (id: number) => readFileSync(join(folder, `week/feedback/${id}.md`), 'utf8');
+  const readBen = async () => (await readRows())[1]!;
+
+  it.each([
+    ['if not', 0],
+    ['if so', 7],
+  ])("holds the old team's points, and offers a command for %s", async (choice, total) => {
+    await setPoints('quorum', '7');
+    const { code, out } = await moveBen();
+    expect(code).toBe(1);
+    expect(out.replace(/\s+/g, ' ')).toContain(
+      `Ben Brandt (1002) keep the 7 points for ${exercise}`,
+    );
+    expect(await readBen()).toMatchObject({ total: 0, undecided: 10 });
+    expect((await run('export', '--format', 'csv')).code).toBe(1);
+    const [, command] = new RegExp(`class override (.*) --out FOLDER +${choice}`).exec(out)!;
+    await run('override', ...command!.split(' '));
+    expect(await readTotals()).toEqual([7, total, 7, 0, 0, 0]);
+    expect((await grade('week')).code).toBe(0);
+  });
+
+  it("hides the old team's comments until the student is back, and keeps their own marks", async () => {
+    await run('comment', 'quorum', 'Well done');
+    await run('comment', 'quorum', exercise, '2', 'Why?');
+    await setPoints('ben', '3');
+    const { code, out } = await moveBen();
+    expect([code, out]).toEqual([0, expect.stringContaining('former team are now hidden')]);
+    expect(readFeedback(1002)).not.toMatch(/Well done|Why\?/);
+    expect((await readBen()).total).toBe(3);
+    await changeRoster();
+    expect(readFeedback(1002)).toMatch(/Well done.*Why\?/s);
+  });
+
+  it("asks about the old team's extension, and offers the student's own instead", async () => {
+    const late = { due: '2020-03-10T12:00:00Z', late: { percentPerDay: 10 } };
+    writeFiles(folder, { 'week.json': JSON.stringify({ exercises: { [exercise]: 10 }, ...late }) });
+    await run('extend', 'ben', '1d');
+    await run('extend', 'quorum', '3d');
+    expect((await moveBen()).out).toMatch(/extension "3d".*class extend 1002 1d --out/s);
+    expect((await readBen()).undecided).toBe(10);
+  });
+
+  it.each<[string, [string | RegExp, string][], number[]]>([
+    ['a new name', [[/Quorum/g, 'Team Quorum']], []],
+    ['a new member', [['Dorn,', 'Dorn,Quorum']], []],
+    ['new ids', [[/100(?=[12])/g, '200']], []],
+    [
+      'new ids and a new name',
+      [
+        [/100(?=[12])/g, '200'],
+        [/Quorum/g, 'Team Quorum'],
+      ],
+      [],
+    ],
+    ['a member who works alone', [['Cole,Quorum', 'Cole,']], [2]],
+    ['a team that joins another', [[/Quorum/g, 'Abel']], [0, 1, 2]],
+  ])('only holds the points of those who left, after %s', async (_, edits, held) => {
+    await setPoints('quorum', '7');
+    await changeRoster(...edits);
+    const members = (await readRows()).slice(0, 3);
+    expect(members.map(({ total }) => total)).toEqual(
+      [0, 1, 2].map((index) => (held.includes(index) ? 0 : 7)),
+    );
+  });
+
+  it("holds a colleague's points for the old team", async () => {
+    cpSync(join(folder, 'week'), join(folder, 'kim'), { recursive: true });
+    await runIn('kim', 'override', 'quorum', exercise, '7', '--reason', 'Read');
+    await moveBen();
+    expect(await run('merge', 'kim')).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('former'),
+    });
+    expect(await readTotals()).toEqual([7, 0, 7, 0, 0, 0]);
+  });
+
+  it('holds the points of a team that only shared an entry', async () => {
+    await setPoints('di', '7', '--team');
+    rmSync(join(folder, 'in/Team 2 - Di Dorn, Ed Ernst'), { recursive: true });
+    writeFiles(folder, { [`in/1004/${exercise}.ts`]: code, [`in/1005/${exercise}.ts`]: code });
+    await grade('week');
+    expect((await readRows()).map(({ undecided }) => undecided)).toEqual([0, 0, 0, 10, 10, 0]);
+  });
+});
+
 it("leaves a team's replaced upload with the team when a member moves", async () => {
   const download = async (name: string, text: string) => {
     const files = { 'week-1-kueken/warm-up.ts': text, 'Paxos/warm-up.ts': 'export {};' };

@@ -1,7 +1,11 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { listStubVersions, readStubHistory, stubHistoryFile } from '../../../exercises/stub-updates/index.ts';
+import {
+  listStubVersions,
+  readStubHistory,
+  stubHistoryFile,
+} from '../../../exercises/stub-updates/index.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { decodeText } from '../../../text/index.ts';
 import { getStub, isUnchangedStub } from './stubs.ts';

@@ -35,8 +35,10 @@ export class TeamChoice {
 /** Says who got a change to the student called `name`, and which teammates didn't. */
 export function describeRecipients(
   name: string,
-  { team, savedFor = [] }: SaveResult['work'],
+  { learner, team, savedFor = [learner] }: SaveResult['work'],
 ): string {
+  if (!savedFor.includes(learner))
+    return `${name}'s own, longer extension stays. To change it, uncheck "Mark the whole team".`;
   const listNames = (isReached: boolean): string[] =>
     team.teammates.filter(({ id }) => savedFor.includes(id) === isReached).map((one) => one.name);
   const others = formatList(listNames(false));

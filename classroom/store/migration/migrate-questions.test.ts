@@ -3,13 +3,22 @@ import { type Question, toStoredQuestions } from '../../gradebook/questions.ts';
 import { addBases } from './migrate-questions.ts';
 
 const fields = { learners: ['1'], exercises: ['etcd/lease'], remedy: '' };
-const howShould = 'How should the column "Note" be interpreted? The answer could change these grades:';
+const howShould =
+  'How should the column "Note" be interpreted? The answer could change these grades:';
 const whichAttempt =
   'Which attempt of Ada (1) counts? They differ in etcd/lease, and the course cannot tell which is the newest:';
 
 it.each<[Question['about'], string, string[] | null]>([
-  ['owner', 'Is "More/ada.zip" another upload from Ada (1)? It differs from "1.zip".', ['More', 'ada.zip']],
-  ['owner', 'Is "ada (1).zip" another upload of Ada (1)? It differs from "1.zip".', ['ada (1).zip']],
+  [
+    'owner',
+    'Is "More/ada.zip" another upload from Ada (1)? It differs from "1.zip".',
+    ['More', 'ada.zip'],
+  ],
+  [
+    'owner',
+    'Is "ada (1).zip" another upload of Ada (1)? It differs from "1.zip".',
+    ['ada (1).zip'],
+  ],
   ['owner', `Whose work is "old"? It isn't matched to anyone, and these students…`, ['old']],
   ['owner', 'Where is the work of Ada (1)? The worksheet shows an upload…', []],
   [

@@ -1,3 +1,5 @@
+import { addTeams } from './add-teams.ts';
+
 /**
  * The original SQLite schema. Students' work points to jobs, and a job holds the single result for
  * identical work. Teachers have stores with this schema on disk, so never edit it: add a migration
@@ -115,5 +117,5 @@ create table time_corrections (
   `
 alter table overrides add column worth real;
 alter table overrides add column percent real;
-`,
+${addTeams('json_group_array(mate.id)')}`,
 ];

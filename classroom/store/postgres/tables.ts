@@ -1,3 +1,5 @@
+import { addTeams } from '../migration/add-teams.ts';
+
 /** The schema of pg-boss's tables. */
 export const queueSchema = 'course_queue';
 
@@ -137,7 +139,7 @@ create table time_corrections (
   `
 alter table overrides add column worth double precision;
 alter table overrides add column percent double precision;
-`,
+${addTeams('json_agg(mate.id)::text')}`,
 ];
 
 /** A class with a higher version was created by a newer release of the course. */

@@ -51,7 +51,7 @@ export class Teacher {
       let result = await this.computer.run(['grade', ...args], { out: week.out });
       if (result.err.includes('roster=saved')) result = await this.#chooseRoster(week, args);
       const { code, out, err } = result;
-      if (code > 1) throw new Error(`class grade exited with ${code}: ${err}`);
+      if (code !== 0 && code !== 1) throw new Error(`class grade exited with ${code}: ${err}`);
       // A student's grade can't reflect an entry that the command says it couldn't match.
       if (!this.#isBehind(week) && !out.includes('Not in the roster'))
         this.computer.expectNoWrongGrades(week);
@@ -85,7 +85,9 @@ export class Teacher {
   async extendTeam(week: Week, student: Student, days: number): Promise<void> {
     for (const member of week.getTeam(student)) {
       if (member.hasDoctorsNote) await this.extend(week, member, sickDays);
-      week.teamDays.set(member, days);
+      const isShorter = days < (week.ownDays.get(member) ?? member.extraDays);
+      if (isShorter) week.teamDays.delete(member);
+      else week.teamDays.set(member, days);
     }
     await this.adjust(week, 'extend', student, `${days}d`, '--team');
   }
@@ -156,6 +158,7 @@ export class Teacher {
   async #followAdvice(week: Week, text: string): Promise<string[]> {
     const links = [...this.confirmSamePeople(text), ...this.#assignEntries(text)];
     if (links.length > 0) return links;
+    if (await this.#settleAdjustments(week, text)) return [];
     if (text.includes('--groups teams')) return ['--groups', 'teams'];
     const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
     if (text.includes('Notes=ignore')) await this.extend(week, patient, sickDays);
@@ -187,6 +190,32 @@ export class Teacher {
     }
     if (!week.school.sharesRoster) week.writeRoster();
     return isBehind ? [this.#fetch(week)] : answers;
+  }
+
+  /** Answers the questions about points and extensions that have outlived their scale or team. */
+  async #settleAdjustments(week: Week, text: string): Promise<boolean> {
+    const questions = [
+      ...text.matchAll(
+        /Does ([^?]*) keep the (\w+) [^?]*former team|How many manual points does ([^?]*) get/g,
+      ),
+    ];
+    for (const [, mover, what, marked] of questions) {
+      const student = this.students.find(({ first }) => (mover ?? marked)!.includes(first))!;
+      const mark = week.marks.get(student);
+      if (what === 'extension') {
+        const days = week.teamDays.get(student) ?? week.ownDays.get(student);
+        week.teamDays.delete(student);
+        if (days) week.ownDays.set(student, days);
+        await this.adjust(week, 'extend', student, days ? `${days}d` : 'none');
+      } else if (mark) {
+        // From now on, these points are the student's own.
+        week.marks.set(student, { percent: mark.percent });
+        await this.override(week, student, `${mark.percent}%`);
+      } else {
+        await this.adjust(week, 'override', student, exercise, 'none');
+      }
+    }
+    return questions.length > 0;
   }
 
   /** Selects the offered answers that link a student to themselves. First names never change. */

@@ -26,12 +26,9 @@ export function getTruePercent(week: Week, student: Student): number {
   return Math.max(0, ...scores);
 }
 
-/** A command's extension replaces the roster's, but a team's doesn't shorten a member's own. */
+/** A command's extension replaces the roster's. */
 export function getTrueExtensionDays(week: Week, student: Student): number {
-  const given = [week.ownDays.get(student), week.teamDays.get(student)].flatMap(
-    (days) => days ?? [],
-  );
-  return given.length > 0 ? Math.max(...given) : student.extraDays;
+  return week.teamDays.get(student) ?? week.ownDays.get(student) ?? student.extraDays;
 }
 
 /** Lists the uploads of a student's present team, oldest first. A stub isn't work. */
