@@ -42,7 +42,12 @@ function findLastChange<Attempt extends ScoredAttempt>(
 ): Attempt | undefined {
   let index = attempts.length - 1;
   while (index > 0 && hasSameJob(attempts[index]!, attempts[index - 1]!)) index -= 1;
-  return attempts[index];
+  // Teammates' times may only be known after their uploads were numbered.
+  const isEarlier = ({ work: a }: Attempt, { work: b }: Attempt): boolean =>
+    (a.submittedMs ?? Infinity) < (b.submittedMs ?? -Infinity);
+  return attempts
+    .slice(index)
+    .reduce((first, one) => (isEarlier(one, first) ? one : first), attempts[index]!);
 }
 
 function hasSameJob(a: ScoredAttempt, b: ScoredAttempt): boolean {

@@ -148,7 +148,9 @@ async function gradeAnother(name: string, csv: string, answers = new Answers()) 
 }
 
 it('lists a better attempt that lost out because of its late penalty', async () => {
-  writeFiles(join(root, 'best/7-8 - Ada Abel - Nov 9, 2020 1100 AM'), stub);
+  writeFiles(join(root, 'best/7-8 - Ada Abel - Nov 9, 2020 1100 AM'), {
+    'warm-up.ts': `${stub['warm-up.ts']}\nexport const begun = true;`,
+  });
   writeFiles(join(root, 'best/7-8 - Ada Abel - Nov 20, 2020 1100 AM'), solved);
   expect(await gradeAnother('best', 'id,name\nada,Ada Abel')).toMatchObject({
     late: [

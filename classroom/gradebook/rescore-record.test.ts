@@ -120,7 +120,7 @@ it("group points are shown on the assignment's scale but stored on the exercise'
   expect(await getCell()).toMatchObject({ points: 8.5, groups: [{ points: 15 }] });
   expect(await renderFeedback()).toContain('B: manually set to 1.5 of 3: talk.');
   const read = (file: string) => readFileSync(join(root, 'out', file), 'utf8');
-  expect(read('feedback/ada.md')).toMatch(/9 of 10 points.*\| 2 of 3 \| 2 of 3 \|/s);
+  expect(read('feedback/ada.md')).toMatch(/yet\*\*, 8\.5 of 10 points.*\| 2 of 3 \| 2 of 3 \|/s);
   expect(read('index.html')).toContain('B: Manually set to 1.5: talk');
   expect((await course.exportAs('csv', {})).data).toContain('B: Manually set to 1.5: talk');
   expect(await getWorkView(course, 'ada', exercise)).toMatchObject({

@@ -92,7 +92,7 @@ describe('feedback', () => {
     const cell = { ...grades.rows[0]!.cells[0]!, points: 8, override };
     const [html, markdown] = renderBothFormats('ada', { cell });
     expect(html).toMatch(/score 8 of 10<.*Manually set to 8.*<table>/s);
-    expect(markdown).toMatch(/\*\*, 8 of 10 points\n\nManually set to 8: talked\.\n\n\| Group/);
+    expect(markdown).toMatch(/\*\*, 8 of 10 points\n\nManually set to 8: talked\..*\n\n\| Group/);
   });
 
   it("shows the teacher's comment next to the code, with HTML escaped", () => {

@@ -106,7 +106,7 @@ export function listExerciseNotes(
   if (cell.status === 'not-gradable')
     notes.push(lacksFile(cell) ? words.noGradableFile : words.notGradable);
   if (cell.status === 'waiting') notes.push(words.waiting);
-  if (cell.held) notes.push(words.held);
+  if (cell.held && !row.excused) notes.push(words.held);
   else if (cell.attempts > 1) notes.push(words.attempt(cell.attempt!));
   if (row.excused) return notes;
   if (!cell.override) notes.push(...explainWithheldPoints({ cell, exercise, record }));

@@ -54,8 +54,16 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
     const recreateSql = `drop schema "class_${id}" cascade; create schema "class_${id}"; ${classMigrations[0]}`;
     await connection.withClient((client) => client.query(recreateSql));
     for (const [table, all] of rowsByTable) {
-      const rows = all.map(({ author: _, rowid: __, ...row }) => row);
-      await insertRows(tables, table, Object.keys(rows[0] ?? {}), rows.map(Object.values));
+      const oldColumns = await tables.all(
+        'select column_name from information_schema.columns where table_schema = ? and table_name = ?',
+        `class_${id}`,
+        table,
+      );
+      const names = oldColumns
+        .map((one) => one.column_name as string)
+        .filter((name) => name !== 'rowid');
+      const rows = all.map((row) => names.map((name) => row[name]));
+      await insertRows(tables, table, names, rows);
     }
     await tables.run('update course.classes set tables = 1 where id = ?', id);
     await connection.close();

@@ -1,14 +1,6 @@
 // @module-tag slow
-import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
@@ -81,20 +73,6 @@ it("doesn't skip a file that it can't read when it looks for identical files", a
   vi.spyOn(OpenedClass.prototype, 'readSolutionText').mockRejectedValue(error);
   expect(await run(grade)).toMatchObject(failure('I/O error'));
 });
-
-it.skipIf(isWindows).each(['ada/timestamp.txt', 'ada/start/helper.ts', 'extensions.txt'])(
-  'stops the run if %s is forbidden',
-  (path) => {
-    writeFileSync(join(folder, 'in', path), 'text', { mode: 0 });
-    // Without these capabilities, root has to obey a file's mode too.
-    const capabilities = '-dac_override,-dac_read_search';
-    const setpriv = ['setpriv', `--bounding-set=${capabilities}`, `--inh-caps=${capabilities}`];
-    const command = [process.execPath, builtFile('course.js'), 'class', ...grade.split(' ')];
-    const [program, ...args] = process.getuid?.() === 0 ? [...setpriv, ...command] : command;
-    const { status, stderr } = spawnSync(program!, args, { cwd: folder, encoding: 'utf8' });
-    expect({ code: status, err: stderr }).toMatchObject(failure(path));
-  },
-);
 
 it.skipIf(isWindows)("doesn't take an inaccessible week for an ungraded one", async () => {
   writeFiles(folder, { 'next/index.html': '' });

@@ -156,7 +156,7 @@ describe('when teams change', () => {
   const changeRoster = (...edits: [from: string | RegExp, to: string][]) => {
     const text = edits.reduce((before, [from, to]) => before.replace(from, to), roster);
     writeFiles(folder, { 'roster.csv': text });
-    return grade('week');
+    return grade('week', ...(text.includes('2001') ? ['--answer', 'equal names=same'] : []));
   };
   const moveBen = () => changeRoster(['Brandt,Quorum', 'Brandt,Abel']);
   const readFeedback = (id: number) => readFileSync(join(folder, `week/feedback/${id}.md`), 'utf8');
