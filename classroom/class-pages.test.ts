@@ -119,7 +119,8 @@ describe('a class stored in a file', () => {
       written: ['dan.html', 'dan.md', 'index.html'],
       rendered: 1,
     });
-    // Bob is excused, so his pages show no points.
+    // Bob is excused, so his pages show no points once he has no manual ones.
+    await run(() => course.override({ learner: 'bob', exercise, points: null, reason: '' }));
     const { written } = await run(grade(20));
     expect(written.join(' ')).toBe('ada.html ada.md cleo.html cleo.md dan.html dan.md index.html');
   });

@@ -6,6 +6,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { isSameZone } from '../assignment/time-zone.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
+import { Teams } from '../teams/teams.ts';
 import {
   addEvidence,
   getTimestamp,
@@ -35,7 +36,15 @@ export function assignRosterTimes(
   assignment: Assignment,
   answers: Answers,
 ): LearnerSubmissions[] {
-  const assigned = learners.map((learner) => assignRosterTime(learner, assignment, answers));
+  const teams = new Teams(learners);
+  const typed = new Map(learners.map(({ person }) => [person.id, person.submittedMs]));
+  const hasTeamTime = ({ person }: LearnerSubmissions): boolean => {
+    const times = teams.get(person.id)?.members.flatMap((id) => typed.get(id) ?? []) ?? [];
+    return times.length > 1 && new Set(times).size === 1;
+  };
+  const assigned = learners.map((learner) =>
+    assignRosterTime(learner, hasTeamTime(learner), assignment, answers),
+  );
   const dated = assigned.flatMap(({ attempts }) => attempts.filter((one) => one.evidence.roster));
   const shared = new Map(dated.map(({ key, path, evidence }) => [key + path, evidence.roster]));
   const share = (one: LoadedAttempt): LoadedAttempt =>
@@ -47,12 +56,14 @@ export function assignRosterTimes(
 
 function assignRosterTime(
   learner: LearnerSubmissions,
+  isTeamTime: boolean,
   assignment: Assignment,
   answers: Answers,
 ): LearnerSubmissions {
   const known = listKnownTimes(learner, assignment);
   const time = readRosterTime(learner, assignment, answers);
-  const index = time && !time.isConfirmed ? findOwner(learner, known, time) : known.length - 1;
+  const index =
+    time && !time.isConfirmed ? findOwner(learner, known, time, isTeamTime) : known.length - 1;
   const attempts = learner.attempts.map((one, position) => {
     const roster = known[position];
     if (time && position === index) return addEvidence(one, reconcile(one, time, roster, known));
@@ -123,6 +134,7 @@ function findOwner(
   { attempts, history, ownSubmissions = [] }: LearnerSubmissions,
   known: KnownTimes,
   { ms, isWorksheet }: RosterTime,
+  isTeamTime: boolean,
 ): number {
   const knownIndex = known.findLastIndex((time) => time?.ms === ms);
   if (knownIndex >= 0) return knownIndex;
@@ -131,13 +143,13 @@ function findOwner(
     return attempts.findLastIndex(({ key, contents }) =>
       [key, contents.tree].includes(claim.upload),
     );
-  // An older roster may come with an older download, and a worksheet's row is about the student's
-  // own upload rather than a teammate's.
+  // An older roster may come with an older download, and a row is about the student's own upload
+  // rather than a teammate's, unless the teacher has typed one time for the team.
   const ownPaths = ownSubmissions.flatMap(({ attempts }) => attempts.map(({ path }) => path));
   const index = attempts.findLastIndex((one, position) =>
     one.origin
       ? one.origin === 'kept' && !known[position] && !isPackedAfter(one.evidence, ms)
-      : !isWorksheet || ownPaths.includes(one.path),
+      : (isTeamTime && !isWorksheet) || ownPaths.includes(one.path),
   );
   return index < 0 ? attempts.length - 1 : index;
 }

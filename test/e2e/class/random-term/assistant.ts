@@ -42,18 +42,22 @@ export class Assistant {
     const conflicts = marked.filter((student) => this.overruled.has(student));
     const merge = async (students: Student[], ...args: string[]) => {
       const run = () => computer.run(['merge', this.#out, ...args], { out: week.out, students });
-      const { code, out } = await run();
-      const answers = teacher.confirmSamePeople(out);
-      if (code === 0 || answers.length === 0) return code;
+      const first = await run();
+      const answers = teacher.confirmSamePeople(first.out);
+      if (first.code === 0 || answers.length === 0) return first;
       await teacher.grade(week, ...answers);
-      return (await run()).code;
+      return run();
     };
     const agreed = marked.filter((student) => !conflicts.includes(student));
-    expect(await merge(agreed)).toBe(conflicts.length > 0 ? 1 : 0);
+    const { code, out: report } = await merge(agreed);
+    const hasOtherWorth = report.includes('How many manual points');
+    expect(report.includes('--keep')).toBe(conflicts.length > 0);
+    expect(code).toBe(conflicts.length > 0 || hasOtherWorth ? 1 : 0);
     if (conflicts.length > 0) await merge(side === 'mine' ? [] : conflicts, '--keep', side);
-    expect(await merge([])).toBe(0);
     for (const student of side === 'mine' ? agreed : marked)
       week.marks.set(student, { percent: this.#unmerged.get(student)! });
+    if (this.#worth !== week.worth) await teacher.grade(week);
+    expect((await merge([])).code).toBe(0);
     const { out } = await computer.run(['merge', week.out], { out: this.#out });
     expect(out).toMatch(/Merged \d|Nothing new/);
     expect(out).not.toContain('conflict');

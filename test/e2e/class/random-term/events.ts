@@ -229,7 +229,9 @@ function toTeammate(turn: Turn): Turn {
 /** The student joins someone outside their team, or goes on alone. */
 async function changeTeams({ teacher, week, student, pick }: Turn) {
   const team = week.getTeam(student);
-  const hosts = week.students.filter((one) => !team.includes(one));
+  // Following a teammate who has left would only be a new name for the same team.
+  const hosts = week.students.filter((one) => !team.includes(one) && !week.movers.has(one));
+  week.movers.add(student);
   week.move(student, pick(team.length > 1 ? [...hosts, undefined] : hosts));
   await teacher.applyRoster(week);
   await teacher.checkExport(week);

@@ -69,6 +69,8 @@ export class Week {
   /** The extension that a student got as a member of their team. */
   readonly teamDays = new Map<Student, number>();
   readonly teams = new Map<Student, string>();
+  /** The students who have changed teams. */
+  readonly movers = new Set<Student>();
   readonly #downloaded = new Set<Upload>();
   readonly #unusedTeamNames = ['Quorum', 'Raft', 'Paxos', 'Gossip', 'Lease', 'Ledger', 'Shard'];
   /** Times that the teacher has looked up and entered in the roster. */

@@ -196,7 +196,7 @@ export class Teacher {
   async #settleAdjustments(week: Week, text: string): Promise<boolean> {
     const questions = [
       ...text.matchAll(
-        /Does ([^?]*) keep the (\w+) [^?]*former team|How many manual points does ([^?]*) get/g,
+        /Does ([^?]*) keep the (\S+) [^?]*former team|How many manual points does ([^?]*) get/g,
       ),
     ];
     for (const [, mover, what, marked] of questions) {
