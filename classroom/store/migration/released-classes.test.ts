@@ -16,13 +16,15 @@ import { StoreFile } from '../store-file.ts';
 
 reuseGradings();
 
-// Each release graded the same week in each database that it had, and then made every kind of
-// adjustment that it offered. Its folder has the inputs, the week without its pages, that release's
+// Each release graded a week in each database that it had, and then adjusted the grades, as in
+// scripts/record-release.mjs. Its folder has the inputs, the week without its pages, that release's
 // JSON export as grades.json and, for PostgreSQL, the output of `pg_dump --no-owner --inserts`.
 const archive = join(import.meta.dirname, '../testing/released-classes.tar.gz');
-const releases = 'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(
-  ' ',
-);
+const releases = [
+  ...'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(' '),
+  '0.9.0',
+  '0.10.0',
+];
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 
 const hasPostgres = findPostgres() !== undefined;
@@ -80,6 +82,7 @@ async function restoreWeek(release: string, kind: string) {
     return result.out;
   };
   return {
+    dir,
     out: join(dir, 'week'),
     run,
     released: listGrades(read('grades.json')),
@@ -142,6 +145,17 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
         expect((await week.exportGrades()).slice(0, 2)).toEqual(week.released.slice(0, 2));
       },
     );
+  });
+
+  it.skipIf(isMissing)("knows which of 0.10.0's adjustments were a team's", async () => {
+    const week = await restoreWeek('0.10.0', kind);
+    const roster = join(week.dir, 'roster.csv');
+    writeFileSync(roster, readFileSync(roster, 'utf8').replace(',,,Quorum', ',,,Raft'));
+    const questions = (await week.run(regrade)).split('Questions for you')[1]!.replace(/\s+/g, ' ');
+    expect(questions.match(/Does \w+ \w+ \(\w+\) keep the \w+/g)).toEqual([
+      'Does Finn Falk (finn) keep the 8',
+      'Does Finn Falk (finn) keep the extension',
+    ]);
   });
 
   it.skipIf(isMissing)('loses nothing if its migration stops at the last step', async () => {

@@ -39,10 +39,10 @@ function restoreWorkspace(release: string) {
   };
 }
 
-describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135'])(
+describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135', '0.9.0', '0.10.0'])(
   'from %s,',
   (release) => {
-    const options = nightlyUnless(release === 'ba41c135');
+    const options = nightlyUnless(release === '0.10.0');
 
     it('a workspace keeps its progress and the code that was reset', options, async () => {
       const workspace = restoreWorkspace(release);
@@ -68,24 +68,29 @@ describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135'])(
   },
 );
 
-describe.each(['bee4f7cd', 'ba41c135'])('without the .course/ of %s,', (release) => {
-  it('the data directory has the progress and the code', nightly, async () => {
-    const workspace = restoreWorkspace(release);
-    workspace.remove('.course');
-    workspace.remove('.course-progress');
-    expect(await workspace.run('reset', id, '--to', 'passing', '--yes')).toMatchObject({ code: 0 });
-    expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
-    expect(workspace.readExercises()[id]).toMatchObject(history);
-  });
+describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0'])(
+  'without the .course/ of %s,',
+  (release) => {
+    it('the data directory has the progress and the code', nightly, async () => {
+      const workspace = restoreWorkspace(release);
+      workspace.remove('.course');
+      workspace.remove('.course-progress');
+      expect(await workspace.run('reset', id, '--to', 'passing', '--yes')).toMatchObject({
+        code: 0,
+      });
+      expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
+      expect(workspace.readExercises()[id]).toMatchObject(history);
+    });
 
-  it('a clone has the progress', nightly, async () => {
-    const workspace = restoreWorkspace(release);
-    workspace.remove('.course');
-    rmSync(workspace.mirror, { recursive: true });
-    expect(await workspace.run('list')).toMatchObject({ code: 0 });
-    expect(workspace.readExercises()[id]).toMatchObject(history);
-  });
-});
+    it('a clone has the progress', nightly, async () => {
+      const workspace = restoreWorkspace(release);
+      workspace.remove('.course');
+      rmSync(workspace.mirror, { recursive: true });
+      expect(await workspace.run('list')).toMatchObject({ code: 0 });
+      expect(workspace.readExercises()[id]).toMatchObject(history);
+    });
+  },
+);
 
 it('keeps the checkpoints of ba41c135', () => {
   expect(restoreWorkspace('ba41c135').readExercises()).toMatchObject({
