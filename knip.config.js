@@ -48,6 +48,7 @@ export default {
   ignoreBinaries: [
     'kube-controller-manager',
     'openssl',
+    'pg_dump',
     'pgrep',
     'prlimit',
     'etcd',
