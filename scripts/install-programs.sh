@@ -22,6 +22,7 @@ if [ "${1:-}" = --nightly ]; then
   [ -x /usr/local/lib/newer-git/bin/git ] ||
     micromamba create -y -q --always-copy -p /usr/local/lib/newer-git --override-channels -c conda-forge 'git>=2.45' ||
     echo "A newer git cannot be installed here: it needs micromamba and conda-forge."
+  bash "$(dirname "$0")/install-newer-fish.sh" || echo "A newer fish cannot be installed here: it needs Debian's archive."
 fi
 # Extract only promtool, because installing the package would start a Prometheus server. Newer systems package promtool separately.
 if ! command -v promtool >/dev/null && ! apt-get install -y -qq --no-install-recommends promtool >/dev/null 2>&1; then

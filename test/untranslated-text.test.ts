@@ -13,12 +13,12 @@ const englishFiles: Record<string, RegExp> = {
     /^bin\/(program|suggest-command|find-runtime-problem|choose-language|locale)\b/,
   'crashes and system errors, which people search for': /^bin\/(run|describe-system-error)\.ts/,
   'the commands that bin/program/command-language.ts leaves in English':
-    /^bin\/(commands\/)?(class\/|author|new-exercise|require-clone|completion|doctor)|^learner\/(editor|plan\/(due-days|format-term-plan))\.ts/,
+    /^bin\/(commands\/)?(class\/|author|new-exercise|require-clone|completion|doctor)|^learner\/(editor|plan\/(due-days|format-term-plan|milestone-plan))\.ts/,
   'the cluster commands that it leaves in English':
     /^bin\/commands\/cluster\/(blame|check|find-resources|get|(un)?install|join|logs|real-apiserver|restore|stop-start)\b/,
   'output for programs': /^bin\/commands\/(grade-lines|print-report)\.ts/,
   'generated files and scripts':
-    /^learner\/(.*-examples?|launcher-script|vscode-.*|workspace-(files|launcher))\.ts|\/(notice-hook|prepare-shell|wrap-etcdctl)\.ts/,
+    /^learner\/(.*-examples?|launcher-script|vscode-.*|workspace-(files|launcher))\.ts|\/(notice-hook|prepare-shell|wrap-shells|wrap-etcdctl)\.ts/,
   'words to match, not to show': /^presenter\/search\/parse-query\.ts/,
 };
 

@@ -42,6 +42,8 @@ interface DoctorOptions {
 }
 
 const oldestKubectlMinor = 28;
+/** `kubectl version` warns if it's more than one minor version away from this. */
+const clusterMinor = 34;
 
 const symbols = { good: '✓', note: '-', bad: '✗' } as const;
 
@@ -213,8 +215,10 @@ async function checkKubectl(): Promise<DoctorFinding> {
   const advice = `checkpoints and goals need kubectl 1.${oldestKubectlMinor} or later:${formatKubectlInstall(process)}`;
   const finding = await checkTool('kubectl', ['version', '--client'], advice);
   const [version, minor] = /v1\.(\d+)\.\d+/.exec(finding.found) ?? [];
-  return Number(minor) < oldestKubectlMinor
-    ? { ...finding, state: 'note', found: `${version}, which is too old`, advice }
+  if (Number(minor) < oldestKubectlMinor)
+    return { ...finding, state: 'note', found: `${version}, which is too old`, advice };
+  return Math.abs(Number(minor) - clusterMinor) > 1
+    ? { ...finding, found: `${version}; ignore its warning that the cluster is 1.${clusterMinor}` }
     : finding;
 }
 

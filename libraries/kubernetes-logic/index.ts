@@ -14,7 +14,7 @@ export {
   toNumber,
 } from './kubelet/admission/rejection.ts';
 export * from './kubelet/container-runtime.ts';
-export { imageName } from './kubelet/image-name.ts';
+export { imageName, imagePublisher } from './kubelet/image-name.ts';
 export {
   type KubeletEvent,
   type PodEvent,
@@ -46,6 +46,10 @@ export {
   validateLocalNonReservedPath,
   validatePathNoBacksteps,
 } from './kubelet/mounts-and-environment/paths.ts';
+export {
+  rootImageMessage,
+  wouldRunAsRoot,
+} from './kubelet/mounts-and-environment/security-context.ts';
 export {
   type ApiAccess,
   type ContainerSources,

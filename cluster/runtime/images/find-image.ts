@@ -1,5 +1,5 @@
 import type { Container } from 'course/kit';
-import { imageName } from '#kubernetes-logic';
+import { imageName, imagePublisher } from '#kubernetes-logic';
 import { getImageTag } from '../shim/web/site.ts';
 import { findMissingPath } from './bitnami.ts';
 import type { Image } from './image.ts';
@@ -13,15 +13,7 @@ import { formatInstallCommand } from './install-command.ts';
 export function findImage(reference: string): Image | undefined {
   const name = imageName(reference);
   const findByName = (candidate: string) => images.find(({ names }) => names.includes(candidate));
-  return findByName(`${publisherOf(reference)}/${name}`) ?? findByName(name);
-}
-
-/**
- * Returns the path segment before an image's name. Bitnami's variants, such as `bitnamilegacy`, all
- * map to `bitnami`.
- */
-function publisherOf(reference: string): string {
-  return (reference.split('/').at(-2) ?? '').replace(/^bitnami.+/, 'bitnami');
+  return findByName(`${imagePublisher(reference)}/${name}`) ?? findByName(name);
 }
 
 /** Adds an explanation to a start error if the missing executable might exist in the real image. */
@@ -51,7 +43,7 @@ export function explainMissingImage(
   const tag = getImageTag(reference);
   if (tag && image.hasTag && !image.hasTag(tag))
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
-  const path = publisherOf(reference) === 'bitnami' && findMissingPath(container, image);
+  const path = imagePublisher(reference) === 'bitnami' && findMissingPath(container, image);
   if (path)
     return `this container can't run here because it needs ${path}. ${explainSubstitute(reference)} Use a manifest for the official ${imageName(reference)} image instead.`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;

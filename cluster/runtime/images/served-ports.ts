@@ -17,6 +17,30 @@ export function listServedPorts(container: Container): number[] {
   return [...new Set([...(main ? [main] : defaults), ...extra.filter(Boolean)])];
 }
 
+/**
+ * Returns the TCP ports that a container's command may bind on all addresses. An image's own port
+ * only counts if the command starts its server, because such images also serve as clients.
+ */
+export function listWildcardPorts(container: Container): number[] {
+  if (runsBuiltInServer(container)) return [];
+  const runs = findImage(container.image ?? '')?.runs;
+  const hasHostServer = typeof runs === 'object' && !('site' in runs);
+  return hasHostServer && startsHostServer(container, runs.needs?.program ?? '')
+    ? listServedPorts(container)
+    : listDeclaredPorts(container);
+}
+
+/** Looks for the server where a shell expects a program, because `psql -h postgres` isn't one. */
+function startsHostServer({ command = [], args = [] }: Container, program: string): boolean {
+  const words = [...command, ...args];
+  if (command.length === 0 && (!replacesServer(args) || args[0]!.endsWith('.conf'))) return true;
+  const scripts = words.filter((_, index) => index === 0 || /^-[a-z]*c$/.test(words[index - 1]!));
+  const pattern = new RegExp(
+    `(?:^|[;&|(\\n]|\\bexec )\\s*(?:\\S*/)?(?:${program}|docker-entrypoint)\\b`,
+  );
+  return scripts.some((script) => pattern.test(script));
+}
+
 /** Returns the UDP ports that a container listens on, as far as its spec and image reveal them. */
 export function listServedUdpPorts(container: Container): number[] {
   const runs = findImage(container.image ?? '')?.runs;

@@ -96,7 +96,7 @@ export const webServers: readonly Image[] = [
     files: createApacheFiles(80),
   },
   {
-    names: ['nginx-unprivileged'],
+    names: ['nginx-unprivileged', 'chainguard/nginx'],
     runs: { site: 'nginx', ports: [8080] },
     files: createNginxFiles('listen 8080'),
   },

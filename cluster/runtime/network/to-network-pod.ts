@@ -1,4 +1,4 @@
-import { listServedPorts, listServedUdpPorts, runsBuiltInServer } from '../images/served-ports.ts';
+import { listServedPorts, listServedUdpPorts, listWildcardPorts } from '../images/served-ports.ts';
 import type { LocalPod } from '../pod/local-pod.ts';
 import { listHostPorts } from './host-ports.ts';
 import type { NetworkPod } from './network-types.ts';
@@ -22,9 +22,9 @@ export function toNetworkPod(pod: LocalPod, isIsolated: boolean, node = ''): Net
     datagrams: [...new Set(containers.flatMap(listServedUdpPorts))],
     node,
     hostPorts: listHostPorts(containers, node),
-    wildcardPorts: containers
-      .filter((each) => isIsolated && !runsBuiltInServer(each))
-      .flatMap(listServedPorts),
+    wildcardPorts: pod.runs
+      .filter(({ hasEnded }) => isIsolated && !hasEnded)
+      .flatMap(({ container }) => listWildcardPorts(container)),
     dial: (port, caller) => pod.process.dial(port, caller),
     dialDatagrams: (caller) => pod.process.dialDatagrams(caller),
     updateNetwork: (networkConfig) => pod.process.updateNetwork(networkConfig),

@@ -52,6 +52,10 @@ export class ContainerRun {
     this.memoryLimit = parseMemoryLimit(container.resources);
   }
 
+  get hasEnded(): boolean {
+    return this.#ended;
+  }
+
   /** The container's process, or undefined before it starts and after it exits. */
   get running(): RunningCommand | undefined {
     return this.#ended ? undefined : this.#running;

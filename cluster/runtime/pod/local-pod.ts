@@ -6,6 +6,7 @@ import type {
   PodIdentity,
   PodSandboxConfig,
 } from '#kubernetes-logic';
+import { rootImageMessage, wouldRunAsRoot } from '#kubernetes-logic';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { getBaseLayer } from '../images/base-layer.ts';
 import { clientFiles } from '../images/client-files.ts';
@@ -115,8 +116,8 @@ export class LocalPod {
     } = container;
     const missing = explainMissingImage(reference, this.#options.environment.hasProgram, container);
     const image = findImage(reference);
-    if (missing || !image) {
-      const message = missing ?? '';
+    if (missing || !image || wouldRunAsRoot(container)) {
+      const message = missing ?? rootImageMessage;
       this.#options.emit({ type: 'no-image', id, at: clusterNow(), message });
       return;
     }

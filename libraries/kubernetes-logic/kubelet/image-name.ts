@@ -5,3 +5,11 @@
 export function imageName(reference: string): string {
   return reference.split('/').at(-1)!.split(/[:@]/)[0]!;
 }
+
+/**
+ * Returns the path segment before an image's name. Bitnami's variants, such as `bitnamilegacy`, all
+ * map to `bitnami`.
+ */
+export function imagePublisher(reference: string): string {
+  return (reference.split('/').at(-2) ?? '').replace(/^bitnami.+/, 'bitnami');
+}

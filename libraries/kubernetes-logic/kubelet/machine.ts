@@ -156,7 +156,10 @@ export type MachineEvent =
       /** Set if the container kept its old resources. */
       readonly error?: string;
     }
-  /** The image doesn't exist on this machine. The message lists the ones that do. */
+  /**
+   * The image doesn't exist on this machine, and the message lists the ones that do. Or the container
+   * may not use it, and the message is `rootImageMessage`.
+   */
   | {
       readonly type: 'no-image';
       readonly id: string;

@@ -1,11 +1,12 @@
 // Opens the cluster's shell with other people's dotfiles. kubectl is a script that prints its settings.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { isInstalled } from '../../../bin/commands/cluster/installed-programs.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
+import { nightly } from '../../support/nightly.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
 
@@ -49,6 +50,10 @@ const { outputFiles } = await build({
   write: false,
 });
 
+/** Comes before the machine's own programs on the PATH. */
+let fishDir = '';
+const findZsh = () => spawnSync('sh', ['-c', 'command -v zsh'], { encoding: 'utf8' }).stdout.trim();
+
 function createHome(files: Files): string {
   const home = createTempDir('dotfiles-');
   const all = {
@@ -68,7 +73,7 @@ function createHome(files: Files): string {
 }
 
 function formatCommand(shell: string, home: string): string {
-  const paths = `HOME=${home} TMPDIR=${home} ENV=${home}/.shrc PATH=${home}/bin:"$PATH"`;
+  const paths = `HOME=${home} TMPDIR=${home} ENV=${home}/.shrc PATH=${home}/bin:${fishDir}:"$PATH"`;
   return `env -i ${paths} SERVER="\${TMUX%%,*}" TERM=screen LANG=C.UTF-8 SHELL=${shell} ${process.execPath} open.mjs`;
 }
 
@@ -97,7 +102,28 @@ const rcFiles: Files = { bash: '.bashrc', zsh: '.zshrc', fish: fishConfig, dash:
 const inEveryShell = (line: string): [string, string][] =>
   Object.keys(rcFiles).map((shell) => [shell, line]);
 
-describe.runIf(hasShells && hasTmux())("the cluster's shell", () => {
+describe.runIf(hasShells && hasTmux())("the cluster's shell", () => testShells('/none'));
+
+describe("the cluster's shell with the newest fish", nightly, () => {
+  // This is where `install-programs.sh --nightly` puts it.
+  const dir = '/usr/local/lib/newer-fish/bin';
+  beforeEach(({ skip, task }) => {
+    if (!existsSync(dir)) reportSkipped('a newer fish is not installed');
+    skip(
+      !existsSync(dir) ||
+        !hasShells ||
+        !hasTmux() ||
+        !task.fullName.replace(/^.*?newest fish/, '').includes('fish'),
+    );
+  });
+  testShells(dir);
+});
+
+function testShells(dir: string): void {
+  beforeEach(() => {
+    fishDir = dir;
+  });
+
   it.each([
     ...inEveryShell('clear; stty -ixon; export PATH="$HOME/bin:/usr/bin:/bin"; return'),
     ...inEveryShell("alias kubectl='kubectl --context=work'"),
@@ -264,5 +290,43 @@ echo Fresh >next; mv next missing`;
       const terminal = open(shell, { 'bin/fix': fix });
       expect(await run(terminal, 'fix', 'Not yet: Fresh')).not.toContain('Stale');
     });
+
+    it.each([`exec ${shell}`, `source ~/${rcFile}`, 'exec zsh', 'exec fish'])(
+      'stays connected after: %s',
+      async (line) => {
+        const hostile = `${theirs}; export PATH="$HOME/bin:$PATH"`;
+        const files = {
+          '.zshrc': `${hostile}; precmd_functions=()`,
+          '.bashrc': `${hostile}; PROMPT_COMMAND=`,
+          [fishConfig]: hostile,
+        };
+        const terminal = open(shell, files);
+        // fish leaves the terminal to a dead process group after `exec`, which ends the test's pane.
+        const typed = shell === 'fish' ? line.replace('exec ', '') : line;
+        await run(terminal, typed, typed);
+        terminal.send('kubectl $COLOR', 'Enter');
+        expect(await terminal.waitFor(/uses .*\./)).toContain("uses /it's ours: green.");
+        if (typed !== line) terminal.send('exit', 'Enter');
+      },
+    );
   });
-});
+
+  it.each([
+    ['ZDOTDIR=$HOME/.config/zsh'],
+    [`ZDOTDIR=\${ZDOTDIR:-$HOME/.config/zsh}`],
+    [`ZDOTDIR=\${XDG_CONFIG_HOME:-$HOME/.config}/zsh`],
+  ])("connects zsh if the system's zshenv has %s", async (line) => {
+    const system = `#!/bin/sh\nexport ${line} CACHE=$HOME/cache; exec ${findZsh()} "$@"`;
+    const terminal = open('zsh', { 'bin/zsh': system, '.config/zsh/.zshrc': theirs });
+    const screen = await run(terminal, 'kubectl $COLOR ~ $CACHE; exit', 'ended with 0');
+    expect(screen).toContain(`uses /it's ours: green ${terminal.home} ${terminal.home}/cache.`);
+  });
+
+  it("lets fish find the user's files through its own variable", async () => {
+    const files = {
+      [fishConfig]: 'source $__fish_config_dir/mine.fish',
+      '.config/fish/mine.fish': theirs,
+    };
+    expect(await run(open('fish', files), 'kubectl $COLOR', /uses .*\./)).toContain(': green.');
+  });
+}

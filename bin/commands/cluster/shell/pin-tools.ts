@@ -6,6 +6,8 @@ import { formatExports, type Variables } from '../environment.ts';
 import { isInstalled } from '../installed-programs.ts';
 import { execWrappedProgram } from '../wrap-etcdctl.ts';
 
+export const pinnedTools: readonly string[] = ['kubectl', 'helm', 'etcdctl'];
+
 /**
  * Returns code that sets the variables again. It allows the two changes to KUBECONFIG that lessons
  * ask for: adding another workspace's cluster, and switching to the real apiserver.
@@ -41,7 +43,7 @@ fi
 ${execWrappedProgram}`;
   const binDir = join(folder, 'bin');
   mkdirSync(binDir);
-  for (const tool of ['kubectl', 'helm', 'etcdctl'].filter(isInstalled))
+  for (const tool of pinnedTools.filter(isInstalled))
     writeFileSync(join(binDir, tool), script, { mode: 0o755 });
   return binDir;
 }

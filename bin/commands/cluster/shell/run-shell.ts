@@ -1,13 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import {
-  atExit,
-  createTempFolder,
-  quoteShellArg,
-  removeTempFolder,
-} from '../../../../platform/index.ts';
+import { atExit, createTempFolder, removeTempFolder } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { handOverTerminal } from '../../../interrupt.ts';
 import { formatColored, printText } from '../../../terminal.ts';
@@ -16,7 +11,9 @@ import { isInstalled } from '../installed-programs.ts';
 import type { GoalNotices } from './goal-notices.ts';
 import { formatNoticeHook } from './notice-hook.ts';
 import { pinTools } from './pin-tools.ts';
-import { prepareShell } from './prepare-shell.ts';
+import { prepareShell, type ShellInvocation, type ShellSetup } from './prepare-shell.ts';
+import { StartupProbe } from './startup-probe.ts';
+import { wrapShells } from './wrap-shells.ts';
 
 export interface ShellOptions {
   readonly variables: Variables;
@@ -45,9 +42,9 @@ export function getUserShell(): string {
 export async function runShell(program: string, options: ShellOptions): Promise<void> {
   // If a startup file takes over the terminal, this is the last line before its prompt.
   if (process.stdin.isTTY) printText(`${t('Not connected yet: loading your startup files …')}\n`);
-  let failure = await tryShell(program, options);
-  if (failure?.successor) failure = await tryShell(failure.successor, options);
-  if (!failure) return;
+  let outcome = await tryShell(program, options);
+  if (outcome.successor) outcome = await tryShell(outcome.successor, options);
+  if (!outcome.exitedEarly) return;
   const shell = isInstalled('bash') ? 'bash' : 'sh';
   const note = t('Your startup files kept your shell from connecting, so this is plain {shell}.', {
     shell,
@@ -56,52 +53,67 @@ export async function runShell(program: string, options: ShellOptions): Promise<
   await tryShell(shell, { ...options, greeting }, true);
 }
 
-/** Returns a failure if the shell exited before it was connected. */
+interface Outcome {
+  /** True if the shell exited before it was connected. */
+  readonly exitedEarly: boolean;
+  /** The shell that the user's startup files tried to start instead. */
+  readonly successor?: string | undefined;
+}
+
 async function tryShell(
   program: string,
-  { variables, defaults, wrapTools, greeting, cwd, notices }: ShellOptions,
+  options: ShellOptions,
   skipsUserFiles = false,
-): Promise<{ readonly successor: string | undefined } | undefined> {
+): Promise<Outcome> {
+  const { variables, wrapTools, notices } = options;
   const folder = createTempFolder('course-shell-');
-  const [input, versionsFile] = [join(folder, 'input'), join(folder, 'versions')];
-  const greetingFile = join(folder, 'greeting');
   let timer: NodeJS.Timeout | undefined;
   try {
-    // A shell that reads this identifies itself. A question in a startup file only gets the `#`.
-    const versions = 'bash=$BASH_VERSION zsh=$ZSH_VERSION fish=$FISH_VERSION';
-    const hideFromHistory = `export HISTFILE=${quoteShellArg(join(folder, 'history'))}`;
-    const identify = `echo "${versions}" >>${quoteShellArg(versionsFile)}`;
-    writeFileSync(input, `#\n${hideFromHistory}; ${identify}\n`);
-    writeFileSync(versionsFile, '');
-    writeFileSync(greetingFile, greeting);
-    const path = [pinTools(variables, folder), wrapTools(folder)].filter(Boolean).join(':');
-    const onConnected = `${notices ? formatNoticeHook(basename(program), folder) : ''}
-command cat ${quoteShellArg(greetingFile)}; command rm -f ${quoteShellArg(greetingFile)}`;
-    const setup = { folder, variables, path, input, onConnected, skipsUserFiles };
+    const probe = new StartupProbe(folder, options.greeting);
+    const binDir = pinTools(variables, folder);
+    const path = [binDir, wrapTools(folder)].filter(Boolean).join(':');
+    const getHook = (shell: string): string => (notices ? formatNoticeHook(shell, folder) : '');
+    const onConnected = `${getHook(basename(program))}\n${probe.formatGreeting()}`;
+    const setup = { folder, variables, path, input: probe.input, onConnected, skipsUserFiles };
     const invocation = prepareShell(program, setup);
     if (!invocation) warnAboutUnknownShell(program);
-    const isStarting = () => invocation && process.stdin.isTTY && existsSync(greetingFile);
+    if (process.stdin.isTTY) wrapShells(binDir, setup, getHook);
+    const isStarting = () => invocation && process.stdin.isTTY && !probe.isConnected();
     timer = setTimeout(() => isStarting() && warnAboutSlowStartup(), startupTimeMs);
-    const pins = { ...variables, COURSE_SHELL: folder, PATH: `${path}:${process.env.PATH}` };
-    const env = { ...process.env, ...defaults, ...pins, ...invocation?.env };
-    // With its standard error redirected, bash would skip our file and show no prompt.
-    const stdio = process.stdin.isTTY && process.stdout.isTTY ? [0, 1, 1] : 'inherit';
-    const child = spawn(program, invocation?.args ?? [], { cwd, stdio, env });
-    notices?.attach(folder, () => child.kill('SIGWINCH'));
-    // Otherwise, it would fight the user's own shell for the terminal.
-    const removeExitHook = atExit(() => void child.kill('SIGHUP'));
-    const [, signal] = await handOverTerminal(() => once(child, 'exit')).finally(removeExitHook);
-    if (signal || !isStarting()) return undefined;
-    return {
-      successor: readFileSync(versionsFile, 'utf8')
-        .match(/\w+(?==\d)/g)
-        ?.find(isInstalled),
-    };
+    const signal = await spawnShell(program, invocation ?? {}, setup, options);
+    if (signal || !isStarting()) return { exitedEarly: false };
+    return { exitedEarly: true, successor: probe.findSuccessor() };
   } finally {
     clearTimeout(timer);
     notices?.detach();
     removeTempFolder(folder);
   }
+}
+
+/** Hands the terminal to a shell until it exits, and returns the signal that ended it, if any. */
+async function spawnShell(
+  program: string,
+  invocation: ShellInvocation,
+  { folder, variables, path }: ShellSetup,
+  { defaults, cwd, notices }: ShellOptions,
+): Promise<NodeJS.Signals | null> {
+  const pins = { ...variables, COURSE_SHELL: folder, PATH: `${path}:${process.env.PATH}` };
+  const env = { ...process.env, ...defaults, ...pins, ...invocation.env };
+  // With its standard error redirected, bash would skip our file and show no prompt.
+  const stdio = process.stdin.isTTY && process.stdout.isTTY ? [0, 1, 1] : 'inherit';
+  const child = spawn(findProgram(program), invocation.args ?? [], { cwd, stdio, env });
+  notices?.attach(folder, () => child.kill('SIGWINCH'));
+  // Otherwise, it would fight the user's own shell for the terminal.
+  const removeExitHook = atExit(() => void child.kill('SIGHUP'));
+  const [, signal] = await handOverTerminal(() => once(child, 'exit')).finally(removeExitHook);
+  return signal;
+}
+
+/** A bare name would find our own wrapper of that shell. */
+function findProgram(program: string): string {
+  if (program.includes('/')) return program;
+  const candidates = (process.env.PATH ?? '').split(':').map((dir) => join(dir, program));
+  return candidates.find((path) => existsSync(path) && !path.includes('/course-shell-')) ?? program;
 }
 
 function warnAboutUnknownShell(program: string): void {

@@ -215,17 +215,17 @@ describe('in an assignment', () => {
     await passUpTo(id, noProgress, small, withAssignment(outline, assignment, 0));
   }
 
-  it('says that the work is ready before the last checkpoint, and ends on the map', async () => {
+  it('says that the work is ready before the last checkpoint, and then leads to unread lessons', async () => {
     await passAssignedUpTo(fit, exercises.slice(0, 2));
     expect(await app.lastFrame()).toContain('Ready for npx course hand-in. Next: Checkpoint 1');
-    app.press('escape');
+    app.press('esc');
     expect(await app.lastFrame()).toMatch(/Checkpoint 1 .*hand-in\. Next: Checkpoint 1/s);
     app.press('c');
     expect(await app.lastFrame()).toMatch(/Question 1 of 3.*Ready for npx course hand-in/s);
     await startTask();
     await reachTask();
     app.press('enter');
-    expect(front().kind).toBe('home');
+    expect(front().kind).toBe('lesson');
   });
 
   it('leads from the last checkpoint of the core path to the finale', async () => {

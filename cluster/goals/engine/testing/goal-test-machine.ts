@@ -1,5 +1,10 @@
 import type { Clock, Container, Probe } from 'course/kit';
-import type { MachineCommand, MachineEvent } from '#kubernetes-logic';
+import {
+  type MachineCommand,
+  type MachineEvent,
+  rootImageMessage,
+  wouldRunAsRoot,
+} from '#kubernetes-logic';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { ContainerRequest, ContainerResponse } from '../goal-cluster.ts';
 import {
@@ -163,6 +168,7 @@ export class GoalTestMachine {
     const { id, container } = command;
     const [name = ''] = (container.image ?? '').split(':');
     if (!(name in images)) return { type: 'no-image', id, at, message: `no image ${name}` };
+    if (wouldRunAsRoot(container)) return { type: 'no-image', id, at, message: rootImageMessage };
     this.#running.set(id, command);
     this.#started.push(command);
     if (!container.command)

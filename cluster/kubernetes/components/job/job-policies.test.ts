@@ -38,6 +38,20 @@ function exit(codes: Record<number, number>): void {
 }
 
 describe('backoffLimitPerIndex', () => {
+  it("doesn't keep its namespace from being deleted", () => {
+    const metadata = { name: 'sum', namespace: 'team' };
+    const spec = { restartPolicy: 'Never', containers: [{ name: 'sum', image: 'busybox' }] };
+    const indexed = { completionMode: 'Indexed', completions: 2, backoffLimitPerIndex: 3 };
+    cluster.you.create('namespaces', { metadata: { name: 'team' } });
+    cluster.you.create('jobs', { metadata, spec: { ...indexed, template: { spec } } });
+    advance(5);
+    cluster.runtime.exit(cluster.you.list('pods', 'team').items[0]!.metadata.uid, 'sum', 1);
+    advance(2);
+    cluster.you.delete('namespaces', '', 'team');
+    cluster.advance(60);
+    expect(() => cluster.you.get('namespaces', '', 'team')).toThrow('not found');
+  });
+
   it('retries each index separately, and fails the Job only after all have run', () => {
     createJob({ completions: 10, backoffLimitPerIndex: 1, maxFailedIndexes: 5 });
     for (let round = 0; round < 12; round++)

@@ -5,6 +5,7 @@ import {
   describeImageError,
   MissingSource,
   type NodeOptions,
+  rootImageMessage,
   withAddresses,
 } from '#kubernetes-logic';
 
@@ -60,6 +61,8 @@ export class EphemeralContainerManager {
     const message = this.#runtime.startFailure?.(
       this.#started.get(getContainerKey(pod, ephemeral)) ?? '',
     );
+    if (message === rootImageMessage)
+      return { reason: 'CreateContainerConfigError', message, until: 0 } as const;
     if (message !== undefined) return { reason: 'ErrImagePull', message, until: 0 } as const;
     const reason =
       !this.#isStarted(pod, ephemeral, statuses) && this.#nodeOptions.images?.findError(ephemeral);

@@ -77,7 +77,8 @@ export class NamespaceController implements Controller {
    * it reached the limit for one sync.
    */
   #deleteContent(namespace: string): boolean {
-    if (!this.#deleteAll(namespace, ['pods'])) return false;
+    // A Job may hold on to a failed Pod until it has replaced it, which it no longer can.
+    if (!this.#deleteAll(namespace, ['pods', 'jobs'])) return false;
     return this.#hasPods(namespace) || this.#deleteAll(namespace, this.#namespacedResources);
   }
 

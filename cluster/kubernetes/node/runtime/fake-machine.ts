@@ -1,5 +1,10 @@
 import type { Clock } from 'course/kit';
-import type { MachineCommand, MachineEvent } from '#kubernetes-logic';
+import {
+  type MachineCommand,
+  type MachineEvent,
+  rootImageMessage,
+  wouldRunAsRoot,
+} from '#kubernetes-logic';
 
 type CommandOf<Type extends MachineCommand['type']> = Extract<MachineCommand, { type: Type }>;
 
@@ -65,6 +70,8 @@ export class FakeMachine {
       const { id, container } = command;
       const message = `available images: ${[...this.images].join(', ')}`;
       if (!this.images.has(container.image ?? '')) return [{ type: 'no-image', id, at, message }];
+      if (wouldRunAsRoot(container))
+        return [{ type: 'no-image', id, at, message: rootImageMessage }];
       this.#running.add(id);
       return [{ type: 'started', id, at }];
     }

@@ -108,6 +108,17 @@ it("doesn't restart running or starting containers when the kubelet restarts", (
   ]);
 });
 
+it.each([
+  ['wbe', 'ErrImagePull'],
+  ['web', 'CreateContainerConfigError'],
+])('reports the image %s as %s if it must not run as root', (image, state) => {
+  const node = new TestNode({ image, securityContext: { runAsNonRoot: true } });
+  node.advance(2);
+  expect(node.state).toBe(state);
+  node.advance(5);
+  expect(node.machine.commands.filter(({ type }) => type === 'start-container')).toHaveLength(1);
+});
+
 it('backs off on a missing image, and lists the available images in the status', () => {
   const node = new TestNode({ image: 'wbe' });
   expect(node.advance(2)).toEqual([

@@ -273,7 +273,9 @@ it('uses the image’s user to satisfy runAsNonRoot', () => {
   const userOf = (image: string) =>
     prepare({ image }, { securityContext: { runAsNonRoot: true } }).container.securityContext;
   expect(userOf('nginxinc/nginx-unprivileged:1.27')).toMatchObject({ runAsUser: 101 });
-  expect(() => userOf('nginx:1.27')).toThrow('image will run as root');
+  expect(userOf('bitnamilegacy/nginx')).toMatchObject({ runAsUser: 1001 });
+  expect(userOf('cgr.dev/chainguard/nginx')).toMatchObject({ runAsUser: 65532 });
+  expect(userOf('nginx:1.27')).toEqual({ runAsNonRoot: true });
 });
 
 it('refreshes a volume even if another volume’s source is gone', () => {

@@ -1,10 +1,12 @@
 import type { Container, Pod, SecurityContext } from 'course/kit';
-import { imageName } from '../image-name.ts';
+import { imageName, imagePublisher } from '../image-name.ts';
 import { MissingSource } from './sources.ts';
 
 /** The uids of the images that don't run as root. All other images do. */
 const imageUsers: Readonly<Record<string, number>> = {
   apache: 1001,
+  'bitnami/nginx': 1001,
+  'chainguard/nginx': 65532,
   'nginx-unprivileged': 101,
   pause: 65535,
 };
@@ -23,7 +25,7 @@ export function findCommonUser({ spec }: Pod): number | undefined {
 
 /**
  * Resolves the user that a container runs as. The container's settings override the Pod's, which
- * override the image's. Throws MissingSource if it would run as root despite `runAsNonRoot`. A
+ * override the image's. Throws MissingSource if `runAsUser` contradicts `runAsNonRoot`. A
  * container has only one group here, so that defaults to the Pod's `fsGroup`.
  * Upstream: kubernetes pkg/kubelet/kuberuntime/security_context.go, verifyRunAsNonRoot.
  */
@@ -37,17 +39,33 @@ export function resolveSecurityContext(
     ...Object.fromEntries(podSettings.filter(([, value]) => value !== undefined)),
     ...container.securityContext,
   };
-  const imageUser = imageUsers[imageName(container.image ?? '')];
+  const { image = '' } = container;
+  const imageUser =
+    imageUsers[`${imagePublisher(image)}/${imageName(image)}`] ?? imageUsers[imageName(image)];
   if (imageUser !== undefined) resolved.runAsUser ??= imageUser;
-  if (resolved.runAsNonRoot && !resolved.runAsUser) {
-    const { name, namespace, uid } = pod.metadata ?? {};
-    const location = `(pod: "${name}_${namespace}(${uid})", container: ${container.name})`;
+  if (resolved.runAsNonRoot && resolved.runAsUser === 0)
     throw new MissingSource(
-      resolved.runAsUser === 0
-        ? `container's runAsUser breaks non-root policy ${location}`
-        : `container has runAsNonRoot and image will run as root ${location}`,
+      `container's runAsUser breaks non-root policy ${locate(pod, container)}`,
     );
-  }
   if (resolved.runAsUser && fsGroup !== undefined) resolved.runAsGroup ??= fsGroup;
   return Object.keys(resolved).length > 0 ? resolved : undefined;
+}
+
+/** A machine's reply when it has the image of a container that `wouldRunAsRoot`. */
+export const rootImageMessage = 'container has runAsNonRoot and image will run as root';
+
+/**
+ * Returns whether a prepared container must not start because of its image's user. Only the machine
+ * can reject it, because a missing image has no user and is reported as missing.
+ */
+export function wouldRunAsRoot({ securityContext }: Container): boolean {
+  return securityContext?.runAsNonRoot === true && securityContext.runAsUser === undefined;
+}
+
+export function describeRootImage(pod: Pod, container: Container): string {
+  return `${rootImageMessage} ${locate(pod, container)}`;
+}
+
+function locate({ metadata: { name, namespace, uid } = {} }: Pod, container: Container): string {
+  return `(pod: "${name}_${namespace}(${uid})", container: ${container.name})`;
 }

@@ -4,6 +4,11 @@ import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
 import { mountFailurePrefix } from '../machine.ts';
 import type { PreparedContainer } from '../mounts-and-environment/container-preparer.ts';
+import {
+  describeRootImage,
+  rootImageMessage,
+  wouldRunAsRoot,
+} from '../mounts-and-environment/security-context.ts';
 import { MissingSource } from '../mounts-and-environment/sources.ts';
 import { type NodeOptions, withAddresses } from '../node-options.ts';
 import { ImageBackOff } from './image-back-off.ts';
@@ -25,6 +30,8 @@ export class ContainerStarter {
   readonly #runtime: ContainerRuntime;
   readonly #backOff: InstanceType<PodActionsPart['CrashLoopBackOff']>;
   readonly #images = new ImageBackOff();
+  /** The images that the machine has, but has rejected because of `runAsNonRoot`. */
+  readonly #rootImages = new Set<string | undefined>();
   readonly #nodeOptions: NodeOptions;
   /** The names of the containers that are still `Created`, by run ID. */
   #starting = new Map<string, string>();
@@ -107,15 +114,9 @@ export class ContainerStarter {
     const previous = this.waitReasons.get(name);
     if (previous?.reason === 'ContainerCreating' && now < previous.until) return [];
     const prepared = catchMissingSource(() => this.#prepare(pod, container));
-    if (typeof prepared === 'string') {
-      const until = now + retryDelayMs;
-      const waitReason = {
-        reason: 'CreateContainerConfigError',
-        message: prepared,
-        until,
-      } as const;
-      return this.#setWaiting(name, waitReason, kubeletEvents.cannotStart(name, prepared));
-    }
+    if (typeof prepared === 'string') return this.#awaitConfig(name, prepared, now);
+    if (this.#rootImages.has(container.image) && wouldRunAsRoot(prepared.container))
+      return this.#awaitConfig(name, describeRootImage(pod, container), now);
     const status = this.#runtime.podStatus(pod.metadata.uid);
     const lastRun = status.containers.find((each) => each.name === name);
     const isResize = lastRun?.specHash === resizedSpecHash;
@@ -153,6 +154,12 @@ export class ContainerStarter {
     return this.#setWaiting(name, waitReason, kubeletEvents.imageFailed(container, reason));
   }
 
+  #awaitConfig(name: string, message: string, now: number): KubeletEvent[] {
+    const reason = 'CreateContainerConfigError';
+    const event = kubeletEvents.cannotStart(name, message);
+    return this.#setWaiting(name, { reason, message, until: now + retryDelayMs }, event);
+  }
+
   #prepare(pod: Stored<Pod>, container: Container): PreparedContainer {
     const { preparer } = this.#nodeOptions;
     if (!preparer) return { container, mounts: { files: [], shared: {} } };
@@ -179,6 +186,10 @@ export class ContainerStarter {
     const message = this.#runtime.startFailure?.(id);
     if (message === undefined) return [];
     if (message.startsWith(mountFailurePrefix)) return this.#awaitVolume(name, message, now);
+    if (message === rootImageMessage) {
+      this.#rootImages.add(container.image);
+      return this.#awaitConfig(name, describeRootImage(pod, container), now);
+    }
     this.waitReasons.set(name, this.#images.recordFailure(container, message, now));
     return [kubeletEvents.noImage(container, message)];
   }

@@ -34,6 +34,7 @@ import { courseRoot, listSimulationParts } from '../../../../grader/index.ts';
 import { findClients, newest } from '../../../support/clients/find-clients.ts';
 import { defineSample, nightly, nightlyUnless } from '../../../support/nightly.ts';
 import { reportSkipped } from '../../../support/report-skipped.ts';
+import { expectHintsToHold } from './check-hints.ts';
 
 let folder: string;
 let workspace = '';
@@ -69,20 +70,22 @@ const stepTimeoutMs = 300_000;
 const pollOptions = { timeout: 90_000, interval: 500 };
 process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(delimiter);
 
+async function getEnvironment(isThrowaway = false): Promise<Record<string, string>> {
+  const root = isThrowaway ? (await getThrowawayCluster(workspace)).root : workspace;
+  return { ...getClusterEnvironment((await findCluster(root))!), HOME: join(folder, 'home') };
+}
+
 /**
  * Runs a script in an empty directory, with kubectl defaulting to the goal's namespace and `course`
  * available as a command.
  */
 async function runScript(script: string, goal: string, isThrowaway = false): Promise<void> {
-  const root = isThrowaway ? (await getThrowawayCluster(workspace)).root : workspace;
   const cwd = mkdtempSync(join(folder, 'play-'));
-  const cluster = getClusterEnvironment((await findCluster(root))!);
   const functions = `kubectl() { command kubectl -n ${goal} "$@"; }
 course() { (cd '${workspace}' && '${process.execPath}' '${builtFile('course.js')}' "$@"); }`;
   writeFileSync(join(cwd, 'play.sh'), `${functions}\n${script}`);
   const env = {
-    ...cluster,
-    HOME: join(folder, 'home'),
+    ...(await getEnvironment(isThrowaway)),
     HELM_NAMESPACE: goal,
     WORKSPACE: workspace,
     COURSE: courseRoot,
@@ -246,6 +249,8 @@ async function play(goal: Goal, scenario: ShellAttempt): Promise<unknown> {
   const checkGoal = async () => (await judge.check()) ?? 'reached';
   expect(await checkGoal()).not.toBe('reached');
   expect(judge.isBusy).toBe(false);
+  if (scenario.title === readShellAttempts(goal.name)[0]!.title)
+    await expectHintsToHold(goal, await getEnvironment(goal.throwaway));
   if (goal.kind === 'outage') return playOutage(goal, judge, scenario);
   if (goal.laterStages) return playStages(goal, judge, scenario);
   await runScript(script, goal.name, goal.throwaway);
