@@ -46,7 +46,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
       .description(description)
       .addHelpText('after', `\nExample:\n  ${example}`);
 
-  command('launch', 'open the course in the terminal', 'npx course launch')
+  command('launch [exercise]', 'open the course in the terminal', 'npx course launch')
     .helpGroup(helpGroups.start)
     .addOption(workspaceOption())
     .action(run(async () => (await import('./commands/launch.ts')).launch));
@@ -83,19 +83,21 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .action(run(async () => (await import('./commands/read.ts')).read));
 
   command(
-    'brief <exercise>',
+    'brief [exercise]',
     "print an exercise's brief",
     `npx course brief etcd/mvcc-store | ${pager}`,
   )
     .helpGroup(helpGroups.learn)
+    .addOption(workspaceOption())
     .action(run(async () => (await import('./commands/brief.ts')).brief));
 
   command(
-    'guide <exercise>',
+    'guide [exercise]',
     'print a guide to the upstream code, to read after you pass',
     `npx course guide etcd/mvcc-store | ${pager}`,
   )
     .helpGroup(helpGroups.learn)
+    .addOption(workspaceOption())
     .option('--answer', "include the answer to the guide's question")
     .action(run(async () => (await import('./commands/guide.ts')).guide));
 
@@ -120,7 +122,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .action(run(async () => (await import('./commands/quiz.ts')).quiz));
 
   command(
-    'open <exercise>',
+    'open [exercise]',
     "open an exercise's file in your editor",
     'npx course open etcd/mvcc-store',
   )
@@ -228,7 +230,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .action(run(async () => (await import('./commands/nftables/nftables.ts')).nftables));
 
   command(
-    'trace <exercise>',
+    'trace [exercise]',
     'replay a failing test step by step to see what your code did',
     'npx course trace etcd/raft-leader-election',
   )
@@ -286,17 +288,18 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .action(run(async () => (await import('./commands/hand-in.ts')).handIn));
 
   command(
-    'hint <exercise> [n]',
+    'hint [exercise] [n]',
     'show the next hint for the first failing test group',
     'npx course hint etcd/mvcc-store',
   )
     .helpGroup(helpGroups.stuck)
     .addOption(workspaceOption())
     .option('--group <title>', 'show hints for a different test group')
+    .option('--opened', "print the hints that you've already opened, and open no other")
     .action(run(async () => (await import('./commands/hint.ts')).hint));
 
   command(
-    'diff <exercise>',
+    'diff [exercise]',
     'compare your file with the stub and, once you pass, with the reference solution',
     'npx course diff etcd/mvcc-store',
   )
@@ -305,7 +308,7 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
     .action(run(async () => (await import('./commands/diff.ts')).diff));
 
   command(
-    'solution <exercise>',
+    'solution [exercise]',
     'show the solution after a pass or a last hint',
     'npx course solution etcd/mvcc-store',
   )

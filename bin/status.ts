@@ -20,6 +20,7 @@ import {
   type Workspace,
 } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
+import { findExercise } from '../presenter/index.ts';
 import { t } from '../text/messages.ts';
 import { describeSystemError } from './describe-system-error.ts';
 import { clearLine, isScreenReader, printText } from './terminal.ts';
@@ -97,4 +98,12 @@ export async function findDefaultExercise(
   }
   await readCurrentProgress(session, grader);
   return findCurrentExercise(session);
+}
+
+/** Finds the exercise that a command names, or else the current one. Throws UsageError. */
+export async function resolveExercise(
+  session: LearnerSession,
+  id: string | undefined,
+): Promise<Exercise> {
+  return id ? findExercise(session.catalog, id, session.workspace) : findDefaultExercise(session);
 }

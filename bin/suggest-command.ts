@@ -5,6 +5,7 @@ const suggestions = new Map([
   ['test', `${grade}\nTo run your own tests, use "npx vitest".`],
   ['check', `${grade}\nTo check your setup, use "npx course doctor".`],
   ['run', `${grade}\nTo run the file by itself, use "node FILE" on Node 24 or later.`],
+  ['goal', 'To practice on a cluster, use "npx course cluster goal".'],
   ['submit', 'To pack your work for a class, use "npx course hand-in".'],
 ]);
 

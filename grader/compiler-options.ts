@@ -14,6 +14,8 @@ export function learnerCompilerOptions(kitIndex: string): object {
     moduleDetection: 'force',
     types: [],
     strict: true,
+    // Code that's written below a stub's `throw` never runs.
+    allowUnreachableCode: false,
     skipLibCheck: true,
     noEmit: true,
     allowImportingTsExtensions: true,

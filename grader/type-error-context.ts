@@ -15,6 +15,10 @@ const declarationPattern =
  */
 const preamble =
   /(?<=^TS2769): [\s\S]*the following error\.\n +|(?<=^TS2345): .*\n +(?=Property '\w+' is missing|Type .* is missing the)/;
+const unreachable = [
+  /(?<=^TS7027: ).*/,
+  'This code never runs. Is there a `throw` or `return` above it?',
+] as const;
 const maxLineLength = 500;
 
 /** Takes errors with the compiler's whole messages, shortens those to one line, and adds context. */
@@ -33,7 +37,12 @@ export function addSourceContext(errors: TypeErrors, path: string): TypeErrors {
     const within = owners[at.line - 1];
     return {
       at,
-      message: escapeControlChars(message.replace(preamble, ': ').split('\n')[0]!),
+      message: escapeControlChars(
+        message
+          .replace(preamble, ': ')
+          .replace(...unreachable)
+          .split('\n')[0]!,
+      ),
       code: escapeControlChars((lines[at.line - 1] ?? '').replaceAll('\t', ' ')),
       ...(within && { within }),
     };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../platform/usage-error.ts';
 import { chooseEditor, openInEditor } from './editor.ts';
-import { createTempDir, write } from './testing/temporary-course.ts';
+import { createTempDir, createTestWorkspace, write } from './testing/temporary-course.ts';
 
 const has =
   (...programs: string[]) =>
@@ -121,6 +121,14 @@ describe('opening a file', () => {
     await expect.poll(() => existsSync(`${command}.open`)).toBe(true);
     expect(readFileSync(argsFile, 'utf8')).toBe('--goto|/c/a.ts:5:1|');
     writeFileSync(`${command}.open`, 'now it is closed\n');
+  });
+
+  it('gives VS Code the workspace too, because only then do its settings apply', async () => {
+    const { command, written } = writeFakeEditor('code', 'touch "$0.done"');
+    const { dir } = createTestWorkspace().workspace;
+    await openInEditor(chooseEditor({ EDITOR: quotePath(command) }), join(dir, 'etcd/a.ts'));
+    await expect.poll(() => existsSync(`${command}.done`)).toBe(true);
+    expect(readFileSync(written, 'utf8')).toBe(`${dir}|${join(dir, 'etcd/a.ts')}|`);
   });
 
   it.each(['no-such-vim', 'code'])('throws if %s cannot be started', async (name) => {

@@ -1,5 +1,5 @@
 import { accessSync, constants, statSync } from 'node:fs';
-import { basename, delimiter, join } from 'node:path';
+import { basename, delimiter, dirname, join } from 'node:path';
 import {
   isWindows,
   splitWindowsArgs,
@@ -9,6 +9,7 @@ import {
 } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
 import { type EditorPosition, lookUpEditor } from './known-editors.ts';
+import { enclosingWorkspace } from './workspace.ts';
 
 /** The editor that opens the learner's files. */
 export interface Editor {
@@ -118,7 +119,9 @@ export function getEditorCommand(
 }
 
 function getArguments(editor: Editor, path: string, position?: EditorPosition): string[] {
-  return [...editor.args, ...lookUpEditor(editor.command).open(path, position)];
+  const { needsDirectory, open } = lookUpEditor(editor.command);
+  const workspace = needsDirectory && enclosingWorkspace(dirname(path));
+  return [...editor.args, ...(workspace ? [workspace] : []), ...open(path, position)];
 }
 
 /**

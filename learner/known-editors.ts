@@ -10,6 +10,8 @@ export interface KnownEditor {
   readonly name: string;
   /** Whether it takes over the terminal while it runs. */
   readonly inTerminal: boolean;
+  /** Whether it only applies a workspace's settings if it's given that directory too. */
+  readonly needsDirectory?: true;
   /** Returns the arguments that open a file, at `position` if the editor supports that. */
   open(path: string, position?: EditorPosition): string[];
 }
@@ -38,13 +40,13 @@ const editors: Readonly<Record<string, KnownEditor>> = {
   helix: terminalEditor('Helix', pathSuffixArgs),
   kak: terminalEditor('Kakoune', plusLineColumnArgs),
   joe: terminalEditor('joe', plusLineArgs),
-  code: guiEditor('VS Code', gotoArgs),
-  'code-insiders': guiEditor('VS Code Insiders', gotoArgs),
-  codium: guiEditor('VSCodium', gotoArgs),
-  cursor: guiEditor('Cursor', gotoArgs),
-  windsurf: guiEditor('Windsurf', gotoArgs),
+  code: projectEditor('VS Code', gotoArgs),
+  'code-insiders': projectEditor('VS Code Insiders', gotoArgs),
+  codium: projectEditor('VSCodium', gotoArgs),
+  cursor: projectEditor('Cursor', gotoArgs),
+  windsurf: projectEditor('Windsurf', gotoArgs),
   subl: guiEditor('Sublime Text', pathSuffixArgs),
-  zed: guiEditor('Zed', pathSuffixArgs),
+  zed: projectEditor('Zed', pathSuffixArgs),
   gvim: guiEditor('gVim', vimCursorArgs),
   mvim: guiEditor('MacVim', vimCursorArgs),
   idea: guiEditor('IntelliJ IDEA', lineFlagArgs),
@@ -77,6 +79,10 @@ function terminalEditor(name: string, buildArgs: ArgsBuilder): KnownEditor {
 
 function guiEditor(name: string, buildArgs: ArgsBuilder): KnownEditor {
   return { name, inTerminal: false, open: createOpener(buildArgs) };
+}
+
+function projectEditor(name: string, buildArgs: ArgsBuilder): KnownEditor {
+  return { ...guiEditor(name, buildArgs), needsDirectory: true };
 }
 
 function createOpener(buildArgs: ArgsBuilder): KnownEditor['open'] {

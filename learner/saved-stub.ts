@@ -20,6 +20,9 @@ import { replaceManagedFile } from './disk/replace-file.ts';
 import { readIfExists } from './disk/try-read.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from './workspace.ts';
 
+/** A longer file isn't a solution, and would take too long to compare. */
+const maxComparedLength = 1_000_000;
+
 interface ExerciseFile {
   readonly file: string;
   /** The exercise's public directory. Without it, only the workspace's own stubs are known. */
@@ -48,17 +51,17 @@ export function readSavedStub(
       }),
     );
   const text = readIfExists(learnerFile(workspace, exercise));
-  if (text === null) return Buffer.from(current);
+  if (text === null || text.length > maxComparedLength) return Buffer.from(current);
   const origin = findOrigin(text, stubs);
   const isLeft =
     existsSync(conflictPath(workspace, exercise, origin)) && !findEqualStub(text, [origin]);
   return Buffer.from(isLeft ? current : origin);
 }
 
-/** Counts the lines that the learner added to the stub or changed. Null if the file is missing. */
+/** Counts the lines that the learner added to the stub or changed. Null if the file is missing or huge. */
 export function countOwnLines(workspace: Workspace, exercise: ExerciseFile): number | null {
   const text = readIfExists(learnerFile(workspace, exercise));
-  if (text === null) return null;
+  if (text === null || text.length > maxComparedLength) return null;
   return countStudentLines(findOrigin(text, listKnownStubs(workspace, exercise)), text);
 }
 

@@ -24,8 +24,13 @@ const outdatedHashes: Readonly<Record<string, readonly string[]>> = {
     '0a476df359d12d1c49d05773febbc9ae1796e9f190b1a66d0932ef0f0f5e3dce',
     'abc4a018209d176fc3f6a98996315435be3be408c08dd3ae4c269b041062d7f2',
     '697b11ab2378436e76eea8122ca4204f1d61780faa75bc3dc8fda3de56c5b10e',
+    '9adf651d71026b25ee743aaf845a47dfde76386cd68eb9b0961cc877332ba15d',
   ],
-  'tsconfig.json': ['c8c90deb540422a286e44ef15269ae177553d92360b1cab40cf76d8b58bd239b'],
+  'tsconfig.json': [
+    'c8c90deb540422a286e44ef15269ae177553d92360b1cab40cf76d8b58bd239b',
+    'd8596c10fcd5d56cea1961eb9126496dfe52c05b26bf27645c8746d7eeb10232',
+  ],
+  '.vscode/settings.json': ['c6578fb00a71914ac042bdc3583448f79fe0cf2d7d17d1d54a8c57bdccb5a97e'],
   '.gitignore': ['da5185673d2688a5c75163a67d60d33c9d906823d3f5b7a3ef4a124502a9f802'],
 };
 

@@ -1,9 +1,11 @@
 import { learnerCompilerOptions } from '../grader/index.ts';
+import { assistantFiles } from './assistant-files.ts';
 import { gatewayExamples } from './gateway-examples.ts';
 import { gpuExample } from './gpu-example.ts';
 import { launcherFile, launcherFiles } from './launcher-script.ts';
 import { withCourseFields } from './package-json.ts';
 import { vscodeLaunchConfig } from './vscode-launch-config.ts';
+import { vscodeSettings } from './vscode-settings.ts';
 import { vscodeTasksConfig } from './vscode-tasks-config.ts';
 
 /**
@@ -18,6 +20,8 @@ export const packageDescription = 'My own small Kubernetes, built part by part';
 export const filesAddedLater: readonly { readonly file: string }[] = [
   '.vscode/launch.json',
   '.vscode/settings.json',
+  '.prettierrc.json',
+  ...Object.keys(assistantFiles),
   ...Object.keys(gatewayExamples),
   ...Object.keys(gpuExample),
 ].map((file) => ({ file }));
@@ -35,13 +39,11 @@ export const workspaceFiles: Readonly<Record<string, string>> = {
       type: 'module',
     }),
   ),
-  // Makes auto-imports write `import type` and `.ts`, which Node needs.
-  '.vscode/settings.json': json({
-    'typescript.preferences.preferTypeOnlyAutoImports': true,
-    'typescript.preferences.importModuleSpecifierEnding': 'js',
-  }),
+  '.vscode/settings.json': json(vscodeSettings),
   '.vscode/tasks.json': json(vscodeTasksConfig),
   '.vscode/launch.json': json(vscodeLaunchConfig),
+  // The style of the stubs, so that formatting on save leaves them alone.
+  '.prettierrc.json': json({ singleQuote: true, printWidth: 100 }),
   'tsconfig.json': json({
     compilerOptions: learnerCompilerOptions('./.course/types/index.d.ts'),
     include: ['**/*.ts'],
@@ -69,6 +71,12 @@ first failing test with your breakpoints.
 
 You can change any file and move this directory, but leave \`.course/\`, \`.course-bin/\` and \`.course-progress/\` to
 the course.
+
+## AI assistants
+
+You learn most from code that you write yourself, and an assistant will gladly write these exercises for you. So
+\`AGENTS.md\` asks it to act as a tutor, and inline suggestions start switched off in VS Code. To undo that, delete
+\`AGENTS.md\`, \`CLAUDE.md\` and \`GEMINI.md\`, and remove \`editor.inlineSuggest.enabled\` from \`.vscode/settings.json\`.
 
 ## Running and testing your code
 
@@ -109,6 +117,7 @@ command tells you what to do. If npx can't start it at all, run \`node ${launche
 
 After you upgrade the course, pull, run \`npx course update\`, commit and push. The other computer then only has to pull.
 `,
+  ...assistantFiles,
   ...gatewayExamples,
   ...gpuExample,
   ...launcherFiles,

@@ -18,7 +18,7 @@ const englishFiles: Record<string, RegExp> = {
     /^bin\/commands\/cluster\/(blame|check|find-resources|get|(un)?install|join|logs|real-apiserver|restore|stop-start)\b/,
   'output for programs': /^bin\/commands\/(grade-lines|print-report)\.ts/,
   'generated files and scripts':
-    /^learner\/(.*-examples?|launcher-script|vscode-.*|workspace-(files|launcher))\.ts|\/(notice-hook|prepare-shell|wrap-shells|wrap-etcdctl)\.ts/,
+    /^learner\/(.*-examples?|assistant-files|launcher-script|vscode-.*|workspace-(files|launcher))\.ts|\/(notice-hook|prepare-shell|wrap-shells|wrap-etcdctl)\.ts/,
   'words to match, not to show': /^presenter\/search\/parse-query\.ts/,
 };
 

@@ -9,11 +9,18 @@ import { courseRoot } from '../../grader/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { renderLines } from '../../text/index.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
+import { openSession } from '../session.ts';
+import { findDefaultExercise } from '../status.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
 
 /** Prints an exercise's brief, for pagers and pipes. Throws UsageError. */
-export async function brief(name: string): Promise<void> {
-  const exercise = findExercise(readCatalog(courseRoot), name);
+export async function brief(
+  name: string | undefined,
+  options: { readonly workspace?: string },
+): Promise<void> {
+  const exercise = name
+    ? findExercise(readCatalog(courseRoot), name)
+    : await findDefaultExercise(await openSession(options.workspace));
   await printMarkdown(readTextFile(exercise, 'brief', getActiveLanguage()));
 }
 

@@ -8,13 +8,12 @@ import {
 } from '../../grader/index.ts';
 import { chooseFailingTest, chooseTest, type LearnerSession } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { findExercise } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { withInterrupt } from '../interrupt.ts';
 import { ask } from '../prompt.ts';
 import { openSession } from '../session.ts';
-import { findDefaultExercise } from '../status.ts';
+import { resolveExercise } from '../status.ts';
 import { printColored, printText } from '../terminal.ts';
 import { withGrader } from '../with-grader.ts';
 import { formatTestDebugInstructions, rethrowPortError } from './debugger-messages.ts';
@@ -34,11 +33,12 @@ interface DebugOptions {
  * Reruns a failing test against the learner's file with a debugger attached, then prints the
  * verdict. The debugging session doesn't affect the verdict.
  */
-export async function debug(id: string | undefined, options: DebugOptions): Promise<ExitCode> {
+export async function debug(
+  id: string | undefined | undefined,
+  options: DebugOptions,
+): Promise<ExitCode> {
   const session = await openSession(options.workspace);
-  const exercise = id
-    ? findExercise(session.catalog, id, session.workspace)
-    : await findDefaultExercise(session);
+  const exercise = await resolveExercise(session, id);
   const debugPort = await openDebugPort(options.port, `My ${exercise.file}`).catch(
     rethrowPortError(options.port),
   );

@@ -5,10 +5,11 @@ import {
   formatUnifiedDiff,
   hasPassed,
 } from '../../learner/index.ts';
-import { findExercise, readReferenceSolution } from '../../presenter/index.ts';
+import { readReferenceSolution } from '../../presenter/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { openSession } from '../session.ts';
+import { resolveExercise } from '../status.ts';
 import { getPaint, printColored } from '../terminal.ts';
 
 interface DiffOptions {
@@ -21,9 +22,10 @@ const tones = { added: 'good', removed: 'bad', 'hunk-header': 'link', same: null
  * Prints the learner's changes to the stub and, once the exercise has passed, the differences from
  * the reference solution.
  */
-export async function diff(id: string, options: DiffOptions): Promise<void> {
-  const { workspace, catalog, progress } = await openSession(options.workspace);
-  const exercise = findExercise(catalog, id, workspace);
+export async function diff(id: string | undefined, options: DiffOptions): Promise<void> {
+  const session = await openSession(options.workspace);
+  const { workspace, progress } = session;
+  const exercise = await resolveExercise(session, id);
   const { file } = exercise;
   const changes = formatUnifiedDiff(
     diffWithStub(workspace, exercise),

@@ -13,6 +13,7 @@ import {
   getEpilogue,
   isBonus,
   isDone,
+  itemsOf,
   listAssignedSteps,
   listCoreMilestones,
   listLaterMilestones,
@@ -56,8 +57,9 @@ export function formatOutline(
   const pendingFinalSummary = findDueEnding(outline, progress);
   const next = !pendingFinalSummary && nextStep(outline, progress) && nextItem(outline, progress);
   const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
+  const idWidth = Math.max(...itemsOf(outline).map(({ id }) => id.length));
   const line = (item: OutlineItem) =>
-    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', t('  <- next')) : ''}`;
+    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(idWidth)}  ${formatDetails(item, progress)}${item === next ? paint('warning', t('  <- next')) : ''}`;
   const assigned = formatAssignment(outline, progress, mark, paint, getVerdict);
   const isAssignmentActive = outline.assignment?.isActive;
   const sections = showAll

@@ -25,7 +25,12 @@ export async function gradeExercise(
   { trigger = 'refresh', ...options }: GradeOptions = {},
 ): Promise<ResultRecord> {
   const { workspace } = session;
-  const graded = await gradeFiles(grader, workspace, { exercise, owner: workspace.id, ...options });
+  const graded = await gradeFiles(
+    grader,
+    workspace,
+    { exercise, owner: workspace.id, ...options },
+    trigger,
+  );
   try {
     saveGrading(session, exercise, graded, trigger);
   } catch (error) {

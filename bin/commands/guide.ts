@@ -9,15 +9,22 @@ import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage } from '../choose-language.ts';
+import { openSession } from '../session.ts';
+import { findDefaultExercise } from '../status.ts';
 import { printMarkdown } from './brief.ts';
 
 /**
  * Prints an exercise's guide. Doesn't require a pass, so that a teacher can read it without a
  * workspace. Throws UsageError.
  */
-export async function guide(name: string, options: { readonly answer?: boolean }): Promise<void> {
+export async function guide(
+  name: string | undefined,
+  options: { readonly answer?: boolean; readonly workspace?: string },
+): Promise<void> {
   const catalog = readCatalog(courseRoot);
-  const exercise = findExercise(catalog, name);
+  const exercise = name
+    ? findExercise(catalog, name)
+    : await findDefaultExercise(await openSession(options.workspace));
   const preferredLanguage = getActiveLanguage();
   const content = readGuide(exercise, preferredLanguage);
   if (!content)

@@ -6,7 +6,13 @@ import {
   withTranslationNotice,
 } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../exercises/index.ts';
+import {
+  type HintLadder,
+  readHints,
+  readTextFile,
+  resolveGroup,
+  type TextFile,
+} from '../../exercises/index.ts';
 import { translateStepTitle } from '../../grader/index.ts';
 import {
   exerciseProgress,
@@ -17,35 +23,33 @@ import {
   stepAfter,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import {
-  adviseAfterHints,
-  evaluateBySteps,
-  findExercise,
-  suggestHintGroup,
-} from '../../presenter/index.ts';
+import { adviseAfterHints, evaluateBySteps, suggestHintGroup } from '../../presenter/index.ts';
 import { joinBlocks, line, plainText, renderLines, wrapLine } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
 import { openSession } from '../session.ts';
-import { readCurrentProgress } from '../status.ts';
+import { readCurrentProgress, resolveExercise } from '../status.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
 import { addWorkspaceFlag } from './workspace-flag.ts';
 
 interface HintOptions {
   readonly group?: string;
+  readonly opened?: boolean;
   readonly workspace?: string;
 }
 
 /** Prints the next hint for the current failure, and records that it was shown. */
 export async function hint(
-  id: string,
+  id: string | undefined,
   levelArg: string | undefined,
   options: HintOptions,
 ): Promise<void> {
+  if (id && levelArg === undefined && /^\d+$/.test(id)) return hint(undefined, id, options);
   const preferredLanguage = getActiveLanguage();
   const session = await openSession(options.workspace);
-  const exercise = findExercise(session.catalog, id, session.workspace);
+  const exercise = await resolveExercise(session, id);
   const file = readTextFile(exercise, 'hints', preferredLanguage);
+  if (options.opened) return printOpenedHints(session, exercise, file);
   if (options.group === undefined) await readCurrentProgress({ ...session, catalog: [exercise] });
   const groupHints = chooseGroupHints(session, exercise, file.language, options.group);
   const seen = exerciseProgress(session.progress.read(), exercise.id).hints[groupHints.group] ?? 0;
@@ -54,10 +58,29 @@ export async function hint(
       ? Math.min(seen + 1, groupHints.levels.length)
       : parseHintLevel(levelArg, groupHints);
   session.progress.update((before) => revealHint(before, exercise.id, groupHints.group, level));
-  printColored(
-    formatHint(groupHints, level, formatNextCommand(exercise, options), await loadWording(file)),
-  );
+  const footer =
+    level < groupHints.levels.length
+      ? t('Next hint: {command}', { command: formatNextCommand(exercise, options) })
+      : t('That was the last hint for this group.');
+  printColored(formatHint(groupHints, level, footer, await loadWording(file)));
   printText(addWorkspaceFlag(formatStuckAdvice(session, exercise, groupHints, level), options));
+}
+
+async function printOpenedHints(
+  { progress }: LearnerSession,
+  exercise: Exercise,
+  file: TextFile,
+): Promise<void> {
+  const opened = exerciseProgress(progress.read(), exercise.id).hints;
+  const wording = await loadWording(file);
+  const hints = readHints(exercise, file.language).flatMap((ladder) =>
+    ladder.levels
+      .slice(0, opened[ladder.group] ?? 0)
+      .map((_, index) => formatHint(ladder, index + 1, null, wording)),
+  );
+  printColored(
+    hints.join('\n') || `${t('No hints have been opened for {id}.', { id: exercise.id })}\n`,
+  );
 }
 
 /** Returns what follows a group's last hint, or an empty string after any other. */
@@ -144,14 +167,10 @@ function formatNextCommand({ id }: Exercise, { group }: HintOptions): string {
 function formatHint(
   { group, levels }: HintLadder,
   level: number,
-  next: string,
+  footer: string | null,
   wording?: Wording,
 ): string {
   const style = getPageStyle();
-  const footer =
-    level < levels.length
-      ? t('Next hint: {command}', { command: next })
-      : t('That was the last hint for this group.');
   const layout = createPrintOptions(style, wording);
   const text = withTranslationNotice(typesetAll(parseMarkdown(levels[level - 1]!), layout), layout);
   const title = line(
@@ -161,5 +180,5 @@ function formatHint(
       total: levels.length,
     }),
   );
-  return renderLines(joinBlocks([[title], text, [line(footer)]]), style);
+  return renderLines(joinBlocks([[title], text, footer ? [line(footer)] : []]), style);
 }

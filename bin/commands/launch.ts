@@ -31,11 +31,14 @@ interface LaunchOptions {
  * Opens the terminal UI. Without a capable terminal, prints the course outline with the commands
  * for each step instead.
  */
-export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
+export async function launch(
+  id: string | undefined,
+  { workspace }: LaunchOptions,
+): Promise<ExitCode> {
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
   if (isTerminal && supportsUi(process.env)) {
     const { launchUi } = await import('./launch/launch-ui.ts');
-    return launchUi(workspace);
+    return launchUi(workspace, id);
   }
   if (recoverWorkspace(workspace)) activateLanguage(getCurrentLanguage(workspace));
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });

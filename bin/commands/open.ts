@@ -12,10 +12,9 @@ import {
   setCurrent,
   setPlace,
 } from '../../learner/index.ts';
-import { findExercise } from '../../presenter/index.ts';
 import { handOverTerminal } from '../interrupt.ts';
 import { openSession } from '../session.ts';
-import { readCurrentProgress } from '../status.ts';
+import { readCurrentProgress, resolveExercise } from '../status.ts';
 
 interface OpenOptions {
   readonly workspace?: string;
@@ -25,9 +24,10 @@ interface OpenOptions {
  * Opens an exercise's file in the learner's editor at the current step's TODO, and makes it the
  * current exercise.
  */
-export async function open(id: string, options: OpenOptions): Promise<void> {
-  const { workspace, catalog, progress } = await openSession(options.workspace);
-  const exercise = findExercise(catalog, id, workspace);
+export async function open(id: string | undefined, options: OpenOptions): Promise<void> {
+  const session = await openSession(options.workspace);
+  const { workspace, progress } = session;
+  const exercise = await resolveExercise(session, id);
   installIfNew(workspace, exercise);
   checkLearnerFile(workspace, exercise);
   const path = learnerFile(workspace, exercise);

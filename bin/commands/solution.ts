@@ -1,14 +1,10 @@
 import { readHints } from '../../exercises/index.ts';
 import { findAssignmentOf, markSolutionSeen } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import {
-  describeSolutionLock,
-  findExercise,
-  readReferenceSolution,
-} from '../../presenter/index.ts';
+import { describeSolutionLock, readReferenceSolution } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { openSession } from '../session.ts';
-import { readCurrentProgress } from '../status.ts';
+import { readCurrentProgress, resolveExercise } from '../status.ts';
 
 interface SolutionOptions {
   readonly unlock?: boolean;
@@ -16,9 +12,12 @@ interface SolutionOptions {
 }
 
 /** Prints the reference solution once the learner has passed or run out of hints. */
-export async function solution(id: string, { unlock, workspace }: SolutionOptions): Promise<void> {
+export async function solution(
+  id: string | undefined,
+  { unlock, workspace }: SolutionOptions,
+): Promise<void> {
   const session = await openSession(workspace);
-  const exercise = findExercise(session.catalog, id, session.workspace);
+  const exercise = await resolveExercise(session, id);
   const { outline, progress } = session;
   if (!unlock) await readCurrentProgress({ ...session, catalog: [exercise] });
   const text = { hints: readHints(exercise) };

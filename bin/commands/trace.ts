@@ -1,11 +1,11 @@
 import { formatTextReport, type ResultRecord, translateCall } from '../../grader/index.ts';
 import { type Trace, traceTest } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { findExercise } from '../../presenter/index.ts';
 import { indentLines, type Line, line, numberLines, renderLines } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openSession } from '../session.ts';
+import { resolveExercise } from '../status.ts';
 import { getPageStyle, getTerminalInfo, printColored, printData, printText } from '../terminal.ts';
 import { withGrader } from '../with-grader.ts';
 
@@ -20,9 +20,10 @@ interface TraceOptions {
  * Replays a failing test and prints its steps as numbered sentences. The exit code is then 1,
  * because a test failed.
  */
-export async function trace(id: string, options: TraceOptions): Promise<ExitCode> {
-  const { workspace, catalog } = await openSession(options.workspace);
-  const exercise = findExercise(catalog, id, workspace);
+export async function trace(id: string | undefined, options: TraceOptions): Promise<ExitCode> {
+  const session = await openSession(options.workspace);
+  const { workspace } = session;
+  const exercise = await resolveExercise(session, id);
   const { test, seed } = options;
   const outcome = await withGrader((grader) =>
     traceTest(grader, {

@@ -169,4 +169,6 @@ export interface Ports extends SharedPorts {
   readonly goals: GoalPort;
   readonly editor: EditorPort;
   readonly debugger: DebuggerPort;
+  /** The id of an exercise to open instead of the last session's screens. */
+  readonly firstExercise?: string | undefined;
 }

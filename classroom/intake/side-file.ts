@@ -26,7 +26,7 @@ export interface ForbiddenFile {
  * never opened.
  */
 const irrelevantFiles =
-  /^(?:\.(?:_.*|DS_Store|localized|git\w*|keep|editorconfig|\w+(?:rc|ignore)(?:\.\w+)?|~lock.*)|~\$.*|thumbs\.db|desktop\.ini|Icon\r|package-lock\.json|tsconfig.*|.*\.(?:d\.ts|lock|map)|pnpm-lock\.yaml|biome\.json|license.*|assignment\.json|hand-in\.txt|submission_metadata\.yml)$/i;
+  /^(?:\.(?:_.*|DS_Store|localized|git\w*|keep|editorconfig|\w+(?:rc|ignore)(?:\.\w+)?|~lock.*)|~\$.*|thumbs\.db|desktop\.ini|Icon\r|package-lock\.json|tsconfig.*|.*\.(?:d\.ts|lock|map)|pnpm-lock\.yaml|biome\.json|(?:agents|claude|gemini)\.md|license.*|assignment\.json|hand-in\.txt|submission_metadata\.yml)$/i;
 const irrelevantFolders =
   /(?:^|\/)(?:node_modules|__MACOSX|lost\+found|dist|coverage|examples|feedback[^/]*|\.(?:git\w*|course(?:-progress|-bin)?|vscode|idea|cache|yarn|npm|devcontainer))(?:\/|$)/i;
 

@@ -1,9 +1,10 @@
-import { isSameCode, listCodeTokens, removeSourceLinks } from '../../text/index.ts';
+import { listCodeTokens, removeSourceLinks } from '../../text/index.ts';
+import { isSameStub } from './is-same-stub.ts';
 
 /** Returns the stub that `text` equals apart from formatting, if any. */
 export function findEqualStub(text: string, stubs: readonly string[]): string | undefined {
   const withLf = text.replaceAll('\r\n', '\n');
-  return stubs.find((stub) => stub === withLf) ?? stubs.find((stub) => isSameCode(text, stub));
+  return stubs.find((stub) => stub === withLf) ?? stubs.find((stub) => isSameStub(text, stub));
 }
 
 /**

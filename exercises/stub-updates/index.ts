@@ -2,6 +2,7 @@
 // and a class has to recognize them, because they aren't a student's work.
 
 export { findEqualStub, findOrigin } from './find-origin.ts';
+export { isSameStub } from './is-same-stub.ts';
 export { mergeStub } from './merge-stub.ts';
 export * from './stub-history.ts';
 export { countStudentLines, findStudentLines } from './student-lines.ts';

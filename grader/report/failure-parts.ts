@@ -49,7 +49,8 @@ export function splitFailure(
     name: stripRulesFromName(test.name),
     cause,
     rules: allRules.filter((rule) => mentioned.includes(rule)),
-    mostRelevant: test.trap?.isAsync ? [] : rankRules(test, mentioned, tests),
+    mostRelevant:
+      test.trap?.isAsync || test.status === 'timed-out' ? [] : rankRules(test, mentioned, tests),
     note: stripRulesFromNote(note),
     input,
   };

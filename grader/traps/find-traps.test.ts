@@ -32,6 +32,16 @@ it('blames the comment that hid a bracket, rather than the next line', () => {
   expect(addTraps(record, 'use(a) // (b)\n\nuse(', '').problem?.trap).toBeUndefined();
 });
 
+it.each([
+  ['function f() {\n  if (a) {\n    b();\n}\nexport const c = `{`;', 2],
+  ['function f() {\n  if (a &&\n    b) {\n  }\nexport const c = 1;', 1],
+  ['function f() {\n  if (a) {\n}\n}\nexport const = 1;', undefined],
+])('finds the brace that is never closed in %j', (code, line) => {
+  const at = { file: 'etcd/watch.ts', line: 5, column: 1 };
+  const record = createFakeRecord({ problem: { kind: 'syntax', message: '', at } });
+  expect(addTraps(record, code, '').problem?.trap?.line).toBe(line);
+});
+
 it("ignores a method that a complete log doesn't reach", () => {
   const find = createTrapFinder('class A {\n  get() {}\n  put(xs) { xs[-1]; }\n}', '');
   expect(find({ ...wrongValue, did: ['new A()', 'a.get()'] })).toBeUndefined();

@@ -19,6 +19,7 @@ import { measureDistance } from './reachability.ts';
 import type { Rule } from './rule.ts';
 import { statementRules } from './statement-rules.ts';
 import { truthinessRules } from './truthiness-rules.ts';
+import { findUnclosedBrace, unclosedBraceMessage } from './unclosed-brace.ts';
 
 export const rules: readonly Rule[] = [
   ...asyncRules,
@@ -86,8 +87,10 @@ function findSyntaxTrap(source: string, errorLine: number): Trap | undefined {
   const code = lines[line - 1] ?? '';
   // A conflict marker may quote a commit's subject, which isn't code in any language.
   const fix = !findConflictMarker(code) && findSyntaxFix(code);
-  return fix
-    ? { line, code: quote(code), message: foreignSyntaxMessage, values: { fix } }
+  if (fix) return { line, code: quote(code), message: foreignSyntaxMessage, values: { fix } };
+  const start = findUnclosedBrace(source);
+  return start && start <= errorLine && !findConflictMarker(source)
+    ? { line: start, code: quote(lines[start - 1]!), message: unclosedBraceMessage, values: {} }
     : undefined;
 }
 

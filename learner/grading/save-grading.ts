@@ -48,6 +48,7 @@ export async function gradeFiles(
   grader: Pick<Grader, 'grade'>,
   workspace: Workspace,
   request: Omit<GradeRequest, 'root'>,
+  trigger?: GradingTrigger,
 ): Promise<WorkspaceRecord> {
   const { exercise, seed, signal } = request;
   const sources = readSources(workspace.dir, exercise.file);
@@ -57,7 +58,13 @@ export async function gradeFiles(
   if (inputHash !== hashInputs(exercise, readSources(workspace.dir, exercise.file))) return record;
   const isRepeatable = seed === undefined && !isGraderFailure(record);
   if (isStarted(workspace, exercise))
-    trySaveVersion(workspace, exercise, sources, isRepeatable ? toScore(record) : undefined);
+    trySaveVersion(
+      workspace,
+      exercise,
+      sources,
+      isRepeatable ? toScore(record) : undefined,
+      trigger === 'watch',
+    );
   if (!isRepeatable) return record;
   const scope = { workspace, getGrader: async () => grader, signal };
   if (record.status !== 'passed') await recheckPasses(scope, exercise).catch(ignoreDiskError);
@@ -123,9 +130,10 @@ function trySaveVersion(
   exercise: Exercise,
   sources: Sources,
   score: Score | undefined,
+  onSave = false,
 ): void {
   try {
-    saveVersion(workspace, exercise, sources, { event: 'graded', score });
+    saveVersion(workspace, exercise, sources, { event: 'graded', score, onSave });
   } catch (error) {
     ignoreDiskError(error);
   }

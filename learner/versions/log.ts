@@ -36,6 +36,8 @@ const VersionEntrySchema = v.object({
   ),
   /** Identifies the grader and the tests that gave the score. Earlier releases didn't record it. */
   gradedBy: v.optional(v.string()),
+  /** True if a save of the file started the grading, rather than a command or a key. */
+  onSave: v.optional(v.boolean()),
 });
 
 const JournalEntrySchema = v.object({

@@ -5,17 +5,22 @@ import { getVersionId, type Log, type Named, type VersionEntry } from './log.ts'
 const maxDrafts = 20;
 const maxDraftBytes = 1024 * 1024;
 
+/** An editor with autosave saves a few more characters every second or so. */
+const typingPauseMs = 30_000;
+const maxTypedBytes = 120;
+
 type Entry = Named<VersionEntry>;
 
 /**
- * Lists the objects that an exercise's log can do without: old drafts, and entries that add nothing
+ * Lists the objects that an exercise's log can do without: old drafts, fragments, and entries that add nothing
  * to what is known about their version. The draft with the most points is kept too.
  */
 export function listPrunable(log: Log<VersionEntry>): string[] {
   const entries = log.read();
   const versions = [...groupBy(entries.toReversed(), ({ files }) => getVersionId(files)).values()];
-  const drafts = versions.filter((version) => version.every(isDraft));
-  const expired = selectExpired(drafts);
+  const fragments = versions.filter((version, index) => isFragment(version, versions[index - 1]));
+  const drafts = versions.filter((one) => one.every(isDraft) && !fragments.includes(one));
+  const expired = [...fragments, ...selectExpired(drafts)];
   const kept = versions.filter((version) => !expired.includes(version)).flatMap(selectTelling);
   const dropped = entries.filter((entry) => !kept.includes(entry));
   const used = new Set(kept.flatMap(({ files }) => Object.values(files)));
@@ -23,6 +28,18 @@ export function listPrunable(log: Log<VersionEntry>): string[] {
     .flatMap(({ files }) => Object.values(files))
     .filter((hash) => !used.has(hash));
   return [...dropped.map(({ name }) => name), ...unused];
+}
+
+/** Returns whether a draft was only a moment in typing the next one, which is at least as good. */
+function isFragment(draft: readonly Entry[], next: readonly Entry[] | undefined): boolean {
+  if (!next || !draft.every((entry) => entry.onSave && isDraft(entry))) return false;
+  const before = draft[0]!;
+  const after = next[0]!;
+  return (
+    after.at - before.at < typingPauseMs &&
+    Math.abs(after.bytes - before.bytes) <= maxTypedBytes &&
+    (before.score?.points ?? 0) <= (after.score?.points ?? 0)
+  );
 }
 
 function isDraft({ event, score }: Entry): boolean {

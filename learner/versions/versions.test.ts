@@ -34,6 +34,26 @@ describe('pruning', () => {
       expect(readdirSync(join(root, 'versions/etcd.mvcc-store'))).toHaveLength(2 * kept.length + 1);
   });
 
+  it('keeps one draft for a run of autosaves, and those from before a pause or a loss', () => {
+    const long = 'x'.repeat(200);
+    const saves = [
+      ['a', 0, 0],
+      ['a;', 1, 30],
+      ['a; b(', 2, 0],
+      ['a; b()', 3, 30],
+      ['a; b(); c', 100, 30],
+      [long, 101, 30],
+      ['oops', 102, 30],
+    ] as const;
+    for (const [text, second, points] of saves) {
+      const at = Date.now() + 60_000 + second * 1000;
+      const score = { passed: false, points, maxPoints: 100 };
+      const sources = new Map([[store.file, Buffer.from(text)]]);
+      saveVersion(workspace, store, sources, { event: 'graded', score, at, onSave: true });
+    }
+    expect(readAllVersions(workspace)).toEqual(['oops', long, 'a; b(); c', 'a; b()', 'good']);
+  });
+
   it("doesn't let the log grow when the learner switches between two versions", () => {
     for (let index = 0; index < 20; index++) workspace.grade(`draft ${index % 2}`);
     expect(openVersionLog(workspace.dir, store.id).read()).toHaveLength(5);

@@ -143,7 +143,12 @@ export function saveVersion(
   { dir }: Workspace,
   exercise: ExerciseRef,
   sources: Sources,
-  { event, score, at }: Pick<VersionEntry, 'event' | 'score'> & { readonly at?: number },
+  {
+    event,
+    score,
+    at,
+    onSave,
+  }: Pick<VersionEntry, 'event' | 'score' | 'onSave'> & { readonly at?: number },
 ): void {
   if (!sources.has(exercise.file)) return;
   const log = openVersionLog(dir, exercise.id);
@@ -159,7 +164,7 @@ export function saveVersion(
       );
     // A repeat gets the same name, so it only repairs what's damaged.
     at ??= isRepeat ? last.at : getNextTime(entries);
-    appendVersion(log, sources, { at, event, score, gradedBy });
+    appendVersion(log, sources, { at, event, score, gradedBy, ...(onSave && { onSave }) });
     const { mirror, error } = syncMirror(dir, { logs: [log.name] });
     // The mirror is only pruned once it's merged, so an older copy never decides what it keeps.
     const prunable = listPrunable(log);

@@ -28,12 +28,22 @@ export function createGraderPort(context: LearnerContext): ClosableGraderPort {
     opened ??= openGrader();
     return opened;
   };
-  const grade = async (id: string, signal: AbortSignal, onEarly?: EarlyFailureCallback) =>
-    gradeFiles(await grader(), context.requiredSession.workspace, {
-      exercise: context.exercise(id),
-      signal,
-      onEarly,
-    });
+  const grade = async (
+    id: string,
+    signal: AbortSignal,
+    onEarly?: EarlyFailureCallback,
+    trigger?: 'watch',
+  ) =>
+    gradeFiles(
+      await grader(),
+      context.requiredSession.workspace,
+      {
+        exercise: context.exercise(id),
+        signal,
+        onEarly,
+      },
+      trigger,
+    );
   /** The exercise that's open, whose status its watcher keeps current. */
   let watched: string | undefined;
   const getUnwatched = (): StatusScope | null => {
@@ -47,7 +57,8 @@ export function createGraderPort(context: LearnerContext): ClosableGraderPort {
       installIfNew(context.requiredSession.workspace, context.exercise(id));
       const path = learnerFile(context.requiredSession.workspace, context.exercise(id));
       const work = {
-        grade: (signal: AbortSignal, onEarly: EarlyFailureCallback) => grade(id, signal, onEarly),
+        grade: (signal: AbortSignal, onEarly: EarlyFailureCallback) =>
+          grade(id, signal, onEarly, 'watch'),
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
       };
       watched = id;

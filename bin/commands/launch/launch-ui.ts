@@ -5,6 +5,7 @@ import {
   createProgressPort,
   createSimulatorPort,
   createWorkspacePort,
+  findExercise,
   LearnerContext,
   systemClock,
 } from '../../../presenter/index.ts';
@@ -24,8 +25,9 @@ import { createLanguagePort } from './language-port.ts';
 import { createLogPort } from './log-port.ts';
 
 /** Runs the terminal UI, and prints the last verdict to the normal screen when it exits. */
-export async function launchUi(flag: string | undefined): Promise<ExitCode> {
+export async function launchUi(flag: string | undefined, id?: string): Promise<ExitCode> {
   const context = await openLearnerContext(flag);
+  const firstExercise = id && findExercise(context.course.catalog, id).id;
   // The lessons are readable even if this fails. The UI then tries again, and reports the error.
   if (context.session) await readCurrentProgress(context.session).catch(() => {});
   const grader = createGraderPort(context);
@@ -47,7 +49,7 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
   // If a lesson was open, the first frame needs it. Otherwise the lesson parser loads after the
   // first frame.
   if (ports.progress.read().place.screen === 'lesson') await content.prepare();
-  const exited = runTerminalUi({ ...ports, grader, clock: systemClock, log });
+  const exited = runTerminalUi({ ...ports, grader, clock: systemClock, log, firstExercise });
   await content.prepare();
   preloadNextLesson(content, context);
   const summary = await exited;

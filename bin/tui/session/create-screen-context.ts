@@ -24,6 +24,8 @@ export function createScreenContext(ports: Ports, settings: SessionSettings): Sc
     goalObstacle: (goal) => ports.goals.describeObstacle(goal),
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,
+    editorInTerminal: () => editor.inTerminal,
+    firstExercise: ports.firstExercise,
     highlight: null,
     definition: (term) => content.definition(term),
     partsOf: (simulation) => simulator.parts(simulation),

@@ -38,6 +38,10 @@ export interface NavigationResult {
  * finished. The first launch opens the first exercise directly.
  */
 export function restoreScreens(context: ScreenContext): NavigationResult {
+  if (context.firstExercise) {
+    const item = findItem(context.outline, { kind: 'exercise', id: context.firstExercise })!;
+    return openItem([createHomeState(item)], item, context);
+  }
   const { outline, progress } = context;
   const { place } = progress;
   const { screen, id } = place;

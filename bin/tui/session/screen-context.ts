@@ -78,6 +78,8 @@ export interface ScreenContext extends SessionSettings {
   readonly hasPanes: boolean;
   /** Returns the editor's name, or null if none was found. The lookup happens on the first call. */
   readonly editor: () => string | null;
+  readonly editorInTerminal: () => boolean;
+  readonly firstExercise?: string | undefined;
   /** The syntax highlighter, once it has loaded. */
   readonly highlight: TypesetOptions['highlight'];
   readonly definition: (term: string) => string | undefined;

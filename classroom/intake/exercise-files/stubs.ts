@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 import {
+  isSameStub,
   listStubVersions,
   readStubHistory,
   stubHistoryFile,
 } from '../../../exercises/stub-updates/index.ts';
-import { isSameCode } from '../../../text/index.ts';
 import { getExportedNames } from './exported-names.ts';
 
 /** The starter file that students get for an exercise. */
@@ -14,8 +14,6 @@ export interface Stub {
   readonly text: string;
   readonly exports: ReadonlySet<string>;
 }
-
-const importPattern = /^import\b[\w\s$,*{}]{1,2000}['"]([^'"\n]+)['"];?/gm;
 
 const stubsByDir = new Map<string, Stub>();
 
@@ -30,21 +28,13 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
 }
 
 /**
- * Returns whether the code is still the stub of any release. Formatting and comments don't count,
- * and neither does an editor's sorting of imports or removal of unused ones.
+ * Returns whether the code is still the stub of any release. Comments don't count.
  */
 export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir' | 'file'>): boolean {
   const current = getStub(exercise).text;
   if (text === current) return true;
   const history = readStubHistory(join(exercise.dir, '..', '..', stubHistoryFile));
-  const code = text.replace(importPattern, '');
-  return [current, ...listStubVersions(history, exercise.file)].some(
-    (stub) =>
-      isSameCode(code, stub.replace(importPattern, ''), { ignoreComments: true }) &&
-      listImports(text).every((path) => listImports(stub).includes(path)),
+  return [current, ...listStubVersions(history, exercise.file)].some((stub) =>
+    isSameStub(text, stub, { ignoreComments: true }),
   );
-}
-
-function listImports(text: string): string[] {
-  return Array.from(text.matchAll(importPattern), ([, path]) => path!);
 }

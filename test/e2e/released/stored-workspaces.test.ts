@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
+import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseVersion } from '../../../grader/index.ts';
 import { findWorkspace, openProgress } from '../../../learner/index.ts';
 import { getMirrorDir, readLabel, writeLabel } from '../../../learner/mirror/mirror-store.ts';
@@ -91,6 +92,18 @@ describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0'])(
     });
   },
 );
+
+it("updates a workspace of 0.10.0 without touching the learner's settings or instructions", async () => {
+  const workspace = restoreWorkspace('0.10.0');
+  const own = { 'AGENTS.md': 'Be brief.\n', '.vscode/settings.json': '{ "editor.tabSize": 8 }\n' };
+  writeFiles(workspace.open().dir, own);
+  expect(await workspace.run('update')).toMatchObject({ code: 0 });
+  for (const [file, text] of Object.entries(own)) expect(workspace.read(file)).toBe(text);
+  expect(workspace.read('README.md')).toContain('## AI assistants');
+  workspace.remove('CLAUDE.md');
+  await workspace.run('update');
+  expect(() => workspace.read('CLAUDE.md')).toThrow('ENOENT');
+});
 
 it('keeps the checkpoints of ba41c135', () => {
   expect(restoreWorkspace('ba41c135').readExercises()).toMatchObject({

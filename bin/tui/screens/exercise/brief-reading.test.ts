@@ -20,7 +20,6 @@ const step = (number: number, title: string, state: EvaluatedStep['state']): Eva
   state,
   groups: [title],
 });
-const firstStep = step(1, 'Put', 'now');
 const opened: ExerciseState = {
   ...createExerciseState('etcd/mvcc-store', null),
   text: { brief, hints: [] },
@@ -34,7 +33,7 @@ function topLine(state: ExerciseState): string {
 }
 
 it('scrolls the brief to the next step once a step passes', () => {
-  expect(topLine(scrollToCurrentStep(opened, firstStep, context))).toMatch(/^Get \(step 2/);
+  expect(topLine(scrollToCurrentStep(opened, context))).toMatch(/^Get \(step 2/);
 });
 
 it.each([
@@ -43,12 +42,11 @@ it.each([
 ])('finds the heading %s in a translated brief', (heading, expected) => {
   const text = { brief: brief.replace(/\*\*Get.*/, heading), hints: [] };
   withMessages({ language: 'zh-CN', messages: { 'step::Get': '读取' } }, () => {
-    expect(topLine(scrollToCurrentStep({ ...opened, text }, firstStep, context))).toContain(
-      expected,
-    );
+    expect(topLine(scrollToCurrentStep({ ...opened, text }, context))).toContain(expected);
   });
 });
 
 it('keeps the scroll position while the current step stays the same', () => {
-  expect(scrollToCurrentStep(opened, opened.steps[1], context)).toBe(opened);
+  const reading = { ...opened, shownStep: 2 };
+  expect(scrollToCurrentStep(reading, context)).toBe(reading);
 });

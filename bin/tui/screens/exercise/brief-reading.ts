@@ -61,17 +61,17 @@ export function updateReading(
  * Scrolls the brief to the current step if that differs from `previousStep`, since the earlier
  * steps are done. Until then, the reader's scroll position is left alone.
  */
-export function scrollToCurrentStep(
-  state: ExerciseState,
-  previousStep: EvaluatedStep | undefined,
-  context: ScreenContext,
-): ExerciseState {
+export function scrollToCurrentStep(state: ExerciseState, context: ScreenContext): ExerciseState {
   const step = getFocusedStep(state);
-  if (!state.text || !step || step.number === (previousStep?.number ?? 1)) return state;
+  if (!state.text || !step || step.number <= state.shownStep) return state;
   const brief = briefPage(state, context);
   const line = brief.lines.findIndex((row) => isStepHeading(plainText(row), step));
   if (line < 0) return state;
-  return { ...state, reading: { ...state.reading, position: positionAt(line, brief) } };
+  return {
+    ...state,
+    shownStep: step.number,
+    reading: { ...state.reading, position: positionAt(line, brief) },
+  };
 }
 
 /** A translated brief may have either the translated title or the English one. */

@@ -15,7 +15,7 @@ export const editKeys: readonly KeyBinding<ExerciseState, ExerciseKeyContext>[] 
     footer: ({ done }) => ({ rank: done ? 6 : 2, label: msg('key::edit') }),
     disabledReason: ifNoEditor,
     press: (state, context) => ({
-      state,
+      state: { ...state, expectsVerdict: context.editorInTerminal() },
       effects: [{ effect: 'edit', exercise: state.id, place: getEditTarget(state, context) }],
     }),
   },

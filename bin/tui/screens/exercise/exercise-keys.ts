@@ -115,7 +115,11 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       label: pane === 'verdict' ? msg('key::brief') : msg('key::verdict'),
     }),
     press: (state) => ({
-      state: { ...state, pane: state.pane === 'verdict' ? 'brief' : 'verdict' },
+      state: {
+        ...state,
+        pane: state.pane === 'verdict' ? 'brief' : 'verdict',
+        hasUnseenVerdict: false,
+      },
     }),
   },
   {
@@ -262,8 +266,9 @@ function toggleSelected(state: ExerciseState, context: ScreenContext): Outcome<E
  * footer doesn't flicker on every save.
  */
 function gradeNow(state: ExerciseState): Outcome<ExerciseState> {
-  if (state.grading !== 'no') return { state: showGradingIndicator(state) };
-  return { state, effects: [{ effect: 'grade', exercise: state.id }] };
+  const waiting = { ...state, expectsVerdict: true };
+  if (state.grading !== 'no') return { state: showGradingIndicator(waiting) };
+  return { state: waiting, effects: [{ effect: 'grade', exercise: state.id }] };
 }
 
 function playSimulation(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {

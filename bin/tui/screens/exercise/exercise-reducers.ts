@@ -1,9 +1,15 @@
 import { hasTraps } from '../../../../grader/index.ts';
-import { evaluateBySteps, getFocusedStep, startsWithPreview } from '../../../../presenter/index.ts';
+import {
+  evaluateBySteps,
+  firstFailure,
+  getFocusedStep,
+  startsWithPreview,
+} from '../../../../presenter/index.ts';
 import type { ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Reducers } from '../screen.ts';
 import { applyPendingSearch, scrollToCurrentStep } from './brief-reading.ts';
+import { exerciseLayout } from './exercise-layout.ts';
 import { verdictPage } from './exercise-pages.ts';
 import {
   closeOverlay,
@@ -42,7 +48,9 @@ export const exerciseReducers: Reducers<ExerciseState> = {
     };
     const isAtTop = reading.position.block === 0 && reading.position.line === 0;
     return applyPendingSearch(
-      isAtTop ? scrollToCurrentStep(loaded, undefined, context) : loaded,
+      isAtTop
+        ? scrollToCurrentStep(loaded, context)
+        : { ...loaded, shownStep: getFocusedStep(loaded)?.number ?? 1 },
       context,
     );
   },
@@ -74,6 +82,8 @@ export const exerciseReducers: Reducers<ExerciseState> = {
   'stub-graded': (state) => ({
     ...state,
     record: null,
+    syntaxError: null,
+    shownStep: 1,
     steps: [],
     preview: previewAfterGrading(state, true),
     grading: 'no',
@@ -98,7 +108,21 @@ function applyReview(state: ExerciseState, warnings: readonly string[]): Exercis
   return { ...state, reset: isAccepted ? null : { ...state.reset, isReviewed: true } };
 }
 
-/** Stores a new verdict, and focuses the verdict pane if `focusVerdict` is set. */
+/** An editor may save at any moment, so a save doesn't cover the brief while it's being read. */
+function coversBrief(state: ExerciseState, graded: ResultRecord, context: ScreenContext): boolean {
+  const { block, line } = state.reading.position;
+  const isFirstResult = state.record === null && !graded.problem && block === 0 && line === 0;
+  const isReading = state.pane === 'brief' && !isFirstResult && !context.screenReader;
+  return !isReading || state.expectsVerdict || graded.status === 'passed';
+}
+
+/** Nor does half a line replace the failure that the learner is working on. */
+function keepsFailure(state: ExerciseState, graded: ResultRecord): boolean {
+  const hasFailure = state.record !== null && firstFailure(state.record) !== undefined;
+  return hasFailure && graded.problem?.kind === 'syntax' && !state.expectsVerdict;
+}
+
+/** Stores a new verdict. If `focusVerdict` is set, it's also shown or announced. */
 function showVerdict(
   state: ExerciseState,
   graded: ResultRecord,
@@ -107,18 +131,26 @@ function showVerdict(
 ): ExerciseState {
   const { record, steps } = evaluateBySteps(graded, context);
   if (addsTypeErrors(state, graded)) return { ...state, record, steps };
+  // The same syntax error arrives again with its explanation.
+  if (state.syntaxError && state.grading === 'no' && !focusVerdict) return state;
+  if (focusVerdict && keepsFailure(state, graded))
+    return { ...state, grading: 'no', error: null, syntaxError: graded.problem };
+  const isShown = focusVerdict && coversBrief(state, graded, context);
+  const isCovered = state.overlay !== null || !(isShown || exerciseLayout(context).sideBySide);
   const updated: ExerciseState = {
     ...state,
+    syntaxError: null,
+    expectsVerdict: state.expectsVerdict && !focusVerdict,
     record,
     steps,
     preview: previewAfterGrading(state, graded.tests.length > 0),
     grading: 'no',
     error: null,
     folds: foldsAfterGrading(state.folds, record!),
-    pane: focusVerdict ? 'verdict' : state.pane,
-    hasUnseenVerdict: state.hasUnseenVerdict || (focusVerdict && state.overlay !== null),
+    pane: isShown ? 'verdict' : state.pane,
+    hasUnseenVerdict: focusVerdict ? isCovered : state.hasUnseenVerdict,
   };
-  const scrolled = scrollToCurrentStep(updated, getFocusedStep(state), context);
+  const scrolled = scrollToCurrentStep(updated, context);
   // Don't scroll to the failure if there is a preview, because the preview changes first and should
   // stay visible.
   if (startsWithPreview(state.id)) return scrolled;

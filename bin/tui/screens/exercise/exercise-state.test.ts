@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../../grader/index.ts';
 import { createFixturePorts } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
@@ -46,6 +46,37 @@ it("has nothing to expand after a pass or a file that doesn't load", () => {
 it('focuses the verdict after a save, but not after the initial grading', () => {
   expect(stateAfter(verdict(failedRecord, false)).pane).toBe('brief');
   expect(stateAfter(verdict(failedRecord, true)).pane).toBe('verdict');
+});
+
+describe('with autosave', () => {
+  const narrow = { ...context, size: { columns: 80, rows: 24 } };
+  const save = (state: ExerciseState, record = failedRecord): ExerciseState =>
+    [
+      { type: 'grading-started', exercise } as const,
+      { type: 'graded', exercise, record, focusVerdict: true } as const,
+    ].reduce((before, action) => applyActionToScreen(before, action, narrow), state);
+  const reading = { ...opened, reading: { ...opened.reading, position: { block: 3, line: 0 } } };
+
+  it('leaves the brief on screen until the file passes', () => {
+    expect(save(opened, brokenRecord)).toMatchObject({ pane: 'brief', hasUnseenVerdict: true });
+    expect(save(reading)).toMatchObject({ pane: 'brief', hasUnseenVerdict: true });
+    expect(save(reading, passedRecord)).toMatchObject({ pane: 'verdict', hasUnseenVerdict: false });
+  });
+
+  it('keeps the last failure while the file has a syntax error', () => {
+    const broken = save(save(opened), brokenRecord);
+    expect(broken).toMatchObject({ record: failedRecord, syntaxError: brokenRecord.problem });
+    expect(save(broken).syntaxError).toBeNull();
+  });
+
+  it('shows any verdict that the learner is waiting for', () => {
+    const waiting = { ...save(reading), expectsVerdict: true };
+    expect(save(waiting, brokenRecord)).toMatchObject({
+      pane: 'verdict',
+      record: brokenRecord,
+      expectsVerdict: false,
+    });
+  });
 });
 
 it("only marks a grading as slow while it's still running", () => {

@@ -45,8 +45,14 @@ export interface ExerciseState {
   readonly folds: FoldState;
   readonly overlay: Overlay | null;
   readonly overlayTop: number;
-  /** Whether a verdict arrived while an overlay was open. */
+  /** Whether a verdict arrived while an overlay or the brief covered it. */
   readonly hasUnseenVerdict: boolean;
+  /** Whether the learner is waiting for the next verdict, because they asked or were away editing. */
+  readonly expectsVerdict: boolean;
+  /** The syntax error in a save that didn't replace the last failure, which may be half a line. */
+  readonly syntaxError: ResultRecord['problem'];
+  /** The furthest step that the brief has been scrolled to. */
+  readonly shownStep: number;
   readonly reset: PendingReset | null;
   /** Whether there is a reset to undo. */
   readonly canUndo: boolean;
@@ -128,6 +134,9 @@ export function createExerciseState(
     overlay: null,
     overlayTop: 0,
     hasUnseenVerdict: false,
+    expectsVerdict: false,
+    syntaxError: null,
+    shownStep: 1,
     reset: null,
     canUndo: false,
   };

@@ -107,7 +107,10 @@ function milestoneStatus(state: ExerciseState, context: ScreenContext): Line | n
  */
 function drawStatus(state: ExerciseState, context: ScreenContext): Line {
   if (state.error) return [span(state.error, 'warning')];
-  if (state.hasUnseenVerdict && state.record) return unseenVerdictLine(state.record, context);
+  if (state.syntaxError)
+    return [span(messages.doesNotParse(state.syntaxError.at?.line ?? 1), 'warning')];
+  if (state.hasUnseenVerdict && state.record)
+    return unseenVerdictLine(state, state.record, context);
   if (getSelectedVersion(state)) return [span(t(messages.savedFirst), 'muted')];
   const { search } = state.reading;
   if (search && (search.typing || state.record?.status !== 'passed'))
@@ -156,12 +159,21 @@ function editInstructions({ id, record }: ExerciseState, context: ScreenContext)
   return [span(fitting ?? texts.at(-1)!, 'muted')];
 }
 
-/** Announces a verdict that arrived while an overlay was open. */
-function unseenVerdictLine(record: ResultRecord, { outline }: ScreenContext): Line {
+/** Announces a verdict that arrived while an overlay or the brief covered it. */
+function unseenVerdictLine(
+  { overlay }: ExerciseState,
+  record: ResultRecord,
+  { outline }: ScreenContext,
+): Line {
   const [symbol, style] = verdictSymbol(record);
   return [
     span(`${symbol} `, style),
-    span(messages.gradedInBackground(formatEarnedPoints(scoreRecord(outline, record)))),
+    span(
+      messages.gradedInBackground(
+        formatEarnedPoints(scoreRecord(outline, record)),
+        overlay ? 'Esc' : 'Tab',
+      ),
+    ),
   ];
 }
 

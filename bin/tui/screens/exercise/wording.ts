@@ -83,8 +83,10 @@ export const messages = {
       '… {count} earlier calls; press t to see all',
       count,
     ),
-  gradedInBackground: (points: string) =>
-    t('Graded: {points}. Press Esc to see the verdict.', { points }),
+  gradedInBackground: (points: string, key: string) =>
+    t('Graded: {points}. Press {key} to see the verdict.', { points, key }),
+  doesNotParse: (line: number) =>
+    t('Syntax error on line {line}, so the verdict is older. Press r for details.', { line }),
   noLongerFails: msg('That test no longer fails.'),
   replayOf: (test: string) => t('Replay of “{test}”', { test }),
   waiting: (count: number, step: string) =>

@@ -188,7 +188,7 @@ export function isRefusal(error: unknown, reason: string): boolean {
   return error instanceof ApiError && error.reason === reason;
 }
 
-/** If a Lease isn't renewed for this long, its node is considered lost. */
+/** How long a Lease says that it lasts. The cluster waits 50 seconds before it gives up on a node. */
 export const leaseDurationSeconds = 40;
 
 /** Returns a Node's first Lease. The Node owns it, so they're deleted together. `now` is in milliseconds. */
