@@ -10,10 +10,17 @@ const maxLength = 1_000_000;
  */
 export function isSameStub(text: string, stub: string, { ignoreComments = false } = {}): boolean {
   if (text.length > maxLength) return false;
-  const [code, original] = [text, stub].map((each) => each.replace(importPattern, ''));
+  const [code, original] = [text, stub].map((each) => sortExports(each.replace(importPattern, '')));
   if (!isSameCode(code!, original!, { ignoreComments })) return false;
   const imported = listImportWords(stub);
   return listImportWords(text).every((word) => word === 'type' || imported.includes(word));
+}
+
+function sortExports(text: string): string {
+  return text.replace(/^export \{([\w\s$,]{1,2000})\}/gm, (_, list: string) => {
+    const names = list.split(',').map((name) => name.trim());
+    return `export { ${names.filter(Boolean).sort().join(', ')} }`;
+  });
 }
 
 function listImportWords(text: string): string[] {

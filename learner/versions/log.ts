@@ -132,14 +132,19 @@ export function openJournal(dir: string): Log<JournalEntry> {
 export function appendVersion(
   log: Log<VersionEntry>,
   sources: Sources,
-  { at, event, score, gradedBy }: Pick<VersionEntry, 'at' | 'event' | 'score' | 'gradedBy'>,
+  entry: Omit<VersionEntry, 'format' | 'files' | 'bytes'>,
 ): void {
+  const { at, event, score, gradedBy, onSave } = entry;
   const files = hashFiles(sources);
   const bytes = [...sources.values()].reduce((total, { length }) => total + length, 0);
-  log.append({ format: 'course/version/v1', at, event, files, bytes, score, gradedBy }, sources, {
-    label: getVersionLabel(files, score),
-    fsync: score?.passed === true,
-  });
+  log.append(
+    { format: 'course/version/v1', at, event, files, bytes, score, gradedBy, onSave },
+    sources,
+    {
+      label: getVersionLabel(files, score),
+      fsync: score?.passed === true,
+    },
+  );
 }
 
 /** Adds an entry to the journal, with the contents that it replaces. Returns its name. */

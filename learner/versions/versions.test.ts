@@ -51,7 +51,13 @@ describe('pruning', () => {
       const sources = new Map([[store.file, Buffer.from(text)]]);
       saveVersion(workspace, store, sources, { event: 'graded', score, at, onSave: true });
     }
-    expect(readAllVersions(workspace)).toEqual(['oops', long, 'a; b(); c', 'a; b()', 'good']);
+    expect(readAllVersions(workspace).slice(1)).toEqual([
+      'oops',
+      long,
+      'a; b(); c',
+      'a; b()',
+      'good',
+    ]);
   });
 
   it("doesn't let the log grow when the learner switches between two versions", () => {

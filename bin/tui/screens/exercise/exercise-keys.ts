@@ -28,6 +28,7 @@ import { editKeys } from './edit-keys.ts';
 import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
 import { verdictPage } from './exercise-pages.ts';
 import {
+  choosePane,
   closeOverlay,
   type ExerciseState,
   showGradingIndicator,
@@ -115,11 +116,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       label: pane === 'verdict' ? msg('key::brief') : msg('key::verdict'),
     }),
     press: (state) => ({
-      state: {
-        ...state,
-        pane: state.pane === 'verdict' ? 'brief' : 'verdict',
-        hasUnseenVerdict: false,
-      },
+      state: choosePane(state, state.pane === 'verdict' ? 'brief' : 'verdict'),
     }),
   },
   {

@@ -4,7 +4,7 @@ import { clampTop, positionAt, topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { updateReading } from './brief-reading.ts';
 import { briefPage, overlayPage, verdictPage } from './exercise-pages.ts';
-import { closeOverlay, type ExerciseState, openOverlay } from './exercise-state.ts';
+import { choosePane, closeOverlay, type ExerciseState, openOverlay } from './exercise-state.ts';
 import { focusDiff, selectVersion } from './version-keys.ts';
 
 /** Mouse handlers for the exercise screen. Clicking a tab or a verdict entry closes any overlay. */
@@ -23,7 +23,7 @@ export const exerciseMouse: MouseHandlers<ExerciseState> = {
 };
 
 function showPane(state: ExerciseState, pane: string): ExerciseState {
-  return { ...closeOverlay(state), pane: pane === 'brief' ? 'brief' : 'verdict' };
+  return choosePane(closeOverlay(state), pane === 'brief' ? 'brief' : 'verdict');
 }
 
 /** Scrolls by lines, even in the verdict, where the keys jump from entry to entry. */

@@ -111,8 +111,9 @@ function applyReview(state: ExerciseState, warnings: readonly string[]): Exercis
 /** An editor may save at any moment, so a save doesn't cover the brief while it's being read. */
 function coversBrief(state: ExerciseState, graded: ResultRecord, context: ScreenContext): boolean {
   const { block, line } = state.reading.position;
-  const isFirstResult = state.record === null && !graded.problem && block === 0 && line === 0;
-  const isReading = state.pane === 'brief' && !isFirstResult && !context.screenReader;
+  const isJustOpened = !state.hasChosenPane && block === 0 && line === 0;
+  const isReading =
+    state.pane === 'brief' && (!isJustOpened || graded.problem) && !context.screenReader;
   return !isReading || state.expectsVerdict || graded.status === 'passed';
 }
 

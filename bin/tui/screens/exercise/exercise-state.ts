@@ -23,6 +23,8 @@ export interface ExerciseState {
   /** Null until the text has loaded. */
   readonly text: ExerciseText | null;
   readonly pane: 'brief' | 'verdict';
+  /** Whether the learner has switched panes, rather than the screen. */
+  readonly hasChosenPane: boolean;
   /** The brief's scroll position and search. */
   readonly reading: ReadingState;
   /** Text to scroll to once the brief has loaded. */
@@ -123,6 +125,7 @@ export function createExerciseState(
     id,
     text: null,
     pane: 'brief',
+    hasChosenPane: false,
     reading: createReadingState(position),
     pendingSearch: null,
     record,
@@ -140,6 +143,10 @@ export function createExerciseState(
     reset: null,
     canUndo: false,
   };
+}
+
+export function choosePane(state: ExerciseState, pane: ExerciseState['pane']): ExerciseState {
+  return { ...state, pane, hasChosenPane: true, hasUnseenVerdict: false };
 }
 
 export function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {

@@ -191,6 +191,7 @@ it('keeps showing a pass until the learner moves on', async () => {
 it('shows the location of a syntax error', async () => {
   app = renderApp(inExercise(), small);
   app.ports.saveAndGrade(failedRecord);
+  app.press('e');
   app.ports.saveAndGrade(brokenRecord);
   expectGolden(folder, 'broken-80x24', await app.lastFrame());
 });

@@ -28,6 +28,7 @@ it("keeps the warm-up's preview in sync with the last grading", async () => {
   expect(app.session.current().screens.at(-1)).toMatchObject({ preview: { isStale: true } });
   await app.lastFrame();
   expect(await app.lastFrame()).toContain(previewText);
+  app.press('e');
   save(warmUp, brokenRecord);
   expect(app.session.current().screens.at(-1)).toMatchObject({ preview: null });
 });
