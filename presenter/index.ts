@@ -130,6 +130,7 @@ export {
   stepManually,
   tickSimulation,
   toggleRunning,
+  undoChoice,
 } from './simulation/playback.ts';
 export { simulationReducers } from './simulation/simulation-reducers.ts';
 export { SimulationRunner } from './simulation/simulation-runner.ts';
@@ -137,6 +138,7 @@ export {
   canStep,
   countPending,
   createSimulationState,
+  findLastChoice,
   getChosenLabel,
   getCurrentMoment,
   getEndReason,

@@ -155,6 +155,8 @@ function suggestWatching(exercise: Exercise): string[] {
       return [t('Watch your code in action: npx course scene {id}', { id })];
     case 'simulation':
       return [t('Watch your code in action: npx course simulate {id}', { id })];
+    case 'challenges':
+      return [t('To break Raft in three challenges, press w in: npx course launch {id}', { id })];
     case 'commands':
       return [
         t("Try the lesson's commands: npx course read {lesson}", { lesson }),

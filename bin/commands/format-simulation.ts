@@ -70,6 +70,8 @@ export function formatSimulationText(
         ...numberLines(frame.sentences, style.width, { first: sentenceNumber, digits: 3 }),
       );
     sentenceNumber += frame.sentences.length;
+    if (frame.challenge && frame.challenge.text !== frames[index - 1]?.frame.challenge?.text)
+      lines.push([], ...wrapLine(line(frame.challenge.text, 'strong'), style.width), []);
     const drawn =
       style.pictures === 'all' || (style.pictures === 'last' && index === frames.length - 1);
     if (drawn) lines.push([], ...renderPicture(frame), []);

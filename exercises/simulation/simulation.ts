@@ -82,8 +82,19 @@ export interface Frame {
   readonly cluster?: ClusterPicture;
   /** The data behind any other `picture`. The site draws these instead of the text. */
   readonly panels?: readonly Panel[];
+  /** Set while the user plays a challenge. */
+  readonly challenge?: ChallengeStatus;
   /** Why the run has ended. Absent while it can continue. */
   readonly over?: string;
   /** Set if the run ended because the parts failed to reach the expected state. */
   readonly broken?: true;
+}
+
+/** A puzzle within a simulation, which the user starts with a choice. */
+export interface ChallengeStatus {
+  /** Starting over returns to the first frame that has this id. */
+  readonly id: string;
+  /** Stays on screen: the task and any open hints, or what a win has shown. */
+  readonly text: string;
+  readonly isWon: boolean;
 }

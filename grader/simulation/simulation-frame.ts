@@ -1,4 +1,5 @@
 import {
+  type ChallengeStatus,
   type Choice,
   type ClusterPicture,
   clipText,
@@ -32,6 +33,7 @@ export interface SimulationFrame {
   readonly cluster?: ClusterPicture;
   /** The data behind any other picture, if the simulation provides it. */
   readonly panels?: readonly Panel[];
+  readonly challenge?: ChallengeStatus;
   /** The reason why the run has ended, or null while it can continue. */
   readonly over: string | null;
   readonly choices: readonly Choice[];
@@ -43,7 +45,8 @@ const limits = { sentenceChars: 600, sentences: 60, choices: 60 } as const;
 
 /** Returns a run's current frame, sanitized for display. */
 export function captureFrame(run: SimulationRun): SimulationFrame {
-  const { sentences, chapter, part, picture, cluster, panels, over, broken = false } = run.frame();
+  const frame = run.frame();
+  const { sentences, chapter, part, picture, cluster, panels, challenge, over } = frame;
   return {
     sentences: sentences.slice(0, limits.sentences).map(sanitizeSentence),
     ...(chapter !== undefined && { chapter: sanitizeSentence(chapter) }),
@@ -51,9 +54,10 @@ export function captureFrame(run: SimulationRun): SimulationFrame {
     picture: picture.slice(0, pictureSize.rows).map(fitLine),
     ...(cluster && { cluster: sanitizeData(cluster) }),
     ...(panels && { panels: sanitizeData(panels) }),
+    ...(challenge && { challenge: sanitizeData(challenge) }),
     over: over === undefined ? null : sanitizeSentence(over),
     choices: run.choices().slice(0, limits.choices).map(sanitizeChoice),
-    failed: broken,
+    failed: frame.broken ?? false,
   };
 }
 
@@ -90,6 +94,7 @@ export function createFailureFrame(
     picture: previous?.picture ?? [],
     ...(previous?.cluster && { cluster: previous.cluster }),
     ...(previous?.panels && { panels: previous.panels }),
+    ...(previous?.challenge && { challenge: previous.challenge }),
     choices: [],
     sentences,
     over: sentences[0]!,

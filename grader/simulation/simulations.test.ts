@@ -139,6 +139,21 @@ describe('the Raft simulation', () => {
     expect(narration).toMatch(violation);
   });
 
+  it('never reports a wait that is longer than the longest election timeout', async () => {
+    const choose = (...ids: string[]) => ids.map((id) => ({ do: 'choose', id }) as const);
+    const frames = await (await harness.open(raft.id)).begin(1, [
+      ...choose('storm', 'calm'),
+      ...steps(13),
+      ...choose('cut-1', 'propose-1', 'propose-1'),
+      ...steps(24),
+      ...choose('stop-2', 'join-1'),
+      ...steps(50),
+    ]);
+    const waits = getSentences(frames).flatMap((each) => /so far is (\d+)/.exec(each)?.[1] ?? []);
+    expect(waits).not.toEqual([]);
+    expect(Math.max(...waits.map(Number))).toBeLessThanOrEqual(15);
+  });
+
   it('is shared by both Raft exercises', () => {
     expect([election.simulation, raft.simulation]).toEqual([raft.id, raft.id]);
   });

@@ -1,7 +1,13 @@
 import { type Exercise, storyId } from '../../exercises/index.ts';
 
-/** What shows an exercise's file at work. `commands` are the `try` blocks of its lesson. */
-export type Demo = 'scene' | 'simulation' | 'commands' | 'none';
+/**
+ * What shows an exercise's file at work. `challenges` is a simulation that has some, and `commands`
+ * are the `try` blocks of its lesson.
+ */
+export type Demo = 'scene' | 'simulation' | 'challenges' | 'commands' | 'none';
+
+/** The election exercise shares this simulation, but the challenges need both lessons. */
+const exerciseWithChallenges = 'etcd/raft-log-replication';
 
 /**
  * Picks what to offer after a pass. `partsOf` returns the exercises that a simulation runs. A custom
@@ -12,6 +18,7 @@ export function chooseDemo(
   partsOf: (simulation: string) => readonly string[],
 ): Demo {
   if (hasScene) return 'scene';
+  if (id === exerciseWithChallenges) return 'challenges';
   if (simulation !== null && partsOf(simulation).includes(id)) return 'simulation';
   // The story runs the same parts as the live cluster.
   return partsOf(storyId).includes(id) ? 'commands' : 'none';

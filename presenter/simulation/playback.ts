@@ -8,6 +8,8 @@ import { t } from '../../text/messages.ts';
 import {
   appendInput,
   countPending,
+  findLastChoice,
+  findStart,
   firstRun,
   getCurrentMoment,
   getEndReason,
@@ -18,6 +20,7 @@ import {
   selectChoiceById,
   selectedChoice,
   stepDelaysMs,
+  truncateRun,
 } from './simulation-state.ts';
 
 /** A request to the `SimulationRunner`. */
@@ -174,8 +177,23 @@ export function startRun(
   return { state: next, effects: next.running ? [playRun(next)] : [stopClock, playRun(next)] };
 }
 
-/** Discards every input and returns to the start of the first run, which the lessons describe. */
+/** Discards the last choice and the steps after it. */
+export function undoChoice(state: SimulationState): SimulationOutcome {
+  const index = findLastChoice(state);
+  return index < 0 ? { state } : returnTo(state, index);
+}
+
+function returnTo(state: SimulationState, position: number): SimulationOutcome {
+  const next = { ...truncateRun(pauseRun(state).state, position), error: null };
+  return { state: next, effects: [stopClock, playRun(next)] };
+}
+
+/**
+ * Returns to the start of the challenge or the run. A run without inputs goes back to the first
+ * seed, which the lessons describe.
+ */
 export function resetRun(state: SimulationState): SimulationOutcome {
+  if (state.inputs.length > 0) return returnTo(state, findStart(state));
   const { seed, inputs, position } = firstRun;
   return startRun({ ...state, inputs, position, running: false }, seed, state.learnerParts);
 }

@@ -45,6 +45,10 @@ function appendMoments(state: SimulationState, added: readonly SimulationFrame[]
     inputs: over ? state.inputs.slice(0, moments.length - 1) : state.inputs,
     position: moments.length - 1,
     error: null,
-    running: state.running && !over,
+    running: state.running && !over && !isNewWin(moments),
   };
+}
+
+function isNewWin(moments: readonly SimulationFrame[]): boolean {
+  return moments.at(-1)?.challenge?.isWon === true && !moments.at(-2)?.challenge?.isWon;
 }

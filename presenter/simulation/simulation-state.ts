@@ -172,11 +172,31 @@ export function goToMoment(state: SimulationState, position: number): Simulation
  */
 export function appendInput(state: SimulationState, input: SimulationInput): SimulationState {
   if (isAtEnd(state)) return { ...state, inputs: [...state.inputs, input] };
+  const fork = truncateRun(state, state.position);
+  return { ...fork, inputs: [...fork.inputs, input], position: fork.position + 1 };
+}
+
+/** Returns the index of the last choice that led to the moment on screen, or -1 if none did. */
+export function findLastChoice(state: SimulationState): number {
+  const played = isAtEnd(state) ? state.inputs : state.inputs.slice(0, state.position);
+  return played.findLastIndex((input) => input.do === 'choose');
+}
+
+/** Returns the position at which the challenge on screen started, or 0 outside a challenge. */
+export function findStart(state: SimulationState): number {
+  const id = getCurrentMoment(state)?.challenge?.id;
+  if (id === undefined) return 0;
+  const earlier = state.moments.slice(0, state.position);
+  return earlier.findLastIndex(({ challenge }) => challenge?.id !== id) + 1;
+}
+
+/** Discards everything after `position`, and forks a new run from there. */
+export function truncateRun(state: SimulationState, position: number): SimulationState {
   return {
     ...state,
-    inputs: [...state.inputs.slice(0, state.position), input],
-    moments: state.moments.slice(0, state.position + 1),
-    position: state.position + 1,
+    inputs: state.inputs.slice(0, position),
+    moments: state.moments.slice(0, position + 1),
+    position,
     runId: state.runId + 1,
     isStarting: true,
   };

@@ -16,6 +16,7 @@ import {
   stepBack,
   stepForward,
   toggleRunning,
+  undoChoice,
 } from '../../presenter/index.ts';
 
 type Commands = Record<string, (state: SimulationState, value: string) => SimulationOutcome>;
@@ -40,6 +41,7 @@ const freePlayCommands: Commands = {
   play: toggleRunning,
   pause: toggleRunning,
   reset: resetRun,
+  undo: undoChoice,
   newRun: (state) => startRun(state, state.seed + 1, state.learnerParts),
   choose: (state, id) => {
     const selected = selectChoiceById(state, id);

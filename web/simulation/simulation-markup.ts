@@ -1,6 +1,7 @@
 // The player's HTML. It needs no DOM, so the build can render a lesson's first frame with it.
 import {
   canStep,
+  findLastChoice,
   getChosenLabel,
   getCurrentMoment,
   getEndReason,
@@ -94,9 +95,10 @@ export function controlsMarkup(state: SimulationState): Markup {
     label: keyof typeof buttonLabels = name,
   ): Markup =>
     markup`<button type="button" name="${name}"${name === 'step' && markup` class="primary"`} aria-disabled="${String(!isEnabled)}"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="${icons[name]}"/></svg>${t(buttonLabels[label])}</button>`;
-  const choices = getCurrentMoment(state)?.choices ?? [];
+  const { choices = [], challenge } = getCurrentMoment(state) ?? {};
   const hasChoices = state.moments.some((frame) => frame.choices.length > 0);
-  return markup`<div class="simulation-buttons">${[
+  return markup`<div class="simulation-challenge${challenge?.isWon ? ' won' : ''}" aria-live="polite">${challenge?.text ?? ''}</div>
+<div class="simulation-buttons">${[
     button('reset', state.inputs.length > 0 || state.seed > 1),
     button('back', state.position > 0),
     button(state.running ? 'pause' : 'play', canAdvance),
@@ -104,6 +106,8 @@ export function controlsMarkup(state: SimulationState): Markup {
   ]}</div>
 <div class="simulation-options">${[
     hasChoices && markup`<b>${t('Choices ({count})', { count: choices.length })}</b>`,
+    hasChoices &&
+      markup`<button type="button" name="undo" aria-disabled="${String(findLastChoice(state) < 0)}">${t('Undo choice')}</button>`,
     speedMarkup(state),
     hasChoices &&
       markup`<button type="button" name="newRun" title="${t('Start over with different random events')}" aria-disabled="${String(state.isStarting)}">${t('New run')}</button>`,

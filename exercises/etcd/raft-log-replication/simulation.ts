@@ -1,5 +1,5 @@
 import { msg, type Simulation } from '#simulation';
-import { RaftWorld } from './simulation/raft-world.ts';
+import { RaftRun } from './simulation/raft-run.ts';
 
 /** The exercise's module. */
 type LogPart = typeof import('#exercise/etcd/raft-log-replication');
@@ -17,5 +17,5 @@ export const simulation: Simulation<LogPart, ElectionParts> = {
   ),
   uses: ['etcd/raft-leader-election'],
   begin: ({ Replication }, seed, others) =>
-    new RaftWorld({ Replication, Election: others['etcd/raft-leader-election'].Election }, seed),
+    new RaftRun({ Replication, Election: others['etcd/raft-leader-election'].Election }, seed),
 };

@@ -107,6 +107,8 @@ function parse(markdown: string): Block[] {
 function demoMarkup(exercise: Exercise, course: Course): Markup {
   const demo = chooseDemo(exercise, listSimulationParts);
   if (demo === 'none') return markup``;
+  if (demo === 'challenges')
+    return markup`<a class="button" href="#simulation/${exercise.simulation}">${t('Break Raft in three challenges')}</a>`;
   if (demo !== 'commands') {
     const id = demo === 'scene' ? exercise.id : exercise.simulation;
     return markup`<a class="button" href="#${demo}/${id}">${t('Watch it run')}</a>`;

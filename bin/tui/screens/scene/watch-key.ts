@@ -73,6 +73,10 @@ function openDemo<State extends { readonly id: string }>(
   switch (getWatchMode(state.id, context)) {
     case 'simulation':
       return { state, ...openSimulation(simulation!, context) };
+    case 'challenges': {
+      const message = t('Press Enter, and pick a challenge from the end of the list.');
+      return { state, ...openSimulation(simulation!, context), message };
+    }
     case 'commands': {
       const item = { kind: 'lesson', id: lesson } as const;
       return {
@@ -107,14 +111,16 @@ export function watchPromptLines(
   const { description } = messages.byWatchMode[watchMode];
   if (!description) return [];
   const lines = wrapLine(line(t(description)), width - 2 - panelBorder.columns);
-  const prompt =
-    watchMode === 'commands'
-      ? t("Press w to try the lesson's commands")
-      : t('Press w to watch your code in action');
-  const title = [span(prompt, 'accent', 'strong')];
+  const title = [span(describePrompt(watchMode), 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
   return indentLines(
     panel({ title, lines, width: width - 2, height, focused: true, screenReader }),
     '  ',
   );
+}
+
+function describePrompt(watchMode: WatchMode): string {
+  if (watchMode === 'commands') return t("Press w to try the lesson's commands");
+  if (watchMode === 'challenges') return t('Press w to break Raft');
+  return t('Press w to watch your code in action');
 }

@@ -20,6 +20,12 @@ export const messages = {
       passMessage: msg('Your code works.'),
       description: msg('A simulation runs your file, one step at a time.'),
     },
+    challenges: {
+      passMessage: msg('Your code works.'),
+      description: msg(
+        'A simulation runs your files. In three ungraded challenges, one safeguard is off, and you arrange the failures.',
+      ),
+    },
     commands: {
       passMessage: msg('This part of your cluster works.'),
       description: isWindows

@@ -11,8 +11,12 @@ import { msg, t } from '../../../../text/messages.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { SimulationKeyContext } from './simulation-key-context.ts';
-import { goBack, ifAtStart, ifNotReady, type SimulationKey } from './simulation-keys.ts';
+import {
+  ifNotReady,
+  type SimulationKey,
+  type SimulationKeyContext,
+} from './simulation-key-context.ts';
+import { goBack, ifAtStart } from './simulation-keys.ts';
 
 /** The bindings during an experiment. Space stops at a result, so holding it can't skip one. */
 export const experimentKeys: readonly SimulationKey[] = [

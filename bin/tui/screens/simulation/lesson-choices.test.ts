@@ -8,7 +8,7 @@ const catalog = readCatalog(courseRoot);
 
 /** The choices that lessons tell their readers to make. */
 const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
-  ['etcd/raft-log-replication', 'stop node 3', 'disconnect node 3'],
+  ['etcd/raft-log-replication', 'stop node 3', 'disconnect node 3', 'challenge 3: forget votes'],
   ['scheduler/node-resources-fit', 'delete Pod a on node-1', "halve Pod d's request"],
   ['scheduler/taints-tolerations', 'delete db-3 on b', "double web-6's request"],
   ['scheduler/device-allocation', 'delete the oldest Pod'],
@@ -42,10 +42,16 @@ it.each(choicesInLessons)(
     );
     await player.close();
     const choices = moments.at(-1)!.choices.map(({ label }) => label);
-    const { rows } = simulationLayout(
+    const { rows, perRow } = simulationLayout(
       { size: { columns: 80, rows: 24 }, screenReader: false },
-      { tallestPicture: 15, choices: choices.length, choosing: true, isNarrationOnly: false },
+      {
+        tallestPicture: 15,
+        choices: choices.length,
+        choosing: true,
+        challengeRows: 0,
+        isNarrationOnly: false,
+      },
     ).choices;
-    expect(choices.slice(0, rows - 2)).toEqual(expect.arrayContaining(labels));
+    expect(choices.slice(0, (rows - 2) * perRow)).toEqual(expect.arrayContaining(labels));
   },
 );

@@ -1,5 +1,7 @@
-import { canStep, getCurrentMoment, getStop } from '../../../../presenter/index.ts';
+import { canStep, findLastChoice, getCurrentMoment, getStop } from '../../../../presenter/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { isWide } from '../../components/layout.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { listLearnerPartSets } from './learner-part-sets.ts';
 import type { SimulationScreenState } from './simulation-screen-state.ts';
@@ -10,6 +12,8 @@ export interface SimulationKeyContext {
   readonly ready: boolean;
   readonly canRewind: boolean;
   readonly canStep: boolean;
+  readonly canUndo: boolean;
+  readonly isChallenge: boolean;
   readonly running: boolean;
   /** The number of choices. */
   readonly choiceCount: number;
@@ -25,6 +29,8 @@ export interface SimulationKeyContext {
   readonly reducedMotion: boolean;
 }
 
+export type SimulationKey = KeyBinding<SimulationScreenState, SimulationKeyContext>;
+
 export function getSimulationKeyContext(
   state: SimulationScreenState,
   context: ScreenContext,
@@ -34,6 +40,8 @@ export function getSimulationKeyContext(
     ready: moment !== null && !isLoadingExperiment(state),
     canRewind: (state.guide?.stop ?? state.position) > 0,
     canStep: canStep(state),
+    canUndo: findLastChoice(state) >= 0,
+    isChallenge: moment?.challenge !== undefined,
     running: state.running,
     choiceCount: moment?.choices.length ?? 0,
     choicesVisible: areChoicesVisible(state, context),
@@ -44,6 +52,10 @@ export function getSimulationKeyContext(
     screenReader: context.screenReader,
     reducedMotion: context.reducedMotion,
   };
+}
+
+export function ifNotReady({ ready }: SimulationKeyContext): DisabledReason {
+  return !ready && t("The simulation isn't ready yet.");
 }
 
 /** An experiment has nothing to show until its whole script has been played. */

@@ -1,42 +1,36 @@
 import {
-  applyChoice,
   changePace,
   goToMoment,
-  moveChoiceSelection,
   pauseRun,
+  resetRun,
   saveRun,
-  selectedChoice,
   startExperiment,
   startRun,
   stepBack,
   stepManually,
   toggleRunning,
+  undoChoice,
 } from '../../../../presenter/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { isWide } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
+import type { DisabledReason } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
+import { choiceKeys, hideChoices } from './choice-keys.ts';
 import { nextLearnerPartSet } from './learner-part-sets.ts';
 import { getRunKey } from './open-simulation.ts';
-import { areChoicesVisible, type SimulationKeyContext } from './simulation-key-context.ts';
+import {
+  ifNotReady,
+  type SimulationKey,
+  type SimulationKeyContext,
+} from './simulation-key-context.ts';
 import type { SimulationScreenState } from './simulation-screen-state.ts';
-
-export type SimulationKey = KeyBinding<SimulationScreenState, SimulationKeyContext>;
-
-const chooseUpKey: SimulationKey = {
-  keys: ['up', 'k'],
-  description: msg('Previous choice'),
-  disabledReason: ifNoChoices,
-  press: (state, context) => select(state, context, -1),
-};
+import { messages } from './wording.ts';
 
 /**
  * The simulation screen's bindings. A run is a series of moments (snapshots) that the learner can
- * step through and rewind. A moment may offer choices, such as deleting a Pod, and a choice's `why`
- * is the reason that it's unavailable. When the footer is short of space, the highest `rank` is
- * dropped first.
+ * step through and rewind. When the footer is short of space, the highest `rank` is dropped first.
  */
 export const simulationKeys: readonly SimulationKey[] = [
   {
@@ -49,7 +43,7 @@ export const simulationKeys: readonly SimulationKey[] = [
   {
     keys: ['left', 'h'],
     description: msg('Step back'),
-    footer: { rank: 3, label: msg('rewind::back') },
+    footer: ({ canUndo }) => (canUndo ? null : { rank: 3, label: msg('rewind::back') }),
     disabledReason: ifAtStart,
     press: (state) => stepBack(hideChoices(state)),
   },
@@ -57,7 +51,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     keys: ['r'],
     description: msg('Run or pause'),
     footer: ({ running }) => ({
-      rank: 2,
+      rank: running ? 1 : 3,
       label: running ? msg('key::pause') : msg('simulation::run'),
     }),
     disabledReason: ifCannotRun,
@@ -65,26 +59,20 @@ export const simulationKeys: readonly SimulationKey[] = [
   },
   { keys: ['+', '='], description: msg('Faster'), press: (state) => changePace(state, 1) },
   { keys: ['-'], description: msg('Slower'), press: (state) => changePace(state, -1) },
+  ...choiceKeys,
   {
-    keys: ['down', 'j'],
-    description: msg('Next choice'),
-    footer: ({ choicesVisible, choiceCount }) =>
-      choicesVisible && choiceCount > 1 ? { rank: 3, label: msg('key::choose') } : null,
-    pairedWith: chooseUpKey,
-    disabledReason: ifNoChoices,
-    press: (state, context) => select(state, context, 1),
+    keys: ['u'],
+    description: msg('Undo your last choice and the steps after it'),
+    footer: { rank: 2, label: msg('key::undo') },
+    disabledReason: ({ canUndo }) => !canUndo && t("You haven't made a choice yet."),
+    press: (state) => undoChoice(hideChoices(state)),
   },
-  chooseUpKey,
   {
-    keys: ['enter'],
-    description: msg('Apply the selected choice'),
-    footer: ({ choicesVisible }) =>
-      choicesVisible
-        ? { rank: 1, label: msg('simulation::apply') }
-        : { rank: 2, label: msg('key::choices') },
-    disabledReason: ifNoChoices,
-    press: (state, context) =>
-      areChoicesVisible(state, context) ? confirmChoice(state) : showChoices(state),
+    keys: ['s'],
+    description: msg('Start this run or challenge over'),
+    footer: ({ canUndo }) => (canUndo ? { rank: 2, label: msg('key::start over') } : null),
+    disabledReason: ifAtStart,
+    press: (state) => resetRun(hideChoices(state)),
   },
   {
     keys: ['g', 'home'],
@@ -101,9 +89,10 @@ export const simulationKeys: readonly SimulationKey[] = [
   {
     keys: ['n'],
     description: msg('Restart with a new seed for a different run'),
-    footer: ({ choiceCount }) => (choiceCount > 0 ? { rank: 4, label: msg('key::new run') } : null),
+    footer: ({ choiceCount, isChallenge }) =>
+      choiceCount > 0 && !isChallenge ? { rank: 4, label: msg('key::new run') } : null,
     disabledReason: ifNotReady,
-    press: (state) => startRun(state, state.seed + 1, state.learnerParts),
+    press: (state) => startRun(hideChoices(state), state.seed + 1, state.learnerParts),
   },
   {
     keys: ['w'],
@@ -124,12 +113,8 @@ export const simulationKeys: readonly SimulationKey[] = [
   ...appKeys,
 ];
 
-export function ifNotReady({ ready }: SimulationKeyContext): DisabledReason {
-  return !ready && t("The simulation isn't ready yet.");
-}
-
 function ifOver({ canStep }: SimulationKeyContext): DisabledReason {
-  return !canStep && t('This run is over. Press ← to rewind, or n for a new run.');
+  return !canStep && t(messages.runIsOver);
 }
 
 export function ifAtStart(keyContext: SimulationKeyContext): DisabledReason {
@@ -143,35 +128,6 @@ function ifCannotRun(keyContext: SimulationKeyContext): DisabledReason {
     (keyContext.reducedMotion &&
       t('Autoplay is off because REDUCED_MOTION is set. Press Space to step.'))
   );
-}
-
-function ifNoChoices(keyContext: SimulationKeyContext): DisabledReason {
-  return (
-    ifNotReady(keyContext) || (keyContext.choiceCount === 0 && t('There are no choices right now.'))
-  );
-}
-
-function select(
-  state: SimulationScreenState,
-  context: ScreenContext,
-  by: 1 | -1,
-): Outcome<SimulationScreenState> {
-  if (!areChoicesVisible(state, context)) return showChoices(state);
-  return { state: moveChoiceSelection(state, by) };
-}
-
-function showChoices(state: SimulationScreenState): Outcome<SimulationScreenState> {
-  return { state: { ...state, choosing: true } };
-}
-
-/** Applies the selected choice. If it's unavailable, the list stays open. */
-function confirmChoice(state: SimulationScreenState): Outcome<SimulationScreenState> {
-  return applyChoice(selectedChoice(state)?.why ? state : hideChoices(state));
-}
-
-/** The choices cover the log, so they close whenever there is something new to read. */
-function hideChoices(state: SimulationScreenState): SimulationScreenState {
-  return { ...state, choosing: false };
 }
 
 /**

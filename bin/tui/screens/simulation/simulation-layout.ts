@@ -9,8 +9,12 @@ const maxPictureRows = 15;
 const minLogRows = 4;
 /** The log can shrink further while the learner is picking a choice. */
 const minLogRowsWhileChoosing = 2;
+/** The choices crop the picture, but not below this height. */
+const minPictureRowsWhileChoosing = 4;
 /** Includes the border. */
-const minChoicesPanelRows = 8;
+const minChoicesPanelRows = 6;
+/** The width of a choice with its number. */
+const choiceColumns = 36;
 
 export interface SimulationLayout {
   /** Whether the choices are always visible next to the picture. */
@@ -21,27 +25,32 @@ export interface SimulationLayout {
   readonly log: { readonly columns: number; readonly rows: number };
   /**
    * The size of the choices panel, with its border. It has 0 columns in a story, which isn't
-   * interactive.
+   * interactive. `perRow` is the number of choices side by side.
    */
-  readonly choices: { readonly columns: number; readonly rows: number };
+  readonly choices: { readonly columns: number; readonly rows: number; readonly perRow: number };
 }
 
 /** Computes the sizes of the picture, the log and the choices. */
 export function simulationLayout(
   { size, screenReader }: Pick<ScreenContext, 'size' | 'screenReader'>,
-  { tallestPicture, choices, choosing, isNarrationOnly }: SimulationLayoutOptions,
+  { tallestPicture, choices, choosing, challengeRows, isNarrationOnly }: SimulationLayoutOptions,
 ): SimulationLayout {
   const rows = bodyRows(size);
   if (isWide(size) && !screenReader) return sideBySideLayout(size.columns, rows, isNarrationOnly);
   const preferredPictureRows = screenReader ? 0 : Math.min(tallestPicture, maxPictureRows);
-  const minLog = choosing ? minLogRowsWhileChoosing : minLogRows;
-  const panel = choosing ? panelRows(rows - preferredPictureRows - minLog - 1, choices) : 0;
+  const minLog = choosing
+    ? Math.max(minLogRowsWhileChoosing, challengeRows)
+    : minLogRows + challengeRows;
+  const columns = Math.min(size.columns, maxPictureColumns + panelBorder.columns);
+  const perRow = !screenReader && columns - panelBorder.columns >= 2 * choiceColumns ? 2 : 1;
+  const available = rows - Math.min(preferredPictureRows, minPictureRowsWhileChoosing) - minLog - 1;
+  const panel = choosing ? panelRows(available, Math.ceil(choices / perRow)) : 0;
   const picture = Math.max(0, Math.min(preferredPictureRows, rows - minLog - 1 - panel));
   return {
     sideBySide: false,
     picture,
     log: { columns: size.columns - 2, rows: rows - panel - picture - (picture > 0 ? 1 : 0) },
-    choices: { columns: Math.min(size.columns, maxPictureColumns + 4), rows: panel },
+    choices: { columns, rows: panel, perRow },
   };
 }
 
@@ -52,16 +61,15 @@ export interface SimulationLayoutOptions {
   /** The number of choices. */
   readonly choices: number;
   readonly choosing: boolean;
+  /** The height of a challenge's text, which the log always has room for. */
+  readonly challengeRows: number;
   /** Whether no moment so far has offered a choice. */
   readonly isNarrationOnly: boolean;
 }
 
-/**
- * Returns the height of the choices panel. It always shows a few choices, even if that crops the
- * picture.
- */
-function panelRows(available: number, choices: number): number {
-  const fullHeight = choices + panelBorder.rows;
+/** Returns the height of the choices panel. It always shows a few rows of choices. */
+function panelRows(available: number, choiceRows: number): number {
+  const fullHeight = choiceRows + panelBorder.rows;
   return Math.min(fullHeight, Math.max(minChoicesPanelRows, available));
 }
 
@@ -76,6 +84,6 @@ function sideBySideLayout(
     sideBySide: true,
     picture,
     log: { columns: leftWidth - panelBorder.columns, rows: rows - picture - 2 * panelBorder.rows },
-    choices: { columns: isNarrationOnly ? 0 : Math.min(columns - leftWidth - 1, 56), rows },
+    choices: { columns: isNarrationOnly ? 0 : Math.min(columns - leftWidth, 56), rows, perRow: 1 },
   };
 }

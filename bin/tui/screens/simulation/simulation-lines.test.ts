@@ -5,7 +5,8 @@ import {
 } from '../../../../presenter/simulation/simulation-state.ts';
 import { plainText } from '../../../../text/line.ts';
 import type { SimulationMoment } from '../../ports.ts';
-import { choiceLines, logLines } from './simulation-lines.ts';
+import { choicesPanel } from './choice-lines.ts';
+import { logLines } from './simulation-lines.ts';
 
 const moment = (...sentences: string[]): SimulationMoment => ({
   sentences,
@@ -56,14 +57,37 @@ it("never collapses the learner's own choices", () => {
   expect(log({ ...state, inputs })).toContain('1   You stop node 1.');
 });
 
-it('indicates when more choices are hidden above or below', () => {
+it('numbers the choices in columns, and shows the page with the selected one', () => {
   const lines = (selectedId: string) =>
-    choiceLines({ ...stateWith(moment('It begins.')), selectedId }, 40, 4).map((line) =>
-      plainText(line).trimEnd(),
-    );
-  expect(lines('a')).toEqual(['▸ do a', '  do b', '  do c', '  do d  ▼ more']);
-  expect(lines('e')).toEqual(['  do c  ▲ more', '  do d', '▸ do e', '  do f  ▼ more']);
-  expect(lines('j')).toEqual(['  do g  ▲ more', '  do h', '  do i', '▸ do j']);
+    choicesPanel(
+      { ...stateWith(moment('It begins.')), selectedId },
+      { columns: 40, rows: 5, perRow: 2 },
+      false,
+    )
+      .slice(1)
+      .map((line) =>
+        plainText(line)
+          .replace(/[│╰╯─ ]+/g, ' ')
+          .trim(),
+      );
+  expect(lines('e')).toEqual([
+    '01 do a 04 do d',
+    '02 do b 05▸do e',
+    '03 do c 06 do f',
+    '1 to 6 of 10, ↑↓ for more',
+  ]);
+  expect(lines('g')).toEqual([
+    '07▸do g 10 do j',
+    '08 do h',
+    '09 do i',
+    '7 to 10 of 10, ↑↓ for more',
+  ]);
+});
+
+it("keeps a challenge's task above the log, however long that gets", () => {
+  const challenge = { id: 'x', text: 'Break it.', isWon: false };
+  const state = stateWith(moment('One.'), moment('Two.'), { ...moment('Three.'), challenge });
+  expect(logLines(state, 60, 2, false).map(plainText)).toEqual(['Break it.', '2   Three.']);
 });
 
 it("shows only the introduction if the start's description would be cut off", () => {

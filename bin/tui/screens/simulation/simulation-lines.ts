@@ -1,17 +1,16 @@
-// Renders the simulation screen's log and its list of choices. A moment is one snapshot of the run,
-// with a picture and sentences that narrate it. `moments[0]` is the start, and `inputs[i]` (a step
-// or a choice) leads from `moments[i]` to `moments[i + 1]`.
+// Renders the simulation screen's log. A moment is one snapshot of the run, with a picture and
+// sentences that narrate it. `moments[0]` is the start, and `inputs[i]` (a step or a choice) leads
+// from `moments[i]` to `moments[i + 1]`.
 import { narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
   getChosenLabel,
   getCurrentMoment,
   isAtEnd,
   type SimulationState,
-  selectedChoice,
 } from '../../../../presenter/index.ts';
-import { indentLines, type Line, pickable, span, wrapLine } from '../../../../text/index.ts';
+import { indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
-import { listRow, topToCenter } from '../../components/list.ts';
+import { messages } from './wording.ts';
 
 /**
  * Returns the height of the tallest picture so far. A cluster picture has a row per component and
@@ -26,11 +25,30 @@ export function getTallestPictureRows({ moments }: SimulationState): number {
   return Math.max(0, ...rows);
 }
 
-/**
- * Renders the log. The current moment comes last, with earlier moments muted above it. If it doesn't
- * fit, its end is kept, because that has the outcome.
- */
+/** Renders a challenge's task, or what its win has shown. Outside a challenge, it's empty. */
+export function challengeLines(state: SimulationState, columns: number): Line[] {
+  const challenge = getCurrentMoment(state)?.challenge;
+  if (!challenge) return [];
+  return wrapLine([span(challenge.text, challenge.isWon ? 'pass' : 'accent', 'strong')], columns);
+}
+
+/** Renders the log, below the challenge if there is one. */
 export function logLines(
+  state: SimulationState,
+  columns: number,
+  rows: number,
+  forScreenReader: boolean,
+): Line[] {
+  const challenge = challengeLines(state, columns);
+  const rowsLeft = Math.max(0, rows - challenge.length);
+  return [...challenge, ...narrationLines(state, columns, rowsLeft, forScreenReader)];
+}
+
+/**
+ * The current moment comes last, with earlier moments muted above it. If it doesn't fit, its end is
+ * kept, because that has the outcome.
+ */
+function narrationLines(
   state: SimulationState,
   columns: number,
   rows: number,
@@ -86,12 +104,7 @@ function currentMomentLines(
     ...(forScreenReader
       ? narrateNodes(state).flatMap((text) => wrapLine([span(text)], columns))
       : []),
-    ...(over != null
-      ? wrapLine(
-          [span(t('This run is over. Press ← to rewind, or n for a new run.'), 'warning')],
-          columns,
-        )
-      : []),
+    ...(over != null ? wrapLine([span(t(messages.runIsOver), 'warning')], columns) : []),
     ...(isAtEnd(state)
       ? []
       : wrapLine(
@@ -153,31 +166,4 @@ function momentLines(
 
 function muteLine(line: Line): Line {
   return line.map(({ text }) => span(text, 'muted'));
-}
-
-/**
- * Renders the choices, scrolled to the selected one. A choice is unavailable, and muted, if it has
- * a reason in `why`. A click identifies its row by the offset from the selected choice.
- */
-export function choiceLines(state: SimulationState, columns: number, rows: number): Line[] {
-  const choices = getCurrentMoment(state)?.choices ?? [];
-  const selected = selectedChoice(state);
-  const selectedIndex = choices.findIndex(({ id }) => id === selected?.id);
-  const top = topToCenter(selectedIndex, { length: choices.length, height: rows });
-  const visible = choices.slice(top, top + rows);
-  return visible.map(({ label, why }, index) => {
-    const line = [
-      span(label, ...(why ? (['muted'] as const) : [])),
-      ...(why ? [span(`  ${t('choice::unavailable')}`, 'muted')] : []),
-      ...moreIndicator(index, visible.length, top > 0, top + rows < choices.length),
-    ];
-    const offset = top + index - selectedIndex;
-    return pickable(listRow(line, offset === 0, columns), 'choice', offset, 'enter');
-  });
-}
-
-/** Returns the marker for the first or last row if more choices are hidden above or below. */
-function moreIndicator(index: number, length: number, above: boolean, below: boolean): Line {
-  if (index === 0 && above) return [span(`  ▲ ${t('choice::more')}`, 'muted')];
-  return index === length - 1 && below ? [span(`  ▼ ${t('choice::more')}`, 'muted')] : [];
 }

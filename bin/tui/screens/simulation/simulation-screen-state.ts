@@ -4,4 +4,6 @@ import type { SimulationState } from '../../../../presenter/index.ts';
 export interface SimulationScreenState extends SimulationState {
   /** Whether the choices are open, in a layout where they cover the log. */
   readonly choosing?: boolean;
+  /** The first digit of a choice's number, while the second one is missing. */
+  readonly typed?: string;
 }

@@ -5,7 +5,6 @@ import {
   getCurrentMoment,
   lookUpExercise,
   markedCluster,
-  selectedChoice,
 } from '../../../../presenter/index.ts';
 import {
   fitBlock,
@@ -23,10 +22,11 @@ import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts'
 import type { SimulationMoment } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
+import { choicesPanel } from './choice-lines.ts';
 import { experimentLines } from './experiment-lines.ts';
 import { isLoadingExperiment } from './simulation-key-context.ts';
 import { maxPictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
-import { choiceLines, getTallestPictureRows, logLines } from './simulation-lines.ts';
+import { challengeLines, getTallestPictureRows, logLines } from './simulation-lines.ts';
 import type { SimulationScreenState } from './simulation-screen-state.ts';
 import { messages } from './wording.ts';
 
@@ -84,12 +84,14 @@ function drawBody(state: SimulationScreenState, context: ScreenContext): Line[] 
     tallestPicture: getTallestPictureRows(state),
     choices: moment.choices.length,
     choosing: state.choosing ?? false,
+    challengeRows: challengeLines(state, context.size.columns - 2).length,
     isNarrationOnly: state.moments.every(({ choices }) => choices.length === 0),
   });
   const picture = drawMoment(moment, state, pictureColumns, layout.picture);
   if (layout.sideBySide) return drawSideBySide(state, picture, layout, context);
   const stacked = drawStacked(state, picture, layout, context);
-  return state.choosing ? [...stacked, ...choicesPanel(state, layout, context)] : stacked;
+  if (!state.choosing) return stacked;
+  return [...stacked, ...choicesPanel(state, layout.choices, context.screenReader)];
 }
 
 /** Draws a moment's picture. A cluster is drawn to fit the available space. */
@@ -146,8 +148,7 @@ function drawSideBySide(
   if (layout.choices.columns === 0) return fitBlock([...picturePanel, ...log], width, rows);
   return joinHorizontally(
     fitBlock([...picturePanel, ...log], width, rows),
-    fitBlock([], 1, rows),
-    choicesPanel(state, layout, context),
+    choicesPanel(state, layout.choices, screenReader),
   );
 }
 
@@ -187,29 +188,4 @@ function drawStacked(
 function ruleLine(columns: number, text: string): Line {
   const caption = text ? [span('─ ', 'border'), span(`${text} `, 'muted')] : [];
   return [...caption, span('─'.repeat(Math.max(0, columns - lineWidth(caption))), 'border')];
-}
-
-/** Says what Enter does, and the selection's position if some choices are hidden. */
-function choicesNote(state: SimulationScreenState, rows: number): string {
-  const choices = getCurrentMoment(state)?.choices ?? [];
-  if (choices.length <= rows) return t('Enter to apply');
-  const index = choices.findIndex(({ id }) => id === selectedChoice(state)?.id);
-  return t('{number} of {total}, Enter to apply', { number: index + 1, total: choices.length });
-}
-
-function choicesPanel(
-  state: SimulationScreenState,
-  { choices, sideBySide }: SimulationLayout,
-  context: ScreenContext,
-): Line[] {
-  const innerWidth = choices.columns - panelBorder.columns;
-  return panel({
-    screenReader: context.screenReader,
-    title: [span(t('Choices'), 'strong')],
-    note: [span(choicesNote(state, choices.rows - panelBorder.rows), 'muted')],
-    lines: choiceLines(state, innerWidth, choices.rows - panelBorder.rows),
-    width: choices.columns,
-    height: choices.rows,
-    focused: sideBySide || state.choosing === true,
-  });
 }

@@ -86,6 +86,21 @@ it('forks the run when the learner acts after rewinding', async () => {
   expect(await app.lastFrame()).toContain('Revision 3: You delete a.');
 });
 
+it('applies a choice by its number, undoes it with the steps after it, and starts over', async () => {
+  const app = renderApp(inLesson, small);
+  await app.pressSlowly('p', 'space', '2', 'space', 'space');
+  expect(await app.lastFrame()).toContain('Revision 3: You delete a.');
+  await app.pressSlowly('u');
+  expect(await app.lastFrame()).toMatch(/moment 1\s*\n/);
+  await app.pressSlowly('space', 'u');
+  expect(await app.lastFrame()).not.toContain('You delete a.');
+  expect(await app.lastFrame()).toContain("You haven't made a choice yet.");
+  await app.pressSlowly('9');
+  expect(await app.lastFrame()).toMatch(/Type a number from 1 to \d\./);
+  await app.pressSlowly('n', 'space', 's');
+  expect(await app.lastFrame()).toMatch(/moment 0 +seed 2/);
+});
+
 it("runs automatically at an adjustable speed until it's paused or over", async () => {
   const app = renderApp(inLesson, small);
   await app.pressSlowly('p', 'r');

@@ -1,7 +1,8 @@
-import { t } from '../../../../text/messages.ts';
+import { msg, t } from '../../../../text/messages.ts';
 
-/** The simulation screen's messages that have several forms. */
+/** The simulation screen's messages that have several forms or uses. */
 export const messages = {
+  runIsOver: msg('This run is over. Press ← to rewind, or s to start over.'),
   /** `hasReferenceParts` is whether any parts still use the reference solution. */
   learnerCode(parts: readonly string[], hasReferenceParts: boolean): string {
     if (parts.length === 0) return t('with::reference code');

@@ -2,18 +2,25 @@ import { type Choice, createChoice, joinItems, t } from '#simulation';
 import type { PeerView } from './peer.ts';
 import { type RaftCluster, splitForPartition } from './raft-cluster.ts';
 
-/** Returns the user's choices: for each node, then for the network, then for the cluster size. */
+/** Returns the choices that a challenge has too: those for each node, and then two more. */
 export function listChoices(cluster: RaftCluster, views: readonly PeerView[]): Choice[] {
   const forEachNode = (offer: (view: PeerView, cluster: RaftCluster) => Choice): Choice[] =>
     views.map((view) => ({ ...offer(view, cluster), target: String(view.id) }));
   return [
     ...[offerStop, offerDisconnect, offerProposal, offerDelay].flatMap(forEachNode),
-    offerPartition(views),
+    { id: 'wait', label: t('run until a role changes') },
     createChoice(
       'mend',
       t('raft::repair all links'),
       cluster.isFullyConnected && t('raft::All links are working.'),
     ),
+  ];
+}
+
+/** Returns the choices that only free play has. */
+export function listFreePlayChoices(cluster: RaftCluster, views: readonly PeerView[]): Choice[] {
+  return [
+    offerPartition(views),
     cluster.isLossy
       ? { id: 'calm', label: t('stop dropping messages') }
       : { id: 'storm', label: t('drop one in three messages') },

@@ -20,15 +20,23 @@ export function describeChanges(
     return previous?.running && current.running ? [{ previous, current }] : [];
   });
   return {
-    beforeMessages: pairs.flatMap(({ previous, current }) => [
-      ...describeRoleChange(previous, current),
-      ...describeLogChange(previous, current),
-      ...(current.role === 'leader' ? describeCommit(previous, current) : []),
-    ]),
+    beforeMessages: [
+      ...after.flatMap((current, index) => describeLostVote(before[index]!, current)),
+      ...pairs.flatMap(({ previous, current }) => [
+        ...describeRoleChange(previous, current),
+        ...describeLogChange(previous, current, before),
+        ...(current.role === 'leader' ? describeCommit(previous, current) : []),
+      ]),
+    ],
     afterMessages: pairs.flatMap(({ previous, current }) =>
       current.role === 'leader' ? [] : describeCommit(previous, current),
     ),
   };
+}
+
+function describeLostVote(previous: PeerView, { id, term, vote }: PeerView): string[] {
+  const isLost = previous.vote > 0 && vote === 0 && term === previous.term;
+  return isLost ? [t('Node {id} has forgotten its vote in term {term}.', { id, term })] : [];
 }
 
 function describeRoleChange(previous: PeerView, current: PeerView): string[] {
@@ -62,7 +70,11 @@ function describeRoleChange(previous: PeerView, current: PeerView): string[] {
   return [];
 }
 
-function describeLogChange(previous: PeerView, current: PeerView): string[] {
+function describeLogChange(
+  previous: PeerView,
+  current: PeerView,
+  all: readonly PeerView[],
+): string[] {
   const discarded = previous.log.filter((entry, index) => !isSameEntry(entry, current.log[index]));
   if (discarded.length === 0) return [];
   const labels = discarded.map(({ index, term, data }) =>
@@ -70,12 +82,15 @@ function describeLogChange(previous: PeerView, current: PeerView): string[] {
       ? t('entry {index} (term {term})', { index, term })
       : t('entry {index} (term {term}, "{data}")', { index, term, data }),
   );
+  const values = { id: current.id, entries: joinItems(labels) };
+  if (discarded.some((entry) => isCommitted(entry, all)))
+    return [t('Node {id} discards {entries}, so committed data is lost.', values)];
   return [
     plural(
       "Node {id} discards {entries}, because the leader's log differs there. It was never committed.",
       "Node {id} discards {entries}, because the leader's log differs there. They were never committed.",
       discarded.length,
-      { id: current.id, entries: joinItems(labels) },
+      values,
     ),
   ];
 }
@@ -102,6 +117,12 @@ function describeCommit(previous: PeerView, current: PeerView): string[] {
           values,
         ),
   ];
+}
+
+function isCommitted(entry: Entry, views: readonly PeerView[]): boolean {
+  return views.some(
+    ({ commit, log }) => entry.index <= commit && isSameEntry(entry, log[entry.index - 1]),
+  );
 }
 
 function isSameEntry(a: Entry, b: Entry | undefined): boolean {

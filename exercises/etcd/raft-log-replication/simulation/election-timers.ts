@@ -7,6 +7,7 @@ import type { PeerView } from './peer.ts';
  */
 export class ElectionTimers {
   private readonly resetAt = new Map<number, number>();
+  private readonly terms = new Map<number, number>();
   private tick = 0;
 
   /** Returns the ticks since the node's timer was last reset. */
@@ -15,17 +16,19 @@ export class ElectionTimers {
   }
 
   /**
-   * Updates the timers from new events. A node's timer also resets when it becomes a candidate or
-   * grants a vote.
+   * Updates the timers from the events of the current tick. A node's timer also resets when it
+   * enters a newer term or grants a vote.
    */
   observe(events: readonly TracedEvent[], views: readonly PeerView[]): void {
     for (const event of events) {
-      this.tick = event.tick;
       if (event.what === 'started') this.resetAt.set(event.node, event.tick);
-      if (event.what === 'sent' && resetsSenderTimer(event.message))
+      if (event.what === 'sent' && isGrantedVote(event.message))
         this.resetAt.set(event.message.from, event.tick);
     }
-    for (const { id, role } of views) if (role === 'leader') this.resetAt.set(id, this.tick);
+    for (const { id, role, term } of views) {
+      if (role === 'leader' || term > (this.terms.get(id) ?? 0)) this.resetAt.set(id, this.tick);
+      this.terms.set(id, term);
+    }
     for (const event of events)
       if (event.what === 'arrived' && isFromLeader(event.message, views))
         this.resetAt.set(event.message.to, event.tick);
@@ -37,8 +40,8 @@ export class ElectionTimers {
   }
 }
 
-function resetsSenderTimer(message: { type: string; reject?: boolean }): boolean {
-  return message.type === 'MsgVote' || (message.type === 'MsgVoteResp' && message.reject === false);
+function isGrantedVote(message: { type: string; reject?: boolean }): boolean {
+  return message.type === 'MsgVoteResp' && message.reject === false;
 }
 
 function isFromLeader(

@@ -3,25 +3,27 @@ import { t } from '#simulation';
 import { describeLost, describeSent, formatNodes } from './describe-messages.ts';
 
 /**
- * New trace events and their narration. `before` covers external events and lost messages, and
- * `after` covers sent messages.
+ * New trace events and their narration. `external` covers what was done to the cluster, and `lost`
+ * and `sent` cover its messages.
  */
 export interface TraceNarration {
   readonly events: readonly TracedEvent[];
-  readonly before: readonly string[];
-  readonly after: readonly string[];
+  readonly external: readonly string[];
+  readonly lost: readonly string[];
+  readonly sent: readonly string[];
 }
 
 /**
  * Narrates a trace from event number `startIndex` on. The caller puts the nodes' state changes
- * between `before` and `after`.
+ * between `lost` and `sent`.
  */
 export function narrateTrace(startIndex: number, trace: Trace): TraceNarration {
   const events = trace.events.slice(startIndex);
   return {
     events,
-    before: [...events.flatMap(describeExternalEvent), ...describeLostMessages(events)],
-    after: [...new Set(describeSentMessages(events))],
+    external: events.flatMap(describeExternalEvent),
+    lost: describeLostMessages(events),
+    sent: [...new Set(describeSentMessages(events))],
   };
 }
 

@@ -2,8 +2,10 @@ import {
   type ClusterNode,
   type ElectionHalf,
   type Entry,
+  type HardState,
   type LogEnd,
   type Message,
+  type MsgVote,
   RaftNode,
   type RaftRole,
   type ReplicationHalf,
@@ -16,6 +18,24 @@ import type { Replication } from '#exercise/etcd/raft-log-replication';
 export interface RaftClasses {
   readonly Election: typeof Election;
   readonly Replication: typeof Replication;
+}
+
+/**
+ * Switches off a safeguard by changing what a node is told. That works on any correct file, and
+ * leaves the messages on the network truthful.
+ */
+export interface Flaw {
+  /** Returns the vote request as a voter with this log gets to see it. */
+  misread?(request: MsgVote, log: LogEnd): MsgVote;
+  /** Returns the saved state as a restarting node gets to see it. */
+  misremember?(hardState: HardState): HardState;
+}
+
+/** What all of a cluster's nodes have in common. */
+export interface PeerConfig {
+  readonly classes: RaftClasses;
+  readonly voters: readonly number[];
+  readonly flaw: Flaw;
 }
 
 /** A snapshot of a node's state. */
@@ -44,22 +64,24 @@ export class Peer implements ClusterNode {
   private readonly election: ElectionHalf;
   private readonly replication: ReplicationHalf;
   private readonly raft: RaftNode;
+  private readonly flaw: Flaw;
   private applied: number;
 
   /** `previous` is the stopped instance of the same node, if this is a restart. */
   constructor(
-    classes: RaftClasses,
+    { classes, voters, flaw }: PeerConfig,
     readonly id: number,
-    voters: readonly number[],
     seed: number,
     previous?: Peer,
   ) {
     this.applied = previous?.applied ?? 0;
     const replication = new classes.Replication(id, voters, previous?.saved);
     const config = { id, voters, seed, ...timing, log: new LiveLogEnd(replication) };
+    const saved = previous?.raft.hardState;
     this.election = new classes.Election(
-      previous ? { ...config, hardState: previous.raft.hardState } : config,
+      saved ? { ...config, hardState: flaw.misremember?.(saved) ?? saved } : config,
     );
+    this.flaw = flaw;
     this.replication = replication;
     this.raft = new RaftNode(this.election, replication);
   }
@@ -69,7 +91,8 @@ export class Peer implements ClusterNode {
   }
 
   step(message: Message): Message[] {
-    return this.raft.step(message);
+    const misread = message.type === 'MsgVote' && this.flaw.misread?.(message, this.replication);
+    return this.raft.step(misread || message);
   }
 
   propose(data: string): Message[] {

@@ -1,22 +1,24 @@
 import { Cluster, type Entry, type Flight, type Random } from 'course/kit';
-import { Peer, type PeerView, type RaftClasses } from './peer.ts';
+import { Peer, type PeerConfig, type PeerView } from './peer.ts';
 
 /** How long the user's "delay" choice holds messages back. */
 export const delayTicks = 6;
+/** The least and the most time that a message takes otherwise. */
+export const messageTicks = [1, 2] as const;
 
 /** The simulated nodes and their network, with methods to propose values and inject faults. */
 export class RaftCluster {
   readonly nodes: Cluster<Peer>;
   private proposalCount = 0;
 
-  constructor(classes: RaftClasses, size: number, random: Random, seed: number) {
+  constructor(config: Omit<PeerConfig, 'voters'>, size: number, random: Random, seed: number) {
     const ids = Array.from({ length: size }, (_, index) => index + 1);
     let starts = 0;
     this.nodes = new Cluster<Peer>(ids, random, (id, previous) => {
       starts += 1;
-      return new Peer(classes, id, ids, seed * 1009 + starts * 31 + id, previous);
+      return new Peer({ ...config, voters: ids }, id, seed * 1009 + starts * 31 + id, previous);
     });
-    this.nodes.network.weather = { ...this.nodes.network.weather, delay: [1, 2] };
+    this.nodes.network.weather = { ...this.nodes.network.weather, delay: messageTicks };
   }
 
   views(): PeerView[] {

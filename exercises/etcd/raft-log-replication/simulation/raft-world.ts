@@ -1,17 +1,26 @@
-import { type Random, seededRandom } from 'course/kit';
+import {
+  type MsgVoteResp,
+  type Random,
+  type SafetyProperty,
+  seededRandom,
+  type Violation,
+} from 'course/kit';
 import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulation';
-import { listChoices } from './choices.ts';
+import { listChoices, listFreePlayChoices } from './choices.ts';
 import { drawRaftCluster } from './cluster-picture.ts';
 import { describeChanges } from './describe-changes.ts';
+import { describeIdle } from './describe-idle.ts';
 import { ElectionTimers } from './election-timers.ts';
 import { narrateTrace } from './narrate-trace.ts';
-import { type PeerView, type RaftClasses, timing } from './peer.ts';
+import { type Flaw, type PeerView, type RaftClasses, timing } from './peer.ts';
 import { delayTicks, findLeaders, RaftCluster, splitForPartition } from './raft-cluster.ts';
 import { buildRaftPanel } from './raft-panel.ts';
 import { SafetyMonitor } from './safety-monitor.ts';
 
 /** The odds of each random event per tick, as one in N. */
 const odds = { proposal: 8, crash: 45, restart: 9 } as const;
+/** Long enough for any election timeout, and for a second round after a split vote. */
+const maxWaitTicks = 4 * timing.electionTick;
 
 /**
  * Simulates a Raft cluster with random proposals and crashes, all determined by the seed. One step
@@ -23,8 +32,10 @@ export class RaftWorld implements SimulationRun {
   private cluster!: RaftCluster;
   private safetyMonitor!: SafetyMonitor;
   private electionTimers!: ElectionTimers;
-  private views: readonly PeerView[] = [];
-  private narration: string[] = [];
+  views: readonly PeerView[] = [];
+  narration: string[] = [];
+  /** The part of the latest tick's narration that isn't about messages. */
+  private highlights: readonly string[] = [];
   /** The number of trace events narrated so far. */
   private narratedCount = 0;
   /**
@@ -35,27 +46,66 @@ export class RaftWorld implements SimulationRun {
   /** Set by the user's first choice. It turns off random crashes. */
   private isManual = false;
 
+  /** `flaw` is only given in a challenge, where nothing happens at random. It may be empty. */
   constructor(
     private readonly classes: RaftClasses,
     private readonly seed: number,
+    private readonly flaw?: Flaw,
   ) {
     this.random = seededRandom(seed);
     this.reset(3);
   }
 
+  get tick(): number {
+    return this.cluster.nodes.trace.tick;
+  }
+
+  /** Every response to a vote request so far. */
+  get votes(): MsgVoteResp[] {
+    return this.cluster.nodes.trace.events.flatMap((event) =>
+      event.what === 'sent' && event.message.type === 'MsgVoteResp' ? [event.message] : [],
+    );
+  }
+
+  findViolation(property: SafetyProperty): Violation | undefined {
+    return this.safetyMonitor.violations.find((violation) => violation.property === property);
+  }
+
   step(): void {
-    this.crashOrRestartRandomly();
-    if (this.random.intn(odds.proposal) === 0) this.proposeToLeader();
+    if (!this.flaw) {
+      this.crashOrRestartRandomly();
+      if (this.random.intn(odds.proposal) === 0) this.proposeToLeader();
+    }
     this.cluster.nodes.tick();
     this.narrate();
   }
 
+  /** Takes at least one step. Only the last one's messages are narrated. */
+  runUntil(isDone: () => boolean, maxTicks: number): void {
+    const highlights: string[] = [];
+    let ticks = 1;
+    for (this.step(); ticks < maxTicks && !isDone(); ticks++) {
+      highlights.push(...this.highlights);
+      this.step();
+    }
+    const passed = plural('{count} tick passes.', '{count} ticks pass.', ticks);
+    this.narration = [passed, ...highlights, ...this.narration];
+  }
+
   choices(): Choice[] {
-    return listChoices(this.cluster, this.views);
+    const { cluster, views } = this;
+    return [
+      ...listChoices(cluster, views),
+      ...(this.flaw ? [] : listFreePlayChoices(cluster, views)),
+    ];
   }
 
   choose(id: string): void {
-    const isFirstChoice = !this.isManual;
+    if (id === 'wait') {
+      this.runUntilRoleChanges();
+      return;
+    }
+    const isFirstChoice = !this.isManual && !this.flaw;
     this.isManual = true;
     this.applyChoice(id);
     if (isFirstChoice && this.isManual)
@@ -74,7 +124,8 @@ export class RaftWorld implements SimulationRun {
    * just before that.
    */
   private reset(size: 3 | 5): void {
-    this.cluster = new RaftCluster(this.classes, size, this.random, this.seed);
+    const config = { classes: this.classes, flaw: this.flaw ?? {} };
+    this.cluster = new RaftCluster(config, size, this.random, this.seed);
     this.safetyMonitor = new SafetyMonitor();
     this.electionTimers = new ElectionTimers();
     this.narratedCount = 0;
@@ -101,6 +152,13 @@ export class RaftWorld implements SimulationRun {
             ),
             t('Three of them make a majority.'),
           ];
+  }
+
+  private runUntilRoleChanges(): void {
+    const listRoles = () => this.views.map(({ running, role }) => running && role).join();
+    const before = listRoles();
+    this.runUntil(() => listRoles() !== before, maxWaitTicks);
+    if (listRoles() === before) this.narration.push(t('No role has changed.'));
   }
 
   private applyChoice(id: string): void {
@@ -156,33 +214,18 @@ export class RaftWorld implements SimulationRun {
     const { trace } = this.cluster.nodes;
     const previousViews = this.views;
     this.views = this.cluster.views();
-    const { events, before, after } = narrateTrace(this.narratedCount, trace);
+    const { events, external, lost, sent } = narrateTrace(this.narratedCount, trace);
     this.narratedCount = trace.events.length;
-    this.electionTimers.observe(events, this.views);
     this.electionTimers.advanceTo(trace.tick);
-    const violations = this.safetyMonitor.findViolations(events, this.views, this.cluster.apply());
+    this.electionTimers.observe(events, this.views);
+    const violations = this.safetyMonitor.observe(events, this.views, this.cluster.apply());
     const { beforeMessages, afterMessages } = describeChanges(previousViews, this.views);
-    this.narration = [...before, ...beforeMessages, ...violations, ...after, ...afterMessages];
-    if (this.narration.length === 0) this.narration = [this.describeIdle()];
-  }
-
-  private describeIdle(): string {
-    const { length } = this.cluster.nodes.network.flights;
-    if (length > 0)
-      return plural(
-        'No node sends anything new. {count} message is still in flight.',
-        'No node sends anything new. {count} messages are still in flight.',
-        length,
-      );
-    if (findLeaders(this.views).length > 0) return t('No node sends anything.');
-    const maxWait = Math.max(...this.views.map(({ id }) => this.electionTimers.elapsed(id)));
-    const { electionTick } = timing;
-    return plural(
-      "There's no leader, and no node sends anything. The longest wait so far is {count} tick. After {min} to {max} ticks, a node asks for votes.",
-      "There's no leader, and no node sends anything. The longest wait so far is {count} ticks. After {min} to {max} ticks, a node asks for votes.",
-      maxWait,
-      { min: electionTick, max: 2 * electionTick - 1 },
-    );
+    // In a challenge, a violation is no bug, and the challenge reports the one that it's after.
+    const changes = [...beforeMessages, ...(this.flaw ? [] : violations)];
+    this.highlights = [...external, ...changes];
+    this.narration = [...external, ...lost, ...changes, ...sent, ...afterMessages];
+    if (this.narration.length === 0)
+      this.narration = [describeIdle(this.cluster, this.views, this.electionTimers)];
   }
 
   private crashOrRestartRandomly(): void {

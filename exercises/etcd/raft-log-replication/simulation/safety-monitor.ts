@@ -1,4 +1,10 @@
-import { type Entry, Safety, type SafetyProperty, type TracedEvent } from 'course/kit';
+import {
+  type Entry,
+  Safety,
+  type SafetyProperty,
+  type TracedEvent,
+  type Violation,
+} from 'course/kit';
 import { msg, t } from '#simulation';
 import type { PeerView } from './peer.ts';
 
@@ -31,8 +37,12 @@ const violationMessages: Readonly<Record<SafetyProperty, string>> = {
 export class SafetyMonitor {
   private readonly safety = new Safety();
 
+  get violations(): readonly Violation[] {
+    return this.safety.violations;
+  }
+
   /** Records the latest events and describes any new violations. */
-  findViolations(
+  observe(
     events: readonly TracedEvent[],
     views: readonly PeerView[],
     applied: readonly { readonly id: number; readonly entry: Entry }[],

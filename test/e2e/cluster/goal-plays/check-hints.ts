@@ -20,7 +20,8 @@ export async function expectHintsToHold(goal: Goal, env: Record<string, string>)
         const args = ['-n', goal.name, ...command.split(' ').slice(1)];
         const { stdout, exitCode } = await execa(kubectl, args, { env, reject: false });
         const words = quoted.filter((word) => stdout.includes(word));
-        const isAboutEvents = /\bevent/i.test(hint) && args.includes('describe');
+        // There's nothing to describe if the learner has yet to create the object.
+        const isAboutEvents = /\bevent/i.test(hint) && args.includes('describe') && stdout !== '';
         return { exitCode, words, lacksEvents: isAboutEvents && !/^Events:/m.test(stdout) };
       };
       const compare = async () => {

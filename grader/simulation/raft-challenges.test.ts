@@ -1,0 +1,197 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { seededRandom } from 'course/kit';
+import { describe, expect, it } from 'vitest';
+import { ChallengeRun } from '../../exercises/etcd/raft-log-replication/simulation/challenge-run.ts';
+import { challenges } from '../../exercises/etcd/raft-log-replication/simulation/challenges.ts';
+import type { RaftClasses } from '../../exercises/etcd/raft-log-replication/simulation/peer.ts';
+import type { Frame, RaftPanel, SimulationRun } from '../../exercises/simulation/index.ts';
+import { transformLearnerFile } from '../engine/submission/learner-code.ts';
+import { loadTrusted } from './load-simulation.ts';
+import type { SimulationInput } from './simulation-frame.ts';
+import {
+  getExercise,
+  readReference,
+  SimulationHarness,
+  steps,
+} from './testing/simulation-harness.ts';
+
+const election = 'etcd/raft-leader-election';
+const replication = 'etcd/raft-log-replication';
+
+function listFiles(id: string): string[] {
+  const { answerKey } = getExercise(id);
+  return ['accepted', 'released'].flatMap((folder) =>
+    readdirSync(join(answerKey, folder)).map((name) => `${folder}/${name}`),
+  );
+}
+
+async function loadClasses(electionFile: string, logFile: string): Promise<RaftClasses> {
+  const load = async (id: string, file: string) => {
+    const source = readFileSync(join(getExercise(id).answerKey, file), 'utf8');
+    return loadTrusted((await transformLearnerFile(file, source)).code, file);
+  };
+  const modules = {
+    ...(await load(election, electionFile)),
+    ...(await load(replication, logFile)),
+  };
+  return modules as unknown as RaftClasses;
+}
+
+/** Plays as a learner would, by looking at the picture. It does nothing more once it has won. */
+class Player {
+  readonly inputs: SimulationInput[] = [];
+  readonly narration: string[] = [];
+
+  constructor(readonly run: SimulationRun) {}
+
+  get hasWon(): boolean {
+    return this.run.frame().challenge!.isWon;
+  }
+
+  find(role: string): number[] {
+    const { members } = this.run.frame().panels![0] as RaftPanel;
+    return members.filter((member) => member.role === role).map(({ id }) => id);
+  }
+
+  choose(...ids: string[]): void {
+    for (const id of ids) {
+      if (this.hasWon) return;
+      expect(this.run.choices().filter(({ why }) => !why)).toContainEqual(
+        expect.objectContaining({ id }),
+      );
+      this.run.choose(id);
+      this.inputs.push({ do: 'choose', id });
+      this.narration.push(...this.run.frame().sentences);
+    }
+  }
+
+  waitUntil(isDone: () => boolean = () => false): void {
+    for (let count = 0; count < 12 && !isDone(); count++) this.choose('wait');
+  }
+
+  /** Steps through the replay that follows a win, and returns its last frame. */
+  watchReplay(): Frame {
+    for (let count = 0; count < 20 && !this.run.frame().over; count++) this.run.step();
+    return this.run.frame();
+  }
+}
+
+const solutions: Record<string, (player: Player) => void> = {
+  blind(player) {
+    const [leader] = player.find('leader');
+    const [voter, behind] = player.find('follower');
+    player.choose(`cut-${behind}`, `propose-${leader}`, 'wait', 'wait');
+    player.choose(`stop-${leader}`, `stop-${voter}`, 'mend');
+    for (let round = 0; round < 12; round++) {
+      // A restart keeps the voter from ever timing out.
+      player.choose(`start-${voter}`, 'wait', `stop-${voter}`);
+      if (round % 2 === 0) player.choose('wait');
+    }
+  },
+  longest(player) {
+    const [old] = player.find('leader');
+    player.choose(`cut-${old}`, `propose-${old}`, `propose-${old}`);
+    player.waitUntil(() => player.find('leader').length === 2);
+    const successor = player.find('leader').find((id) => id !== old);
+    player.choose('wait', `stop-${successor}`, `join-${old}`);
+    player.waitUntil();
+  },
+  forgetful(player) {
+    const [first, second] = player.find('candidate');
+    const [voter] = player.find('follower');
+    player.choose(`hold-${second}`, 'wait', `cut-${first}`, `stop-${voter}`, `start-${voter}`);
+    player.waitUntil();
+  },
+};
+
+const references = await loadClasses('reference.ts', 'reference.ts');
+const filePairs = [
+  ['reference.ts', 'reference.ts'],
+  ...listFiles(election).map((file) => [file, 'reference.ts']),
+  ...listFiles(replication).map((file) => ['reference.ts', file]),
+] as [string, string][];
+
+describe.each(challenges)('the challenge $id', (challenge) => {
+  const solve = solutions[challenge.id]!;
+
+  it.each(filePairs)('is only won with the safeguard off, with %s and %s', async (...files) => {
+    const classes = await loadClasses(...files);
+    const player = new Player(new ChallengeRun(classes, challenge));
+    solve(player);
+    expect(player.hasWon).toBe(true);
+    expect(player.narration.join('\n')).not.toMatch(/of term 0|is violated|data is lost/);
+    const ending = player.watchReplay();
+    expect(ending.over).toBe('This is where the safeguard stops your attack.');
+    expect(ending.sentences.at(-1)).toMatch(/^Node \d (refuses to vote|votes) for node \d, /);
+    expect(ending.challenge!.text).toMatch(/^You broke Raft! .* That's why /);
+
+    const guarded = new Player(new ChallengeRun(classes, { ...challenge, flaw: {} }));
+    solve(guarded);
+    expect(guarded.hasWon).toBe(false);
+
+    const idle = new Player(new ChallengeRun(classes, challenge));
+    for (let count = 0; count < 200; count++) idle.run.step();
+    expect(idle.hasWon).toBe(false);
+  });
+
+  it.each([2, 5])('is rarely won by a random choice in one of %i inputs', (odds) => {
+    const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
+    const wins = seeds.filter((seed) => {
+      const random = seededRandom(seed);
+      const run = new ChallengeRun(references, challenge);
+      for (let count = 0; count < 100; count++) {
+        const choices = run.choices().filter(({ id, why }) => !why && id !== 'hint');
+        if (choices.length === 0) return true;
+        if (random.intn(odds) === 0) run.choose(choices[random.intn(choices.length)]!.id);
+        else run.step();
+      }
+      return run.choices().length === 0;
+    });
+    expect(wins.length).toBeLessThan(15);
+  });
+
+  it('adds each of its two hints to the task', () => {
+    const player = new Player(new ChallengeRun(references, challenge));
+    player.choose('hint', 'hint', 'wait');
+    expect(player.run.frame().challenge!.text).toMatch(/^Challenge \d: .* Hint 1: .* Hint 2: /);
+    expect(player.run.choices().at(-1)).toMatchObject({ id: 'hint', why: expect.any(String) });
+  });
+});
+
+it('says when the race of the third challenge is over', () => {
+  const player = new Player(new ChallengeRun(references, challenges[2]!));
+  expect(player.run.frame().challenge!.text).not.toContain('no candidate left');
+  player.choose('wait', 'wait');
+  expect(player.run.frame().challenge!.text).toContain('Term 1 has no candidate left.');
+});
+
+describe("with the learner's files in sandboxes", () => {
+  const harness = new SimulationHarness();
+  const files = { [election]: readReference(election), [replication]: readReference(replication) };
+
+  it.each(challenges)('$id is won and replayed, whatever came before', async (challenge) => {
+    const player = new Player(new ChallengeRun(references, challenge));
+    solutions[challenge.id]!(player);
+    const frames = await (await harness.open(replication, files)).begin(7, [
+      ...steps(9),
+      { do: 'choose', id: challenge.id },
+      ...player.inputs,
+      ...steps(20),
+    ]);
+    expect(frames.at(-1)).toMatchObject({
+      failed: false,
+      sentences: player.watchReplay().sentences,
+    });
+  });
+
+  it('blames a file that lets the attack through with the safeguard on', async () => {
+    const forgets = files[election].replace('config.hardState?.vote ?? 0', '0');
+    const player = new Player(new ChallengeRun(references, challenges[2]!));
+    solutions.forgetful!(player);
+    const simulator = await harness.open(replication, { [election]: forgets });
+    const start = { do: 'choose', id: 'forgetful' } as const;
+    const frames = await simulator.begin(1, [start, ...player.inputs, ...steps(20)]);
+    expect(frames.at(-1)).toMatchObject({ failed: true, over: expect.stringContaining('a bug') });
+  });
+});
