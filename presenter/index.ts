@@ -124,6 +124,7 @@ export {
   resetRun,
   type SimulationEffect,
   type SimulationOutcome,
+  startOver,
   startRun,
   stepBack,
   stepForward,
@@ -135,10 +136,12 @@ export {
 export { simulationReducers } from './simulation/simulation-reducers.ts';
 export { SimulationRunner } from './simulation/simulation-runner.ts';
 export {
+  canChoose,
   canStep,
   countPending,
   createSimulationState,
   findLastChoice,
+  findStart,
   getChosenLabel,
   getCurrentMoment,
   getEndReason,

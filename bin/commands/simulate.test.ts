@@ -103,6 +103,18 @@ it('finds a simulation by the name of any exercise in it', async () => {
   expect(out).toContain('A Raft cluster: etcd/raft-log-replication with the reference');
 });
 
+it("prints a challenge's task, its win and the replay", async () => {
+  const moves = ['forgetful', 'hold-3', 'wait', 'cut-1', 'stop-2', 'start-2', 'wait'];
+  const { code, out } = await run(
+    'raft-log-replication',
+    ...moves.flatMap((move) => ['--do', `0:${move}`]),
+  );
+  expect(code).toBe(0);
+  expect(out.replace(/\s+/g, ' ')).toMatch(
+    /Challenge 3: .* Node 2 has forgotten its vote .* You broke Raft! .* Node 2 refuses to vote for node 3, .* Finished/,
+  );
+});
+
 it('explains how to fix a file with a syntax error', async () => {
   await runCourseInProcess(folder, ['init']);
   writeFileSync(learnerFilePath(), `${readFileSync(learnerFilePath(), 'utf8')}\nclass {`);

@@ -119,12 +119,14 @@ describe.each(challenges)('the challenge $id', (challenge) => {
     const classes = await loadClasses(...files);
     const player = new Player(new ChallengeRun(classes, challenge));
     solve(player);
-    expect(player.hasWon).toBe(true);
+    expect(player.run.frame().challenge).toMatchObject({
+      isWon: true,
+      text: expect.stringMatching(/^You broke Raft! .* That's why /),
+    });
     expect(player.narration.join('\n')).not.toMatch(/of term 0|is violated|data is lost/);
     const ending = player.watchReplay();
     expect(ending.over).toBe('This is where the safeguard stops your attack.');
-    expect(ending.sentences.at(-1)).toMatch(/^Node \d (refuses to vote|votes) for node \d, /);
-    expect(ending.challenge!.text).toMatch(/^You broke Raft! .* That's why /);
+    expect(ending.sentences.at(-1)).toMatch(/^Node \d (refuses to vote|now votes) for node \d, /);
 
     const guarded = new Player(new ChallengeRun(classes, { ...challenge, flaw: {} }));
     solve(guarded);
@@ -146,7 +148,7 @@ describe.each(challenges)('the challenge $id', (challenge) => {
         if (random.intn(odds) === 0) run.choose(choices[random.intn(choices.length)]!.id);
         else run.step();
       }
-      return run.choices().length === 0;
+      return run.frame().challenge!.isWon;
     });
     expect(wins.length).toBeLessThan(15);
   });

@@ -7,6 +7,7 @@ import type { SimulationInput } from '../../grader/index.ts';
 import { t } from '../../text/messages.ts';
 import {
   appendInput,
+  canChoose,
   countPending,
   findLastChoice,
   findStart,
@@ -125,9 +126,11 @@ export function applyChoice(state: SimulationState): SimulationOutcome {
       message: t('Unavailable: {choice}. {reason}', { choice: choice.label, reason: choice.why }),
     };
   const end = isAtEnd(state) ? getEndReason(state) : null;
-  if (end !== null) return { state, message: end };
+  if (end !== null && !canChoose(state)) return { state, message: end };
   if (hasTooManyPending(state)) return { state };
-  return sendInput(selectChoiceById(state, choice.id), { do: 'choose', id: choice.id });
+  // A finished run takes no input, so the next challenge starts from the moment before.
+  const origin = end === null ? state : goToMoment(state, state.position - 1);
+  return sendInput(selectChoiceById(origin, choice.id), { do: 'choose', id: choice.id });
 }
 
 const stopClock: SimulationEffect = { effect: 'run-simulation', everyMs: null };
@@ -188,12 +191,14 @@ function returnTo(state: SimulationState, position: number): SimulationOutcome {
   return { state: next, effects: [stopClock, playRun(next)] };
 }
 
-/**
- * Returns to the start of the challenge or the run. A run without inputs goes back to the first
- * seed, which the lessons describe.
- */
+/** Returns to the start of the challenge, or else of the run. */
+export function startOver(state: SimulationState): SimulationOutcome {
+  return returnTo(state, findStart(state));
+}
+
+/** Starts a challenge over. Otherwise, returns to the first run, which the lessons describe. */
 export function resetRun(state: SimulationState): SimulationOutcome {
-  if (state.inputs.length > 0) return returnTo(state, findStart(state));
+  if (getCurrentMoment(state)?.challenge) return startOver(state);
   const { seed, inputs, position } = firstRun;
   return startRun({ ...state, inputs, position, running: false }, seed, state.learnerParts);
 }

@@ -38,8 +38,11 @@ function replaceMoments(
 function appendMoments(state: SimulationState, added: readonly SimulationFrame[]): SimulationState {
   const moments = [...state.moments, ...added];
   const over = moments.at(-1)?.over != null;
+  const isSameChallenge = moments.at(-1)?.challenge?.id === moments.at(-2)?.challenge?.id;
   return {
     ...state,
+    // The choice that has taken the place of a challenge's would leave it again.
+    ...(!isSameChallenge && { selectedId: null, selectedIndex: 0 }),
     moments,
     // Drop any inputs that were sent after the run ended.
     inputs: over ? state.inputs.slice(0, moments.length - 1) : state.inputs,

@@ -142,6 +142,11 @@ export function canStep(state: SimulationState): boolean {
   return state.error === null && (!isAtEnd(state) || getEndReason(state) === null);
 }
 
+/** A won challenge still offers the other ones after its run has ended. */
+export function canChoose(state: SimulationState): boolean {
+  return canStep(state) || getCurrentMoment(state)?.challenge?.isWon === true;
+}
+
 /** Returns the label of the choice that led to a moment, or null if no choice did. */
 export function getChosenLabel({ moments, inputs }: SimulationState, index: number): string | null {
   const input = inputs[index - 1];

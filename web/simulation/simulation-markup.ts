@@ -1,5 +1,6 @@
 // The player's HTML. It needs no DOM, so the build can render a lesson's first frame with it.
 import {
+  canChoose,
   canStep,
   findLastChoice,
   getChosenLabel,
@@ -112,7 +113,7 @@ export function controlsMarkup(state: SimulationState): Markup {
     hasChoices &&
       markup`<button type="button" name="newRun" title="${t('Start over with different random events')}" aria-disabled="${String(state.isStarting)}">${t('New run')}</button>`,
   ]}</div>
-${choiceListMarkup(state, canAdvance)}`;
+${choiceListMarkup(state, !state.isStarting && canChoose(state))}`;
 }
 
 function speedMarkup({ pace }: SimulationState): Markup {

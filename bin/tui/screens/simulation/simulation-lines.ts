@@ -3,6 +3,7 @@
 // from `moments[i]` to `moments[i + 1]`.
 import { narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
+  findStart,
   getChosenLabel,
   getCurrentMoment,
   isAtEnd,
@@ -61,7 +62,12 @@ function narrationLines(
   if (state.moments.length === 1 && current.length > rows)
     return introLines(state, columns).slice(0, rows);
   const older: Line[] = [];
-  for (let index = state.position - 1; index >= 0 && current.length + older.length < rows; index--)
+  const start = findStart(state);
+  for (
+    let index = state.position - 1;
+    index >= start && current.length + older.length < rows;
+    index--
+  )
     if (!isRepeated(state, index))
       older.unshift(
         ...momentLines(state, index, columns, forScreenReader).map((line) => muteLine(line)),
@@ -97,14 +103,17 @@ function currentMomentLines(
   columns: number,
   forScreenReader: boolean,
 ): Line[] {
-  const over = getCurrentMoment(state)?.over;
+  const { over, challenge } = getCurrentMoment(state) ?? {};
+  const ending = challenge?.isWon
+    ? t('Press Enter to pick another challenge.')
+    : t(messages.runIsOver);
   return [
     ...introLines(state, columns),
     ...momentLines(state, state.position, columns, forScreenReader),
     ...(forScreenReader
       ? narrateNodes(state).flatMap((text) => wrapLine([span(text)], columns))
       : []),
-    ...(over != null ? wrapLine([span(t(messages.runIsOver), 'warning')], columns) : []),
+    ...(over != null ? wrapLine([span(ending, 'warning')], columns) : []),
     ...(isAtEnd(state)
       ? []
       : wrapLine(

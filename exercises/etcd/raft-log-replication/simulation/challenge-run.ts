@@ -46,10 +46,12 @@ export class ChallengeRun implements SimulationRun {
   }
 
   choices(): Choice[] {
-    if (this.victory !== undefined) return [];
     const hasHints = this.hintCount < this.challenge.hints.length;
     const hint = createChoice('hint', t('show a hint'), !hasHints && t("You've seen every hint."));
-    return [...this.world.choices(), hint];
+    const choices = [...this.world.choices(), hint];
+    if (this.victory === undefined) return choices;
+    // They stay in the list, so that one key too many can't pick another challenge.
+    return choices.map(({ id, label }) => ({ id, label, why: t("You've already won.") }));
   }
 
   choose(id: string): void {
@@ -65,14 +67,16 @@ export class ChallengeRun implements SimulationRun {
   }
 
   frame(): Frame {
-    const { id, task, explanation } = this.challenge;
-    const texts = this.victory
-      ? [this.victory, t(explanation)]
-      : [t(task), ...this.listHints(), ...this.listSetbacks()];
-    return {
-      ...(this.replay?.frame() ?? { ...this.world.frame(), sentences: this.narration }),
-      challenge: { id, text: joinSentences(texts), isWon: this.victory !== undefined },
-    };
+    const frame = this.replay?.frame() ?? { ...this.world.frame(), sentences: this.narration };
+    const text = joinSentences(this.describeStatus(frame));
+    return { ...frame, challenge: { id: this.challenge.id, text, isWon: !!this.victory } };
+  }
+
+  private describeStatus({ over }: Frame): string[] {
+    const { task, explanation } = this.challenge;
+    if (!this.victory) return [t(task), ...this.listHints(), ...this.listSetbacks()];
+    if (!this.replay) return [this.victory, t(explanation)];
+    return [over ? t(explanation) : t('This is a replay of your attack, with the safeguard on.')];
   }
 
   private createWorld(seed: number, flaw: Flaw): RaftWorld {

@@ -100,7 +100,7 @@ function drawMessage(
   const arrowOffset = Math.min(linkWidth - 2, Math.max(0, Math.floor(progress * (linkWidth - 1))));
   canvas.put(left, row, String(from), 'strong');
   canvas.put(left + 2, row, '─'.repeat(linkWidth), 'dim');
-  if (isCut) canvas.put(left + 2 + linkWidth - 2, row, '╳', 'bad');
+  if (isCut) canvas.put(left + 2 + linkWidth - 1, row, '╳', 'bad');
   canvas.put(left + 2 + arrowOffset, row, '▶', 'accent');
   canvas.put(left + 3 + linkWidth, row, String(to), 'strong');
   canvas.put(left + 5 + linkWidth, row, clipText(label, 23), isCut ? 'dim' : 'plain');

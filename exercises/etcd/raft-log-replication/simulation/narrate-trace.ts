@@ -11,6 +11,8 @@ export interface TraceNarration {
   readonly external: readonly string[];
   readonly lost: readonly string[];
   readonly sent: readonly string[];
+  /** The part of `sent` that says how nodes voted. */
+  readonly votes: readonly string[];
 }
 
 /**
@@ -24,7 +26,12 @@ export function narrateTrace(startIndex: number, trace: Trace): TraceNarration {
     external: events.flatMap(describeExternalEvent),
     lost: describeLostMessages(events),
     sent: [...new Set(describeSentMessages(events))],
+    votes: describeSentMessages(events.filter(isVote)),
   };
+}
+
+function isVote(event: TracedEvent): boolean {
+  return event.what === 'sent' && event.message.type === 'MsgVoteResp';
 }
 
 function describeExternalEvent(event: TracedEvent): string[] {

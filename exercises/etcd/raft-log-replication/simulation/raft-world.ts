@@ -34,7 +34,7 @@ export class RaftWorld implements SimulationRun {
   private electionTimers!: ElectionTimers;
   views: readonly PeerView[] = [];
   narration: string[] = [];
-  /** The part of the latest tick's narration that isn't about messages. */
+  /** The part of the latest tick's narration that leaves out routine messages. */
   private highlights: readonly string[] = [];
   /** The number of trace events narrated so far. */
   private narratedCount = 0;
@@ -80,7 +80,7 @@ export class RaftWorld implements SimulationRun {
     this.narrate();
   }
 
-  /** Takes at least one step. Only the last one's messages are narrated. */
+  /** Takes at least one step. Only the last one is narrated in full. */
   runUntil(isDone: () => boolean, maxTicks: number): void {
     const highlights: string[] = [];
     let ticks = 1;
@@ -214,7 +214,7 @@ export class RaftWorld implements SimulationRun {
     const { trace } = this.cluster.nodes;
     const previousViews = this.views;
     this.views = this.cluster.views();
-    const { events, external, lost, sent } = narrateTrace(this.narratedCount, trace);
+    const { events, external, lost, sent, votes } = narrateTrace(this.narratedCount, trace);
     this.narratedCount = trace.events.length;
     this.electionTimers.advanceTo(trace.tick);
     this.electionTimers.observe(events, this.views);
@@ -222,7 +222,7 @@ export class RaftWorld implements SimulationRun {
     const { beforeMessages, afterMessages } = describeChanges(previousViews, this.views);
     // In a challenge, a violation is no bug, and the challenge reports the one that it's after.
     const changes = [...beforeMessages, ...(this.flaw ? [] : violations)];
-    this.highlights = [...external, ...changes];
+    this.highlights = [...external, ...changes, ...votes];
     this.narration = [...external, ...lost, ...changes, ...sent, ...afterMessages];
     if (this.narration.length === 0)
       this.narration = [describeIdle(this.cluster, this.views, this.electionTimers)];

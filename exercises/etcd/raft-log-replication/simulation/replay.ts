@@ -74,7 +74,7 @@ export class Replay {
     const reason = reject
       ? t(this.challenge.refusal, values)
       : t(
-          'Node {voter} votes for node {candidate}, whose log is shorter but ends in a later term.',
+          'Node {voter} now votes for node {candidate}, whose log is shorter but ends in a later term. That lets a node with every committed entry win.',
           values,
         );
     const over = t('This is where the safeguard stops your attack.');

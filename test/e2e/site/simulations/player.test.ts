@@ -30,6 +30,27 @@ describeInBrowsers((context) => {
     expect(await readNarration(visitor)).toEqual(narrate(store, 2));
   });
 
+  it('plays a challenge with an undo and a reset, replays the win, and offers the next', async () => {
+    const visitor = await openSimulation(context, 'lessons/etcd/raft-logs/');
+    const wait = 'run until a role changes';
+    await click(visitor, 'challenge 2: longest log', wait, 'Undo choice', 'show a hint');
+    expect(await read(visitor, 'challenge')).toMatch(/^Challenge 2: .* Hint 1: /);
+    await click(visitor, 'Reset');
+    expect(await readNarration(visitor)).toHaveLength(2);
+    await visitor.tab.evaluate(`${query('.simulation-folded')}.open = true`);
+    const propose = (value: string) => `propose "${value}" to node 1`;
+    await click(visitor, 'disconnect node 1', propose('a'), propose('b'), wait, wait, wait, wait);
+    await click(visitor, 'stop node 2', 'reconnect node 1');
+    for (let count = 0; count < 8; count++)
+      if (!(await read(visitor, 'challenge')).startsWith('You broke')) await click(visitor, wait);
+    expect(await read(visitor, 'challenge')).toMatch(/^You broke Raft!/);
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await click(visitor, 'Step', 'Step', 'Step', 'Step', 'Step');
+    expect(await read(visitor, 'now')).toContain('This is where the safeguard stops your attack.');
+    await click(visitor, 'challenge 3: forget votes');
+    expect(await read(visitor, 'challenge')).toMatch(/^Challenge 3: /);
+  });
+
   it('says why a choice is unavailable, in Chinese too, and passes axe', async () => {
     const visitor = await openSimulation(context, 'zh-CN/lessons/apiserver/overview/');
     await click(visitor, '单步', '不指定版本');
