@@ -23,11 +23,9 @@ const listTests = (kind: TestFile['kind'], isolated: boolean) =>
   testFiles
     .filter((each) => each.kind === kind && each.needsIsolation === isolated)
     .map(({ path }) => path);
-const [isolatedUnit, integration, isolatedIntegration] = [
-  listTests('unit', true),
-  listTests('integration', false),
-  listTests('integration', true),
-];
+const isolatedUnit = listTests('unit', true);
+const integration = listTests('integration', false);
+const isolatedIntegration = listTests('integration', true);
 /**
  * These tests need a real etcd. They live in the answer keys anyway, because each key is a single
  * directory that a school can replace.

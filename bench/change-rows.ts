@@ -26,7 +26,8 @@ export async function* benchIncrementalChanges(
   const [measureCpu] = findCpuMeters();
   if (!measureCpu) return yield* skipRow('changes', 'a cgroup (Linux, as root) or perf');
   for (const size of classSizes) {
-    const [dir, out] = [join(folder, `in-${size}`), join(folder, `out-${size}`)];
+    const dir = join(folder, `in-${size}`);
+    const out = join(folder, `out-${size}`);
     const command = (...args: string[]) => [course, 'class', ...args, '--out', out];
     const measure = (...args: string[]) => measureCpu(process.execPath, command(...args));
     writeClass(dir, exercises, size);

@@ -69,7 +69,8 @@ async function* benchPodLists(workspace: LiveWorkspace): AsyncGenerator<Row> {
     const rate = (api: ClusterClient) =>
       measureThroughput(listRequests, clients, () => api.request('GET', podsPath));
     await measureThroughput(listRequests / 10, clients, () => peer.request('GET', podsPath));
-    const [ours, theirs] = [await rate(workspace.api), await rate(peer)];
+    const ours = await rate(workspace.api);
+    const theirs = await rate(peer);
     yield {
       name: `lists of ${podCount} Pods, ${pluralize(clients, 'client')}`,
       ours,
@@ -90,7 +91,8 @@ function compareWithBareNode(
   bare: readonly number[],
   target: number,
 ): Row {
-  const [ourMedian, theirs] = [median(ours), median(bare)];
+  const ourMedian = median(ours);
+  const theirs = median(bare);
   return {
     name,
     ours: ourMedian,

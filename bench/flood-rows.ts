@@ -15,7 +15,9 @@ const flowControlPart = 'apiserver/flow-control';
 const firstComeSource = join(courseRoot, 'cluster', 'kubernetes', 'testing', 'first-come.ts');
 const configMapsPath = '/api/v1/namespaces/default/configmaps';
 const leasesPath = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
-const [configMapCount, connections, floodSeconds] = [3000, 1500, 75];
+const configMapCount = 3000;
+const connections = 1500;
+const floodSeconds = 75;
 
 const metrics = {
   admin: ["the admin's request in a flood, median", 'ms'],
@@ -35,7 +37,8 @@ type Metrics = Record<keyof typeof metrics, number>;
  * (`theirs`). Returns one row of the results table per metric.
  */
 export async function benchFlood(): Promise<Row[]> {
-  const [ours, theirs] = [await measureFlood([]), await measureFlood([flowControlPart])];
+  const ours = await measureFlood([]);
+  const theirs = await measureFlood([flowControlPart]);
   return Object.entries(metrics).map(([key, [name, unit]]) => ({
     name,
     unit,
@@ -55,19 +58,19 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
     const { api } = workspace;
     const object = { metadata: { generateName: 'c-' }, data: { text: 'x' } };
     await measureThroughput(configMapCount, 32, () => api.request('POST', configMapsPath, object));
-    const [floodToken, quietToken] = [
-      await createServiceAccount(api, 'loud'),
-      await createServiceAccount(api, 'quiet'),
-    ];
+    const floodToken = await createServiceAccount(api, 'loud');
+    const quietToken = await createServiceAccount(api, 'quiet');
     const quietGet = await prepareKubectl(workspace, quietToken);
     reportWaitingFor('the flood to end');
     flood = new Flood(workspace, { path: configMapsPath, token: floodToken, connections });
     // Give the connections time to open.
     await sleep(5000);
-    const [servedBefore, end] = [flood.served, Date.now() + floodSeconds * 1000];
+    const servedBefore = flood.served;
+    const end = Date.now() + floodSeconds * 1000;
     const configMapPath = `${configMapsPath}/kube-root-ca.crt`;
     const notReadyNodes = new Set<string | undefined>();
-    let [lease, nodes] = [0, 0];
+    let lease = 0;
+    let nodes = 0;
     const [admin, quietLatencies] = await Promise.all([
       sampleLatencies(end, () => api.request('GET', configMapPath)),
       sampleLatencies(end, quietGet),

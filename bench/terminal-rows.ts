@@ -50,7 +50,8 @@ async function benchFirstFrame(program: string, folder: string): Promise<Row> {
     ours: () => runUntilShown(folder, `${quoteShellArg(program)} launch`, frameEnd),
     hello: () => runUntilShown(folder, quoteShellArg(hello), 'hello world'),
   });
-  const [ours, theirs] = [median(times.ours), median(times.hello)];
+  const ours = median(times.ours);
+  const theirs = median(times.hello);
   return {
     name: 'launch to first frame',
     ours,
@@ -131,7 +132,8 @@ async function timeKeys(folder: string, args: string) {
   const { pid } = terminal;
   const [waited, ran]: [number[], number[]] = [[], []];
   for (const key of keySequence) {
-    const [pressed, before] = [performance.now(), readThreadCpuMs(pid)];
+    const pressed = performance.now();
+    const before = readThreadCpuMs(pid);
     terminal.send(key);
     await terminal.waitForOutput(frameEnd);
     waited.push(performance.now() - pressed);

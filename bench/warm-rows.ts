@@ -22,7 +22,8 @@ export async function benchWarmGrading(
   const [ourGroup, theirGroup] = groups;
   try {
     if (!ourGroup || !theirGroup) return skipRow('warm', 'a cgroup (Linux, as root)');
-    const [workspace, vitestDir] = [join(folder, 'my-cluster'), join(folder, 'plain')];
+    const workspace = join(folder, 'my-cluster');
+    const vitestDir = join(folder, 'plain');
     runSync(process.execPath, [course, 'init', workspace]);
     for (const dir of [workspace, vitestDir]) writeSolutions(dir, [exercise], 'bench');
 
@@ -47,7 +48,8 @@ export async function benchWarmGrading(
       ours: () => ours.measureSave(join(workspace, exercise.file)),
       theirs: () => theirs.measureSave(join(vitestDir, exercise.file)),
     });
-    const [ourMedian, theirMedian] = [median(seconds.ours), median(seconds.theirs)];
+    const ourMedian = median(seconds.ours);
+    const theirMedian = median(seconds.theirs);
     return [
       createCpuRow('save to verdict, warm', ourMedian, "vitest's warm re-run", theirMedian, 0.2),
     ];

@@ -65,7 +65,8 @@ export async function benchWorkers(
   } finally {
     await server.destroy();
   }
-  const [rate, peer] = [median(ours!), median(theirs!)];
+  const rate = median(ours!);
+  const peer = median(theirs!);
   const name = `two workers, ${learners * exercises.length} gradings`;
   const target = `>= ${minRatio}`;
   return [

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { chooseLanguage } from './choose-language.ts';
 import { listLocaleTags } from './locale.ts';
 
-const [chinese, english] = ['zh_CN.UTF-8', 'en_US.UTF-8'];
+const chinese = 'zh_CN.UTF-8';
+const english = 'en_US.UTF-8';
 
 it.each([
   [{}, 'en'],

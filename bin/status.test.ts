@@ -464,7 +464,9 @@ for (const [seed, tier] of splitCases(listSeeds('STATUS_SEEDS', '1-2')))
     vi.stubEnv('XDG_DATA_HOME', computers[0].dataDir);
     models.get(computers[0])!.ui = await openUi(computers[0].dir);
     for (let count = 0; count < stepsPerSeed; count++) {
-      const [pc, name, exercise] = [pick(computers), pick(Object.keys(steps)), pick(exercises)];
+      const pc = pick(computers);
+      const name = pick(Object.keys(steps));
+      const exercise = pick(exercises);
       log.push(`${basename(pc.home)}: ${name} (${exercise.id})`);
       vi.stubEnv('XDG_DATA_HOME', pc.dataDir);
       await steps[name]!({ pc, model: models.get(pc)!, exercise, pick, check: () => check(pc) });

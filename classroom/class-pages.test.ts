@@ -77,7 +77,8 @@ const excuse =
 async function run(change: Change): Promise<{ written: string[]; rendered: number }> {
   const pages = await course.snapshotPages();
   await change(course);
-  const [write, getRecord] = [vi.spyOn(course, 'write'), vi.spyOn(course, 'getLearnerRecord')];
+  const write = vi.spyOn(course, 'write');
+  const getRecord = vi.spyOn(course, 'getLearnerRecord');
   await pages.update(0);
   const written = write.mock.calls.map(([file]) => basename(file)).sort();
   const rendered = getRecord.mock.calls.length;

@@ -37,7 +37,8 @@ export async function enrollAdditions(
 ): Promise<EnrolledAdditions> {
   const { data } = store;
   const { assignment, trees } = inputs;
-  const [learners, works] = [await data.learners(), await data.works()];
+  const learners = await data.learners();
+  const works = await data.works();
   const stored = await loadStoredClass(store, trees);
   const { submitted, findings } = await readClass(
     inputs,

@@ -74,7 +74,8 @@ function readHead(
 
 /** Every command reads all lessons, and decoding their bodies would be most of that work. */
 function readThroughFrontMatter(file: string): string {
-  const [bytes, delimiter] = [readFileSync(file), '\n---\n'];
+  const bytes = readFileSync(file);
+  const delimiter = '\n---\n';
   const index = bytes.indexOf(delimiter);
   return bytes.toString('utf8', 0, index < 0 ? bytes.length : index + delimiter.length);
 }

@@ -253,7 +253,8 @@ function hasKitTypes(dir: string, { buildId = '' }: CourseContents): boolean {
  * must hold the workspace lock.
  */
 function installKitTypes(dir: string, { kitTypesDir, buildId = '' }: CourseContents): void {
-  const [types, staging] = [statePath(dir, 'types'), statePath(dir, 'tmp', 'types')];
+  const types = statePath(dir, 'types');
+  const staging = statePath(dir, 'tmp', 'types');
   rmSync(staging, { recursive: true, force: true });
   cpSync(kitTypesDir, staging, { recursive: true });
   writeFileSync(join(staging, 'build-id'), buildId);

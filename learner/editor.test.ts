@@ -91,7 +91,8 @@ describe('opening a file', () => {
   /** Creates a fake editor that records its arguments in a file. */
   function writeFakeEditor(name: string, extraScript = ''): { command: string; written: string } {
     const dir = createTempDir();
-    const [command, argsFile] = [join(dir, name), join(dir, 'arguments')];
+    const command = join(dir, name);
+    const argsFile = join(dir, 'arguments');
     write(command, `#!/bin/sh\nprintf '%s|' "$@" > "${argsFile}"\n${extraScript}\n`);
     chmodSync(command, 0o755);
     return { command, written: argsFile };

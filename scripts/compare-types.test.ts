@@ -20,11 +20,9 @@ function compare(...fields: string[]): string[] {
   return stdout.split('\n').filter((line) => line.startsWith('v1.KeyToPath'));
 }
 
-const [key, path, mode] = [
-  '  optional string key = 1;',
-  '  optional string path = 2;',
-  '  optional int32 mode = 3;',
-];
+const key = '  optional string key = 1;';
+const path = '  optional string path = 2;';
+const mode = '  optional int32 mode = 3;';
 
 it('reports nothing for a type that matches the .proto file', () => {
   expect(compare(key, path, mode)).toEqual([]);

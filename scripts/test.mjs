@@ -35,9 +35,11 @@ const notNightly = '--tags-filter=!nightly';
 
 const inShard = `--shard=${values.shard}`;
 // Steps that can't be divided run in the first shard, or in the last one to even out the work.
-const [isFirstShard, isLastShard] = [shard === 1, shard === shards];
+const isFirstShard = shard === 1;
+const isLastShard = shard === shards;
 // Below the third tier, only these two exercises are checked with their mutants.
-const [smallExercise, largeExercise] = ['start/warm-up', 'etcd/mvcc-store'];
+const smallExercise = 'start/warm-up';
+const largeExercise = 'etcd/mvcc-store';
 
 const build = { build: ['node', 'scripts/build-when-old.mjs'] };
 const staticChecks = {

@@ -70,7 +70,9 @@ function isSeparator(tokens: readonly Token[], index: number): boolean {
 }
 
 function isRedundant(tokens: readonly Token[], { start, loosest }: Group, end: number): boolean {
-  const [before, open, after] = [tokens[start - 1], tokens[start]!, tokens[end + 1]];
+  const before = tokens[start - 1];
+  const open = tokens[start]!;
+  const after = tokens[end + 1];
   // A lone parameter needs no parentheses, even if a trailing comma follows it.
   if (after?.text === '=>') return end - start === (tokens[end - 1]!.text === ',' ? 3 : 2);
   const followsTypeArguments = before?.text === '>' && before.offset + 1 === open.offset;

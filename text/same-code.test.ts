@@ -67,7 +67,8 @@ describe('isSameCode', () => {
   });
 
   it('only ignores comments when asked to', () => {
-    const [a, b] = ["a = /'/; // It's one.", "a = /'/; // It's two."];
+    const a = "a = /'/; // It's one.";
+    const b = "a = /'/; // It's two.";
     expect([isSame(a, b), isSame(a, b, { ignoreComments: true })]).toEqual([false, true]);
   });
 

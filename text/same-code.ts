@@ -65,7 +65,8 @@ function* scanLooseTokens(code: string): Generator<string> {
 /** Lists every token with its line, including those that `isSameCode` skips. */
 export function listCodeTokens(code: string): CodeToken[] {
   const listed: CodeToken[] = [];
-  let [line, position] = [0, 0];
+  let line = 0;
+  let position = 0;
   for (const { tokens, optional } of scanStatements(code))
     for (const token of tokens) {
       for (; position < token.offset; position += 1) if (code[position] === '\n') line += 1;

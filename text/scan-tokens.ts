@@ -40,7 +40,9 @@ export function* scanTokens(code: string, { flat = false }: ScanOptions = {}): G
   };
   const openBraces: ('block' | 'template')[] = [];
   const tokensBeforeParens: string[] = [];
-  let [position, previous, followsOperand] = [0, '', false];
+  let position = 0;
+  let previous = '';
+  let followsOperand = false;
   for (;;) {
     const match = matchAt(flat ? flatToken : plainToken, position);
     if (!match) return;
@@ -78,7 +80,8 @@ function endsOperand(kind: Token['kind'], text: string, previous: string): boole
 
 /** Replaces each comment with a space. */
 export function removeComments(code: string, options?: ScanOptions): string {
-  let [result, position] = ['', 0];
+  let result = '';
+  let position = 0;
   for (const { kind, text, offset } of scanTokens(code, options))
     if (kind === 'comment') {
       result += `${code.slice(position, offset)} `;

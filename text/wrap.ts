@@ -102,7 +102,8 @@ const noBreakAfter = /[（［｛〔【「『《〈“‘([{]$/u;
 
 function isSameWord(left: Word, right: Word): boolean {
   if (left.blank || right.blank) return false;
-  const [before, after] = [textOf(left), textOf(right)];
+  const before = textOf(left);
+  const after = textOf(right);
   if (isBoundByPunctuation(left, right)) return true;
   return !isWideCharacter([...before.slice(-2)].at(-1)!) && !isWideCharacter(after);
 }

@@ -57,7 +57,8 @@ async function minimize(
 ): Promise<string[]> {
   if (ids.length === 1) return [...ids];
   const half = Math.ceil(ids.length / 2);
-  const [first, second] = [ids.slice(0, half), ids.slice(half)];
+  const first = ids.slice(0, half);
+  const second = ids.slice(half);
   if (await fails([...first, ...others])) return minimize(first, others, fails);
   if (await fails([...second, ...others])) return minimize(second, others, fails);
   const neededFromFirst = await minimize(first, [...second, ...others], fails);

@@ -79,10 +79,8 @@ export function formatRecord(
 }
 
 function listRules(exercise: Exercise, language: string): Rule[] {
-  const [original, localized] = [
-    readTextFile(exercise, 'brief'),
-    readTextFile(exercise, 'brief', language),
-  ];
+  const original = readTextFile(exercise, 'brief');
+  const localized = readTextFile(exercise, 'brief', language);
   const rules = parseRules(original.text, getExerciseSteps(exercise));
   if (localized.language === original.language) return rules;
   return translateRules(rules, localized.text);

@@ -128,7 +128,8 @@ it.each([[['types', 'Pod']], [['update', '--dry-run']]])(
 
 it('quotes the same rules from the translated brief', async () => {
   const grade = (env: Record<string, string>) => run('grade etcd/mvcc-store --seed 1', env);
-  const [original, translated] = [await grade(english), await grade(chinese)];
+  const original = await grade(english);
+  const translated = await grade(chinese);
   expect(translated).toMatch(/规则 \d+：.*\p{sc=Han}/u);
   expect(translated.match(/(?<=^ +规则 )\d+(?=：)/gm)).toEqual(
     original.match(/(?<=^ +Rule )\d+(?=:)/gm),

@@ -13,8 +13,10 @@ export async function runCourseInProcess(
   args: readonly string[],
   env: Record<string, string> = {},
 ): Promise<CourseRun> {
-  const [originalCwd, originalEnv] = [process.cwd(), process.env];
-  const [out, err] = [captureOutput(process.stdout), captureOutput(process.stderr)];
+  const originalCwd = process.cwd();
+  const originalEnv = process.env;
+  const out = captureOutput(process.stdout);
+  const err = captureOutput(process.stderr);
   process.chdir(cwd);
   process.env = createCleanEnvironment(env);
   try {

@@ -72,7 +72,8 @@ function open(item: ItemRef): void {
 }
 
 function currentPage(): Page {
-  const [screen, { context }] = [frontScreen(session.current()), session.current()];
+  const screen = frontScreen(session.current());
+  const { context } = session.current();
   if (screen.kind === 'exercise') return briefPage(screen as never, context);
   if (screen.kind === 'lesson') return lessonPage(screen as never, context);
   throw new Error(`Expected a lesson or an exercise, got ${screen.kind}`);

@@ -67,7 +67,8 @@ export async function describeAttempts(
   course: OpenedClass,
   { learner }: GradebookRow,
 ): Promise<string[]> {
-  const [uploads, rules] = [await listUploads(course, learner.id), course.rules()];
+  const uploads = await listUploads(course, learner.id);
+  const rules = course.rules();
   return decideTimes(uploads, getDeadline(learner, rules)).map((time, index) => {
     const upload = uploads[index]!;
     const when = `${time.ms === null ? 'at' : 'on'} ${formatSubmissionTime(describeTime(time), rules)}`;

@@ -26,7 +26,8 @@ export function splitLines(text: string): string[] {
  */
 export function findLine(before: string, after: string, line: number): number | null {
   if (before === after) return line;
-  const [oldLines, newLines] = [parseLines(before), parseLines(after)];
+  const oldLines = parseLines(before);
+  const newLines = parseLines(after);
   const upToLine = oldLines.slice(0, line);
   const anchor = upToLine.findLast((one) => recognize(one, oldLines, newLines));
   const passage = upToLine.slice(anchor ? upToLine.indexOf(anchor) : 0);
@@ -58,7 +59,8 @@ function recognize(
 function parseLines(source: string): Line[] {
   let blocks: { readonly indent: number; readonly text: string }[] = [];
   return splitLines(source).map((row, index, rows) => {
-    const [text, indent] = [row.trim(), row.search(/\S/)];
+    const text = row.trim();
+    const indent = row.search(/\S/);
     if (text === '') return { text, path: '', scope: '' };
     // A line such as `} else {` continues the statement above it.
     const depth = /^[{})\]]/.test(text) ? indent + 1 : indent;

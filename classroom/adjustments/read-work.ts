@@ -64,7 +64,8 @@ export async function readWork(
 function toPart(given: string, hasSeveral: boolean): AttemptPart {
   if (!fileExists(given))
     throw new ClassInputError(`There is no file or folder ${given}.`, 'Check the path.');
-  const [path, name] = [realpathSync(given), basename(given)];
+  const path = realpathSync(given);
+  const name = basename(given);
   const entry = { name, stem: name, path, kind: getEntryKind(path, name), modifiedMs: 0 };
   return { entry, file: hasSeveral ? name : '' };
 }

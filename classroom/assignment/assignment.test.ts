@@ -164,7 +164,8 @@ describe('parseRoster', () => {
     const identity = ['Participant 4711', 'Ann Lee', 'a@x.org'];
     const late = 'Submitted for grading - 1 day 8 hours late';
     const until = 'Extension granted until: Wednesday, 2 December 2026, 8:00 AM';
-    const [submittedMs, day] = [Date.parse('2026-12-01T07:00:00Z'), 24 * 3_600_000];
+    const submittedMs = Date.parse('2026-12-01T07:00:00Z');
+    const day = 24 * 3_600_000;
     expect(
       parseTimes(english, ...identity, late, '', 'Tuesday, 1 December 2026, 8:00 AM', '-'),
     ).toEqual([submittedMs, null]);

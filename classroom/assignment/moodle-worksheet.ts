@@ -42,7 +42,8 @@ export function createWorksheetParser(
   timeZone: string | null,
   dueMs: number | null,
 ): (cells: readonly string[]) => WorksheetRow {
-  const [gradeColumn, gradedColumn] = [findColumn(header, 'grade'), findColumn(header, 'graded')];
+  const gradeColumn = findColumn(header, 'grade');
+  const gradedColumn = findColumn(header, 'graded');
   if (gradedColumn < 0)
     return () => ({
       submittedMs: null,

@@ -67,7 +67,8 @@ function parseJson(text: string, path: string): unknown {
  * search for the longest prefix that is valid apart from being incomplete.
  */
 function findErrorOffset(text: string): number {
-  let [good, bad] = [0, text.length + 1];
+  let good = 0;
+  let bad = text.length + 1;
   while (bad - good > 1) {
     const middle = Math.floor((good + bad) / 2);
     if (isJsonPrefix(text.slice(0, middle))) good = middle;

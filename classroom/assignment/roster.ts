@@ -196,7 +196,8 @@ function toRosterLearner(
 ): Omit<RosterLearner, 'group'> {
   const { where } = row;
   const unparsedCells = row.listUnparsedCells(moodle);
-  const [submitted, extension] = [row.get('submitted'), row.get('extension')];
+  const submitted = row.get('submitted');
+  const extension = row.get('extension');
   const accounts = row.getAccounts();
   const logins = identityKinds.flatMap((kind) =>
     row.getAll(kind).map((text) => parseId(text, where)),
@@ -232,7 +233,9 @@ function toRosterLearner(
  * last name.
  */
 function getFullName(row: RosterRow): string {
-  const [fullName, first, last] = [row.get('name'), row.get('firstName'), row.getAll('lastName')];
+  const fullName = row.get('name');
+  const first = row.get('firstName');
+  const last = row.getAll('lastName');
   if (fullName && (last.length > 0 || fullName.includes(first))) return fullName;
   return [first, ...last, fullName].filter(Boolean).join(' ');
 }

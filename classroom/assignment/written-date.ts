@@ -197,7 +197,8 @@ function parseTime(text: string): FoundTime | null {
     return { timeMs: null, zone: '', before: text.slice(0, text.length - after.length), after };
   }
   const { hour, minute = 0, second = 0 } = match.groups!;
-  const [before, after] = [text.slice(0, match.index), text.slice(match.index + match[0].length)];
+  const before = text.slice(0, match.index);
+  const after = text.slice(match.index + match[0].length);
   const prefix = halfDayBefore.exec(before);
   const suffix = prefix ? null : halfDayAfter.exec(after);
   const hours = toHours(Number(hour), prefix ?? suffix);

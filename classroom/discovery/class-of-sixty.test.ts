@@ -33,7 +33,8 @@ const lastNames = ["O'Neil", 'Müller', 'van der Berg', 'Example', 'Núñez', 'S
  * is.
  */
 const people = Array.from({ length: 60 }, (_, i): Person => {
-  const [first, last] = [firstNames[i % 10]!, lastNames[Math.floor(i / 10)]!];
+  const first = firstNames[i % 10]!;
+  const last = lastNames[Math.floor(i / 10)]!;
   const login = `${first[0]}${last}${i}`
     .normalize('NFKD')
     .replace(/[^a-z0-9]/gi, '')
@@ -55,7 +56,8 @@ const people = Array.from({ length: 60 }, (_, i): Person => {
  * other students' numbers.
  */
 const dropouts = people.slice(0, 10).map((other, i): Person => {
-  const [login, number] = [`left${i}`, Number(other.number)];
+  const login = `left${i}`;
+  const number = Number(other.number);
   return {
     number: `99${i}`,
     login,
@@ -69,7 +71,8 @@ const dropouts = people.slice(0, 10).map((other, i): Person => {
 });
 
 function createFiles(i: number): Files | null {
-  const [taints, store] = [`// taints ${i}\n`, `// store ${i}\n`];
+  const taints = `// taints ${i}\n`;
+  const store = `// store ${i}\n`;
   if (i % 20 === 19) return null;
   return [
     { 'scheduler/taints-tolerations.ts': taints, 'etcd/mvcc-store.ts': store },
@@ -121,7 +124,8 @@ for (const shape of Object.keys(downloadWriters) as DownloadPlatform[])
 
     it('matches every student to their files and submission time', async () => {
       const [header] = Object.keys(rosters);
-      const [trees, catalog] = [join(root, 'trees'), readCatalog(courseRoot)];
+      const trees = join(root, 'trees');
+      const catalog = readCatalog(courseRoot);
       const discovered = await discoverSubmissions(
         { dir, roster: createRoster(header!), trees, catalog },
         createDefaultAssignment(catalog),

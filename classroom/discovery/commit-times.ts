@@ -58,7 +58,8 @@ export function dateByCommits(
       detail,
     });
   }
-  const [latestCommit, latestUncommitted] = [findLatest(commitTimes), findLatest(uncommittedTimes)];
+  const latestCommit = findLatest(commitTimes);
+  const latestUncommitted = findLatest(uncommittedTimes);
   if (latestUncommitted && (!latestCommit || latestUncommitted.ms > latestCommit.ms))
     return { ...latestUncommitted, notBefore: latestCommit };
   return latestCommit ?? time;

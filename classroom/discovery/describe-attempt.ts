@@ -48,10 +48,8 @@ export function describeUnusedFiles(
   exercises: readonly string[],
 ): string[] {
   const { matches } = attempt;
-  const [others, missing] = [
-    listUngradableFiles(attempt),
-    listMissing(attempt, exercises, 'not-submitted'),
-  ];
+  const others = listUngradableFiles(attempt);
+  const missing = listMissing(attempt, exercises, 'not-submitted');
   return [
     ...exercises.flatMap((id) => {
       const files = matches.duplicates.get(id);
@@ -95,11 +93,9 @@ function describeExerciseProblem(
   { name, matches, otherBranches }: LoadedAttempt,
   id: string,
 ): string[] {
-  const [files, invalid, branch] = [
-    matches.ambiguous.get(id),
-    matches.invalid.get(id),
-    otherBranches.get(id),
-  ];
+  const files = matches.ambiguous.get(id);
+  const invalid = matches.invalid.get(id);
+  const branch = otherBranches.get(id);
   if (branch && !branch.exercises)
     return [
       `The work on ${id} may be on the branch "${branch.name}", which can't be read. Check out that branch, or clone the repository again without --filter.`,

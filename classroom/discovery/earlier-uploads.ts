@@ -142,7 +142,8 @@ function interleave(
   kept: readonly LoadedAttempt[],
   current: readonly LoadedAttempt[],
 ): LoadedAttempt[] {
-  const [[a, ...otherKept], [b, ...otherCurrent]] = [kept, current];
+  const [a, ...otherKept] = kept;
+  const [b, ...otherCurrent] = current;
   if (!a || !b) return [...kept, ...current];
   const clues = listOrderClues(a, b);
   const hasUnsureOrder = new Set(clues).size > 1;

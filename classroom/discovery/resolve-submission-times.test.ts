@@ -36,7 +36,8 @@ async function enroll(...roster: string[]) {
       roster.length > 0 ? parseRoster(roster.join('\n'), 'roster.csv') : null,
     );
     const grades = await course.gradebook();
-    const [{ rows }, notes] = [grades, course.listTimeWarnings(grades)];
+    const { rows } = grades;
+    const notes = course.listTimeWarnings(grades);
     const { remarks } = await course.exportAs('csv', {});
     return { penalties: rows.map(({ percentOff }) => percentOff), notes, remarks };
   } finally {

@@ -205,7 +205,8 @@ function isCopyOf(name: string, exercise: string): boolean {
 
 function isOutdated(other: string, file: string, { times }: AttemptContents): boolean {
   if (discardedPattern.test(other) && !discardedPattern.test(file)) return true;
-  const [otherTime, chosenTime] = [times.get(other), times.get(file)];
+  const otherTime = times.get(other);
+  const chosenTime = times.get(file);
   return (
     otherTime !== undefined &&
     chosenTime !== undefined &&

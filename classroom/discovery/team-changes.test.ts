@@ -11,7 +11,8 @@ const catalog = readCatalog(courseRoot);
 
 /** Enrolls one version of each entry, and returns the entries of Ada's, Ben's and Cem's uploads. */
 async function enroll(root: string, entries: string[], version: number, bensTeam: string) {
-  const [out, submissions] = [join(root, 'out'), join(root, `${version}.zip`)];
+  const out = join(root, 'out');
+  const submissions = join(root, `${version}.zip`);
   const files = entries.map((name) => [
     `${name}/start/warm-up.ts`,
     `export const version = '${name} ${version}';`,
@@ -36,7 +37,8 @@ it.each([
 ])(
   'gives a student who moves from %j to %j the earlier uploads of that team only',
   async (from, to) => {
-    const [root, entries] = [createTempDir(), [...from, ...to]];
+    const root = createTempDir();
+    const entries = [...from, ...to];
     await enroll(root, entries, 1, 'Quorum');
     const before = await enroll(root, entries, 2, 'Quorum');
     const bothVersions = (names: string[]) => [...names, ...names].sort();

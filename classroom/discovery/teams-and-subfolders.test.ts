@@ -28,10 +28,8 @@ afterEach(() => rmSync(root, { recursive: true, force: true }));
 /** Writes a different solution to each path, each archive a day after the one before. */
 async function write(...paths: string[]): Promise<void> {
   for (const [day, path] of paths.entries()) {
-    const [target, files] = [
-      join(root, 'in', path),
-      { 'etcd/lease.ts': `export const a = ${day};` },
-    ];
+    const target = join(root, 'in', path);
+    const files = { 'etcd/lease.ts': `export const a = ${day};` };
     mkdirSync(dirname(target), { recursive: true });
     if (path.endsWith('.zip'))
       await writeZip(target, files, {}, new Date(Date.UTC(2020, 1, day + 1)));

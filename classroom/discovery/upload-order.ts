@@ -59,7 +59,8 @@ function isNewerEntry(newer: LoadedAttempt, older: LoadedAttempt): boolean {
 }
 
 function compareVersions(a: UploadFiles, b: UploadFiles): number {
-  const [first, second] = [parseUploadVersion(a.upload), parseUploadVersion(b.upload)];
+  const first = parseUploadVersion(a.upload);
+  const second = parseUploadVersion(b.upload);
   return first === null || second === null ? 0 : first - second;
 }
 

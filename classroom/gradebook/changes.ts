@@ -82,7 +82,8 @@ function compareRows(
   after: RowState,
   getJob: (job: string) => GradedJob,
 ): string[] {
-  const [previous, current] = [before.row, after.row];
+  const previous = before.row;
+  const current = after.row;
   if (previous.excused && current.excused) return [];
   if (previous.excused || current.excused) {
     const by = previous.excusedBy ?? current.excusedBy;
@@ -111,7 +112,8 @@ function describeNewFailure(
   getJob: (job: string) => GradedJob,
 ): string {
   if (!before.job || !after.job || before.job === after.job) return '';
-  const [previous, current] = [getJob(before.job).record, getJob(after.job).record];
+  const previous = getJob(before.job).record;
+  const current = getJob(after.job).record;
   const isLower = after.earned / after.of < before.earned / before.of;
   return current && isLower ? describeFailure(current, previous) : '';
 }
@@ -133,7 +135,8 @@ function listReasons(
   current: CellState,
   getJob: (job: string) => GradedJob,
 ): string[] {
-  const [before, after] = [previous.cell, current.cell];
+  const before = previous.cell;
+  const after = current.cell;
   const serializeOverrides = ({ override, groups }: GradebookCell) =>
     JSON.stringify([override, groups]);
   const reasons = [

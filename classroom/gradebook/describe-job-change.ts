@@ -18,7 +18,8 @@ export function describeJobChange(
       ? "the submission can't be read"
       : 'its file is no longer in the folder (leave older downloads there to keep it)';
   if (before.job === null) return 'there is now a file for it';
-  const [previous, current] = [getJob(before.job), getJob(after.job)];
+  const previous = getJob(before.job);
+  const current = getJob(after.job);
   const fileHash = previous.record?.submission.hash;
   const isSameFile = fileHash && fileHash === current.record?.submission.hash;
   const codeChange = isSameFile ? 'a file that it imports changed' : 'a different file counts';

@@ -10,7 +10,8 @@ import { writeFiles, writeZip } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const { id: exercise, file } = catalog.find(({ id }) => id === 'start/warm-up')!;
-const [onTime, late] = ['2020-11-19T10:00Z', '2020-11-23T10:00Z'];
+const onTime = '2020-11-19T10:00Z';
+const late = '2020-11-23T10:00Z';
 const onlyBakery = 'Goals reached: bakery\nGoals not reached: bank';
 const unreported = ['not reported', 'not reported'];
 

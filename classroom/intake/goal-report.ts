@@ -34,7 +34,8 @@ export function parseGoalReport(text: string): GoalReport | null {
     const [, list = ''] = line.exec(text) ?? [];
     return list.match(/[^, ]+/g) ?? [];
   };
-  const [reached, notReached] = [readList(labels.reached), readList(labels.notReached)];
+  const reached = readList(labels.reached);
+  const notReached = readList(labels.notReached);
   return reached.length + notReached.length > 0 ? { reached, notReached } : null;
 }
 

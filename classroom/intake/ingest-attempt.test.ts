@@ -72,7 +72,9 @@ describe('when git is killed', () => {
    * it starts to unpack a bundle.
    */
   function killGit(times: number, victim: 'git' | 'its helper'): void {
-    const [bin, helpers, calls] = [join(root, 'bin'), join(root, 'helpers'), join(root, 'calls')];
+    const bin = join(root, 'bin');
+    const helpers = join(root, 'helpers');
+    const calls = join(root, 'calls');
     for (const folder of [bin, helpers]) mkdirSync(folder);
     const killSelf = 'kill -9 $$';
     writeFileSync(join(helpers, 'git'), `#!/bin/sh\n${killSelf}\n`, { mode: 0o755 });

@@ -92,6 +92,7 @@ function parseSummaryLine([, file = '', status = '']: RegExpMatchArray): HandInS
   const match = /^([\d.]{1,24}) of ([\d.]{1,24}) /.exec(status);
   if (!match)
     return { file, outcome: status.startsWith('missing') ? 'missing' : 'error', points: null };
-  const [earned, worth] = [Number(match[1]), Number(match[2])];
+  const earned = Number(match[1]);
+  const worth = Number(match[2]);
   return { file, outcome: 'graded', points: earned >= 0 && worth > 0 ? { earned, worth } : null };
 }

@@ -226,8 +226,10 @@ function isPartOfLongerName(
   const spaces = [...separators, ...innerSeparators(mention)];
   const isJoined = ({ gap }: Word) =>
     nameSeparatorPattern.test(gap.replace(/.$/, (char) => (spaces.includes(char) ? ' ' : char)));
-  const [first, last] = [mention.words[0]!, mention.words.at(-1)!];
-  const [before, after] = [words[words.indexOf(first) - 1], words[words.indexOf(last) + 1]];
+  const first = mention.words[0]!;
+  const last = mention.words.at(-1)!;
+  const before = words[words.indexOf(first) - 1];
+  const after = words[words.indexOf(last) + 1];
   return unknown.some(
     (one) => (one === before && isJoined(first)) || (one === after && isJoined(one)),
   );

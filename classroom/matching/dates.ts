@@ -1,6 +1,8 @@
 import type { Word } from './find-mentions.ts';
 
-const [year, month, day] = ['(?:20)?[2-4]\\d', '(?:0[1-9]|1[0-2])', '(?:0[1-9]|[12]\\d|3[01])'];
+const year = '(?:20)?[2-4]\\d';
+const month = '(?:0[1-9]|1[0-2])';
+const day = '(?:0[1-9]|[12]\\d|3[01])';
 const calendarDay = new RegExp(
   `^(?:${year}${month}${day}|(?:${day}${month}|${month}${day})20[2-4]\\d)$`,
 );

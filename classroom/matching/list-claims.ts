@@ -104,10 +104,8 @@ function createStatementReader(
   title: string,
 ): (submission: Submission) => Statement[] {
   const allRows = submissions.flatMap(({ rows = [] }) => rows);
-  const [rowExtractor, signatureExtractor] = [
-    new ClueExtractor(index, title, allRows),
-    new ClueExtractor(index),
-  ];
+  const rowExtractor = new ClueExtractor(index, title, allRows);
+  const signatureExtractor = new ClueExtractor(index);
   const match = (text: string, extractor: ClueExtractor) =>
     matchOwner(index, { ids: [text], name: text }, [], extractor);
   return ({ rows = [], signatures = [] }) => [

@@ -52,7 +52,8 @@ function cluesFromEntryName(index: RosterIndex, text: string, extractor: ClueExt
  * student's or group's name.
  */
 function cluesFromPlatform(index: RosterIndex, { ids, name, accounts = [] }: Owner): Clue[] {
-  const [nameClues, group] = [findName(index, name), findGroup(index, name)];
+  const nameClues = findName(index, name);
+  const group = findGroup(index, name);
   // A group's number may equal a student's.
   if (nameClues.length === 0 && group.length > 0) return group;
   const idClues = [

@@ -19,7 +19,8 @@ export function isGenericWord(word: string): boolean {
  * compare (no words, or different scripts).
  */
 export function couldBeSamePerson(a: string, b: string): boolean {
-  const [wordsA, wordsB] = [getNameWords(a), getNameWords(b)];
+  const wordsA = getNameWords(a);
+  const wordsB = getNameWords(b);
   if (!wordsA.some((word) => wordsB.some((otherWord) => isLatin(word) === isLatin(otherWord))))
     return true;
   const isJoined = wordsA.length === 1 || wordsB.length === 1;

@@ -138,7 +138,8 @@ function loginSlotOf(
   name: Mention,
   words: readonly Word[],
 ): string {
-  const [first, last] = [words.indexOf(loginWords[0]!), words.indexOf(loginWords.at(-1)!)];
+  const first = words.indexOf(loginWords[0]!);
+  const last = words.indexOf(loginWords.at(-1)!);
   return first < words.indexOf(name.words[0]!)
     ? `${first} from the start, before "${words[last + 1]!.gap}"`
     : `${words.length - last} from the end, after "${loginWords[0]!.gap}"`;

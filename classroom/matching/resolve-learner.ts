@@ -113,7 +113,8 @@ export function ambiguousLearnerError(
 
 /** Checks that every part of the query is one of the student's identifiers or part of their name. */
 export function fitsLearner(learner: LearnerNames, query: string): boolean {
-  const [ids, parts] = [listIds(learner), splitParts(query)];
+  const ids = listIds(learner);
+  const parts = splitParts(query);
   const nameParts = parts.filter((part) => !ids.includes(part));
   const words = nameParts.flatMap(splitName);
   // Initials and numbers can only narrow down a match.

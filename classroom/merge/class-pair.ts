@@ -27,7 +27,8 @@ export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promi
       `The copy holds "${rules.title}", but ${course.out} holds another assignment, "${course.rules().title}". Nothing was merged.`,
       "Pass the same week's folder as --out. If you replaced this week's assignment, grade the copy with the new one too.",
     );
-  const [mine, theirs] = [await readSnapshot(course), await readSnapshot(copy)];
+  const mine = await readSnapshot(course);
+  const theirs = await readSnapshot(copy);
   const ids = matchStudents(mine, theirs);
   const isCopy =
     (await course.store.data.raw.getCreatedMs()) === (await copy.store.data.raw.getCreatedMs());
@@ -79,8 +80,10 @@ function translateAttempt(
   row: ChoiceRow,
 ): number | null | undefined {
   if (row.value === null) return null;
-  const [theirId, myId] = [row.learner, ids.get(row.learner)!];
-  const [my, their] = [mine.uploads.get(myId) ?? [], theirs.uploads.get(theirId) ?? []];
+  const theirId = row.learner;
+  const myId = ids.get(row.learner)!;
+  const my = mine.uploads.get(myId) ?? [];
+  const their = theirs.uploads.get(theirId) ?? [];
   // Older versions didn't remember uploads.
   if (my.length === 0 || their.length === 0)
     return mine.rows.get(myId)!.learner.tree === theirs.rows.get(theirId)!.learner.tree

@@ -56,7 +56,8 @@ export function mergeLogs<Entry extends LogEntry>(
       continue;
     }
     for (const { subject } of conflict.theirs) accepted.add(subject);
-    const [won, lost] = [conflict[winner], conflict[winner === 'mine' ? 'theirs' : 'mine']];
+    const won = conflict[winner];
+    const lost = conflict[winner === 'mine' ? 'theirs' : 'mine'];
     const unreplaced = lost.filter((entry) => entry.value !== null && !findLatest(won, entry));
     discarded.push(...unreplaced);
     // Two logs that only discarded each other's entries would later merge to no value at all.

@@ -15,7 +15,8 @@ import { type Entry, isChoice } from './read-entries.ts';
 export async function listCaveats(pair: ClassPair, { row, value }: Entry): Promise<string[]> {
   const { mine, theirs, ids } = pair;
   const theirId = [...ids].find(([, id]) => id === row.learner)?.[0] ?? '';
-  const [my, their] = [mine.rows.get(row.learner), theirs.rows.get(theirId)];
+  const my = mine.rows.get(row.learner);
+  const their = theirs.rows.get(theirId);
   if (value === null || !my || !their) return [];
   const isExcused = my.excused && !their.excused;
   if (isExcused && (row.table === 'overrides' || row.table === 'additions'))

@@ -45,7 +45,8 @@ const feedback = (id: string) => {
 
 it('feedback distinguishes unimplemented code from wrong code, with the same points', () => {
   const next = '1 test needs code that you haven&#39;t written yet. Next: step 2: drain.';
-  const [ada, bob] = [renderFeedbackPage(feedback('ada')), renderFeedbackPage(feedback('bob'))];
+  const ada = renderFeedbackPage(feedback('ada'));
+  const bob = renderFeedbackPage(feedback('bob'));
   expect(ada).toContain('<h2>○ Watch</h2>');
   expect(ada).toContain('etcd/watch: in progress, score 6 of 10');
   expect(ada).toContain('<span class="quiet">○</span> B');

@@ -224,7 +224,8 @@ export function haveSimilarNames(a: Profile, b: Profile): boolean {
 
 /** Checks whether the first name only adds words to the second, such as a middle name. */
 function isLongerName(a: Profile, b: Profile): boolean {
-  const [longer, shorter] = [getNameWords(a.identity.name), new Set(getNameWords(b.identity.name))];
+  const longer = getNameWords(a.identity.name);
+  const shorter = new Set(getNameWords(b.identity.name));
   return shorter.size > 1 && [...shorter].every((word) => longer.includes(word));
 }
 

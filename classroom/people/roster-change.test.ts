@@ -13,7 +13,9 @@ import { writeFiles } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const exercise = 'etcd/watch';
-const [ada, ben, berg] = ['1001,Ada Abel,ada@x', '1002,Ben Ott,ben@x', '2001,Ada Berg,berg@x'];
+const ada = '1001,Ada Abel,ada@x';
+const ben = '1002,Ben Ott,ben@x';
+const berg = '2001,Ada Berg,berg@x';
 
 let root: string;
 const at = (path: string) => join(root, path);
@@ -134,7 +136,8 @@ it("remembers a term's answer, and then finds the student's row by their old id 
   expect(await fill()).toEqual(['1001,Ada Abel,80', true]);
 });
 
-const [fang, lei] = ['4,Wang Fang,', '4,Wang Lei,'];
+const fang = '4,Wang Fang,';
+const lei = '4,Wang Lei,';
 
 it("asks before a row number's next holder inherits points, and takes a short answer", async () => {
   await enroll([ada, fang], { fang: 3 });

@@ -99,10 +99,13 @@ export class RosterChange {
     exercises: readonly string[],
     withWork: readonly Owner[],
   ): Findings {
-    const [moved, unused, adjusted] = [new Set<string>(), new Set<string>(), new Set<Identity>()];
+    const moved = new Set<string>();
+    const unused = new Set<string>();
+    const adjusted = new Set<Identity>();
     for (const [table, ids] of this.#stored.adjustedIds)
       for (const [index, owner] of this.#listOwners(table, ids).entries()) {
-        const [id, row] = [this.#find(owner), this.history.find(owner.roster, owner.id)];
+        const id = this.#find(owner);
+        const row = this.history.find(owner.roster, owner.id);
         if (row) adjusted.add(row);
         if (id === undefined) unused.add(formatIdentity(owner));
         else if (id !== ids[index]) moved.add(`${formatIdentity(owner)} is now ${id}`);

@@ -114,7 +114,8 @@ export class ClassRun {
   /** Summarizes the inputs in one line. */
   describe(): string {
     const { path, dir, download } = this.#submissions;
-    const [roster, assignment] = [this.#rosterFile, this.#assignmentFile];
+    const roster = this.#rosterFile;
+    const assignment = this.#assignmentFile;
     const change = existsSync(path) ? undefined : 'gone';
     const groups = this.request.groups ?? this.previous?.groups;
     const parts = [
@@ -306,7 +307,8 @@ export class ClassRun {
   }
 
   async #toSetup(found: EnrollmentData): Promise<ClassSetup> {
-    const [file, assignment] = [this.#rosterFile, this.#assignmentFile];
+    const file = this.#rosterFile;
+    const assignment = this.#assignmentFile;
     const roster =
       !file || isSavedWhole(file, this.#savedSetup)
         ? file

@@ -61,7 +61,8 @@ export async function assertNoCopiedWork(
 }
 
 async function listCopiedFiles(folder: string, archive: string): Promise<string[]> {
-  const [files, manifest] = [listWorkFiles(folder), getManifestPath(folder)];
+  const files = listWorkFiles(folder);
+  const manifest = getManifestPath(folder);
   // Older versions recorded nothing. If the archive is gone too, the only clue is that a file was
   // written well after the others.
   if (

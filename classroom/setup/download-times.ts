@@ -26,10 +26,8 @@ export function applyTimeZone(folder: string, zone: string): void {
   );
   if (saved.zone === zone) return;
   for (const [wallMs, entries] of groupBy(saved.times, ([, ms]) => ms)) {
-    const [oldMs, time] = [
-      wallClockToEpochMs(wallMs, saved.zone),
-      new Date(wallClockToEpochMs(wallMs, zone)),
-    ];
+    const oldMs = wallClockToEpochMs(wallMs, saved.zone);
+    const time = new Date(wallClockToEpochMs(wallMs, zone));
     for (const [name] of entries) {
       const path = Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(name, 'latin1')]);
       if (statSync(path, { throwIfNoEntry: false })?.mtimeMs === oldMs)

@@ -109,7 +109,8 @@ function getAnswer({ answer }: RunRequest, name: InputName): string | undefined 
 async function applyAnswers(setup: ClassSetup, request: RunRequest): Promise<ClassSetup> {
   let result = setup;
   for (const name of inputNames) {
-    const [file, answer] = [setup[name], getAnswer(request, name)];
+    const file = setup[name];
+    const answer = getAnswer(request, name);
     if (!file && answer === 'saved')
       throw new ClassInputError(
         `${shortenPath(setup.out)} has no saved ${name}. No grades were changed.`,

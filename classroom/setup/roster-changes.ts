@@ -42,7 +42,8 @@ export async function listRosterEdits(
   const now = await parseForWeek(inputs, { path: shortenPath(inputs.setup.roster!.path), bytes });
   const readSaved = (week: WeekInputs) => readSavedRoster(week, undefined, now);
   const before = await readSaved(inputs);
-  const [findBefore, findNow] = [createFinder(before), createFinder(now)];
+  const findBefore = createFinder(before);
+  const findNow = createFinder(now);
   const others = await Promise.all(
     otherWeeks
       .filter(({ setup }) => setup.roster?.path === inputs.setup.roster!.path)
@@ -52,7 +53,8 @@ export async function listRosterEdits(
   const later = others.filter(({ week }) => isLaterWeek(week, inputs));
   const listDifferences = createComparer(inputs, before, now.filter(findBefore), use);
   const edits = before.flatMap((old): RosterEdit[] => {
-    const [{ id }, current] = [old, findNow(old)];
+    const { id } = old;
+    const current = findNow(old);
     if (!current) {
       const week = later.find(({ find }) => !find(old))?.week;
       return [{ kind: 'left', id, text: `${formatIdentity(old)} left`, week }];
@@ -190,7 +192,8 @@ function createComparer(
     };
   };
   return (id, ...rows) => {
-    const [a, b] = [listFacts(id, rows[0]), listFacts(id, rows[1])];
+    const a = listFacts(id, rows[0]);
+    const b = listFacts(id, rows[1]);
     if (a.excused !== b.excused) return ['excused'];
     return Object.keys({ ...a, ...b }).filter((field) => !isDeepStrictEqual(a[field], b[field]));
   };

@@ -33,7 +33,8 @@ export function restoreCells<File extends Pick<InputFile, 'trimmed'>>(
   columns?: ReadonlySet<string | undefined>,
 ): File {
   if (!file.trimmed) return file;
-  const [omitted, extras] = [new Set(file.trimmed.omitted), [...file.trimmed.extras]];
+  const omitted = new Set(file.trimmed.omitted);
+  const extras = [...file.trimmed.extras];
   for (const { id, unparsedCells = {} } of rows)
     for (const [column, text] of Object.entries(unparsedCells))
       if ((!columns || columns.has(column)) && omitted.delete(hashCell(id, column, text)))

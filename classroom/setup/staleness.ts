@@ -116,7 +116,8 @@ async function findAssignmentChanges(
   const savedBytes = saved ? Buffer.from(saved.base64, 'base64') : Buffer.from('{}');
   const before = parse(savedBytes, inputs.rules);
   const now = savedBytes.equals(file.bytes) ? before : parse(file.bytes);
-  const [a, b] = [listRules(before), listRules(now)];
+  const a = listRules(before);
+  const b = listRules(now);
   const fields = Object.keys(a).filter(
     (field) => (field !== 'weight' || laterWeeks) && !isDeepStrictEqual(a[field], b[field]),
   );

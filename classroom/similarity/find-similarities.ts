@@ -87,7 +87,8 @@ async function comparePairs(
   const files = candidates.map((file, index) => ({ ...file, name: `${index}.ts` }));
   const byName = new Map(files.map((file) => [file.name, file]));
   return (await compare(files, template)).map((comparison) => {
-    const [left, right] = [byName.get(comparison.left)!, byName.get(comparison.right)!];
+    const left = byName.get(comparison.left)!;
+    const right = byName.get(comparison.right)!;
     const texts = [left.text, right.text] as const;
     return { exercise, left: left.learners, right: right.learners, comparison, texts };
   });

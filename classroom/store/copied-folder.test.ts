@@ -29,7 +29,8 @@ async function openWithLog(out: string): Promise<FileStore> {
 const writeLogToFile = ({ tables }: FileStore) => tables.all('pragma wal_checkpoint(truncate)');
 
 it('keeps a class in a single file between writes, even while it is open', async () => {
-  const [out, copy] = [createTempDir('week '), createTempDir('week ')];
+  const out = createTempDir('week ');
+  const copy = createTempDir('week ');
   const store = openFileStore(out);
   for (const [index, points] of [3, 7].entries()) {
     await mark(store, points);
@@ -45,7 +46,8 @@ describe.each([
 ])('when a copy that was made during a write is %s', (_, open) => {
   /** The copy is also what a killed process would leave behind. */
   async function copyDuringWrite() {
-    const [out, copy] = [createTempDir('week '), createTempDir('week ')];
+    const out = createTempDir('week ');
+    const copy = createTempDir('week ');
     const store = openFileStore(out);
     await mark(store, 3);
     // With a tiny cache, SQLite changes the file before the commit.
@@ -78,7 +80,8 @@ describe.each([
   ['changed', openFileStore],
 ])("when a copy that has an earlier release's log is %s", (_, open) => {
   async function copyWhileOpen() {
-    const [out, copy] = [createTempDir('week '), createTempDir('week ')];
+    const out = createTempDir('week ');
+    const copy = createTempDir('week ');
     const store = await openWithLog(out);
     await mark(store, 3);
     cpSync(out, copy, { recursive: true });

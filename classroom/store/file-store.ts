@@ -78,7 +78,8 @@ function openFile(path: string, name: string, now: () => number): FileStore {
     throw error;
   }
   const tables = new SqliteDatabase(file);
-  const [data, queue] = [new ClassData(tables, now), new FileQueue(tables, now)];
+  const data = new ClassData(tables, now);
+  const queue = new FileQueue(tables, now);
   return { tables, data, queue, close: async () => file.close() };
 }
 

@@ -85,12 +85,11 @@ function applyAnswers(
   weekOf: WeekOf,
   answers: Answers,
 ): { people: People; given: ReadonlyMap<Identity, string> } {
-  const [stored, given] = [new Map<Identity, string>(), new Map<Identity, string>()];
+  const stored = new Map<Identity, string>();
+  const given = new Map<Identity, string>();
   for (const row of rosters.flat()) {
-    const [before, now] = [
-      weekOf(row).links?.get(formatIdentity(row)),
-      answers.getText(getSubject(row, weekOf)),
-    ];
+    const before = weekOf(row).links?.get(formatIdentity(row));
+    const now = answers.getText(getSubject(row, weekOf));
     if (before !== undefined) stored.set(row, before);
     if (now !== undefined) given.set(row, now);
   }

@@ -152,10 +152,8 @@ describe('marks in the term', () => {
   });
 
   it('affect which week is best to drop', () => {
-    const [light, heavy] = [
-      { percent: 40, weight: 1 },
-      { percent: 60, weight: 9 },
-    ];
+    const light = { percent: 40, weight: 1 };
+    const heavy = { percent: 60, weight: 9 };
     expect(keepBest([light, heavy], 1, [{ percent: 100, weight: 5 }])).toEqual([light]);
   });
 

@@ -143,7 +143,8 @@ function questionRoster(
   costsMore: CostsMore,
 ): TimeQuestion | undefined {
   const { found, packedMs, firstSeen } = evidence;
-  const [timestamp, late] = [getTimestamp(evidence), isMarkedLate(evidence)];
+  const timestamp = getTimestamp(evidence);
+  const late = isMarkedLate(evidence);
   // One roster often serves the whole term, so a time in it may be left over from another week.
   const mayBeLeftOver = !isWorksheet && firstSeen?.rosterMs === ms;
   const mayBeLater = late !== false && (timestamp === undefined || costsMore(timestamp));

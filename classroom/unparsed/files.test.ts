@@ -42,7 +42,8 @@ async function importClass(
   rules: object = berlin,
   zip = '',
 ) {
-  const [dir, trees] = [mkdtempSync(join(root, 'in')), join(root, 'trees')];
+  const dir = mkdtempSync(join(root, 'in'));
+  const trees = join(root, 'trees');
   writeFiles(dir, files);
   if (zip) copyFileSync(zip, join(dir, basename(zip)));
   const time = new Date('2020-12-10T12:00:00Z');

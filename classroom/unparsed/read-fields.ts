@@ -44,7 +44,8 @@ export function rowOf({ contexts }: Field): readonly string[] {
  */
 export function truncateMiddle(text: string | null): string {
   if (text === null || text.length <= 12_000) return text ?? '';
-  const [head, tail] = [text.slice(0, 10_000), text.slice(-2000)];
+  const head = text.slice(0, 10_000);
+  const tail = text.slice(-2000);
   return `${head.slice(0, head.lastIndexOf('\n') + 1)}${tail.replace(/.*/, '')}`;
 }
 
@@ -155,7 +156,8 @@ function tagsToLines(text: string): string {
 
 /** Reads `label: value` lines. A record ends at a blank line or when a label repeats. */
 function readLines(text: string): Field[] {
-  let [record, labels] = [[] as string[], new Set<string>()];
+  let record = [] as string[];
+  let labels = new Set<string>();
   return text.split(/\r\n?|\n/).map((line) => {
     const [, label = '', value = line] = /^\s*([^\d:=：]{1,40})[:=：](?!\/\/)(.*)/.exec(line) ?? [];
     if (line.trim() === '' || (label !== '' && labels.has(label)))

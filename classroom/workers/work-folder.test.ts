@@ -7,7 +7,8 @@ import { createWorkFolder } from './work-folder.ts';
 it("removes a dead worker's folder and keeps those of other machines", () => {
   const parent = mkdtempSync(join(tmpdir(), 'workers-'));
   const folderOf = (owner: string) => join(parent, `course-work-${encodeURIComponent(owner)}`);
-  const [dead, elsewhere] = [folderOf(`${hostname()} 999999999 1`), folderOf('other 1 1')];
+  const dead = folderOf(`${hostname()} 999999999 1`);
+  const elsewhere = folderOf('other 1 1');
   for (const folder of [dead, elsewhere]) mkdirSync(folder);
   const own = createWorkFolder(parent);
   expect([dead, elsewhere, own].map(existsSync)).toEqual([false, true, true]);

@@ -7,7 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Certificates } from '../servers/certificates/certificates.ts';
 import { type Backend, type HttpResponse, type SendOptions, toWebRequest } from './backend.ts';
 
-const [minPauseMs, maxPauseMs] = [50, 500];
+const minPauseMs = 50;
+const maxPauseMs = 500;
 
 /** Connects to a live cluster on this machine over HTTPS, like any other client. */
 export class HttpsBackend implements Backend {

@@ -41,11 +41,10 @@ interface SimulationOptions<M extends Machine> extends Pick<LiveClusterOptions, 
 
 type ResponseOf<K extends string> = Extract<CoreResponse, Record<K, unknown>>;
 
-/**
- * While the cluster is busy, the time between turns starts at the minimum and doubles up to the
- * maximum.
- */
-const [minTickMs, maxTickMs] = [20, 1000];
+// While the cluster is busy, the time between turns starts at the minimum and doubles up to the
+// maximum.
+const minTickMs = 20;
+const maxTickMs = 1000;
 
 /**
  * Drives a cluster's core with fake machines and a virtual clock that advances as fast as the core

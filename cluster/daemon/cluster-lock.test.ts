@@ -24,7 +24,8 @@ it('lets only one process at a time run a cluster', async () => {
 });
 
 it('removes the run directory of a killed process, but not an unrelated directory', async () => {
-  const [stale, unrelated] = [join(root, 'course-left'), join(root, 'foreign')];
+  const stale = join(root, 'course-left');
+  const unrelated = join(root, 'foreign');
   for (const path of [stale, unrelated]) {
     mkdirSync(path);
     writeFileSync(folder.lockFile, path);

@@ -96,7 +96,8 @@ it("ignores a lock from another host whose daemon doesn't respond", async () => 
 it.skipIf(process.platform !== 'linux')(
   'finds a daemon from an older version by its open files',
   async () => {
-    const [staleRunFolder, copy] = [join(root, 'course-gone'), createFolder('copy')];
+    const staleRunFolder = join(root, 'course-gone');
+    const copy = createFolder('copy');
     const log = openSync(join(folder.state, 'log.0'), 'a');
     const daemon = spawn('sleep', ['60'], { stdio: ['ignore', log, 'ignore'] });
     for (const target of [folder, copy]) {

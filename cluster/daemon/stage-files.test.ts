@@ -29,7 +29,8 @@ it('lets a cluster stay for an hour after its last stage, and indefinitely befor
 });
 
 it('shares its records and its lock with other commands', () => {
-  const [first, second] = [openStageFiles(root), openStageFiles(root)];
+  const first = openStageFiles(root);
+  const second = openStageFiles(root);
   first.write('own', ['etcd/watch']);
   expect(second.read('own')).toEqual(['etcd/watch']);
   const lock = first.lock()!;

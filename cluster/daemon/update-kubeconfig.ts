@@ -12,7 +12,8 @@ export async function updateKubeconfig(
   port: number,
 ): Promise<void> {
   const generated = formatKubeconfig({ ...settings, port });
-  const [path, existing] = [folder.kubeconfig, folder.readKubeconfig()];
+  const path = folder.kubeconfig;
+  const existing = folder.readKubeconfig();
   if (existing === undefined) return replaceFile(path, generated);
   if (existing === generated) return;
   // Imported lazily, because most starts don't need the YAML parser.

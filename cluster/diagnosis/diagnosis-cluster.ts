@@ -108,7 +108,8 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
   }
 
   #followLastWatch(): () => object[] {
-    const [request, drain] = [this.lastRequest, this.backend.followLastResponse()];
+    const request = this.lastRequest;
+    const drain = this.backend.followLastResponse();
     return () => {
       this.lastRequest = request;
       return drain();

@@ -153,7 +153,8 @@ function readPem<Field extends string>(
   field: Field,
   folder: string,
 ): string | undefined {
-  const [data, path] = [entry[`${field}-data`], entry[field]];
+  const data = entry[`${field}-data`];
+  const path = entry[field];
   if (data) return Buffer.from(data, 'base64').toString();
   return path ? readNamedFile(resolve(folder, path), `the ${field} file`) : undefined;
 }

@@ -12,7 +12,8 @@ export function readWire(bytes: Uint8Array): WireField[] {
   const reader = new Reader(bytes);
   while (!reader.atEnd) {
     const tag = Number(reader.varint());
-    const [number, wireType] = [tag >>> 3, tag & 7];
+    const number = tag >>> 3;
+    const wireType = tag & 7;
     if (number === 0) throw new RangeError(`proto: illegal tag 0 (wire type ${wireType})`);
     if (wireType === 0) fields.push({ number, value: reader.varint() });
     else if (wireType === 2) fields.push({ number, value: reader.take(Number(reader.varint())) });

@@ -42,7 +42,8 @@ export async function startRealApiserver(
 ): Promise<RealApiserver> {
   const { path, realKubeconfig: kubeconfig } = new ClusterFolder(root);
   const folder = join(path, 'real-apiserver');
-  const [accessFile, log] = [join(folder, 'access.json'), join(folder, 'log')];
+  const accessFile = join(folder, 'access.json');
+  const log = join(folder, 'log');
   await requireNotRunning(readJson(accessFile) as Access | undefined, kubeconfig);
   const access = { port: await findFreePort(), certificates: createCertificates(Date.now()) };
   const child = new TiedProcess(binary, prepareApiserver({ ...access, folder, cluster }), log);

@@ -36,7 +36,8 @@ describeBothModes((isolated) => {
     host = new TestMachine({ isolated });
     const stop = (uid: string, gracePeriodSeconds: number) =>
       host.machine.execute([{ type: 'stop-container', id: `${uid}-0`, gracePeriodSeconds }]);
-    const [graceful, stubborn] = [host.run({ image: 'fluentd' }), host.run({ image: 'hang' })];
+    const graceful = host.run({ image: 'fluentd' });
+    const stubborn = host.run({ image: 'hang' });
     for (const uid of [graceful, stubborn]) {
       // The shells print only after they have set their traps.
       await expect.poll(() => host.log(uid)).not.toBe('');
@@ -113,7 +114,8 @@ it("fails only the container whose log can't be written", async () => {
   const logs = new LogFolder(folder);
   host = new TestMachine({ isolated: false, logs });
   writeFileSync(join(folder, 'default_web-1_pod-1'), 'in the way');
-  const [failed, healthy] = [host.run({ image: 'pause' }), host.run({ image: 'pause' })];
+  const failed = host.run({ image: 'pause' });
+  const healthy = host.run({ image: 'pause' });
   expect(await host.waitForEvent('ended', `${failed}-0`)).toMatchObject({ exitCode: 128 });
   await host.waitForEvent('started', `${healthy}-0`);
 });

@@ -7,7 +7,9 @@ import type { Machine } from './machine.ts';
 import { PodNetwork } from './network/pod-network.ts';
 
 const timeoutMs = 60_000;
-const [node, sandbox, container] = ['trial', 'trial', { name: 'web', image: 'web' }];
+const node = 'trial';
+const sandbox = 'trial';
+const container = { name: 'web', image: 'web' };
 const pod = { namespace: 'default', name: 'trial', uid: 'trial' };
 
 /**

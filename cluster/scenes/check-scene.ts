@@ -6,8 +6,9 @@ import { courseRoot } from '../../grader/index.ts';
 import { finaleId, loadScene } from './load-scene.ts';
 import { rehearseScene } from './rehearse-scene.ts';
 
-/** Fewer calls don't show enough, and more don't fit on the screen. */
-const [minCalls, maxCalls] = [3, 8];
+// Fewer calls don't show enough, and more don't fit on the screen.
+const minCalls = 3;
+const maxCalls = 8;
 
 /**
  * Returns the authoring errors in an exercise's scene. Exercises on the core path must have one.

@@ -43,7 +43,8 @@ export function formatSteps(
   );
   const names = functions.filter((each) => !standIns.get(each)?.length).map(formatTask);
   if (steps.length < 2) return joinWithAnd([...steps.map(formatTask), ...names]);
-  const [first, last] = [steps[0]!, steps.at(-1)!];
+  const first = steps[0]!;
+  const last = steps.at(-1)!;
   if (steps.length > 2 && last - first === steps.length - 1)
     return joinWithAnd([t('task::steps {first} to {last}', { first, last }), ...names]);
   const join = names.length > 0 ? joinItems : joinWithAnd;

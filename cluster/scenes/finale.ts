@@ -24,7 +24,8 @@ import {
 import type { PodPicture } from '#simulation';
 
 const onAdd = 'SharedInformer.addEventHandler.onAdd';
-const [controller, store] = [msg('scene::controller'), msg('etcd store')];
+const controller = msg('scene::controller');
+const store = msg('etcd store');
 
 /**
  * The components in the order that the Pod passes through them, with labels for what each one

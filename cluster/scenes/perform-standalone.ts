@@ -32,7 +32,8 @@ export function performStandalone(
       for (const call of calls as Parameters<typeof summarize>[0][]) {
         const summary = call.name === name && summarize(call);
         if (!summary) continue;
-        const [{ arrow, ...labels }, { exercise, stoodIn }] = [summary, call];
+        const { arrow, ...labels } = summary;
+        const { exercise, stoodIn } = call;
         const fallbackInfo = stoodIn?.length ? { stoodIn } : {};
         emit({ kind: 'call', exercise, ...labels, ...fallbackInfo, picture: draw(arrow) });
         return call;

@@ -75,11 +75,9 @@ export function instrumentWithFallback({
   stub,
   source,
 }: FileVersions): InstrumentedFile {
-  const [learnerCode, referenceCode, stubCode] = [
-    new ParsedModule(own),
-    new ParsedModule(reference),
-    new ParsedModule(stub),
-  ];
+  const learnerCode = new ParsedModule(own);
+  const referenceCode = new ParsedModule(reference);
+  const stubCode = new ParsedModule(stub);
   const todos = new ParsedModule(source, 'ts');
   const tasks = [...todos.functions.keys()].filter((path) =>
     /TODO|NotImplemented/.test(todos.getBody(path)),

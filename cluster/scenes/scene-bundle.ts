@@ -34,7 +34,8 @@ export async function buildSceneBundle(
   references: readonly string[] = [],
 ): Promise<SceneBundle> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
-  const [core, files] = [await readCoreCode(), new LearnerFileCache(root)];
+  const core = await readCoreCode();
+  const files = new LearnerFileCache(root);
   const learnerIds = fallback === 'all' ? [] : ownIds.filter((id) => !references.includes(id));
   const bundle = await buildCoreBundle(core, { exercises, learnerIds, recordedIds: ownIds, files });
   if (fallback !== 'unwritten') return { ...bundle, ...noFallback };

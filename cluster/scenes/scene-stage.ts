@@ -68,7 +68,9 @@ export class SceneStage implements Stage {
   ): Promise<boolean> {
     const { connection, emit } = this.#options;
     const polls = connection.isSimulated ? simulatedPolls : { max: maxPolls, after: 0 };
-    let [remaining, reported, done] = [polls.max, 0, false];
+    let remaining = polls.max;
+    let reported = 0;
+    let done = false;
     while (remaining-- > 0) {
       await connection.pause();
       await this.#fetchCalls();

@@ -3,11 +3,10 @@ import { flowControlTurn, newRequestsTurn } from './blamed-parts.ts';
 import type { FailureIsolator } from './failure-isolator.ts';
 import type { PendingRequest, RequestQueue } from './request-queue.ts';
 
-/**
- * Up to `maxRequests` requests are sent in full. The rest are only announced, so that flow control
- * decides their order instead of the supervisor.
- */
-const [maxRequests, maxAnnounced] = [64, 2048];
+// Up to `maxRequests` requests are sent in full. The rest are only announced, so that flow control
+// decides their order instead of the supervisor.
+const maxRequests = 64;
+const maxAnnounced = 2048;
 
 /** The work for one exchange, which is one round trip to the core. */
 export interface Work {

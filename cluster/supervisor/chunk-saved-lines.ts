@@ -13,7 +13,8 @@ export function* chunkSavedLines(
 }
 
 function* chunkLines(lines: readonly string[], length: number): Generator<readonly string[]> {
-  let [start, size] = [0, 0];
+  let start = 0;
+  let size = 0;
   for (const [i, line] of lines.entries()) {
     size += line.length;
     if (size < length) continue;

@@ -86,7 +86,8 @@ export class CoreProcess {
     this.pid = this.#child.pid;
     this.exited = new Promise((resolve) => this.#child.once('close', () => resolve()));
     const streams = this.#child.stdio as unknown as Duplex[];
-    const [requests, responses] = [streams[channelFds.requests]!, streams[channelFds.responses]!];
+    const requests = streams[channelFds.requests]!;
+    const responses = streams[channelFds.responses]!;
     for (const socket of [requests, responses]) socket.on('error', () => {});
     this.#frames = new FrameStream(requests, responses, (frame) => void this.#receive(frame));
     this.#child.once('error', () => this.#terminate('ended'));

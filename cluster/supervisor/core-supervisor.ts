@@ -34,8 +34,9 @@ export interface CoreListener {
   onFailures(failures: CoreOutput['failures']): void;
 }
 
-/** The interval between rounds of turns, for a busy and for an idle cluster. */
-const [busyIntervalMs, idleIntervalMs] = [10, 500];
+// The interval between rounds of turns, for a busy and for an idle cluster.
+const busyIntervalMs = 10;
+const idleIntervalMs = 500;
 /** How long components pause after a disk write fails. */
 const diskRetryMs = 5000;
 /** The delay before retrying a failed start. */

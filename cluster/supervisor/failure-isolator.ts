@@ -3,11 +3,10 @@ import { clusterNow } from './steady-clock.ts';
 
 /** How long work runs one item at a time after the core crashes. */
 const isolateAfterCrashMs = 60_000;
-/**
- * An exchange that uses more CPU time than the first value switches to one item at a time for the
- * second, so that each item gets the full timeout.
- */
-const [slowExchangeMs, isolateAfterSlowMs] = [1000, 10_000];
+// An exchange that uses more CPU time than the first value switches to one item at a time for the
+// second, so that each item gets the full timeout.
+const slowExchangeMs = 1000;
+const isolateAfterSlowMs = 10_000;
 
 /** The work in progress when the core crashed. */
 export interface Attempt {

@@ -4,11 +4,10 @@ import type { StateFiles } from './store/state-files.ts';
 
 /** A log of this many characters is worth replacing with a snapshot. */
 const minLogCharsForSnapshot = 4 * 2 ** 20;
-/**
- * Every 20,000 lines, and every 32 Mi characters, of saved state add 1 to `timeoutFactor`. Normal
- * work on that much state takes less than a fifth of the core's base timeout.
- */
-const [linesPerExtraTimeout, charsPerExtraTimeout] = [20_000, 32 * 2 ** 20];
+// Every 20,000 lines, and every 32 Mi characters, of saved state add 1 to `timeoutFactor`. Normal
+// work on that much state takes less than a fifth of the core's base timeout.
+const linesPerExtraTimeout = 20_000;
+const charsPerExtraTimeout = 32 * 2 ** 20;
 
 /**
  * A cluster's state on disk: a snapshot plus a log of later writes. Both come from the core, the

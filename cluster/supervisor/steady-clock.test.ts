@@ -4,7 +4,8 @@ import { SteadyClock } from './steady-clock.ts';
 const hour = 3_600_000;
 
 it("doesn't run ahead if the process pauses between two reads", () => {
-  let [time, pause] = [0, 0];
+  let time = 0;
+  let pause = 0;
   const read = () => {
     const seen = time;
     [time, pause] = [time + pause, 0];
@@ -26,7 +27,8 @@ it("resumes from a saved time in the future, unless it's years away", () => {
 });
 
 it("keeps advancing when the host's clock is set back, until they agree", () => {
-  let [wall, monotonic] = [10 * hour, 0];
+  let wall = 10 * hour;
+  let monotonic = 0;
   const clock = new SteadyClock({ wall: () => wall, monotonic: () => monotonic });
   const advance = (ms: number) => {
     wall += ms;

@@ -37,7 +37,8 @@ export class SteadyClock {
   /** Returns the Unix time in milliseconds. */
   now(): number {
     // Read in this order, or a pause between the two reads would count twice.
-    const [wall, monotonic] = [this.#source.wall(), this.#source.monotonic()];
+    const wall = this.#source.wall();
+    const monotonic = this.#source.monotonic();
     this.#last = Math.max(wall, this.#last + (monotonic - this.#lastMonotonic) * slewRate);
     this.#lastMonotonic = monotonic;
     return Math.floor(this.#last);

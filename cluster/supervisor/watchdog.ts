@@ -23,7 +23,8 @@ export function startWatchdog(
   isPaused: () => boolean = () => false,
 ): () => number {
   let tree: ProcessTree | undefined;
-  let [usedCpuMs, waitedMs] = [0, 0];
+  let usedCpuMs = 0;
+  let waitedMs = 0;
   const timer = setInterval(() => {
     // Created lazily, because most calls finish before the first poll.
     tree ??= pid === undefined ? undefined : new ProcessTree(pid);

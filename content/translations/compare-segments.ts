@@ -78,9 +78,11 @@ function align(
     return english.map((segment, index) => [segment, localized[index]]);
   if (!key)
     return [...english.map((a): Pair => [a]), ...localized.map((b): Pair => [undefined, b])];
-  const [left, right] = [[...english], [...localized]];
+  const left = [...english];
+  const right = [...localized];
   const pairs: Pair[] = [];
-  let [missing, extra] = [0, 0];
+  let missing = 0;
+  let extra = 0;
   for (const { added, removed, count } of diffArrays(english.map(key), localized.map(key))) {
     if (removed) missing += count;
     else if (added) extra += count;

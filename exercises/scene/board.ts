@@ -118,7 +118,8 @@ function diffItems({ expected, actual, mine }: Comparison): {
   items: ItemPicture[];
   problem?: string;
 } {
-  const [expectedIds, actualIds] = [expected.map(inEnglish), actual.map(inEnglish)];
+  const expectedIds = expected.map(inEnglish);
+  const actualIds = actual.map(inEnglish);
   const items = actualIds.map((id, index): ItemPicture => {
     const text = translatePhrase(actual[index]!);
     if (actualIds.indexOf(id) < index)

@@ -37,7 +37,8 @@ export function summarizeFilter({
   args: [pod, { node }],
   result,
 }: Call<[Pod, NodeInfo], Status>): CallSummary {
-  const [name, nodeName] = [pod.metadata?.name, node.metadata!.name!];
+  const name = pod.metadata?.name;
+  const nodeName = node.metadata!.name!;
   const fits = result.code === 'Success';
   return {
     asked: `filterResources(Pod ${name}, ${nodeName})`,

@@ -68,7 +68,8 @@ export class Canvas<Style = Tone> {
     tone?: Style,
   ): void {
     const [topLeft, topRight, bottomLeft, bottomRight, horizontal = '', vertical = ''] = glyphs;
-    const [right, bottom] = [column + columns - 1, row + rows - 1];
+    const right = column + columns - 1;
+    const bottom = row + rows - 1;
     const line = horizontal.repeat(columns - 2);
     this.put(column, row, `${topLeft}${line}${topRight}`, tone);
     this.put(column, bottom, `${bottomLeft}${line}${bottomRight}`, tone);

@@ -113,7 +113,8 @@ function isFinished({ status }: Pod): boolean {
  */
 function getPeakMillicores({ spec }: Pod): number {
   const cpuOf = ({ resources }: Container) => quantityMilliValue(resources?.requests?.cpu ?? '0');
-  let [sidecars, peak] = [0, 0];
+  let sidecars = 0;
+  let peak = 0;
   for (const container of spec?.initContainers ?? []) {
     peak = Math.max(peak, sidecars + cpuOf(container));
     if (container.restartPolicy === 'Always') sidecars += cpuOf(container);

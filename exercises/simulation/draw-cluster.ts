@@ -147,7 +147,8 @@ function drawArrow(
   to: number,
   callProgress: number | undefined,
 ): void {
-  const [top, bottom] = [Math.min(from, to), Math.max(from, to)];
+  const top = Math.min(from, to);
+  const bottom = Math.max(from, to);
   for (let row = top; row <= bottom; row++) canvas.put(0, row, '│', 'accent');
   canvas.put(0, top, '╭──', 'accent');
   canvas.put(0, bottom, top === bottom ? '───' : '╰──', 'accent');

@@ -55,7 +55,8 @@ export function drawNodes(
   columns: number,
   isBrief: boolean,
 ): Line[] {
-  const [loads, notes] = [nodes.map(drawLoad), nodes.map(drawNote)];
+  const loads = nodes.map(drawLoad);
+  const notes = nodes.map(drawNote);
   const loadColumns = maxWidth(loads) && maxWidth(loads) + 2;
   const noteColumns = maxWidth(notes) && maxWidth(notes) + noteGap;
   const podColumns = Math.max(minPodColumns, columns - loadColumns - noteColumns);

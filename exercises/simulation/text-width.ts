@@ -19,7 +19,8 @@ export function padText(text: string, columns: number): string {
 
 /** Returns the longest prefix of `text` that fits in `columns`. */
 export function clipText(text: string, columns: number): string {
-  let [head, width] = ['', 0];
+  let head = '';
+  let width = 0;
   for (const character of text) {
     width += textWidth(character);
     if (width > columns) break;

@@ -33,12 +33,15 @@ function joinCode(tokens: readonly CodeToken[], start: number, end: number): str
 }
 
 function findCuts(oldTokens: readonly CodeToken[], newTokens: readonly CodeToken[]): Cut[] {
-  const [oldCode, newCode] = [oldTokens.filter(isAnchor), newTokens.filter(isAnchor)];
+  const oldCode = oldTokens.filter(isAnchor);
+  const newCode = newTokens.filter(isAnchor);
   const cuts: Cut[] = [[0, 0]];
-  let [oldOffset, newOffset] = [0, 0];
+  let oldOffset = 0;
+  let newOffset = 0;
   for (const { added, removed, count } of diffArrays(textsOf(oldCode), textsOf(newCode))) {
     for (let step = 0; step < count && !added && !removed; step++) {
-      const [oldIndex, newIndex] = [oldOffset + step, newOffset + step];
+      const oldIndex = oldOffset + step;
+      const newIndex = newOffset + step;
       const isAtEdge = (side: number) =>
         oldCode[oldIndex + side]?.line !== oldCode[oldIndex]!.line &&
         newCode[newIndex + side]?.line !== newCode[newIndex]!.line;

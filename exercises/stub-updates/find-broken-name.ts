@@ -5,7 +5,8 @@ import { removeComments, scanTokens } from '../../text/index.ts';
  * import or a helper that the learner's code uses, or add a name that the learner already has.
  */
 export function findBrokenName(before: string, merged: string): string | undefined {
-  const [namesBefore, namesAfter] = [listDeclaredNames(before), listDeclaredNames(merged)];
+  const namesBefore = listDeclaredNames(before);
+  const namesAfter = listDeclaredNames(merged);
   const used = new Set(Array.from(scanTokens(merged), ({ text }) => text));
   return namesBefore.find((name) => {
     const count = (names: readonly string[]): number => names.filter((n) => n === name).length;

@@ -31,7 +31,8 @@ function pickOrigin(text: string, stubs: readonly string[], normalize: Normalize
   const countSurviving = (lines: readonly string[]) =>
     lines.reduce((sum, line) => sum + (code.includes(line) ? line.length : 0), 0);
   const isBetter = (lines: ReadonlySet<string>, best: ReadonlySet<string>) => {
-    const [own, others] = [subtract(lines, best), subtract(best, lines)];
+    const own = subtract(lines, best);
+    const others = subtract(best, lines);
     const lead = countSurviving(own) - countSurviving(others);
     if (lead !== 0 || own.length > 0 || others.length === 0) return lead > 0;
     // `best` only adds lines and the text has none of them, which is telling if it has the rest.

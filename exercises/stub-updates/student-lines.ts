@@ -22,7 +22,8 @@ export function findStudentLines(stub: readonly string[], code: readonly string[
 
 /** Counts the non-blank lines that a student wrote or changed. Reformatted lines are the stub's. */
 export function countStudentLines(stub: string, code: string): number {
-  const [before, after] = [splitLines(stub), splitLines(code)];
+  const before = splitLines(stub);
+  const after = splitLines(code);
   const isOwn = findStudentLines(before, after);
   for (const { newStart, newEnd, isSame } of alignLines(before, after))
     if (isSame) isOwn.fill(false, newStart, newEnd);

@@ -24,10 +24,8 @@ export function mergeThreeWay(base: string, mine: string, theirs: string): Merge
     string[],
     string[],
   ];
-  let [myChanges, theirChanges] = [
-    computeLineChanges(baseLines, myLines),
-    computeLineChanges(baseLines, theirLines),
-  ];
+  let myChanges = computeLineChanges(baseLines, myLines);
+  let theirChanges = computeLineChanges(baseLines, theirLines);
   if (myChanges.some((change) => theirChanges.some((other) => collides(change, other))))
     [myChanges, theirChanges] = [
       splitChanges(baseLines, myLines),
@@ -49,7 +47,8 @@ export function mergeThreeWay(base: string, mine: string, theirs: string): Merge
 function splitChanges(before: readonly string[], after: readonly string[]): LineChange[] {
   return alignLines(before, after).flatMap(
     ({ start, end, newStart, newEnd, isSame }): LineChange[] => {
-      const [oldLines, lines] = [before.slice(start, end), after.slice(newStart, newEnd)];
+      const oldLines = before.slice(start, end);
+      const lines = after.slice(newStart, newEnd);
       if (
         oldLines.length === lines.length &&
         oldLines.every((line, offset) => line === lines[offset])

@@ -159,7 +159,9 @@ const maxTraceCalls = 400;
  * often deep inside an argument.
  */
 function getCharsPerCall(calls: number): number {
-  const [min, total, max] = [360, 4000, 1600];
+  const min = 360;
+  const total = 4000;
+  const max = 1600;
   return Math.min(max, Math.max(min, Math.floor(total / calls)));
 }
 

@@ -19,7 +19,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 function createPipe(bytes?: Buffer): FrameStream {
   const path = join(folder, 'frames');
   writeFileSync(path, bytes ?? '');
-  const [write, read] = [openSync(path, 'a'), openSync(path, 'r')];
+  const write = openSync(path, 'a');
+  const read = openSync(path, 'r');
   opened.push(write, read);
   return new FrameStream({ read, write });
 }

@@ -105,7 +105,8 @@ function findWrongCalls(
   if (!compared) return !lastOutcome || 'threw' in lastOutcome ? calls.slice(-1) : undefined;
   const results = outcomes.map((each) => (each && 'value' in each ? readData(each.value) : each));
   const { expected, actual } = compared;
-  const [result, earlier] = [results.at(-1), results.slice(0, -1)];
+  const result = results.at(-1);
+  const earlier = results.slice(0, -1);
   // The test may be comparing the last result with an earlier one.
   if (isNonEmptyObject(expected) && earlier.some((each) => isDeepStrictEqual(each, expected)))
     return undefined;

@@ -152,7 +152,8 @@ function findChange(
   const after = entriesOf(container);
   if (isCollection(container) && after.length !== before.length)
     return { how: after.length > before.length ? 'added' : 'removed', at: '' };
-  const [oldEntries, newEntries] = [new Map(before), new Map(after)];
+  const oldEntries = new Map(before);
+  const newEntries = new Map(after);
   const assigned = after.find(
     ([key, value]) => !oldEntries.has(key) || !Object.is(oldEntries.get(key), value),
   );
@@ -164,6 +165,7 @@ function findChange(
 }
 
 function haveSameValues(a: Map<unknown, unknown>, b: Map<unknown, unknown>): boolean {
-  const [first, second] = [new Set(a.values()), new Set(b.values())];
+  const first = new Set(a.values());
+  const second = new Set(b.values());
   return first.size === second.size && [...first].every((value) => second.has(value));
 }

@@ -18,7 +18,8 @@ describe('an object that appears twice in a value', () => {
     ['a date', () => new Date(0)],
     ['an error', () => new RangeError('too far')],
   ])('arrives as one object, distinct from an equal one: %s', (_, create) => {
-    const [first, twin] = [create(), create()];
+    const first = create();
+    const twin = create();
     const sent = {
       first,
       twin,

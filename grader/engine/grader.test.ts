@@ -242,7 +242,8 @@ describe('Grader.grade', () => {
 
   it('returns equal records when the same file is graded twice', async () => {
     const text = referenceWith('this.rev += 1', 'this.rev += 2');
-    const [first, second] = [await grade(text), await grade(text)];
+    const first = await grade(text);
+    const second = await grade(text);
     expect({ ...second, durationMs: 0 }).toEqual({ ...first, durationMs: 0 });
   });
 });
@@ -400,7 +401,8 @@ describe('a canceled grading', () => {
     const other = Grader.open();
     workspace.write(notebook.file, 'for (;;);');
     const request = { exercise: notebook, root: workspace.root };
-    const [running, waiting] = [other.grade(request), other.grade(request)];
+    const running = other.grade(request);
+    const waiting = other.grade(request);
     const results = Promise.allSettled([running, waiting]);
     await other.close();
     for (const result of await results)

@@ -7,7 +7,8 @@ afterEach(() => void vi.useRealTimers());
 const createThread = () => ({ stop: vi.fn(async () => {}) });
 
 it("returns a cached thread only once, and doesn't stop it afterward", () => {
-  const [cache, thread] = [new IdleThreadCache(), createThread()];
+  const cache = new IdleThreadCache();
+  const thread = createThread();
   cache.put(thread);
   expect(cache.take()).toBe(thread);
   expect(cache.take()).toBeUndefined();
@@ -16,7 +17,9 @@ it("returns a cached thread only once, and doesn't stop it afterward", () => {
 });
 
 it("stops a thread when it's replaced or the idle timeout passes", () => {
-  const [cache, first, second] = [new IdleThreadCache(), createThread(), createThread()];
+  const cache = new IdleThreadCache();
+  const first = createThread();
+  const second = createThread();
   cache.put(first);
   cache.put(second);
   expect(first.stop).toHaveBeenCalledOnce();

@@ -47,7 +47,8 @@ function stripMarkup(text: string): string {
 /** Formats rule numbers as `rule 6`, `rules 5 and 7` or `rules 5 to 9`. */
 export function formatRuleNumbers(rules: readonly Rule[]): string {
   const numbers = rules.map(({ number }) => number);
-  const [first, last] = [numbers[0]!, numbers.at(-1)!];
+  const first = numbers[0]!;
+  const last = numbers.at(-1)!;
   if (numbers.length === 1) return t('rule {number}', { number: first });
   if (numbers.length > 2 && last - first === numbers.length - 1)
     return t('rules {first} to {last}', { first, last });

@@ -25,7 +25,8 @@ export function escapeMarkdown(text: string): string {
     .replace(/\s+/g, ' ')
     .trim()
     .split(/([^ `|]+)/);
-  let [output, pending] = ['', ''];
+  let output = '';
+  let pending = '';
   for (const part of parts)
     if (autolinkPattern.test(part))
       [output, pending] = [`${output}${escapeSpecialChars(pending)}\`${part}\``, ''];

@@ -71,8 +71,9 @@ const foldedDetails: readonly Detail[] = [
   { rules: 1, differences: 1, rowsEach: 2, hasBlankLines: false },
 ];
 
-/** The rows that the calls get at the expense of further rules, and of anything else. */
-const [preferredCallRows, minCallRows] = [7, 4];
+// The rows that the calls get at the expense of further rules, and of anything else.
+const preferredCallRows = 7;
+const minCallRows = 4;
 
 /** What `grade` leaves for a failure in a terminal with 24 rows. */
 const defaultRows = 19;

@@ -43,7 +43,8 @@ function measureFailureRates(tests: readonly TestResult[]): (rule: Rule) => numb
     .filter((test) => test.status === 'passed' || isFailure(test))
     .map((test) => ({ cited: listCitedRules(test), hasFailed: test.status !== 'passed' }));
   return ({ number }) => {
-    let [failed, total] = [0, 0];
+    let failed = 0;
+    let total = 0;
     for (const { cited, hasFailed } of outcomes) {
       const weight = cited.includes(number) ? 1 / cited.length ** 2 : 0;
       total += weight;

@@ -12,11 +12,9 @@ export function readLoaderPath(program: string): string | null {
   const head = readHead(program);
   // Only 64-bit little-endian ELF, which covers every machine that Node is built for today.
   if (head.toString('latin1', 0, 6) !== '\x7fELF\x02\x01') return null;
-  const [tableOffset, entrySize, entryCount] = [
-    Number(head.readBigUInt64LE(32)),
-    head.readUInt16LE(54),
-    head.readUInt16LE(56),
-  ];
+  const tableOffset = Number(head.readBigUInt64LE(32));
+  const entrySize = head.readUInt16LE(54);
+  const entryCount = head.readUInt16LE(56);
   for (
     let offset = tableOffset;
     offset < tableOffset + entryCount * entrySize && offset + entrySize <= headBytes;

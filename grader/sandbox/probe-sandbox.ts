@@ -8,7 +8,8 @@ import { probeCommand } from './start-error.ts';
  * for a grading, but gets no input, so it exits right away.
  */
 export function probeSandbox(strength: SandboxStrength): string | null {
-  const [channel, program] = [openSync('/dev/null', 'r+'), openSync(getSandboxProgram(), 'r')];
+  const channel = openSync('/dev/null', 'r+');
+  const program = openSync(getSandboxProgram(), 'r');
   try {
     const streams = createSandboxStdio('pipe', program, false, channel);
     return probeCommand(buildSandboxCommand({ strength, cpuSeconds: 60 }), streams);

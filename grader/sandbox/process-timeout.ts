@@ -15,7 +15,8 @@ export function setProcessTimeout(
   callback: () => void,
 ): () => void {
   const tree = pid === undefined ? null : new ProcessTree(pid);
-  let [processMs, elapsedMs] = [0, 0];
+  let processMs = 0;
+  let elapsedMs = 0;
   const timer = setInterval(() => {
     const times = tree?.sample();
     processMs += times && !times.asleep ? times.cpuMs : pollIntervalMs;

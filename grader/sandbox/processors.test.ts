@@ -18,7 +18,8 @@ it('parses processor ranges and single numbers', () => {
 });
 
 it.runIf(canPin)('pins the sandbox to the requested processor, but not the grader', async () => {
-  const [all, processor] = [listProcessors(), getCurrentProcessor()];
+  const all = listProcessors();
+  const processor = getCurrentProcessor();
   const grader = Grader.open();
   const request = { exercise: notebook, root: notebook.answerKey, file: 'reference.ts' };
   const listAllowed = () =>

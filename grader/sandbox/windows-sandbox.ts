@@ -43,7 +43,8 @@ function spawnSandbox({ program, onDebugStream }: SandboxOptions): ChildProcess 
  */
 function relayChannel(child: ChildProcess): Channel {
   const pipes = child.stdio as unknown as Socket[] | undefined;
-  const [requests, responses] = [pipes?.[channelFds.requests], pipes?.[channelFds.responses]];
+  const requests = pipes?.[channelFds.requests];
+  const responses = pipes?.[channelFds.responses];
   if (!requests || !responses)
     throw new Error('the channel to a child process could not be opened');
   for (const pipe of [requests, responses]) pipe.on('error', () => {}).unref();

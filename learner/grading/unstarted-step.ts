@@ -37,7 +37,8 @@ export function findUnstartedStep(
   if (!ownTests.some(isFailure) || !hasStepTodo(exercise.id, history.source, step))
     return undefined;
 
-  const [stub, file] = [parseDeclarations(history.stub), parseDeclarations(history.source)];
+  const stub = parseDeclarations(history.stub);
+  const file = parseDeclarations(history.source);
   const edited = [...stub].filter(
     ([name, { steps }]) => steps.includes(step.number) && isEdited(name, stub, file),
   );

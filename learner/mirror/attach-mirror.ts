@@ -84,7 +84,8 @@ function readOwnId(dir: string): string | undefined {
  * and then the repository. A mistaken "no" does little harm, because the work is then offered.
  */
 function isSameWork(dir: string, mirror: string): boolean {
-  const [own, other] = [readLabel(statePath(dir)), readLabel(mirror)];
+  const own = readLabel(statePath(dir));
+  const other = readLabel(mirror);
   if ((own && own.id === other?.id) || hasSameProgress(mirror, dir)) return true;
   const shared = listSharedFiles(dir);
   if (readSharedFiles(mirror).some((name) => shared.includes(name))) return true;

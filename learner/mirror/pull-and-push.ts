@@ -51,8 +51,10 @@ function copyObjects(from: string, to: string, { logs, verify }: MergeOptions): 
 
 /** Leaves a damaged progress file alone, because reading it repairs it and tells the learner. */
 function pullProgress(mirror: string, state: string): boolean {
-  const [from, to] = [join(mirror, progressFile), join(state, progressFile)];
-  const [theirText, ourText] = [readIfExists(from), readIfExists(to)];
+  const from = join(mirror, progressFile);
+  const to = join(state, progressFile);
+  const theirText = readIfExists(from);
+  const ourText = readIfExists(to);
   if (theirText === null || theirText === ourText) return false;
   const theirs = parseProgress(theirText, from);
   if ('broken' in theirs) return false;

@@ -40,7 +40,8 @@ const pass = (...ids: string[]): Progress =>
   );
 const first = pass('start/warm-up', fit);
 
-const [right, wrong] = [0, 1];
+const right = 0;
+const wrong = 1;
 const choices = [{ correct: true }, { correct: false }];
 const questions = ['a', 'b', 'c', 'd'].flatMap((lesson) =>
   ['1', '2'].map((id) => ({ lesson, id, choices })),
@@ -129,7 +130,8 @@ describe('a checkpoint', () => {
   });
 
   it("doesn't repeat a question that was answered on either computer", () => {
-    const [here, there] = [answer(first, questions[0]!), answer(first, questions[2]!)];
+    const here = answer(first, questions[0]!);
+    const there = answer(first, questions[2]!);
     const shared = parseProgress(serializeSharedProgress(findNews(here, there)), '') as Progress;
     for (const merged of [mergeProgress(here, shared), mergeProgress(there, here)]) {
       expect(pickRemainingQuestions(questions, merged, milestone)).toMatchObject([{ lesson: 'd' }]);

@@ -37,7 +37,8 @@ describe('progress on disk', () => {
 
   it('includes updates from another process', () => {
     const { workspace } = createTestWorkspace();
-    const [ui, command] = [openProgress(workspace), openProgress(workspace)];
+    const ui = openProgress(workspace);
+    const command = openProgress(workspace);
     ui.update((p) => markLessonRead(p, 'etcd/revisions', 1));
     command.update((p) => revealHint(p, 'etcd/mvcc-store', 'Ranges', 1));
     const both = ui.update((p) => setPlace(p, { screen: 'home', id: null }));

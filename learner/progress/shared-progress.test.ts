@@ -29,7 +29,8 @@ function createComputer() {
 const pass = { exercise: 'etcd/watch', status: 'passed', points: 9, maxPoints: 9 } as const;
 
 it("shares lessons, goals, history and choices, but not an exercise's status", () => {
-  const [laptop, desktop] = [createComputer(), createComputer()];
+  const laptop = createComputer();
+  const desktop = createComputer();
   laptop.update((before) => markGoalReached(markLessonRead(before, 'a', 1), 'bakery', 2));
   laptop.update((before) => setLanguage(recordGrading(before, pass, 3), 'zh-CN'));
   desktop.pull(laptop);
@@ -60,7 +61,8 @@ it('combines what two computers did separately, without writing more files', () 
 });
 
 it('shares each correction of an answer', () => {
-  const [laptop, desktop] = [createComputer(), createComputer()];
+  const laptop = createComputer();
+  const desktop = createComputer();
   for (const last of [2, 1, 2, 0]) {
     laptop.update((before) => answerQuestion(before, 'a', 'q', last));
     desktop.pull(laptop);
@@ -71,7 +73,8 @@ it('shares each correction of an answer', () => {
 it.each([[{ first: 2, last: 2 }], [{ first: 1, last: 2 }], [{ first: 0, last: 2, reviewedAt: 5 }]])(
   'shares the correction that an earlier version made to %j',
   (answer) => {
-    const [laptop, desktop] = [createComputer(), createComputer()];
+    const laptop = createComputer();
+    const desktop = createComputer();
     const shared = { lessons: { a: { answers: { q: answer } } } };
     const corrected = { lessons: { a: { answers: { q: { ...answer, last: 0 } } } } };
     for (const [{ dir, folder }, saved] of [
@@ -98,7 +101,8 @@ it('keeps one file outside git, which browsing leaves alone', () => {
 });
 
 it("shares an earlier version's progress, and shares it again if the files are lost", () => {
-  const [laptop, desktop] = [createComputer(), createComputer()];
+  const laptop = createComputer();
+  const desktop = createComputer();
   const saved = markLessonRead(noProgress, 'a', 5);
   write(join(laptop.dir, '.course/progress.json'), serializeProgress(saved));
   laptop.read();

@@ -36,7 +36,8 @@ describe.each([
 ])('a stub fix that only %s', (_, bug, fix) => {
   const createStub = (value: string) =>
     `export function given(a, b) {\n  return ${value};\n}\n\nexport function task() {\n  todo();\n}\n`;
-  const [oldStub, newStub] = [createStub(bug), createStub(fix)];
+  const oldStub = createStub(bug);
+  const newStub = createStub(fix);
   const solve = (text: string) => text.replace('todo()', 'done()');
   const reformat = (text: string) =>
     text.replace(/^ {2}(?=return|todo|done)/gm, '\t').replace(/;$/gm, '');

@@ -4,7 +4,8 @@ import { applyTransaction } from './apply.ts';
 import { emptyTable, filterChain, natChain } from './table.ts';
 import { traceDestination } from './trace.ts';
 
-const [first, second] = ['10.244.0.5:8080', '10.244.0.6:8080'];
+const first = '10.244.0.5:8080';
+const second = '10.244.0.6:8080';
 
 function addRule(
   chain: string,

@@ -49,8 +49,9 @@ interface PodRecord {
   runs: Run[];
 }
 
-/** The exit codes of a process ended by SIGTERM and by SIGKILL. */
-const [sigtermExitCode, sigkillExitCode] = [143, 137];
+// The exit codes of a process ended by SIGTERM and by SIGKILL.
+const sigtermExitCode = 143;
+const sigkillExitCode = 137;
 
 /**
  * A container runtime that only records what would be running. Each container's state follows from

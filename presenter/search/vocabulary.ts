@@ -1,8 +1,9 @@
 import { distance } from 'fastest-levenshtein';
 import { stem } from './stem.ts';
 
-/** Shorter words have too many neighbors to guess what was meant. */
-const [minLengthForOneTypo, minLengthForTwoTypos] = [4, 8];
+// Shorter words have too many neighbors to guess what was meant.
+const minLengthForOneTypo = 4;
+const minLengthForTwoTypos = 8;
 /** Almost anything can be put together from shorter words than this. */
 const minPartLength = 3;
 

@@ -79,7 +79,8 @@ function findKind(real: NormalizedResponse, ours: NormalizedResponse): Differenc
 }
 
 function compareObjects(real: unknown, ours: unknown): Mismatch[] {
-  const [realKind, ourKind] = [readPath(real, 'kind'), readPath(ours, 'kind')];
+  const realKind = readPath(real, 'kind');
+  const ourKind = readPath(ours, 'kind');
   const paths = realKind === ourKind ? Object.keys(findChanges(real, ours)) : ['kind'];
   const show = (object: unknown, path: string) =>
     `${path}: ${JSON.stringify(readPath(object, path)) ?? 'absent'}`;

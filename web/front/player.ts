@@ -1,11 +1,11 @@
 import { clipText, textWidth } from '#simulation';
 import type { PlaygroundAction, PlaygroundFrame } from './playground/frame.ts';
 
-/**
- * How long a frame's text stays on screen. Text similar to the previous one takes less time to
- * read.
- */
-const [newTextMs, similarTextMs, shortTextMs] = [1700, 650, 900];
+// How long a frame's text stays on screen. Text similar to the previous one takes less time to
+// read.
+const newTextMs = 1700;
+const similarTextMs = 650;
+const shortTextMs = 900;
 const maxFrames = 200;
 
 /** What the page should show. */

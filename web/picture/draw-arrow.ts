@@ -69,7 +69,8 @@ function routeLegs([from, ...rest]: readonly Box[], { bounds, obstacles }: Layou
 /** Formats an SVG path with rounded corners. */
 function formatLine(points: readonly Point[]): string {
   const commands = points.map((point, i) => {
-    const [previous, next] = [points[i - 1], points[i + 1]];
+    const previous = points[i - 1];
+    const next = points[i + 1];
     if (!previous || !next) return `${previous ? 'L' : 'M'}${format(point)}`;
     const radius = Math.min(cornerRadius, distance(point, previous) / 2, distance(point, next) / 2);
     const [start, end] = [previous, next].map((other) => format(moveToward(point, other, radius)));
@@ -81,7 +82,8 @@ function formatLine(points: readonly Point[]): string {
 function formatHead(points: readonly Point[]): string {
   const [previous, tip] = points.slice(-2) as [Point, Point];
   const { x, y } = moveToward(tip, previous, headLength);
-  const [dx, dy] = [(tip.y - y) / 2, (tip.x - x) / 2];
+  const dx = (tip.y - y) / 2;
+  const dy = (tip.x - x) / 2;
   return `M${format(tip)}L${x + dx},${y + dy} ${x - dx},${y - dy}Z`;
 }
 

@@ -67,13 +67,16 @@ function placeOnRing(turn: number): Point {
 
 function placeOnLink(from: Point, to: Point, share: number, offset: number): Point {
   const length = distance(from, to);
-  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const dx = (to.x - from.x) / length;
+  const dy = (to.y - from.y) / length;
   const along = radii.member + share * (length - 2 * radii.member);
   return { x: from.x + dx * along - dy * offset, y: from.y + dy * along + dx * offset };
 }
 
 function linkMarkup(link: RaftLink, locate: Locate): Markup {
-  const [start, middle, end] = [locate(link, 0), locate(link, 0.5), locate(link, 1)];
+  const start = locate(link, 0);
+  const middle = locate(link, 0.5);
+  const end = locate(link, 1);
   return markup`<g class="link${link.isCut && ' cut'}"><path d="M${start.x},${start.y} ${end.x},${end.y}"/>
 ${link.isCut && markup`<path d="M${middle.x},${middle.y}m-5,-5 10,10m0,-10 -10,10"/>`}</g>`;
 }
@@ -100,7 +103,8 @@ function messageMarkup(
 ): Markup {
   const { id, from, to, type, isCut, progress } = message;
   const { text, tone } = messageSymbols[type];
-  const [start, end] = [locate(message, 0), locate(message, 1)];
+  const start = locate(message, 0);
+  const end = locate(message, 1);
   const alongside = earlier.filter(
     (other) => other.from === from && other.to === to && other.progress === progress,
   );

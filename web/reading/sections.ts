@@ -64,7 +64,8 @@ export function markPredictions(parts: readonly SectionPart[]): SectionPart[] {
 
 /** A transcript without output only sets things up, and leaves its question to the next one. */
 function followsQuestion(parts: readonly SectionPart[], index: number): boolean {
-  const [earlier, intro] = [parts[index - 2], parts[index - 1]];
+  const earlier = parts[index - 2];
+  const intro = parts[index - 1];
   if (intro?.kind !== 'paragraph') return false;
   if (intro.text.some(({ text, as }) => !as?.includes('code') && /[?？]/.test(text))) return true;
   return earlier?.kind === 'try' && !hasOutput(earlier.steps) && followsQuestion(parts, index - 2);

@@ -22,7 +22,8 @@ const pageOf = (id: string, source: Course) =>
 describe.each(course.lessons.filter(({ wording }) => wording))(
   'the Chinese page for $id',
   ({ id }) => {
-    const [translated, original] = [pageOf(id, course), pageOf(id, english)];
+    const translated = pageOf(id, course);
+    const original = pageOf(id, english);
 
     it('has the same anchors and simulation links as the original', () => {
       const anchorPattern = /<h\d id="[^"]*"|#simulation\/[^"]*/g;

@@ -73,7 +73,8 @@ export class TargetLayer {
     const { left, right, top, bottom } = menu.parentElement!.getBoundingClientRect();
     const { width, height } = menu.getBoundingClientRect();
     const maxLeft = document.documentElement.clientWidth - width - gap;
-    const [above, below] = [top - gap - height, bottom + gap];
+    const above = top - gap - height;
+    const below = bottom + gap;
     const lowest = innerHeight - gap - height;
     menu.style.left = `${Math.max(gap, Math.min((left + right - width) / 2, maxLeft))}px`;
     menu.style.top = `${below > lowest && above >= gap ? above : Math.min(below, lowest)}px`;

@@ -32,7 +32,8 @@ test('retries a failed write with the next one', async () => {
 
 test('counts a change that is reverted mid-write as saved only after the second write', async () => {
   const { saver, writes } = createManualSaver({ a: '1' });
-  const [first, second] = [saver.save(filesOf({ a: '2' })), saver.save(filesOf({ a: '1' }))];
+  const first = saver.save(filesOf({ a: '2' }));
+  const second = saver.save(filesOf({ a: '1' }));
   writes[0]!.resolve();
   await first;
   expect(saver.isSaved).toBe(false);

@@ -28,7 +28,8 @@ const code = (result: string, head = '') =>
 const assignment = (points: number, title = 'Week 1') =>
   JSON.stringify({ title, exercises: { [exercise]: points }, due: '2020-03-10T12:00:00Z' });
 const roster = (...rows: string[]) => ['id,name,email', ...rows].join('\n');
-const [ada, ben] = ['1001,Ada Abel,ada@example.org', '1002,Ben Brandt,ben@example.org'];
+const ada = '1001,Ada Abel,ada@example.org';
+const ben = '1002,Ben Brandt,ben@example.org';
 
 const root = mkdtempSync(join(tmpdir(), 'class merge '));
 let folder = join(root, 'graded');
@@ -167,7 +168,8 @@ it.each([
     await setPoints(whole, '1001', '9.5');
     await setGroup(part, '50%');
     const [winner, loser] = side === 'mine' ? ['teacher', 'kim'] : ['kim', 'teacher'];
-    const [before, feedback] = [await readTotals(), read(`${winner}/feedback/1001.md`)];
+    const before = await readTotals();
+    const feedback = read(`${winner}/feedback/1001.md`);
     expect(read(`${loser}/feedback/1001.md`)).not.toBe(feedback);
     const { code, out } = await merge();
     expect(out).toMatch(/1 conflict.*Ada Abel \(1001\), points for start\/warm-up:/s);

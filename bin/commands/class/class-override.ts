@@ -83,7 +83,8 @@ async function describeOutcome(
 ): Promise<string> {
   const { points: number = null, unit } = parsePoints(points) ?? {};
   const { row, cell } = await findLearnerCell(course, id, exerciseName);
-  const [name, total] = [formatLearnerName(row.learner), await describeTotal(course, id)];
+  const name = formatLearnerName(row.learner);
+  const total = await describeTotal(course, id);
   const { exercise, percentOff, of } = cell;
   const target = group === undefined ? exercise : `"${group}" of ${exercise}`;
   const penalty =

@@ -23,7 +23,8 @@ export function findDivergence(
   referenceFrames: readonly SimulationFrame[],
   learnerFrames: readonly SimulationFrame[],
 ): Divergence | undefined {
-  const [expected, received] = [listSentences(referenceFrames), listSentences(learnerFrames)];
+  const expected = listSentences(referenceFrames);
+  const received = listSentences(learnerFrames);
   const length = Math.max(expected.length, received.length);
   const index = Array.from({ length }).findIndex((_, i) => expected[i]?.text !== received[i]?.text);
   if (index < 0) return undefined;

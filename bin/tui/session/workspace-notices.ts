@@ -6,7 +6,9 @@ import { t } from '../../../text/messages.ts';
  * so the short one with a command comes first.
  */
 export function getWorkspaceNotices(workspace: WorkspacePort): string[] {
-  const [notice, added, outdated] = [workspace.notice(), workspace.added(), workspace.outdated()];
+  const notice = workspace.notice();
+  const added = workspace.added();
+  const outdated = workspace.outdated();
   return [
     ...(outdated.length > 0 ? [outdatedText(outdated.length)] : []),
     ...(notice === null ? [] : [notice]),

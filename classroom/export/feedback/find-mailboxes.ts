@@ -60,7 +60,8 @@ function readUploads(platform: Platform, names: readonly string[]): Upload[] {
   const entries = names.map(
     (name): SubmissionEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }),
   );
-  const [moodle, canvas] = [labelMoodle(entries), labelCanvas(entries)];
+  const moodle = labelMoodle(entries);
+  const canvas = labelCanvas(entries);
   return names.flatMap((entry, index): Upload[] => {
     const label = moodle[index] ?? canvas[index];
     const owner = label?.owners[0];

@@ -159,7 +159,8 @@ function isSimilarTitle(name: string, title: string): boolean {
       .replace(/ \(\d+\)$/, '')
       .toLowerCase()
       .replace(/[^\p{L}\p{N}]/gu, '');
-  const [a, b] = [normalize(name), normalize(title)];
+  const a = normalize(name);
+  const b = normalize(title);
   // "Week 1" and "Week 2" are different assignments, however similar the names are.
   return (
     a === b ||

@@ -79,10 +79,8 @@ it('writes EX for an excused student in a Canvas gradebook', async () => {
 
 it('reports the grades it replaced and the rows it left unchanged', async () => {
   const table = 'id,Week 1\nalee,4\nbott,-\ncem,2\ndan,3\nzed,1\nAverage,2.5';
-  const [cem, dan] = [
-    { id: 'cem', percent: 0, excused: true },
-    { id: 'dan', percent: null },
-  ];
+  const cem = { id: 'cem', percent: 0, excused: true };
+  const dan = { id: 'dan', percent: null };
   const { text, messages, complete } = await fill(table, [ann, ben, cem, dan]);
   expect(text).toBe(table.replace(',4', ',7.5').replace('-', '10'));
   expect(messages).toMatch(

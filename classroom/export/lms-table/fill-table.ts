@@ -176,7 +176,8 @@ function findGradeCell(
   if (others.length > 0) return { obstacle: 'duplicated', detail };
   const { isFormula, isMerged } = target.describe(rowIndex, column);
   if (isFormula || isMerged) return { obstacle: isFormula ? 'formula' : 'merged', detail };
-  const [text, before] = [table.rows[rowIndex]!.cells[column]!, getCellNumber(target, rowIndex)];
+  const text = table.rows[rowIndex]!.cells[column]!;
+  const before = getCellNumber(target, rowIndex);
   if (!Number.isNaN(before) || noGradePattern.test(text)) return { rowIndex, before };
   return { obstacle: 'text', detail: `${detail} has "${text}"` };
 }
@@ -206,7 +207,8 @@ function isMetadataRow({ table, found }: FillTarget, rowIndex: number): boolean 
  */
 function chooseScale(target: FillTarget, grades: Gradebook, { outOf }: TableFile): Scale {
   const { table, column, found } = target;
-  const [header, { title }] = [table.header[column]!, grades.rules];
+  const header = table.header[column]!;
+  const { title } = grades.rules;
   const rowIndexes = new Set([...found.rows.values()].flat());
   const scaleError = (problem: string, fix = 'Specify its maximum points, such as --out-of 100.') =>
     new ClassInputError(`${table.path}: the scale of "${header}" is unclear. ${problem}`, fix);

@@ -63,7 +63,8 @@ export function findRows(
     ...listNameSources(index, table),
   ]);
   const rows = new Map<string, number[]>();
-  const [ambiguous, unknown] = [new Set<number>(), new Map<number, string>()];
+  const ambiguous = new Set<number>();
+  const unknown = new Map<number, string>();
   const sections = findColumn(table.header, 'section');
   for (const [rowIndex, { cells }] of table.rows.entries()) {
     const { people, isSure } = matchRow(sources, rowIndex, cells[sections] ?? '');

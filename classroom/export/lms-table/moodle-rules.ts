@@ -55,7 +55,8 @@ export function createWorksheetCheck(
   const words = [...new Set(flags)].filter((flag) => /\p{L}/u.test(flag));
   const isUnreadable = words.length > 1 && !words.some((word) => isYes(word) || isBlankValue(word));
   return (rowIndex, grade) => {
-    const [{ cells }, flag] = [rows[rowIndex]!, flags[rowIndex]!];
+    const { cells } = rows[rowIndex]!;
+    const flag = flags[rowIndex]!;
     const isLocked = words.includes(flag) && isBlankValue(flag);
     const isChanged = parseNumber(cells[column]!) !== grade;
     if (isLocked) return isChanged ? moodleObstacles.locked : undefined;

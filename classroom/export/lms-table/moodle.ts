@@ -120,7 +120,8 @@ export function exportMoodleCsv(
 }
 
 function findColumns({ header, path }: Table) {
-  const [grade, highest] = [findColumn(header, 'grade'), findColumn(header, 'highestGrade')];
+  const grade = findColumn(header, 'grade');
+  const highest = findColumn(header, 'highestGrade');
   if (findColumn(header, 'scale') >= 0)
     throw new ClassInputError(
       `${path} is for an assignment that is graded on a scale of words rather than points.`,

@@ -14,7 +14,8 @@ export function labelExerciseFiles(
     if (entry.kind !== 'typescript' || exercises.has(normalizeFileName(entry.stem))) return [];
     const { stem } = entry;
     for (const { index, 0: separator } of stem.matchAll(/[\s_-]+/g)) {
-      const [before, after] = [stem.slice(0, index), stem.slice(index + separator.length)];
+      const before = stem.slice(0, index);
+      const after = stem.slice(index + separator.length);
       if (exercises.has(normalizeFileName(after))) return labelFile(entry, before, after);
       if (exercises.has(normalizeFileName(before))) return labelFile(entry, after, before);
     }

@@ -87,7 +87,8 @@ it('picks either of two identical files', () => {
 });
 
 it('prefers an edited file to an unchanged stub at the expected path', () => {
-  const [untouched, path] = [stub('etcd/lease').replaceAll('\n', '\r\n'), 'etcd/lease (1).ts'];
+  const untouched = stub('etcd/lease').replaceAll('\n', '\r\n');
+  const path = 'etcd/lease (1).ts';
   expect(matchFiles(['etcd/lease.ts', untouched], path)).toMatchObject({
     files: { 'etcd/lease': path },
     duplicates: {},

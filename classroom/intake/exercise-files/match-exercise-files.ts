@@ -147,7 +147,8 @@ function dedupeCandidates(
   const different = [...candidates]
     .sort((a, b) => a.rank - b.rank)
     .filter(({ path }) => {
-      const [text, hash] = [readText(path), hashSolution(tree, path)];
+      const text = readText(path);
+      const hash = hashSolution(tree, path);
       // A stray copy of the file alone isn't another version.
       const isCopy = seen.has(tree.readSolution(path).size > 1 ? hash : text);
       return !isCopy && seen.add(text).add(hash);

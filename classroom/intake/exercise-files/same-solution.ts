@@ -26,7 +26,8 @@ export async function isSameSolution(
   newer: Solution,
   exercise: Exercise,
 ): Promise<boolean> {
-  const [before, after] = [listTexts(older), listTexts(newer)];
+  const before = listTexts(older);
+  const after = listTexts(newer);
   if (!before || !after || describeImports(older) !== describeImports(newer)) return false;
   for (let index = 1; index < before.length; index += 1)
     if ((await hashSyntaxTree(before[index]!)) !== (await hashSyntaxTree(after[index]!)))

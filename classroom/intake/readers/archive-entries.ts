@@ -62,7 +62,8 @@ export async function countZipEntries(path: string): Promise<number> {
 
 function openZip(path: string): Promise<ZipFile> {
   const file = encodePath(path);
-  const [{ size }, reader] = [statSync(file), new FileReader(file)];
+  const { size } = statSync(file);
+  const reader = new FileReader(file);
   // We decode names ourselves, because the library rejects the whole archive if one path escapes it.
   const options = { autoClose: false, decodeStrings: false };
   return fromRandomAccessReaderPromise(reader, size, options).catch((error: unknown) => {

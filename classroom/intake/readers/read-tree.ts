@@ -51,7 +51,8 @@ export async function readSizes(
 /** Reads an object's content. Throws IntakeProblem. */
 export async function readObject(git: Git, id: string): Promise<Buffer> {
   const chunks: Buffer[] = [];
-  let [header, bytes] = ['', 0];
+  let header = '';
+  let bytes = 0;
   // Git prints the size and the content, each followed by a newline, or else `<id> missing`.
   await git.request('--batch=%(objectsize)', [id], (chunk) => {
     chunks.push(chunk);

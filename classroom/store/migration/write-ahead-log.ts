@@ -59,7 +59,8 @@ function copyFiles(path: string, copy: string, suffixes: readonly string[]): voi
 }
 
 function usesLog(path: string): boolean {
-  const [descriptor, version] = [openSync(path, 'r'), Buffer.alloc(1)];
+  const descriptor = openSync(path, 'r');
+  const version = Buffer.alloc(1);
   readSync(descriptor, version, 0, 1, writeVersionOffset);
   closeSync(descriptor);
   return version[0] === 2;

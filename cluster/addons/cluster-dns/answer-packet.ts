@@ -23,11 +23,10 @@ export type ResolveName = (question: ClusterDnsQuery) => Promise<ClusterDnsRespo
  * and go.
  */
 const ttl = 5;
-/**
- * The UDP size limit for clients that don't advertise a larger one, and the most we ever send over
- * UDP.
- */
-const [defaultUdpBytes, maxUdpBytes] = [512, 4096];
+// The UDP size limit for clients that don't advertise a larger one, and the most we ever send over
+// UDP.
+const defaultUdpBytes = 512;
+const maxUdpBytes = 4096;
 
 /** Response codes from RFC 1035, section 4.1.1. */
 const responseCodes = {

@@ -54,7 +54,8 @@ it("serves the Secret's current certificate over HTTPS, or the default one as a 
     expect(await text(socket)).toContain('No rule.');
     return CN;
   };
-  const [old, renewed] = [createSelfSigned('old', 'a'), createSelfSigned('renewed', 'a')];
+  const old = createSelfSigned('old', 'a');
+  const renewed = createSelfSigned('renewed', 'a');
   try {
     expect([await getServedCommonName(old), await getServedCommonName(renewed)]).toEqual([
       'old',

@@ -26,10 +26,8 @@ export const ingressRouter: Addon = {
       async (serverName) =>
         (await callComponent('ingress router', { serverName })) as CertificateResult,
     );
-    const [httpRouter, httpsRouter] = [
-      new HttpRouter(options),
-      new HttpRouter({ ...options, tls }),
-    ];
+    const httpRouter = new HttpRouter(options);
+    const httpsRouter = new HttpRouter({ ...options, tls });
     const http = await listen(httpRouter, defaultPorts.http);
     const https = await listen(httpsRouter, defaultPorts.https);
     await machines.setIngressEndpoints([

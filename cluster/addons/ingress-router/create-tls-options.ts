@@ -23,7 +23,8 @@ export function createTlsOptions(
 
 function toSecureContext(secret: CertificateResult): SecureContext | undefined {
   if (!secret) return undefined;
-  const [cert, key] = [atob(secret.certificate), atob(secret.key)];
+  const cert = atob(secret.certificate);
+  const key = atob(secret.key);
   // OpenSSL accepts a key for a different algorithm and only fails during the handshake, so check
   // the pair here.
   const keyMatches = new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));

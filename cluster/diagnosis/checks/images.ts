@@ -3,9 +3,11 @@ import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { buildPod, type List, podsUrl } from '../objects.ts';
 import { removePods } from '../placement.ts';
 
-const [pullingNode, fullNode] = ['node-2', 'node-3'];
+const pullingNode = 'node-2';
+const fullNode = 'node-3';
 const suspect = 'kubelet/image-store';
-const [pulledEvents, presentEvents] = [['Pulling', 'Successfully pulled'], ['already present']];
+const pulledEvents = ['Pulling', 'Successfully pulled'];
+const presentEvents = ['already present'];
 
 /**
  * Checks how the kubelet pulls and garbage-collects images in a simulated cluster that runs the

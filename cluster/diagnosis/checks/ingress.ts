@@ -11,10 +11,8 @@ export const ingressChecks: readonly DiagnosisCheck[] = [
     name: 'The most specific rule across all Ingresses decides which Service gets a request.',
     suspect: 'addons/ingress-router',
     async run(cluster) {
-      const [lobby, lift] = [
-        await createService(cluster, 'lobby'),
-        await createService(cluster, 'lift'),
-      ];
+      const lobby = await createService(cluster, 'lobby');
+      const lift = await createService(cluster, 'lift');
       await createIngress(cluster, 'hotel', ['/', 'lobby'], ['/lift', 'lift']);
       await cluster.eventually(async () => {
         const { status } = await cluster.get<Ingress>(`${ingressesUrl}/hotel`);

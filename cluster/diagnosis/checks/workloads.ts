@@ -85,7 +85,8 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.request('PATCH', `${deploymentsUrl}/roll`, {
         spec: { template: spec!.template },
       });
-      let [fewest, most] = [4, 4];
+      let fewest = 4;
+      let most = 4;
       const readPods = async () => {
         const pods = await listPods(cluster, 'roll');
         fewest = Math.min(fewest, pods.filter(isReady).length);

@@ -23,8 +23,9 @@ const maxReactionSeconds = 60;
 /** How long the backup goes on after the slowest probe should have reacted. */
 const marginSeconds = 10;
 
-/** The first backup delays each query, and the full one blocks it, so no timeout is long enough. */
-const [backup, fullBackup] = [createBackup('/backup'), createBackup('/backup/full')];
+// The first backup delays each query, and the full one blocks it, so no timeout is long enough.
+const backup = createBackup('/backup');
+const fullBackup = createBackup('/backup/full');
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await requireStep(cluster, () => checkReplicas(cluster, 'database', 1));

@@ -23,15 +23,15 @@ import {
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
-const [namespace, homeNamespace] = ['embassy', 'embassy-home'];
+const namespace = 'embassy';
+const homeNamespace = 'embassy-home';
 const consul = { namespace, labels: { app: 'consul' } };
 const url = `http://ministry.${homeNamespace}:8080`;
 const protocols = ['TCP', 'UDP'] as const;
-/**
- * RFC 5737 reserves this network for documentation. No traffic is sent to it: the check only
- * queries the network plugin.
- */
-const [network, blockedAddress] = ['203.0.113.', '203.0.113.13'];
+// RFC 5737 reserves this network for documentation. No traffic is sent to it: the check only
+// queries the network plugin.
+const network = '203.0.113.';
+const blockedAddress = '203.0.113.13';
 const partners = [1, 12, 14, 127, 128, 254].map((host) => network + host);
 
 /**

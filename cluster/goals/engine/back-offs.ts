@@ -19,7 +19,8 @@ const podOwners = ['replicasets', 'statefulsets', 'daemonsets', 'jobs'] as const
 const minControllerWaitMs = 3000;
 /** A crash loop's first delays are short, and mentioning them would only be noise. */
 const minRestarts = 3;
-const [firstRestartDelaySeconds, maxRestartDelaySeconds] = [10, 300];
+const firstRestartDelaySeconds = 10;
+const maxRestartDelaySeconds = 300;
 
 /** Adds a line to a check's message for each back-off in the goal's namespaces. */
 export async function explainBackOffs(cluster: GoalCluster, missing: string): Promise<string> {

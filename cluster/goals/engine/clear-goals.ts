@@ -8,10 +8,9 @@ import { clearGoalState } from './goal-state.ts';
 import { loadRules } from './load-rules.ts';
 import { withInProgressMarker } from './setup-marker.ts';
 
-/**
- * A finalizer can be added back, so objects that remain after a round of polls are deleted again.
- */
-const [pollsPerRound, maxRounds] = [12, 10];
+// A finalizer can be added back, so objects that remain after a round of polls are deleted again.
+const pollsPerRound = 12;
+const maxRounds = 10;
 
 /**
  * Deletes everything that goals (practice tasks set up in the learner's cluster) have created: the

@@ -19,14 +19,12 @@ interface State {
  */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await keepHistory(cluster);
-  const [staying, billed, reoccupied, vacated, brief, latest] = [
-    pickRoom(1),
-    pickRoom(4),
-    pickRoom(3),
-    pickRoom(6),
-    pickRoom(2),
-    pickRoom(5),
-  ];
+  const staying = pickRoom(1);
+  const billed = pickRoom(4);
+  const reoccupied = pickRoom(3);
+  const vacated = pickRoom(6);
+  const brief = pickRoom(2);
+  const latest = pickRoom(5);
   for (const room of [staying, reoccupied, billed]) await checkIn(cluster, room);
   const log = [
     `resourceVersion ${await getRevision(cluster)}: listed ${staying}, ${reoccupied} and ${billed}`,

@@ -14,7 +14,8 @@ const workloads = [
   { name: 'dryer', load: '4 --vm-bytes 25M' },
   { name: 'iron', load: '1 --vm-bytes 5M', request: '256Mi' },
 ];
-const [dryerLoad, maxMemoryLimit] = ['100Mi', '300Mi'];
+const dryerLoad = '100Mi';
+const maxMemoryLimit = '300Mi';
 
 const findContainer = (containers: readonly Container[] = []) =>
   containers.find(({ name }) => name === 'machine');

@@ -11,7 +11,8 @@ import { checkDeploymentPods, listReadyPods, type PodCheck } from '../engine/wor
 
 const disk = 'ephemeral-storage';
 const nodeName = 'node-1';
-const [archiveRequest, trackerRequest] = ['13500Mi', '1200Mi'];
+const archiveRequest = '13500Mi';
+const trackerRequest = '1200Mi';
 
 /** The Pod must fill what the other Pods leave of its node's disk, and only `camera` may shrink. */
 export const check: GoalRules['check'] = async (cluster) => {

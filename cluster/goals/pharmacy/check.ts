@@ -8,8 +8,10 @@ import { readContainerFile } from '../engine/trials/container-exec.ts';
 import { findMountAt } from '../engine/volume-claims.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
-const [variable, hours] = ['HOURS', '8-18'];
-const [path, code] = ['/etc/safe/code', 'aspirin-42'];
+const variable = 'HOURS';
+const hours = '8-18';
+const path = '/etc/safe/code';
+const code = 'aspirin-42';
 
 /**
  * The learner must give `pharmacy` an environment variable from a ConfigMap and a file from a

@@ -80,7 +80,8 @@ async function withSecondGreeting(
   cluster: GoalCluster,
   nextCheck: () => Promise<string | undefined>,
 ): Promise<string | undefined> {
-  const [name, to] = ['course-trial', 'Neighbor'];
+  const name = 'course-trial';
+  const to = 'Neighbor';
   const remove = async () => {
     await cluster.request({ method: 'DELETE', url: `${greetingsUrl}/${name}` });
     await cluster.delete('configmaps', name);

@@ -26,7 +26,8 @@ import {
 /** `stream` only preempts if the learner promoted it. */
 export const decisions = showPreemptions('archive', 'ratings', 'stream');
 
-const [tapeLabel, transmitterLabel] = ['radio.example/tape-drive', 'radio.example/transmitter'];
+const tapeLabel = 'radio.example/tape-drive';
+const transmitterLabel = 'radio.example/transmitter';
 const transmitterNode = 'node-2';
 const promotedClass = 'overdue';
 

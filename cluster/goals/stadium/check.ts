@@ -7,7 +7,9 @@ import { toNanoValue } from '../engine/quantities.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { listOwnedPods } from '../engine/workload-pods.ts';
 
-const [expectedMin, expectedMax, windowSeconds] = [1, 3, 60];
+const expectedMin = 1;
+const expectedMax = 3;
+const windowSeconds = 60;
 
 function createAutoscalerCheck(
   checkAutoscaler: (

@@ -6,7 +6,10 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/container-exec.ts';
 import { listOwnedPods } from '../engine/workload-pods.ts';
 
-const [completions, parallelism, deadlineSeconds, maxRetries] = [4, 2, 120, 2];
+const completions = 4;
+const parallelism = 2;
+const deadlineSeconds = 120;
+const maxRetries = 2;
 /** Each Pod should run for 3 seconds, but status timestamps are rounded to whole seconds. */
 const minRunMs = 2000;
 

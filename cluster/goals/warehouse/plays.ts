@@ -3,7 +3,8 @@ import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 const patchWebhook =
   (fields: object): GoalAttempt =>
   async (cluster) => {
-    const [resource, name] = ['validatingwebhookconfigurations', 'warehouse-inspector'] as const;
+    const resource = 'validatingwebhookconfigurations';
+    const name = 'warehouse-inspector';
     const { webhooks = [] } = (await cluster.get(resource, name)) ?? {};
     await cluster.patch(resource, name, { webhooks: [{ ...webhooks[0], ...fields }] });
   };

@@ -5,7 +5,8 @@ import { TestCluster } from '../testing/test-cluster.ts';
 
 it('publishes the current CA certificate in a namespace and replaces an outdated one', async () => {
   const { you, cluster } = new TestCluster(await loadReferences(), testAccess);
-  const [namespace, name] = ['default', 'kube-root-ca.crt'];
+  const namespace = 'default';
+  const name = 'kube-root-ca.crt';
   const published = () => you.get('configmaps', namespace, name);
   const data = { 'ca.crt': testAccess.serverAuthority! };
   expect(published().data).toEqual(data);

@@ -47,13 +47,15 @@ describe('Compactor', () => {
   });
 
   it('lets only one of two apiservers compact', () => {
-    const [a, b] = [new Compactor(etcd, clock), new Compactor(etcd, clock)];
+    const a = new Compactor(etcd, clock);
+    const b = new Compactor(etcd, clock);
     advanceMinutes(20, a, b);
     expect(etcd.range('compact_rev_key').kvs[0]!.version).toBe(4);
   });
 
   it('takes over when the apiserver that was compacting is gone', () => {
-    const [a, b] = [new Compactor(etcd, clock), new Compactor(etcd, clock)];
+    const a = new Compactor(etcd, clock);
+    const b = new Compactor(etcd, clock);
     advanceMinutes(10, a, b);
     const [old] = advanceMinutes(20, b);
     expect(canRead(old!)).toBe(false);

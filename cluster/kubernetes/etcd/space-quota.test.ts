@@ -33,10 +33,8 @@ it('rejects puts and new leases during an alarm, but not reads, deletions or ren
   const { id } = etcd.grant(0, 60);
   overwriteUntilFull();
   expect(() => etcd.grant(0, 60)).toThrow(noSpace);
-  const [put, get] = [
-    { op: 'put', key: 'b', value: '' } as const,
-    { op: 'range', key: 'a' } as const,
-  ];
+  const put = { op: 'put', key: 'b', value: '' } as const;
+  const get = { op: 'range', key: 'a' } as const;
   expect(() => etcd.txn({ compare: [], success: [get], failure: [put] })).toThrow(noSpace);
   const remove = { op: 'deleteRange', key: 'a' } as const;
   expect(etcd.txn({ compare: [], success: [remove], failure: [get] }).succeeded).toBe(true);

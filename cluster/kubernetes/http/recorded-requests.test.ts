@@ -89,7 +89,8 @@ describe('recorded client requests get the recorded status codes', () => {
     if (!readsProtobuf() && requests.some(({ type }) => type === protobuf)) return;
     const responses = requests.map((request) => ({ ...send(request, command), request }));
     expect(responses.map(({ status }) => status)).toEqual(requests.map(({ status }) => status));
-    const [last, expectedBody] = [responses.at(-1), expectedBodies[command]];
+    const last = responses.at(-1);
+    const expectedBody = expectedBodies[command];
     const { expectedError } = parseCommand(command);
     // When kubectl raises the error itself, the server's responses were successful.
     if (expectedError && last!.status >= 400) expect(last!.body).toContain(expectedError);

@@ -12,7 +12,9 @@ export function createInformerRig(file: ClusterParts['controllers/informer-workq
   return {
     play(moves: readonly Move[]): Outcome {
       const outcome: Outcome = { cache: [], heard: [], queue: [], taken: [] };
-      let [now, listed, events] = [0, [] as Stored<Pod>[], [] as WatchEvent<Pod>[]];
+      let now = 0;
+      let listed = [] as Stored<Pod>[];
+      let events = [] as WatchEvent<Pod>[];
       const clock = { now: () => now };
       const watch = { drain: () => events.splice(0), ended: () => true, stop() {} };
       const list = () => ({ metadata: { resourceVersion: '1' }, items: listed });
@@ -37,7 +39,8 @@ export function createInformerRig(file: ClusterParts['controllers/informer-workq
             informer.addEventHandler({
               onAdd: (pod) => recordEvent('add', pod),
               onUpdate(before, after) {
-                const [from, to] = [versionOf(before), versionOf(after)];
+                const from = versionOf(before);
+                const to = versionOf(after);
                 recordEvent('update', after, from === to ? '' : ` ${from} to ${to}`);
               },
               onDelete: (deleted) =>

@@ -47,7 +47,8 @@ it('startup and listing scale linearly with the number of objects, and a single 
     };
   };
   await measureAll(500);
-  const [few, many] = [await measureAll(3000), await measureAll(12_000)];
+  const few = await measureAll(3000);
+  const many = await measureAll(12_000);
   console.log(JSON.stringify({ few, many }));
   // Quadratic growth would give a ratio of 16, and 4 for a single write.
   expect(many.open / few.open).toBeLessThan(9);

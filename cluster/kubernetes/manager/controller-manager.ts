@@ -40,8 +40,9 @@ export const controllerManager: ComponentDefinition = {
 
 /** More than any correct controller processes in one turn. */
 const maxKeysPerTurn = 200;
-/** A failed key's delay doubles each time. Upstream: client-go, DefaultTypedControllerRateLimiter. */
-const [firstRetryMs, maxRetryMs] = [5, 1_000_000];
+// A failed key's delay doubles each time. Upstream: client-go, DefaultTypedControllerRateLimiter.
+const firstRetryMs = 5;
+const maxRetryMs = 1_000_000;
 
 /** The controller manager's dependencies. */
 export interface ManagerContext {

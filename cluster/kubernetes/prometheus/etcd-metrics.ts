@@ -42,7 +42,8 @@ export function instrumentEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const measure = <T>(operation: string, key: string, call: () => T): T => {
     const type = findType(key);
     if (!type) return call();
-    const [labels, startedAt] = [{ operation, ...type }, meter.now()];
+    const labels = { operation, ...type };
+    const startedAt = meter.now();
     try {
       return call();
     } catch (error) {

@@ -43,7 +43,9 @@ export function measureQueues(meter: Meter): MeasureQueue {
     // A delayed key is only observed when it's dequeued. Only the queue knows when a backoff ended,
     // so that wait isn't timed.
     const recordDequeue = (key: string) => {
-      const [now, added, due] = [meter.now(), addedAt.get(key), dueAt.get(key)];
+      const now = meter.now();
+      const added = addedAt.get(key);
+      const due = dueAt.get(key);
       const since = added ?? due;
       if (added === undefined) adds.add(labels);
       if (added === undefined || (due ?? now) <= now) dueAt.delete(key);

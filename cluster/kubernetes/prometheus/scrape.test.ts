@@ -60,7 +60,8 @@ it('reports a watch as open until it ends, and counts it then', async () => {
 
 it("reports a stopped controller's queue depth, and counts its requests once it runs", async () => {
   const { cluster, backend, read, interfere } = await start();
-  const [component, queue] = ['replicaset controller', { name: 'replicaset' }];
+  const component = 'replicaset controller';
+  const queue = { name: 'replicaset' };
   await interfere({ do: 'stop-component', component });
   const labels = { app: 'web' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } };

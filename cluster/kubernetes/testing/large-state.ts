@@ -9,7 +9,8 @@ export function largeState(count: number): SavedLines {
     const name = `c${String(i).padStart(6, '0')}`;
     const metadata = { name, namespace: 'default', uid: `uid-${i}`, generation: 1 };
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { a: 'x'.repeat(200) } };
-    const [key, revision] = [`/registry/configmaps/default/${name}`, i + 2];
+    const key = `/registry/configmaps/default/${name}`;
+    const revision = i + 2;
     const numbers = { createRevision: revision, modRevision: revision, version: 1, lease: 0 };
     return JSON.stringify({ key, value: JSON.stringify(object), ...numbers });
   });

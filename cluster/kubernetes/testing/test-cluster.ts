@@ -45,7 +45,8 @@ export class TestCluster {
     });
     this.you = this.cluster.clientOf('you');
     this.runtime = new FakeRuntime(clock);
-    const [node, caches] = ['node-1', this.cluster.cachesOf('node-1')];
+    const node = 'node-1';
+    const caches = this.cluster.cachesOf('node-1');
     const kubelet = new Kubelet({
       parts,
       node,

@@ -52,7 +52,8 @@ const busyboxShell = { ash: 'exec sh "$@"' };
  * that identify it, its shell and a package manager. Its other programs are the host's.
  */
 export function getBaseLayer(reference: string): Layer {
-  const [image, tag] = [imageName(reference), getImageTag(reference)];
+  const image = imageName(reference);
+  const tag = getImageTag(reference);
   // BusyBox isn't a distribution, so it has no /etc/os-release.
   if (image.startsWith('busybox')) return { scripts: busyboxShell };
   const base = findBase(image, tag);

@@ -9,11 +9,9 @@ const systemFolders = [
   '/sbin',
   '/bin',
 ];
-/** Debian and Homebrew install each PostgreSQL version in its own directory. */
-const [debianVersions, homebrewVersions] = [
-  '/usr/lib/postgresql',
-  ['/opt/homebrew/opt', '/usr/local/opt'],
-];
+// Debian and Homebrew install each PostgreSQL version in its own directory.
+const debianVersions = '/usr/lib/postgresql';
+const homebrewVersions = ['/opt/homebrew/opt', '/usr/local/opt'];
 
 /** Returns the directories in which isolated containers find host programs. */
 export function isolatedSearchPath(): string[] {

@@ -1,7 +1,8 @@
 import { formatInstallCommand, type Packages } from './install-command.ts';
 
 const samePackage = (name: string): Packages => ({ apt: name, brew: name });
-const [coreutils, procps] = [samePackage('coreutils'), { apt: 'procps' }];
+const coreutils = samePackage('coreutils');
+const procps = { apt: 'procps' };
 
 /** Host programs that tutorials run in containers but that may not be installed. */
 const hostPrograms: Readonly<Record<string, Packages>> = {

@@ -9,6 +9,7 @@ const bash = '/usr/bin/bash';
  */
 export function bindShell(): string[] {
   if (!existsSync(bash)) return [];
-  const [shellPath, bashPath] = [realpathSync('/bin/sh'), realpathSync(bash)];
+  const shellPath = realpathSync('/bin/sh');
+  const bashPath = realpathSync(bash);
   return shellPath === bashPath ? [] : ['--ro-bind', bashPath, shellPath];
 }

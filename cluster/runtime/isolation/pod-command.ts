@@ -6,8 +6,9 @@ import { bindDisk, type Disk, diskMountPath, prepareDisk } from './disk.ts';
 import { findNodeExecutable, listNodeLibraries } from './node-files.ts';
 import { findSystemFolders } from './system-folders.ts';
 
-/** The file descriptors of Node's IPC channel and of the bundled Pod program. */
-const [channelFd, programFd] = [3, 4];
+// The file descriptors of Node's IPC channel and of the bundled Pod program.
+const channelFd = 3;
+const programFd = 4;
 
 /**
  * Capabilities within the Pod's own namespaces. They let the shim create each container's rootfs,

@@ -119,7 +119,8 @@ export class LogWriter {
   }
 
   #rotate(): void {
-    const [full, name] = [this.#file, renameWithTimestamp(this.path)];
+    const full = this.#file;
+    const name = renameWithTimestamp(this.path);
     this.#file = openSync(this.path, 'a');
     closeSync(full);
     if (this.#rotatedPath) this.#discard(this.#rotatedPath);

@@ -2,7 +2,8 @@ import type { Container } from 'course/kit';
 import type { PeerPort } from '../shim/messages.ts';
 import type { HostPort, NetworkPod } from './network-types.ts';
 
-const [anyAddress, loopback] = ['0.0.0.0', '127.0.0.1'];
+const anyAddress = '0.0.0.0';
+const loopback = '127.0.0.1';
 
 /** Lists the containers' host ports. Each binds the node's address unless it sets `hostIP`. */
 export function listHostPorts(containers: readonly Container[], node: string): HostPort[] {

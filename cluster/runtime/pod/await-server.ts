@@ -3,7 +3,8 @@ import type { Container } from 'course/kit';
 import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { PodProcess } from './pod-process.ts';
 
-const [retryIntervalMs, maxAttempts] = [30, 200];
+const retryIntervalMs = 30;
+const maxAttempts = 200;
 
 /**
  * Waits until a built-in web server is listening. It starts more slowly than nginx, and both users

@@ -55,7 +55,8 @@ describeBothModes((isolated) => {
 
   it('probes another Pod when `host` is set', async () => {
     harness = new TestMachine({ isolated });
-    const [uid, other] = [harness.run({ command: ['sleep', '60'] }), harness.run({ image: 'web' })];
+    const uid = harness.run({ command: ['sleep', '60'] });
+    const other = harness.run({ image: 'web' });
     await harness.get(other, 8080);
     const host = '127.244.1.2';
     expect(await probeContainer(uid, { httpGet: { host, port: 8080, path: '/hook' } })).toBe(

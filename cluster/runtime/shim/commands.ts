@@ -11,8 +11,9 @@ import { readTerminationMessage } from './rootfs/termination-message.ts';
 import { killTree, sendSignal } from './send-signal.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
 
-/** How long to keep trying to resize a terminal that's still starting, and how often. */
-const [terminalStartTimeoutMs, retryMs] = [5000, 100];
+// How long to keep trying to resize a terminal that's still starting, and how often.
+const terminalStartTimeoutMs = 5000;
+const retryMs = 100;
 
 /**
  * Manages the processes in a Pod: its containers, and commands run in them with exec. It runs in

@@ -1,10 +1,9 @@
 import { Worker } from 'node:worker_threads';
 import { parseStressOptions, type StressOptions } from './stress-options.ts';
 
-/**
- * Memory is allocated in small steps, so that exceeding a limit is noticed before the host suffers.
- */
-const [stepBytes, stepMs] = [8 * 1024 * 1024, 20];
+// Memory is allocated in small steps, so that exceeding a limit is noticed before the host suffers.
+const stepBytes = 8 * 1024 * 1024;
+const stepMs = 20;
 
 const held: Buffer[] = [];
 

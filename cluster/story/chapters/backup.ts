@@ -4,7 +4,8 @@ import type { StoryCluster } from '../story-cluster.ts';
 import type { Chapter } from './chapter.ts';
 
 const name = 'backup';
-const [completions, parallelism] = [3, 2];
+const completions = 3;
+const parallelism = 2;
 
 const job: Job = {
   metadata: { name },

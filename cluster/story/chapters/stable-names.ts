@@ -3,7 +3,8 @@ import { joinWithAnd, msg, t } from '#simulation';
 import type { StoryCluster } from '../story-cluster.ts';
 import type { Chapter } from './chapter.ts';
 
-const [first, second] = ['store-0', 'store-1'] as const;
+const first = 'store-0';
+const second = 'store-1';
 const labels = { app: 'store' };
 
 const statefulSet: StatefulSet = {

@@ -44,10 +44,8 @@ export function createGeneration(
   snapshot: readonly string[],
   logLines: readonly string[] = [],
 ): number {
-  const [path, logPath] = [
-    join(folder, `snapshot.${generation}`),
-    join(folder, `log.${generation}`),
-  ];
+  const path = join(folder, `snapshot.${generation}`);
+  const logPath = join(folder, `log.${generation}`);
   const log = openSync(logPath, 'ax', 0o600);
   try {
     appendAtomically(log, toText(logLines));

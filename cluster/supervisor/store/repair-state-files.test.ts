@@ -87,7 +87,8 @@ it('throws and leaves the files alone if no complete state exists', () => {
 
 it('prefers the later process when two wrote the same log', () => {
   const files = new StateFiles(folder);
-  const [earlier, later] = [(index: number) => write(index, 1), (index: number) => write(index, 2)];
+  const earlier = (index: number) => write(index, 1);
+  const later = (index: number) => write(index, 2);
   files.append([
     earlier(2),
     earlier(3),

@@ -98,7 +98,9 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
   const writeCounts = { create: 0, delete: 0 };
   const needed = { create: Math.max(0, to - from), delete: Math.max(0, from - to) };
   const findExcess = () => verbs.find((verb) => writeCounts[verb] > needed[verb]);
-  let [count, pollsWithoutReplacement, polls] = [from, 0, 0];
+  let count = from;
+  let pollsWithoutReplacement = 0;
+  let polls = 0;
   let overshoot: Overshoot | undefined;
   const isLate = () => pollsWithoutReplacement >= termination.polls;
   const isDone = (picture: ClusterPicture) => {

@@ -209,7 +209,8 @@ async function compareHistory(
     const stored: Phrase[] = [];
     for (const index of values.keys())
       stored.push(formatValue(await board.call('store.range', key, { revision: index + 2 })));
-    const [expected, actual] = [values.map(withRevision), stored.map(withRevision)];
+    const expected = values.map(withRevision);
+    const actual = stored.map(withRevision);
     const mismatch = board.compare(formatRowName(key), { rule, expected, actual, mine });
     firstMismatch ??= mismatch && {
       ...mismatch,

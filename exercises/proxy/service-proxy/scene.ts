@@ -27,7 +27,8 @@ import {
 } from '#scene';
 
 const partLabel = msg('scene::your rules');
-const [replicas, requests] = [4, 24];
+const replicas = 4;
+const requests = 24;
 const podPort = 8080;
 /** How far a probability may be off, in percentage points, because learners may round. */
 const tolerancePercent = 1;

@@ -42,7 +42,8 @@ export const scene: Scene = {
 };
 
 async function spreadPods(stage: Stage, nodes: NodeTracker): Promise<Mismatch | undefined> {
-  const [cpu, count] = [roundCpu(nodes.maxFreeCpu / 4), Math.min(3, nodes.freeCpuByNode.length)];
+  const cpu = roundCpu(nodes.maxFreeCpu / 4);
+  const count = Math.min(3, nodes.freeCpuByNode.length);
   const overrides = JSON.stringify({ spec: { containers: [container('web', cpu)] } });
   await stage.step(
     plural(
@@ -124,8 +125,10 @@ async function waitForRoom(stage: Stage, nodes: NodeTracker): Promise<Mismatch |
 /** Creates Pods whose first container fits on a node but whose total request doesn't. */
 async function addHiddenRequests(stage: Stage, nodes: NodeTracker): Promise<Mismatch | undefined> {
   stage.narrate(t('Every Pod so far is in the right place. The next ones are trickier to add up.'));
-  const [mainCpu, extraCpu] = [roundCpu(nodes.maxFreeCpu / 2), roundCpu(nodes.maxFreeCpu)];
-  const [web, helper] = [container('web', mainCpu), container('helper', extraCpu)];
+  const mainCpu = roundCpu(nodes.maxFreeCpu / 2);
+  const extraCpu = roundCpu(nodes.maxFreeCpu);
+  const web = container('web', mainCpu);
+  const helper = container('helper', extraCpu);
   await stage.cluster.create('runtimeclasses', {
     metadata: { name: stage.namespace, labels: stage.labels },
     handler: 'vm',

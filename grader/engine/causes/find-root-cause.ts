@@ -28,7 +28,8 @@ export function markRootCause(tests: readonly RawTest[], solution: Solution): re
   if (!first || !isFailure(first)) return tests;
   const others = tests.filter((test) => isFailure(test) && getCallee(test) !== getCallee(first));
   if (others.length === 0) return tests;
-  const [stub, file] = [parseDeclarations(solution.stub), parseDeclarations(solution.source)];
+  const stub = parseDeclarations(solution.stub);
+  const file = parseDeclarations(solution.source);
   const dependencies = listDependencies(findDeclaration(getCallee(first), stub), file);
   const root = others.find((test) => {
     const name = getCallee(test);

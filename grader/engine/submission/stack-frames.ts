@@ -22,6 +22,7 @@ export function listFrames(stack: string): string[] {
 
 /** A trace starts anywhere in a cycle. The last call in the source is usually the one that closes it. */
 function compareLastFirst(a: string, b: string): number {
-  const [first, second] = [framePattern.exec(a)!, framePattern.exec(b)!];
+  const first = framePattern.exec(a)!;
+  const second = framePattern.exec(b)!;
   return Number(second[2]) - Number(first[2]) || Number(second[3]) - Number(first[3]);
 }

@@ -28,7 +28,8 @@ it('compiles an answer key to the same hash in any directory, so random tests ge
   )!;
   const copy = mkdtempSync(join(tmpdir(), 'own-answer-key-'));
   cpSync(answerKey, copy, { recursive: true });
-  const [original, copied] = [await loadSuiteCode(id, answerKey), await loadSuiteCode(id, copy)];
+  const original = await loadSuiteCode(id, answerKey);
+  const copied = await loadSuiteCode(id, copy);
   rmSync(copy, { recursive: true });
   expect(copied.hash).toBe(original.hash);
 });

@@ -13,7 +13,8 @@ export type Style = (typeof styles)[number];
  * to calls within the file. The result is still a correct solution, so the suite must accept it.
  */
 export function restyle(exercise: Exercise, style: Style): string {
-  const [text, types] = [readReferenceSource(exercise), declaredTypes(exercise)];
+  const text = readReferenceSource(exercise);
+  const types = declaredTypes(exercise);
   const patches = Object.keys(types)
     .filter((name) => new RegExp(`^export (function|class) ${name}\\b`, 'm').test(text))
     .map((name) => {

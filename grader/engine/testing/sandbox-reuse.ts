@@ -37,7 +37,8 @@ const partCount = 8;
 /** Opens graders that close after the test file. */
 export function openGraders(): GradeSolution {
   // One for files with an owner and one for files without, so that both can work in parallel.
-  const [sharedGrader, isolatedGrader] = [Grader.open(), Grader.open()];
+  const sharedGrader = Grader.open();
+  const isolatedGrader = Grader.open();
   let root: string | undefined;
   afterAll(async () => {
     await Promise.all([sharedGrader.close(), isolatedGrader.close()]);

@@ -53,7 +53,8 @@ const referencePattern = new RegExp(
 /** Returns whether the last `expect` in the code reads like `expect(store.range(...))`. */
 function isPassedDirectly(name: string, source: string): boolean {
   const [, ...assertions] = source.replace(/\(0, ?([\w$.]+)\)/g, '$1').split(/\bexpect\d*\(/);
-  let [outline, depth] = ['', 0];
+  let outline = '';
+  let depth = 0;
   for (const char of assertions.at(-1)?.replace(/(["'`])(?:\\.|(?!\1)[^\\])*\1/g, '') ?? '') {
     if (depth === 0 && ',)'.includes(char)) break;
     if ('([{'.includes(char)) depth += 1;

@@ -146,7 +146,8 @@ describe('a loop or a crash', () => {
 
   it('costs only its own test, in every group', async () => {
     const tests = 'pass, loop, loop, crash, crash, crash, loop, loop, pass';
-    const [loops, crashes] = [Array(2).fill('timed-out'), Array(3).fill('failed')];
+    const loops = Array(2).fill('timed-out');
+    const crashes = Array(3).fill('failed');
     const statuses = ['passed', ...loops, ...crashes, ...loops, 'passed'];
     expect(await runGroups(`group('a', ${tests}); group('b', ${tests});`)).toEqual({
       a: statuses,

@@ -82,7 +82,8 @@ function measureCalls(
     onCall: (collection: Entries, result: Entries) => void,
   ) => {
     for (let i = 0; i < names.length; i++) {
-      const [methods, name] = [owner as Methods, names[i]!];
+      const methods = owner as Methods;
+      const name = names[i]!;
       const method = methods[name]!;
       originals[originals.length] = [methods, name, method];
       methods[name] = function (...args) {

@@ -32,7 +32,8 @@ export function* compareLists(
     yield describeReordering(at, expected, received, prefixLength);
     return;
   }
-  let [expectedIndex, receivedIndex] = [prefixLength, prefixLength];
+  let expectedIndex = prefixLength;
+  let receivedIndex = prefixLength;
   for (const [expectedGap, receivedGap] of findGaps(expectedMiddle, receivedMiddle, isSame)) {
     for (const [i, j] of pairSimilarItems(expectedGap, receivedGap))
       yield* compare(
@@ -86,7 +87,10 @@ function findGaps(
   const same = expected.map((item) => received.map((other) => isSame(item, other)));
   const common = buildLcsTable(same, received.length);
   const gaps: Gap[] = [];
-  let [i, j, fromI, fromJ] = [0, 0, 0, 0];
+  let i = 0;
+  let j = 0;
+  let fromI = 0;
+  let fromJ = 0;
   while (i < expected.length && j < received.length) {
     if (same[i]![j]) {
       gaps.push([expected.slice(fromI, i), received.slice(fromJ, j)]);

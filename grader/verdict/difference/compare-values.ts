@@ -42,7 +42,8 @@ function* compareObjects(
   compare: Compare,
   options: CompareOptions,
 ): Iterable<Difference> {
-  const [want, got] = [decompose(expected), decompose(received)];
+  const want = decompose(expected);
+  const got = decompose(received);
   if (Array.isArray(want) && Array.isArray(got)) yield* compareLists(at, want, got, compare);
   else if (want instanceof Map && got instanceof Map)
     yield* compareFields(at, want, got, compare, options);

@@ -71,7 +71,8 @@ describe('arrays', () => {
   });
 
   it('compares an item with the most similar one', () => {
-    const [cpu, pods] = [{ name: 'cpu', used: 3, capacity: 4 }, { name: 'pods' }];
+    const cpu = { name: 'cpu', used: 3, capacity: 4 };
+    const pods = { name: 'pods' };
     expect(diff([cpu], [pods, { ...cpu, capacity: 0 }])).toEqual([
       '[0]: - | { name: "pods" }',
       '[1].capacity: 4 | 0',
@@ -95,7 +96,8 @@ describe('arrays', () => {
       kind: 'Pod',
       metadata: { name, note },
     });
-    const [web, db] = [pod('web'), pod('db')];
+    const web = pod('web');
+    const db = pod('db');
     expect(diff({ pods: [web, db] }, { pods: [db, web] })).toEqual([
       'the order of pods (metadata.name of each): ["web", "db"] | ["db", "web"]',
     ]);

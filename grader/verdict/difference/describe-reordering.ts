@@ -20,7 +20,8 @@ export function describeReordering(
     return { at: where, expected: expected[firstMoved], received: received[firstMoved] };
   }
   const read = (item: unknown) => (field ? readField(item, field) : item);
-  const [expectedKeys, receivedKeys] = [expected.map(read), received.map(read)];
+  const expectedKeys = expected.map(read);
+  const receivedKeys = received.map(read);
   // A matcher such as expect.any(Object) doesn't have the field.
   if (!field || !receivedKeys.every((each) => expectedKeys.includes(each)))
     return { at: order, expected, received };

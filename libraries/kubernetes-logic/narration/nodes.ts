@@ -12,11 +12,13 @@ export function summarizeNodeWrite({
   before,
   after,
 }: Write): WriteSummary | undefined {
-  const [old, node] = [before as Node | undefined, after as Node | undefined];
+  const old = before as Node | undefined;
+  const node = after as Node | undefined;
   if (!old)
     return { subject, label: 'create nodes', one: t('registers its machine as Node {subject}') };
   if (!node) return { subject, label: 'delete nodes', one: t('deletes Node {subject}') };
-  const [oldStatus, newStatus] = [getReadyStatus(old), getReadyStatus(node)];
+  const oldStatus = getReadyStatus(old);
+  const newStatus = getReadyStatus(node);
   if (oldStatus !== newStatus) {
     const selfReport =
       newStatus === 'True'

@@ -6,7 +6,8 @@ import type { WriteSummary } from './write-summary.ts';
 
 /** Summarizes a write to a Pod. Returns undefined for an uninteresting one. */
 export function summarizePodWrite({ verb, before, after }: Write): WriteSummary | undefined {
-  const [old, pod] = [before as Pod | undefined, after as Pod | undefined];
+  const old = before as Pod | undefined;
+  const pod = after as Pod | undefined;
   const subject = shortNameOf(pod ?? old ?? {});
   if (!pod)
     return {
@@ -79,7 +80,8 @@ function summarizeStatus(subject: string, old: Pod, pod: Pod): WriteSummary | un
 type VerbPhrase = (podCount: number) => string;
 
 function describeContainerChange(old: Pod, pod: Pod): VerbPhrase[] {
-  const [before, after] = [firstContainerStatus(old), firstContainerStatus(pod)];
+  const before = firstContainerStatus(old);
+  const after = firstContainerStatus(pod);
   const reason = after?.state?.waiting?.reason;
   if (reason && reason !== 'ContainerCreating' && reason !== before?.state?.waiting?.reason)
     return [
@@ -116,7 +118,8 @@ function firstContainerStatus({ status }: Pod): ContainerStatus | undefined {
 }
 
 function describeReadinessChange(old: Pod, pod: Pod): VerbPhrase[] {
-  const [before, after] = [isPodReady(old), isPodReady(pod)];
+  const before = isPodReady(old);
+  const after = isPodReady(pod);
   if (before === after) return [];
   return after
     ? [(count) => plural('is ready', 'are ready', count)]

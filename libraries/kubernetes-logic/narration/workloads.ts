@@ -5,7 +5,8 @@ import type { WriteSummary } from './write-summary.ts';
 
 /** Summarizes a write that creates, deletes or scales a ReplicaSet. */
 export function summarizeReplicaSetWrite({ before, after }: Write): WriteSummary | undefined {
-  const [old, set] = [before as ReplicaSet | undefined, after as ReplicaSet | undefined];
+  const old = before as ReplicaSet | undefined;
+  const set = after as ReplicaSet | undefined;
   const subject = set?.metadata?.name ?? old?.metadata?.name ?? '';
   if (!set) return { subject, label: 'delete replicasets', one: t('deletes ReplicaSet {subject}') };
   const size = set.spec?.replicas ?? 0;
@@ -32,10 +33,12 @@ export function summarizeReplicaSetWrite({ before, after }: Write): WriteSummary
 
 /** Summarizes a Deployment status update that shows its rollout has completed or stalled. */
 export function summarizeDeploymentWrite({ before, after, verb }: Write): WriteSummary | undefined {
-  const [old, deployment] = [before as Deployment | undefined, after as Deployment | undefined];
+  const old = before as Deployment | undefined;
+  const deployment = after as Deployment | undefined;
   if (verb !== 'updateStatus' || !old || !deployment) return undefined;
   const subject = deployment.metadata?.name ?? '';
-  const [oldReason, newReason] = [getProgressReason(old), getProgressReason(deployment)];
+  const oldReason = getProgressReason(old);
+  const newReason = getProgressReason(deployment);
   const label = 'status deployments';
   if (newReason === 'NewReplicaSetAvailable' && oldReason !== newReason)
     return { subject, label, one: t('reports that the rollout of {subject} is complete') };

@@ -43,7 +43,8 @@ describe.skipIf(!hasBubblewrap)('grading a download with a roster', () => {
     'produces the expected grades (%s)',
     async (shape) => {
       const dir = join(root, shape);
-      const [download, out] = [join(dir, 'in'), join(dir, 'in', 'results')];
+      const download = join(dir, 'in');
+      const out = join(dir, 'in', 'results');
       mkdirSync(download, { recursive: true });
       await downloadWriters[shape](download, people);
       const rows = people.map(

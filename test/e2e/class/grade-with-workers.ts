@@ -69,7 +69,8 @@ export async function gradeWithWorkers(
 ): Promise<{ readonly kills: number; readonly restarts: number; readonly end: ExitResult }> {
   const random = seededRandom(seed);
   const graders = new GraderPool(teacher, server);
-  let [killed, restarted] = [0, 0];
+  let killed = 0;
+  let restarted = 0;
   while (!isFinished(graders.teacherExit)) {
     await sleep(100 + random.intn(900));
     if (killed < kills && graders.kill(random)) killed += 1;

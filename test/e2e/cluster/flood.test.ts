@@ -21,10 +21,8 @@ it('rejects a flood of requests while still serving the admin and a quiet client
     metadata: { name: 'large' },
     data: { text: 'x'.repeat(500_000) },
   });
-  const [loud, quiet] = [
-    await createServiceAccount(api, 'loud'),
-    await createServiceAccount(api, 'quiet'),
-  ];
+  const loud = await createServiceAccount(api, 'loud');
+  const quiet = await createServiceAccount(api, 'quiet');
   const flood = new Flood(workspace, { path, token: loud, connections: 100 });
   onTestFinished(() => flood.stop());
   await api.eventually(() => flood.rejected > 0 && flood.served > 0, true, 60);

@@ -24,7 +24,8 @@ const folder = mkdtempSync(join(tmpdir(), 'course-game-'));
 const workspace = join(folder, 'my-cluster');
 const throwaway = await getThrowawayCluster(workspace);
 const getGoal = (name: string) => readGoals(courseRoot).find((goal) => goal.name === name)!;
-const [harbor, castle] = [getGoal('harbor'), getGoal('castle')];
+const harbor = getGoal('harbor');
+const castle = getGoal('castle');
 const startLearnerCluster = async () => void (await startCluster({ root: workspace, own: [] }));
 const createGame = (start = startLearnerCluster) => new GoalManager(workspace, start);
 
@@ -142,7 +143,8 @@ it(
       ({ id }) => id === 'scheduler/preemption',
     )!;
     cpSync(join(answerKey, 'reference.ts'), join(workspace, file));
-    const [game, goal] = [createGame(), getGoal('radio-station')];
+    const game = createGame();
+    const goal = getGoal('radio-station');
     await game.setUp(goal);
     const cluster = await openGoalCluster(goal.name, await connectGoal({ workspace }));
     await cluster.create('priorityclasses', { metadata: { name: 'on-air' }, value: 3000 });

@@ -8,7 +8,8 @@ import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { findCluster } from '../../../cluster/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
-const [dns, taints] = ['addons/cluster-dns', 'scheduler/taints-tolerations'] as const;
+const dns = 'addons/cluster-dns';
+const taints = 'scheduler/taints-tolerations';
 const pollOptions = { timeout: 90_000, interval: 200 };
 let home: string;
 let workspace: string;

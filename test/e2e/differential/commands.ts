@@ -35,7 +35,8 @@ export async function gradeInTerminal(root: string, ids: readonly string[]): Pro
 
 /** Hands in the workspace and grades it in `folder`. Every exercise is assigned, started or not. */
 export async function gradeInClass(root: string, folder: string): Promise<ClassResult> {
-  const [inbox, out] = [join(folder, 'inbox'), join(folder, 'results')];
+  const inbox = join(folder, 'inbox');
+  const out = join(folder, 'results');
   const assignment = join(folder, 'assignment.json');
   const exercises = Object.fromEntries(readCatalog(courseRoot).map(({ id }) => [id, 100]));
   mkdirSync(inbox, { recursive: true });

@@ -32,7 +32,8 @@ export class Source {
     const print = (node: ts.Node): string => {
       const replacement = visit(node, print);
       if (typeof replacement === 'string') return replacement;
-      let [result, position] = ['', node === this.file ? 0 : node.getStart()];
+      let result = '';
+      let position = node === this.file ? 0 : node.getStart();
       node.forEachChild((child) => {
         result += this.text.slice(position, child.getStart()) + print(child);
         position = child.end;

@@ -106,7 +106,8 @@ function lookUpByIdentity(source: Source): string {
   return source.prependToBodies(({ parameters }) => {
     const findParameter = (type: string) =>
       parameters.find((each) => each.type?.getText() === type)?.name.getText();
-    const [node, snapshot] = [findParameter('Node'), findParameter('Snapshot')];
+    const node = findParameter('Node');
+    const snapshot = findParameter('Snapshot');
     const byNode = `new Map((${snapshot}).nodeInfos.map((info) => [info.node, info]))`;
     return node && snapshot && `${node} = ${byNode}.get(${node})!.node;`;
   });

@@ -21,7 +21,8 @@ export interface HostProfile {
   readonly alwaysRuns?: boolean;
 }
 
-const [node20, node24] = ['20.19.6', '24.24.0'];
+const node20 = '20.19.6';
+const node24 = '24.24.0';
 
 const allExcept =
   (...missing: string[]) =>

@@ -22,8 +22,9 @@ import { cliPath, LessonCommand, type User } from './lesson-command.ts';
  * seconds until a node counts as lost.
  */
 const timeoutMs = 120_000;
-/** Each retry starts a process, so the delay grows during a long wait. */
-const [minRetryDelayMs, maxRetryDelayMs] = [500, 3000];
+// Each retry starts a process, so the delay grows during a long wait.
+const minRetryDelayMs = 500;
+const maxRetryDelayMs = 3000;
 /**
  * The addresses that lessons use: the Ingress port, the DNS server, and the Service and Pod IP
  * prefixes.

@@ -51,7 +51,8 @@ describe.skipIf(!browser)('the marking page', () => {
     await gradedClass?.close();
   });
 
-  const [pointsInput, reasonInput] = ['aside table input', 'aside .wide'];
+  const pointsInput = 'aside table input';
+  const reasonInput = 'aside .wide';
   const query = (selector: string) => `document.querySelector('${selector}')`;
   const waitForText = (text: string) =>
     page.waitFor(`document.body.innerText.includes(${JSON.stringify(text)})`);

@@ -6,7 +6,8 @@ export function binomialTail(count: number, trials: number, probability: number)
   const logOdds = Math.log(probability / (1 - probability));
   // Work in log space, because the probability of a thousand misses in a row can underflow.
   let logProbability = trials * Math.log1p(-probability);
-  let [atMost, atLeast] = [0, 0];
+  let atMost = 0;
+  let atLeast = 0;
   for (let hits = 0; hits <= trials; hits++) {
     if (hits <= count) atMost += Math.exp(logProbability);
     if (hits >= count) atLeast += Math.exp(logProbability);

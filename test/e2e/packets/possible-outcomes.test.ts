@@ -14,7 +14,8 @@ const rules = parseIptables(`*nat
 COMMIT
 `);
 const call: Call = { from: 'client', to: '10.96.0.1', port: 80, times: 2 };
-const [one, two] = ['pod-1 saw 192.0.2.2', 'pod-2 saw 192.0.2.2'] as const;
+const one = 'pod-1 saw 192.0.2.2';
+const two = 'pod-2 saw 192.0.2.2';
 
 it('accepts outcomes that the rules allow', () => {
   expect(findUnexpectedOutcome(rules, call, [one, one])).toBeUndefined();

@@ -1,16 +1,17 @@
 import { parseAnsiLine, type Run } from './parse-ansi-line.ts';
 
-const [cellWidth, lineHeight, margin] = [8.4, 17, 14];
-const [backgroundColor, textColor] = ['#1e1f22', '#d6d6d6'];
+const cellWidth = 8.4;
+const lineHeight = 17;
+const margin = 14;
+const backgroundColor = '#1e1f22';
+const textColor = '#d6d6d6';
 const cubeLevels = [0, 95, 135, 175, 215, 255];
 
 /** Renders a terminal screen as an SVG image. */
 export function drawSvg(screen: string, columns: number, title: string): string {
   const lines = screen.replace(/\n+$/, '').split('\n');
-  const [width, height] = [
-    columns * cellWidth + 2 * margin,
-    lines.length * lineHeight + 2 * margin,
-  ];
+  const width = columns * cellWidth + 2 * margin;
+  const height = lines.length * lineHeight + 2 * margin;
   let style = {};
   const rows = lines.map((line, row) => {
     const parsed = parseAnsiLine(line, style);
@@ -29,7 +30,8 @@ function drawRow(runs: readonly Run[], top: number): string {
   let column = 0;
   return runs
     .map((run) => {
-      const [x, length] = [margin + column * cellWidth, run.text.length];
+      const x = margin + column * cellWidth;
+      const length = run.text.length;
       column += length;
       return drawBackground(run, x, top, length) + drawText(run, x, top, length);
     })

@@ -86,7 +86,8 @@ describe.skipIf(!hasPostgres)('over an unreliable network', () => {
     const { data, queue, close } = await database.open(id);
     expect(await data.facts.get('notes')).toEqual(['A note']);
 
-    const [exercise, tree] = ['etcd/watch', 't'];
+    const exercise = 'etcd/watch';
+    const tree = 't';
     await withLostResponse(() =>
       queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]),
     );

@@ -25,7 +25,8 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     const database = await ClassDatabase.open(server.address);
     const id = await database.add('Week 1');
     const { data, queue, close } = await database.open(id);
-    const [exercise, tree] = ['etcd/watch', 't'];
+    const exercise = 'etcd/watch';
+    const tree = 't';
     await queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]);
     await data.enroll([], [{ learner: 'ada', exercise, job: 'a', missing: null }]);
     await data.facts.set('demand', { course: graderVersion, sandbox: 'none' });

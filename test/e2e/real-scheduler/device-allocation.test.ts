@@ -54,7 +54,8 @@ for (const { title, exactCount, fullCount, tier } of runs)
       decide: (scenario: Scenario) => Outcome,
     ): string[] {
       return scenarios.flatMap((each) => {
-        const [expected, actual] = [real.get(each.name), decide(each)];
+        const expected = real.get(each.name);
+        const actual = decide(each);
         return expected === actual
           ? []
           : `real: ${expected}, ours: ${actual}, ${JSON.stringify(each)}`;

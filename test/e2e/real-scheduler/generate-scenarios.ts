@@ -26,7 +26,8 @@ export interface Scenario {
  */
 export type FeatureSet = 'exact' | 'full';
 
-const [gpu, nic] = ['gpu.example.com', 'nic.example.com'];
+const gpu = 'gpu.example.com';
+const nic = 'nic.example.com';
 
 export const classes: readonly DeviceClass[] = [
   { metadata: { name: 'any' }, spec: {} },

@@ -27,7 +27,8 @@ export async function runScheduler(
     stdio: ['ignore', 'ignore', 'pipe'],
     timeout: timeoutMs,
   });
-  const [log, exit] = [text(scheduler.stderr), once(scheduler, 'exit')];
+  const log = text(scheduler.stderr);
+  const exit = once(scheduler, 'exit');
   try {
     while (!(await isDone())) {
       if (await Promise.race([exit, setTimeout(2000)]))

@@ -128,7 +128,8 @@ describeBrowser((kind, binary) => {
 
   async function watchSceneInBoth(id: string, files: Files): Promise<SceneEvent[]> {
     const events = (await call('watch', id, files)) as SceneEvent[];
-    const [scene, root] = [await loadScene(id), writeWorkspace(files)];
+    const scene = await loadScene(id);
+    const root = writeWorkspace(files);
     const { signal } = new AbortController();
     const exercises = Object.keys(scene.listens).map(findExercise);
     const [failure] = await findSceneFailures(createRegradePort(root), exercises, signal);

@@ -10,7 +10,8 @@ import { readNextChunk } from '../../support/read-next-chunk.ts';
 import { saveHomeSelection } from './save-home-selection.ts';
 
 const query = '\u001b]11;?';
-const [white, black] = ['#ffffff', '#000000'];
+const white = '#ffffff';
+const black = '#000000';
 
 function formatReply(hex: string): string {
   return `\u001b]11;rgb:${hex.slice(1).match(/../g)!.join('/')}\u001b\\\u001b[?62c`;

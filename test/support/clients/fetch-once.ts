@@ -10,10 +10,9 @@ import {
 import { dirname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/**
- * How often the lock holder sends a heartbeat, and how long until a silent lock counts as stale.
- */
-const [heartbeatMs, staleLockMs] = [1000, 15_000];
+// How often the lock holder sends a heartbeat, and how long until a silent lock counts as stale.
+const heartbeatMs = 1000;
+const staleLockMs = 15_000;
 
 /**
  * Creates a directory atomically: `fill` populates a temporary one, which is then renamed. If

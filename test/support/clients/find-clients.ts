@@ -16,8 +16,9 @@ const packages = {
 
 type Release = keyof typeof packages;
 
-/** The oldest and newest client releases that the tests cover. */
-export const [oldest, newest] = ['1.28', '1.36'] as const;
+// The oldest and newest client releases that the tests cover.
+export const oldest = '1.28' as const;
+export const newest = '1.36' as const;
 
 /** The paths of a release's binaries. */
 export interface Clients {

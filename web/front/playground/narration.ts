@@ -40,7 +40,8 @@ export const narrators: Readonly<Record<string, Narrator>> = {
     return createNarration(text, t(componentLabels.deployment), t(componentLabels.replicaSet));
   },
   'replicaset controller': (before, after) => {
-    const [created, deleted] = [listPodsOnlyIn(after, before), listPodsOnlyIn(before, after)];
+    const created = listPodsOnlyIn(after, before);
+    const deleted = listPodsOnlyIn(before, after);
     const pods = created.length > 0 ? created : deleted;
     if (pods.length === 0) return undefined;
     const values = {
@@ -114,7 +115,8 @@ export function narrateKubelet(
 
 /** Returns the diagram's components, each with a note on its state. */
 export function describeComponents(state: NarrationState, replicas: number): PartPicture[] {
-  const [wanted, seen] = [state.desiredReplicas, listActivePods(state).length];
+  const wanted = state.desiredReplicas;
+  const seen = listActivePods(state).length;
   const ready = state.nodes.filter(({ isReady }) => isReady).length;
   return [
     {

@@ -34,11 +34,10 @@ const initialReplicas = 4;
 const keepsPreviousVersion = msg(
   'Your code has an error, so the scheduler keeps using the previous version.',
 );
-/**
- * How many idle seconds pass before the cluster counts as settled. The longer wait applies after a
- * node is switched, since a node that's off takes about 50 seconds to be noticed.
- */
-const [settleSeconds, nodeChangeSettleSeconds] = [4, 90];
+// How many idle seconds pass before the cluster counts as settled. The longer wait applies after a
+// node is switched, since a node that's off takes about 50 seconds to be noticed.
+const settleSeconds = 4;
+const nodeChangeSettleSeconds = 90;
 
 /**
  * The front page's demo: a simulated cluster with one Deployment, scheduled by the visitor's

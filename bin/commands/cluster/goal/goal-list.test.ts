@@ -70,10 +70,8 @@ it('suggests another outage after an outage, and then the hardest goals', () => 
     kind: 'outage',
     throwaway: true,
   } as const;
-  const [flood, fire] = [
-    { ...outage, name: 'flood' },
-    { ...outage, name: 'fire' },
-  ];
+  const flood = { ...outage, name: 'flood' };
+  const fire = { ...outage, name: 'fire' };
   const suggest = (progress: typeof noProgress) =>
     suggestNextGoal([...goals, flood, fire], { progress, lacking: [] }, fire);
   expect(suggest(noProgress)).toContain('flood');

@@ -47,7 +47,8 @@ export async function runGoalShell(
  */
 function overlayNamespace(kubeconfig: string, namespace: string): string {
   const path = `${kubeconfig}-goal-${namespace}`;
-  const [base, overlay] = [readKubeconfig(kubeconfig), readKubeconfig(path)];
+  const base = readKubeconfig(kubeconfig);
+  const overlay = readKubeconfig(path);
   const name = base['current-context'];
   const current = base.contexts?.find((entry) => entry.name === name);
   const others = overlay.contexts?.filter((entry) => entry.name !== name) ?? [];

@@ -15,7 +15,9 @@ export type NoticeFile = 'notice' | 'status' | 'prompted';
  */
 export function formatNoticeHook(shell: string, folder: string): string {
   const quote = (name: NoticeFile) => quoteShellArg(join(folder, name));
-  const [notice, status, prompted] = [quote('notice'), quote('status'), quote('prompted')];
+  const notice = quote('notice');
+  const status = quote('status');
+  const prompted = quote('prompted');
   const hasNotice = `{ [ -s ${notice} ] || [ -s ${status} ]; }`;
   const print = `[ ! -e ${prompted} ] && [ -s ${status} ] && command mv -f ${status} ${notice} 2>/dev/null
 [ -s ${notice} ] && command cat ${notice}`;

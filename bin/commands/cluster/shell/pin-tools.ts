@@ -14,7 +14,8 @@ export const pinnedTools: readonly string[] = ['kubectl', 'helm', 'etcdctl'];
  */
 export function formatPin({ KUBECONFIG = '', ...others }: Variables, shell = 'sh'): string {
   const own = quoteShellArg(KUBECONFIG);
-  const [added, real] = [':*/.course/cluster/kubeconfig', '*/.course/cluster/real.kubeconfig'];
+  const added = ':*/.course/cluster/kubeconfig';
+  const real = '*/.course/cluster/real.kubeconfig';
   const pin =
     shell === 'fish'
       ? `switch "$KUBECONFIG"; case ${own}'${added}' '${real}'; case '*'; export KUBECONFIG=${own}; end`

@@ -106,10 +106,8 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
     width: leftWidth,
     height: layout.picture + panelBorder.rows,
   });
-  const [leftColumn, rightColumn] = [
-    [...picture, ...draw('objects', leftWidth), ...draw('log', leftWidth)],
-    [...draw('machines', rightColumns), ...draw('parts', rightColumns)],
-  ];
+  const leftColumn = [...picture, ...draw('objects', leftWidth), ...draw('log', leftWidth)];
+  const rightColumn = [...draw('machines', rightColumns), ...draw('parts', rightColumns)];
   return [
     ...joinHorizontally(leftColumn, fitBlock([], 1, leftColumn.length), rightColumn),
     ...description,

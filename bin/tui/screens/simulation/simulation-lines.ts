@@ -83,7 +83,8 @@ function narrationLines(
  * last of such a series. A moment just before or after a learner's choice is always shown.
  */
 function isRepeated({ moments, inputs }: SimulationState, index: number): boolean {
-  const [moment, next] = [moments[index], moments[index + 1]];
+  const moment = moments[index];
+  const next = moments[index + 1];
   if (inputs[index]?.do !== 'step' || inputs[index - 1]?.do === 'choose') return false;
   if (moment?.sentences.length !== 1 || next?.sentences.length !== 1) return false;
   return withoutNumbers(moment.sentences[0]!) === withoutNumbers(next.sentences[0]!);

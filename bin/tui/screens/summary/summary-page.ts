@@ -194,7 +194,8 @@ function formatStats(items: readonly OutlineItem[], { progress }: ScreenContext)
 function formatDateRange(passes: readonly number[]): string[] {
   if (passes.length === 0) return [];
   const formatDay = (time: number) => new Date(time).toISOString().slice(0, 10);
-  const [first, last] = [formatDay(Math.min(...passes)), formatDay(Math.max(...passes))];
+  const first = formatDay(Math.min(...passes));
+  const last = formatDay(Math.max(...passes));
   return [
     first === last
       ? t('on {date}', { date: first })

@@ -51,7 +51,8 @@ export function typePage({ name }: TypeView, { size, kitTypes }: ScreenContext):
 
 function drawList(state: TypesState, view: ListView, context: ScreenContext): Line[] {
   const { size, screenReader } = context;
-  const [types, rows] = [listedTypes(state, view, context), listRows(context)];
+  const types = listedTypes(state, view, context);
+  const rows = listRows(context);
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
   const lines = renderTypeSummaries(types.slice(top, top + rows), width - 2).map((row, index) =>

@@ -10,10 +10,8 @@ const upgrade = (from: object, to: object, live: object) =>
 
 it('preserves a container that another tool has added', () => {
   const mesh = { name: 'mesh', image: 'mesh:1' };
-  const [oldPod, newPod] = [
-    pod({ name: 'web', image: 'web:1' }),
-    pod({ name: 'web', image: 'web:2' }),
-  ];
+  const oldPod = pod({ name: 'web', image: 'web:1' });
+  const newPod = pod({ name: 'web', image: 'web:2' });
   expect(upgrade(oldPod, newPod, pod({ name: 'web', image: 'web:1' }, mesh))).toEqual(
     pod({ name: 'web', image: 'web:2' }, mesh),
   );

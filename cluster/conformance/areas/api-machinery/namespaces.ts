@@ -28,7 +28,8 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
   {
     name: 'OrderedNamespaceDeletion namespace deletion should delete pod first',
     async run(cluster) {
-      const [podUrl, configMapUrl] = [cluster.url('pods', 'web'), cluster.url('configmaps', 'web')];
+      const podUrl = cluster.url('pods', 'web');
+      const configMapUrl = cluster.url('configmaps', 'web');
       await cluster.create('configmaps', { metadata: { name: 'web' } });
       await startPod(cluster, makePod('web', { image: pause }));
       await cluster.request('PATCH', podUrl, { metadata: { finalizers: [finalizer] } });

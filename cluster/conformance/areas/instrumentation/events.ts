@@ -15,7 +15,8 @@ interface EventGroup {
   readonly makeEvent: (namespace: string) => object;
 }
 
-const [earlierTime, laterTime] = ['2017-09-19T13:49:11.000000Z', '2017-09-19T13:49:16.000000Z'];
+const earlierTime = '2017-09-19T13:49:11.000000Z';
+const laterTime = '2017-09-19T13:49:16.000000Z';
 const commonFields = { reason: 'Test', type: 'Normal' };
 
 const groups: readonly EventGroup[] = [

@@ -86,7 +86,8 @@ export function describeEndpoint(endpoint: NetworkEndpoint): string {
 
 /** Describes both ends of a connection, without repeating a description that fits both. */
 export function describeConnection(caller: NetworkEndpoint, server: NetworkEndpoint): string {
-  const [from, to] = [describeEndpoint(caller), describeEndpoint(server)];
+  const from = describeEndpoint(caller);
+  const to = describeEndpoint(server);
   return t('from {caller} to {server}', {
     caller: from,
     server: from === to ? t('another such Pod') : to,

@@ -47,10 +47,8 @@ export function createPluginLister(
     services: caches.of('services'),
     client,
   };
-  const [mutatingConfigs, validatingConfigs] = [
-    caches.of('mutatingwebhookconfigurations'),
-    caches.of('validatingwebhookconfigurations'),
-  ];
+  const mutatingConfigs = caches.of('mutatingwebhookconfigurations');
+  const validatingConfigs = caches.of('validatingwebhookconfigurations');
   const limits = limitRanger(caches.latest('limitranges'));
   const warnings = [objectWarnings(shared.warn), podWarnings(shared.warn)];
   const security = podSecurity(context);

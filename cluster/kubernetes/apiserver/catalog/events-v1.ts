@@ -13,7 +13,8 @@ const renamedFields = {
   count: 'deprecatedCount',
 };
 
-const [toNew, toOld] = [renamedFields, invert(renamedFields)];
+const toNew = renamedFields;
+const toOld = invert(renamedFields);
 
 const objectReferenceFields = [
   'kind',

@@ -59,7 +59,8 @@ function groupByDomain<T>(
   const domains = new DomainMap();
   for (const [key, entry] of Object.entries(entries)) {
     const slash = key.indexOf('/');
-    const [domain, name] = [slash < 0 ? driver : key.slice(0, slash), key.slice(slash + 1)];
+    const domain = slash < 0 ? driver : key.slice(0, slash);
+    const name = key.slice(slash + 1);
     domains.set(domain, domains.get(domain).set(name, convert(entry)));
   }
   return domains;

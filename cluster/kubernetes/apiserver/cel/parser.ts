@@ -46,7 +46,8 @@ const precedenceLevels = [
 ];
 const reserved =
   /^(as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/;
-const [maxDepth, maxSourceLength] = [250, 100_000];
+const maxDepth = 250;
+const maxSourceLength = 100_000;
 const expressionStartTokens =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 

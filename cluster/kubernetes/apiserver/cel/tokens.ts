@@ -83,7 +83,8 @@ function matchAt(pattern: RegExp, source: string, at: number): RegExpExecArray |
 }
 
 const escapes = /(\\(?:[0-3][0-7]{2}|[xX][\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|.))/;
-const [escapeLetters, escapedChars] = ['abfnrtv\\?"\'`', '\x07\b\f\n\r\t\v\\?"\'`'];
+const escapeLetters = 'abfnrtv\\?"\'`';
+const escapedChars = '\x07\b\f\n\r\t\v\\?"\'`';
 
 function parseQuoted([, isBytes, , tripleQuoted, , singleQuoted]: string[], isRaw: boolean): Value {
   const body = tripleQuoted ?? singleQuoted!;

@@ -31,10 +31,8 @@ export class TypedValue<Inner = unknown> {
 
 export type Optional = TypedValue<Value | undefined>;
 
-export const [durationType, timestampType] = [
-  'google.protobuf.Duration',
-  'google.protobuf.Timestamp',
-];
+export const durationType = 'google.protobuf.Duration';
+export const timestampType = 'google.protobuf.Timestamp';
 
 /** Identifiers that name a type, as in `type(x) == string`. */
 export const typeNames: ReadonlySet<string> = new Set([
@@ -146,7 +144,8 @@ export const listKeyFunctions = new WeakMap<readonly Value[], (entry: Value) => 
 /** Compares two values deeply. Numbers of different types are equal if their values are. */
 export function equals(a: Value, b: Value): boolean {
   spend(0.1 + Math.min(traversalCost(a), traversalCost(b)));
-  const [x, y] = [toNumeric(a), toNumeric(b)];
+  const x = toNumeric(a);
+  const y = toNumeric(b);
   if (x !== undefined && y !== undefined) return x <= y && x >= y;
   if (typeof a !== 'object' || a === null) return a === b;
   if (typeNameOf(a) !== typeNameOf(b)) return false;

@@ -6,7 +6,8 @@ const stabilities = ['alpha', 'beta', undefined];
  * Upstream: apimachinery pkg/version/helpers.go, CompareKubeAwareVersionStrings.
  */
 export function compareVersions(a: string, b: string): number {
-  const [ranksA, ranksB] = [rankVersion(a), rankVersion(b)];
+  const ranksA = rankVersion(a);
+  const ranksB = rankVersion(b);
   for (const [i, rank] of ranksA.entries()) if (rank !== ranksB[i]) return ranksB[i]! - rank;
   return a === b ? 0 : a < b ? -1 : 1;
 }

@@ -56,7 +56,8 @@ export function validateScalePaths(parentPath: string, paths: Partial<ScalePaths
     labelSelectorPath: ['.spec', '.status'],
   };
   return Object.entries(allowedRoots).flatMap(([name, roots]) => {
-    const [fieldPath, path] = [`${parentPath}.${name}`, paths[name as keyof ScalePaths]];
+    const fieldPath = `${parentPath}.${name}`;
+    const path = paths[name as keyof ScalePaths];
     if (!path) return requiredIf(name !== 'labelSelectorPath', fieldPath);
     if (!path.startsWith('.'))
       return [invalidValue(fieldPath, path, 'must be a simple json path starting with .')];

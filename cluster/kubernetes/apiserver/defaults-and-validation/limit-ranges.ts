@@ -107,7 +107,8 @@ const orderingRules = [
 
 function validateOrdering(path: string, item: LimitRangeItem, name: string): FieldError[] {
   return orderingRules.flatMap(([lower, upper, errorField, lowerLabel, upperLabel]) => {
-    const [low, high] = [item[lower]?.[name], item[upper]?.[name]];
+    const low = item[lower]?.[name];
+    const high = item[upper]?.[name];
     if (!low || !high || compareQuantities(low, high) <= 0) return [];
     const message = `${lowerLabel} value ${low} is greater than ${upperLabel} value ${high}`;
     // The error quotes the value of `errorField`, except for `default`, where upstream quotes the
@@ -139,7 +140,8 @@ function validateRatio(path: string, item: LimitRangeItem, name: string): FieldE
  * Extended resources and huge pages can't be overcommitted, so the request must equal the limit.
  */
 function validateOvercommit(path: string, item: LimitRangeItem, name: string): FieldError[] {
-  const [limit, request] = [item.default?.[name], item.defaultRequest?.[name]];
+  const limit = item.default?.[name];
+  const request = item.defaultRequest?.[name];
   const mustEqualLimit = isExtendedResource(name) || name.startsWith('hugepages-');
   const message = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`;
   return invalidIf(

@@ -66,7 +66,8 @@ export class Dispatcher {
 
   enter(request: RequestAttributes, onDecision: Ticket['onDecision']): void {
     if (this.#isStale) this.#reconfigure();
-    const [id, arrivedAt] = [++this.#lastId, this.#options.clock.now()];
+    const id = ++this.#lastId;
+    const arrivedAt = this.#options.clock.now();
     this.#arrive({ id, request, arrivedAt, onDecision, placement: this.#config.classify(request) });
   }
 

@@ -154,11 +154,9 @@ describe('CronJobController', async () => {
     const { cluster, finishAllJobs, jobs, eventReasons } = setUp({ successfulJobsHistoryLimit: 0 });
     cluster.advance(65);
     finishAllJobs();
-    const [created, completed, deleted] = [
-      'SuccessfulCreate',
-      'SawCompletedJob',
-      'SuccessfulDelete',
-    ];
+    const created = 'SuccessfulCreate';
+    const completed = 'SawCompletedJob';
+    const deleted = 'SuccessfulDelete';
     expect(eventReasons()).toEqual([created, completed, deleted]);
     cluster.advance(60);
     cluster.you.delete('jobs', 'default', jobs()[0]!.metadata.name);

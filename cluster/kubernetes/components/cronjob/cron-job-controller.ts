@@ -198,7 +198,9 @@ function findMostRecentTime(
   knownTime: number,
   now: number,
 ): number {
-  let [last, from, to] = [knownTime, knownTime, now];
+  let last = knownTime;
+  let from = knownTime;
+  let to = now;
   while (from < to) {
     const middle = Math.floor((from + to) / 2);
     const next = findNextTime(schedule, middle, timeZone);

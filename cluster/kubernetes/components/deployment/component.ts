@@ -22,7 +22,8 @@ export const component = defineController({
   ),
   summarizers: { deployments: summarizeDeploymentWrite, replicasets: summarizeReplicaSetWrite },
   start({ parts, informer, ...context }) {
-    const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
+    const deployments = informer('deployments');
+    const replicaSets = informer('replicasets');
     const { DeploymentController } = parts['controllers/deployment-rollout'];
     const controller = new DeploymentController({
       ...context,

@@ -15,7 +15,8 @@ export const component = defineController({
     allow(readVerbs, '', 'pods'),
   ),
   start({ client, clock, queue, informer }) {
-    const [budgets, pods] = [informer('poddisruptionbudgets'), informer('pods')];
+    const budgets = informer('poddisruptionbudgets');
+    const pods = informer('pods');
     // The queue key is the namespace, because a Pod whose labels changed may have left any budget
     // in it.
     onAnyChange(budgets, ({ metadata }) => queue.add(metadata.namespace ?? ''));

@@ -30,7 +30,8 @@ export const component = defineController({
     allow([...readVerbs, 'create', 'delete', 'update'], '', 'endpoints'),
   ),
   start({ client, queue, informer }) {
-    const [services, slices] = [informer('services'), informer('endpointslices')];
+    const services = informer('services');
+    const slices = informer('endpointslices');
     onAnyChange(services, (service) => queue.add(keyOf(service)));
     onAnyChange(slices, ({ metadata: { namespace, labels } }) => {
       const name = labels?.[serviceNameLabel];
@@ -68,7 +69,8 @@ function toSubsets({ endpoints, ports = [], metadata }: Stored<EndpointSlice>): 
       .flatMap(({ addresses, nodeName, targetRef }) =>
         addresses.map((ip) => ({ ip, nodeName, targetRef })),
       );
-  const [addresses, notReadyAddresses] = [listAddresses(true), listAddresses(false)];
+  const addresses = listAddresses(true);
+  const notReadyAddresses = listAddresses(false);
   if (endpoints.length === 0 || metadata.deletionTimestamp) return [];
   return [
     {

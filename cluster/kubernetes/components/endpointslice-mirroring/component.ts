@@ -21,7 +21,8 @@ export const component = defineController({
     allow([...readVerbs, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
   ),
   start({ client, queue, informer }) {
-    const [services, endpointsInformer] = [informer('services'), informer('endpoints')];
+    const services = informer('services');
+    const endpointsInformer = informer('endpoints');
     const slices = informer('endpointslices');
     enqueueOwnersOnChange(queue, 'Endpoints', endpointsInformer, slices);
     onAnyChange(services, (service) => queue.add(keyOf(service)));

@@ -5,10 +5,12 @@ import { joinWithAnd, t } from '../../../../text/messages.ts';
 
 /** Summarizes an EndpointSlice write: which Pods became ready and which no longer are. */
 export function summarizeSliceWrite({ before, after }: Write): WriteSummary | undefined {
-  const [old, slice] = [before as EndpointSlice | undefined, after as EndpointSlice | undefined];
+  const old = before as EndpointSlice | undefined;
+  const slice = after as EndpointSlice | undefined;
   const label = `${old ? (slice ? 'update' : 'delete') : 'create'} slices`;
   const subject = slice?.metadata?.name ?? old?.metadata?.name ?? '';
-  const [readyBefore, readyAfter] = [listReadyNames(old), listReadyNames(slice)];
+  const readyBefore = listReadyNames(old);
+  const readyAfter = listReadyNames(slice);
   if (!old && readyAfter.length === 0)
     return {
       subject,

@@ -23,7 +23,8 @@ export const component = defineController({
     ),
   ),
   start({ client, events, queue, informer }) {
-    const [nodes, slices] = [informer('nodes'), informer('resourceslices')];
+    const nodes = informer('nodes');
+    const slices = informer('resourceslices');
     onAnyChange(nodes, ({ metadata: { name, labels = {} } }) => {
       if (gpuLabel in labels || slices.get('', getSliceName(name))) queue.add(name);
     });

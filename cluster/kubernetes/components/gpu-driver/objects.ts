@@ -11,7 +11,8 @@ import {
 
 export const driver = 'gpu.example.com';
 
-const [managerLabel, manager] = ['app.kubernetes.io/managed-by', 'course-gpu-driver'];
+const managerLabel = 'app.kubernetes.io/managed-by';
+const manager = 'course-gpu-driver';
 const labels = { [managerLabel]: manager };
 
 /** Tells the driver's objects apart from those that users write by hand. */

@@ -40,7 +40,8 @@ export const component = defineController({
   summarizers: { ingresses: summarizeIngressWrite },
   start({ parts, client, queue, informer, discovery }) {
     const router = parts['addons/ingress-router'];
-    const [ingresses, classes] = [informer('ingresses'), informer('ingressclasses')];
+    const ingresses = informer('ingresses');
+    const classes = informer('ingressclasses');
     onAnyChange(ingresses, (ingress) => queue.add(keyOf(ingress)));
     onAnyChange(classes, () => {
       for (const ingress of ingresses.list()) queue.add(keyOf(ingress));

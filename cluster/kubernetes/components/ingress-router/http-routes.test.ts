@@ -12,7 +12,8 @@ beforeEach(() => {
   testCluster = new TestCluster(parts, testAccess);
   api = new TestApi(testCluster);
   for (const kind of ['Gateway', 'HTTPRoute']) {
-    const [group, plural] = ['gateway.networking.k8s.io', `${kind.toLowerCase()}s`];
+    const group = 'gateway.networking.k8s.io';
+    const plural = `${kind.toLowerCase()}s`;
     const schema = {
       openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
     };

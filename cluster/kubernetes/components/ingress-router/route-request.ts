@@ -30,10 +30,8 @@ export function routeRequest(
   listRoutes: () => Ingress[],
 ): RouteResult {
   const services = client.list('services').items;
-  const [ingresses, classes] = [
-    client.list('ingresses').items.map(withClassName),
-    client.list('ingressclasses').items,
-  ];
+  const ingresses = client.list('ingresses').items.map(withClassName);
+  const classes = client.list('ingressclasses').items;
   const resolved = ingresses.map((each) => resolvePathPatterns(each, request.path));
   const target = route({ ingresses: resolved, classes, services }, { ...request });
   if (target) {

@@ -33,7 +33,8 @@ export const component = defineController({
   ),
   summarizers: { jobs: summarizeJobWrite, pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
-    const [jobs, pods] = [informer('jobs'), informer('pods')];
+    const jobs = informer('jobs');
+    const pods = informer('pods');
     const terminatingAwareClient = new TerminatingPodsClient(client);
     const control = new JobControl({ client: terminatingAwareClient, clock, events });
     const orphans = new OrphanPods({ client, clock, events, pods });

@@ -5,7 +5,8 @@ import { findFinishedCondition } from '../../objects/conditions.ts';
 
 /** Summarizes a Job write that finishes the Job or counts more Pods as succeeded or failed. */
 export function summarizeJobWrite({ before, after }: Write): WriteSummary | undefined {
-  const [old, job] = [before as Job | undefined, after as Job | undefined];
+  const old = before as Job | undefined;
+  const job = after as Job | undefined;
   const subject = job?.metadata?.name ?? '';
   const label = 'status jobs';
   const finishedType = findFinishedCondition(job)?.type;

@@ -13,13 +13,11 @@ export function createContainerSources(
   allocatable: () => Readonly<Record<string, Quantity>>,
   apiAccess?: NonNullable<ContainerSources['apiAccess']>,
 ): ContainerSources {
-  const [configMaps, secrets, claims, volumes, services] = [
-    caches.of('configmaps'),
-    caches.of('secrets'),
-    caches.of('persistentvolumeclaims'),
-    caches.of('persistentvolumes'),
-    caches.of('services'),
-  ];
+  const configMaps = caches.of('configmaps');
+  const secrets = caches.of('secrets');
+  const claims = caches.of('persistentvolumeclaims');
+  const volumes = caches.of('persistentvolumes');
+  const services = caches.of('services');
   // The informer only starts with the first Pod that has a claim.
   const findClaim: FindClaim = (...key) => caches.latest('resourceclaims').get(...key);
   return {

@@ -7,7 +7,8 @@ import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 import { buildClaim, buildGpuPod, request } from '../../testing/devices.ts';
 import { buildSlice, driver } from '../gpu-driver/objects.ts';
 
-const [core, group] = ['/api/v1/namespaces/default', '/apis/resource.k8s.io/v1'];
+const core = '/api/v1/namespaces/default';
+const group = '/apis/resource.k8s.io/v1';
 let client: ClusterClient<SimulatedBackend<FakeMachine>>;
 
 beforeEach(async () => {

@@ -19,14 +19,16 @@ const description = {
 
 /** Starts a complete cluster with one node, whose containers run on a FakeMachine. */
 async function startCluster() {
-  const [clock, parts] = [manualClock(), await loadReferences()];
+  const clock = manualClock();
+  const parts = await loadReferences();
   let uids = 0;
   const newUid = () => `uid-${++uids}`;
   const users = { you: { name: 'you', groups: ['system:masters'] } };
   const cluster = new Cluster({ parts, clock, seed: 1, users, bindings: [], newUid });
   const machine = new FakeMachine(clock);
   const runtime = new RemoteRuntime({ clock, random: seededRandom(7), network: '127.244.1' });
-  const [client, caches] = [cluster.clientOf(node), cluster.cachesOf(node)];
+  const client = cluster.clientOf(node);
+  const caches = cluster.cachesOf(node);
   const kubelet = new Kubelet({
     parts,
     node,

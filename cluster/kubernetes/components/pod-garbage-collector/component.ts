@@ -16,7 +16,8 @@ export const component = defineController({
   ),
   summarizers: { pods: summarizePodWrite },
   start({ client, clock, queue, informer }) {
-    const [nodes, pods] = [informer('nodes'), informer('pods')];
+    const nodes = informer('nodes');
+    const pods = informer('pods');
     onAnyChange(nodes, (node) => queue.add(keyOf(node)));
     onAnyChange(pods, ({ metadata, spec }) => {
       if (!spec?.nodeName && metadata.deletionTimestamp) queue.add(unscheduledKey);

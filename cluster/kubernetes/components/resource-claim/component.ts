@@ -26,7 +26,8 @@ export const component = defineController({
     allow(['update', 'patch'], group, 'resourceclaims', 'resourceclaims/status'),
   ),
   start({ client, events, queue, informer }) {
-    const [pods, templates] = [informer('pods'), informer('resourceclaimtemplates')];
+    const pods = informer('pods');
+    const templates = informer('resourceclaimtemplates');
     onAnyChange(pods, (pod) => {
       if (usesDevices(pod)) queue.add(`pod ${keyOf(pod)}`);
       for (const name of listClaimNames(pod)) queue.add(`claim ${pod.metadata.namespace}/${name}`);

@@ -20,7 +20,8 @@ export function syncClaim(client: Client, namespace: string, name: string): void
   const reservedFor = current.filter(
     (each) => each.apiGroup || each.resource !== 'pods' || !isPodDone(client, namespace, each),
   );
-  const [isUnused, hasShrunk] = [reservedFor.length === 0, reservedFor.length < current.length];
+  const isUnused = reservedFor.length === 0;
+  const hasShrunk = reservedFor.length < current.length;
   // Without the finalizer, the allocation wasn't made by the scheduler, so it stays.
   if (isUnused && (hasShrunk || deletionTimestamp) && finalizers?.includes(claimFinalizer))
     deallocate(client, claim);

@@ -38,7 +38,8 @@ export const component = defineController({
     allow([...readVerbs, 'patch'], 'apps', 'deployments', 'replicasets'),
   ),
   start({ client, queue, informer }) {
-    const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
+    const deployments = informer('deployments');
+    const replicaSets = informer('replicasets');
     enqueueOwnersOnChange(queue, 'Deployment', deployments, replicaSets);
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);

@@ -49,7 +49,8 @@ export class Nominations {
    * yields to a lower-priority one.
    */
   #findNominatedPods(pod: Pod, nodeName: string): Pod[] {
-    const [podKey, priority] = [keyOf(pod), getPodPriority(pod)];
+    const podKey = keyOf(pod);
+    const priority = getPodPriority(pod);
     return [...this.#pods]
       .filter(([key, each]) => key !== podKey && getPodPriority(each) >= priority)
       .map(([, each]) => each)

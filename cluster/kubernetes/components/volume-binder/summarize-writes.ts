@@ -8,10 +8,8 @@ export function summarizeVolumeWrite({
   before,
   after,
 }: Write): WriteSummary | undefined {
-  const [old, volume] = [
-    before as PersistentVolume | undefined,
-    after as PersistentVolume | undefined,
-  ];
+  const old = before as PersistentVolume | undefined;
+  const volume = after as PersistentVolume | undefined;
   if (!volume) return { subject, label: 'delete volumes', one: t('deletes the volume {subject}') };
   const { claimRef } = volume.spec ?? {};
   if (!old) return { subject, label: 'create volumes', one: t('creates the volume {subject}') };
@@ -34,10 +32,8 @@ export function summarizeVolumeWrite({
 
 /** Summarizes a write that binds a PersistentVolumeClaim. */
 export function summarizeClaimWrite({ before, after }: Write): WriteSummary | undefined {
-  const [old, claim] = [
-    before as PersistentVolumeClaim | undefined,
-    after as PersistentVolumeClaim | undefined,
-  ];
+  const old = before as PersistentVolumeClaim | undefined;
+  const claim = after as PersistentVolumeClaim | undefined;
   const { volumeName } = claim?.spec ?? {};
   if (!claim || !volumeName || volumeName === old?.spec?.volumeName) return undefined;
   return {

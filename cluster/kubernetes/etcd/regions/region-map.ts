@@ -101,7 +101,8 @@ export class RegionMap {
 
   /** Returns the index of the region that a key belongs to. */
   #indexOf(key: string): number {
-    let [low, high] = [0, this.#regions.length];
+    let low = 0;
+    let high = this.#regions.length;
     while (high - low > 1) {
       const middle = (low + high) >> 1;
       if (compareBytes(this.#regions[middle]!.bounds.start, key) <= 0) low = middle;

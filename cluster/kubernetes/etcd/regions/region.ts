@@ -87,7 +87,8 @@ export class Region {
   write(revision: number): RegionWrite {
     this.#revisions.begin(revision);
     const txn = this.#store.write();
-    let [keys, versions] = [0, 0];
+    let keys = 0;
+    let versions = 0;
     return {
       put: (key, value, options) => {
         const { prevKv } = txn.put(key, value, { ...options, prevKv: true });

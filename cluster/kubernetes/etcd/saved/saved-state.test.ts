@@ -56,7 +56,8 @@ describe('an etcd restored from its saved state', () => {
       const control = createReferenceEtcd(clock);
       let etcd = disk.start(clock);
       const faultRandom = seededRandom(seed);
-      const [controlRandom, etcdRandom] = [seededRandom(seed), seededRandom(seed)];
+      const controlRandom = seededRandom(seed);
+      const etcdRandom = seededRandom(seed);
       for (let i = 0; i < 200; i++) {
         writeRandomly(control, controlRandom);
         writeRandomly(etcd, etcdRandom);

@@ -88,7 +88,8 @@ function findIgnoredAnnotations({ metadata }: Unstructured, before?: Unstructure
 /** Returns true if the object adds or changes a value at the path, compared with `before`. */
 export function hasNewValue(object: unknown, before: unknown, path: string): boolean {
   const keys = path.split('.');
-  const [values, oldValues] = [listValues(object, keys), listValues(before, keys)];
+  const values = listValues(object, keys);
+  const oldValues = listValues(before, keys);
   const isOld = (value: unknown) => oldValues.some((each) => deepEqual(each, value));
   return values.length > oldValues.length || !values.every(isOld);
 }

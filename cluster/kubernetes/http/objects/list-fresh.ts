@@ -11,7 +11,8 @@ export function listFresh(
   options: ListOptions,
 ): KubernetesList<Stored> {
   const list = registry.list(info.namespace, options);
-  const [requested, current] = [options.resourceVersion, list.metadata.resourceVersion];
+  const requested = options.resourceVersion;
+  const current = list.metadata.resourceVersion;
   if (Number(requested ?? 0) <= Number(current)) return list;
   const message = `Timeout: Too large resource version: ${requested}, current: ${current}`;
   const cause = { reason: 'ResourceVersionTooLarge', message: 'Too large resource version' };

@@ -88,7 +88,8 @@ export function validateUpdateTarget(
  * Upstream: apimachinery pkg/api/validation/objectmeta.go, ValidateObjectMetaAccessorUpdate.
  */
 export function validateMetadataUpdate(call: ApiCall, sent: Unstructured, before: Stored): void {
-  const [next, old] = [sent.metadata ?? {}, before.metadata];
+  const next = sent.metadata ?? {};
+  const old = before.metadata;
   const isStale = next.resourceVersion && next.resourceVersion !== old.resourceVersion;
   // A stale update gets a conflict from the registry instead.
   if (isStale || call.info.subresource) return;

@@ -99,7 +99,8 @@ class EventStream implements ResponseStream {
   }
 
   #formatEvent(event: WatchEvent): object {
-    const [call, format] = [this.#call, this.#format];
+    const call = this.#call;
+    const format = this.#format;
     const { type } = event;
     if (type === 'ERROR') return event;
     if (type === 'BOOKMARK') return { type, object: formatBookmark(call, format, event.object) };

@@ -9,11 +9,9 @@ const matchParam = 'resourceVersionMatch';
 /** Parses the query of a list request. Throws ApiError 400 or 422. */
 export function readListOptions(query: URLSearchParams): ListOptions {
   throwIfInvalid([...validateResourceVersion(query), ...validateListOptions(query)]);
-  const [resourceVersion, resourceVersionMatch, continueToken] = [
-    query.get('resourceVersion'),
-    query.get(matchParam),
-    query.get('continue'),
-  ];
+  const resourceVersion = query.get('resourceVersion');
+  const resourceVersionMatch = query.get(matchParam);
+  const continueToken = query.get('continue');
   const limit = Math.max(0, readNumber(query, 'limit') ?? 0);
   readNumber(query, 'timeoutSeconds');
   return {
@@ -44,7 +42,8 @@ function validateResourceVersion(query: URLSearchParams): FieldError[] {
 
 /** Upstream: apimachinery pkg/apis/meta/internalversion/validation/validation.go, ValidateListOptions. */
 function validateListOptions(query: URLSearchParams): FieldError[] {
-  const [versionMatch, version] = [query.get(matchParam), query.get('resourceVersion')];
+  const versionMatch = query.get(matchParam);
+  const version = query.get('resourceVersion');
 
   return [
     ...forbiddenIf(
@@ -73,10 +72,8 @@ function validateListOptions(query: URLSearchParams): FieldError[] {
 
 /** Upstream: validateWatchOptions in the same file. */
 function validateWatchOptions(query: URLSearchParams): FieldError[] {
-  const [versionMatch, hasSendInitialEvents] = [
-    query.get(matchParam),
-    query.has('sendInitialEvents'),
-  ];
+  const versionMatch = query.get(matchParam);
+  const hasSendInitialEvents = query.has('sendInitialEvents');
 
   return [
     ...forbiddenIf(

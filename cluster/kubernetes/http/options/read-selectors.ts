@@ -2,6 +2,7 @@ import type { ObjectSelection } from 'course/kit';
 
 /** Reads the label and field selectors from a query. */
 export function readSelectors(query: URLSearchParams): ObjectSelection {
-  const [labelSelector, fieldSelector] = [query.get('labelSelector'), query.get('fieldSelector')];
+  const labelSelector = query.get('labelSelector');
+  const fieldSelector = query.get('fieldSelector');
   return { ...(labelSelector && { labelSelector }), ...(fieldSelector && { fieldSelector }) };
 }

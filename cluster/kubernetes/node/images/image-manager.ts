@@ -18,8 +18,10 @@ import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
 
 type ImageStorePart = ClusterParts['kubelet/image-store'];
 
-/** The real kubelet's garbage collection interval, and its limits for a Node's `status.images`. */
-const [gcIntervalMs, maxImages, maxNamesPerImage] = [300_000, 50, 5];
+// The real kubelet's garbage collection interval, and its limits for a Node's `status.images`.
+const gcIntervalMs = 300_000;
+const maxImages = 50;
+const maxNamesPerImage = 5;
 
 /**
  * Manages a node's images using the `kubelet/image-store` exercise. Only the machine (the host side

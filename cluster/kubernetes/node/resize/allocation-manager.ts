@@ -73,7 +73,8 @@ export class AllocationManager {
   #findRejection(pod: Pod, others: readonly Pod[]): Rejection | undefined {
     const { pods: _, ...allocatable } = this.#options.allocatable;
     for (const name of ['memory', 'cpu']) {
-      const [requested, capacity] = [getPodRequest(pod, name), toNumber(name, allocatable[name]!)];
+      const requested = getPodRequest(pod, name);
+      const capacity = toNumber(name, allocatable[name]!);
       const message = `Node didn't have enough capacity: ${name}, requested: ${requested}, capacity: ${capacity}`;
       if (requested > capacity) return { reason: 'Infeasible', message };
     }

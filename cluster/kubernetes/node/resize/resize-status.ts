@@ -8,7 +8,8 @@ import {
 } from 'course/kit';
 import type { PodAllocation } from './pod-allocation.ts';
 
-const [pending, inProgress] = ['PodResizePending', 'PodResizeInProgress'];
+const pending = 'PodResizePending';
+const inProgress = 'PodResizeInProgress';
 
 /** The conditions that the kubelet recomputes in every sync. */
 const syncedConditions = ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'];

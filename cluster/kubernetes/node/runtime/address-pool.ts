@@ -1,4 +1,5 @@
-const [firstHost, lastHost] = [1, 250];
+const firstHost = 1;
+const lastHost = 250;
 
 /**
  * Returns the next free address in a node's network, such as `127.244.1.1` to `127.244.1.250` for

@@ -149,7 +149,8 @@ it('abandons a preStop hook when the grace period expires or is shortened', () =
   runtime.runSandbox(web, 0);
   const lifecycle = { preStop: { exec: { command: ['hang'] } } };
   const start = (name: string) => runtime.startContainer(web, { name, lifecycle }).id;
-  const [slow, hurried] = [start('slow'), start('hurried')];
+  const slow = start('slow');
+  const hurried = start('hurried');
   runtime.handleEvents([slow, hurried].map((id) => ({ type: 'started', id, at: clock.now() })));
   for (const id of [slow, hurried]) runtime.stopContainer(id, 5);
   runtime.takeCommands();

@@ -6,7 +6,8 @@ import { trackFields } from './track-fields.ts';
 
 const type = findResourceType('deployments');
 const { apiVersion, kind } = apiResources.deployments;
-const [noon, later] = [Date.UTC(2025, 0, 1, 12), Date.UTC(2025, 0, 1, 13)];
+const noon = Date.UTC(2025, 0, 1, 12);
+const later = Date.UTC(2025, 0, 1, 13);
 
 describe('server-side apply', () => {
   it('creates an object and records the fields that the manager owns', () => {

@@ -5,7 +5,8 @@ import { applyObject } from './apply-object.ts';
 import { trackFields } from './track-fields.ts';
 
 const type = findResourceType('pods');
-const [noon, later] = [Date.UTC(2025, 0, 1, 12), Date.UTC(2025, 0, 1, 13)];
+const noon = Date.UTC(2025, 0, 1, 12);
+const later = Date.UTC(2025, 0, 1, 13);
 
 describe('tracking managed fields on a write', () => {
   const created = track(undefined, pod({ labels: { app: 'web' } }, { nodeName: 'a' }));

@@ -17,7 +17,8 @@ export function readDer(bytes: Uint8Array): DerValue[] {
     const { length, from } = readLength(bytes, start + 1);
     const end = from + length;
     if (!(end <= bytes.length)) throw new Error('asn1: syntax error: data truncated');
-    const [content, raw] = [bytes.subarray(from, end), bytes.subarray(start, end)];
+    const content = bytes.subarray(from, end);
+    const raw = bytes.subarray(start, end);
     values.push({ tag: bytes[start]!, content, raw });
     start = end;
   }

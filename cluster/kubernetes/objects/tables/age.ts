@@ -1,6 +1,9 @@
 import { parseTime } from 'course/kit';
 
-const [second, minute, hour, day] = [1000, 60_000, 3_600_000, 86_400_000];
+const second = 1000;
+const minute = 60_000;
+const hour = 3_600_000;
+const day = 86_400_000;
 
 /**
  * Formats a duration compactly, as kubectl's tables do: `90s`, `3m20s`, `5h7m`, `12d`.

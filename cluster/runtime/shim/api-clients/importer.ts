@@ -3,7 +3,8 @@ import { readCount } from './read-count.ts';
 
 const configMaps = '/api/v1/namespaces/{namespace}/configmaps';
 const dumpBytes = 300_000;
-const [pollIntervalMs, retryIntervalMs] = [1000, 50];
+const pollIntervalMs = 1000;
+const retryIntervalMs = 50;
 
 type Data = Readonly<Record<string, string>>;
 

@@ -1,8 +1,9 @@
 import type { ProgramIo } from './program-io.ts';
 import { readCount } from './read-count.ts';
 
-/** However fast the apiserver responds, these limit how many requests a worker sends. */
-const [minIntervalMs, surveyMinutes] = [5000, 30];
+// However fast the apiserver responds, these limit how many requests a worker sends.
+const minIntervalMs = 5000;
+const surveyMinutes = 30;
 
 /**
  * A monitoring agent that polls instead of watching. Each of its workers lists all ConfigMaps in

@@ -8,7 +8,8 @@ import { PodNetwork } from '../../network/pod-network.ts';
 import { describeBothModes } from '../../testing/isolation-modes.ts';
 import { TestMachine } from '../../testing/test-machine.ts';
 
-const [web, address] = ['web.default.svc.cluster.local', '127.96.0.5'];
+const web = 'web.default.svc.cluster.local';
+const address = '127.96.0.5';
 const manyAddresses = Array.from({ length: 100 }, (_, i) => `127.244.2.${i}`);
 const records = [
   { name: web, type: 'A', data: address },

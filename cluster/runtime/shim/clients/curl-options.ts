@@ -104,7 +104,8 @@ export function readBody(options: CurlOptions): Buffer | undefined {
 
 /** Loads the CA bundle and the client certificate. Throws if a file is missing. */
 export function readTlsOptions(options: CurlOptions): ConnectionOptions {
-  const [ca, cert] = [options.get('cacert') ?? process.env.CURL_CA_BUNDLE, options.get('cert')];
+  const ca = options.get('cacert') ?? process.env.CURL_CA_BUNDLE;
+  const cert = options.get('cert');
   return {
     rejectUnauthorized: !options.has('insecure'),
     ...(ca && { ca: readFileSync(ca) }),

@@ -137,7 +137,8 @@ function formatRecord(record: Answer): string {
  * space.
  */
 function align([first = '', ...rest]: readonly string[], columns: readonly number[]): string {
-  let [line, column] = [first, first.length];
+  let line = first;
+  let column = first.length;
   for (const [index, field] of rest.entries()) {
     const targetColumn = Math.max(columns[index]!, column + 1);
     line += ('\t'.repeat(Math.floor(targetColumn / 8) - Math.floor(column / 8)) || ' ') + field;

@@ -125,7 +125,8 @@ class Download {
   }
 
   #buildRequest(url: URL): HttpRequest {
-    const [data, file] = [this.#options.get('post-data'), this.#options.get('post-file')];
+    const data = this.#options.get('post-data');
+    const file = this.#options.get('post-file');
     const body = file ? readFileSync(file) : data === undefined ? undefined : Buffer.from(data);
     const defaultHeaders = Object.entries({
       Host: url.host,

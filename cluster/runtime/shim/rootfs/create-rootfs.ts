@@ -39,10 +39,8 @@ const systemFiles = {
  * later. Without isolation, the rootfs is an ordinary directory and volumes are symlinks in it.
  */
 export function createRootfs(layout: PodLayout, rootfs: Rootfs): void {
-  const [root, filesRoot] = [
-    getRootfsPath(layout, rootfs.container),
-    getMountedFilesPath(layout, rootfs.container),
-  ];
+  const root = getRootfsPath(layout, rootfs.container);
+  const filesRoot = getMountedFilesPath(layout, rootfs.container);
   for (const folder of [root, filesRoot]) rmSync(folder, { recursive: true, force: true });
   for (const folder of ['tmp', 'root', 'etc', 'proc', 'dev', 'var/log', 'run'])
     mkdirSync(join(root, folder), { recursive: true });

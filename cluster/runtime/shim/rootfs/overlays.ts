@@ -77,7 +77,8 @@ function linkEntries(path: string, folder: string): void {
  * files there.
  */
 function materializePath(path: string, folder: string, rest: string): void {
-  let [from, to] = [path, folder];
+  let from = path;
+  let to = folder;
   for (const name of rest.split('/')) {
     [from, to] = [join(from, name), join(to, name)];
     const isLink = lstatSync(to, { throwIfNoEntry: false })?.isSymbolicLink();

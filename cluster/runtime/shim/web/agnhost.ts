@@ -65,7 +65,8 @@ const commands: Readonly<
 export function runAgnhost(options: AgnhostOptions, args: readonly string[]): void {
   process.once('SIGTERM', () => process.exit(0));
   const [name = 'pause'] = args;
-  const [site, command] = [sites[name], commands[name]];
+  const site = sites[name];
+  const command = commands[name];
   const flags = parseFlags(args);
   const port = findAgnhostPort(args)!;
   if (site)

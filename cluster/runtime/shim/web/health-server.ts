@@ -7,7 +7,8 @@ import {
 } from '../../probe/health-message.ts';
 import { getListenAddresses, type ServeOptions, serve } from './serve-site.ts';
 
-const [notFound, unimplemented] = [5, 12];
+const notFound = 5;
+const unimplemented = 12;
 
 /**
  * Implements `agnhost grpc-health-checking`, which reports its health over gRPC. The status changes

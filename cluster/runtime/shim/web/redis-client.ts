@@ -35,10 +35,12 @@ export async function sendRedisCommand(
 function parseReply(received: Buffer): string | null | Error | undefined {
   const end = received.indexOf('\r\n');
   if (end < 0) return undefined;
-  const [kind, line] = [received.toString('latin1', 0, 1), received.toString('utf8', 1, end)];
+  const kind = received.toString('latin1', 0, 1);
+  const line = received.toString('utf8', 1, end);
   if (kind === '-') return new Error(line);
   if (kind !== '$') return line;
-  const [length, start] = [Number(line), end + 2];
+  const length = Number(line);
+  const start = end + 2;
   if (length < 0) return null;
   return received.length < start + length + 2
     ? undefined

@@ -120,7 +120,8 @@ function reviewCustomResource({ operation, object, oldObject }: AdmissionRequest
 
 function addLabel(object: ReviewedObject | null): Operation[] {
   const { labels } = object?.metadata ?? {};
-  const [name, value] = ['added-label', 'yes'];
+  const name = 'added-label';
+  const value = 'yes';
   if (!labels) return [{ op: 'add', path: '/metadata/labels', value: { [name]: value } }];
   if (labels[name] === value) return [];
   const op = labels[name] === undefined ? 'add' : 'replace';

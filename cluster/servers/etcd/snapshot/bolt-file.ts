@@ -14,12 +14,14 @@ export interface Bucket {
 
 export type Entry = readonly [key: Buffer, value: Buffer];
 
-/** Every page starts with a header: `id` u64, `flags` u16, `count` u16, `overflow` u32. */
-const [pageSize, pageHeaderBytes] = [4096, 16];
+// Every page starts with a header: `id` u64, `flags` u16, `count` u16, `overflow` u32.
+const pageSize = 4096;
+const pageHeaderBytes = 16;
 const pageFlags = { branch: 0x01, leaf: 0x02, meta: 0x04, freelist: 0x10 } as const;
 const bucketLeafFlag = 1;
 const maxEntriesPerPage = 100;
-const [magic, version] = [0xed0cdaed, 2];
+const magic = 0xed0cdaed;
+const version = 2;
 
 /**
  * Encodes a file in the format of bbolt, etcd's database. Upstream: bbolt's page.go, db.go (meta)
@@ -43,10 +45,8 @@ export function writeBoltFile(buckets: readonly Bucket[]): Buffer {
 export function readBoltFile(file: Buffer): Bucket[] {
   if (file.readUInt32LE(pageHeaderBytes) !== magic) throw new RangeError('not a bbolt file');
   const size = file.readUInt32LE(pageHeaderBytes + 8);
-  const [firstMeta, secondMeta] = [
-    file.subarray(pageHeaderBytes),
-    file.subarray(size + pageHeaderBytes),
-  ];
+  const firstMeta = file.subarray(pageHeaderBytes);
+  const secondMeta = file.subarray(size + pageHeaderBytes);
   const meta =
     firstMeta.readBigUInt64LE(48) > secondMeta.readBigUInt64LE(48) ? firstMeta : secondMeta;
   const pageAt = (id: Buffer) => file.subarray(Number(id.readBigUInt64LE()) * size);

@@ -131,12 +131,10 @@ describe('a command over SPDY', () => {
     ]);
     expect(response.headers['x-stream-protocol-version']).toBe('v4.channel.k8s.io');
     const client = new SpdyClient(socket!);
-    const [error, stdin, stdout, stderr] = [
-      client.open({ streamtype: 'error' }),
-      client.open({ streamtype: 'stdin' }),
-      client.open({ streamtype: 'stdout' }),
-      client.open({ streamtype: 'stderr' }),
-    ];
+    const error = client.open({ streamtype: 'error' });
+    const stdin = client.open({ streamtype: 'stdin' });
+    const stdout = client.open({ streamtype: 'stdout' });
+    const stderr = client.open({ streamtype: 'stderr' });
     stdin.end('x'.repeat(3_000_000));
     const [out, err, status] = await Promise.all([text(stdout), text(stderr), text(error)]);
     expect([out.length, err]).toEqual([3_000_000, 'oh\n']);

@@ -20,7 +20,9 @@ export interface Sample {
   readonly needed: number;
 }
 
-const [left, maxShownSamples, samplesPerWindow] = [5, 60, 5];
+const left = 5;
+const maxShownSamples = 60;
+const samplesPerWindow = 5;
 const minAxisSamples = 20;
 const states = {
   needed: { symbol: '█', ...span(msg('load::needed'), 'good') },

@@ -17,8 +17,9 @@ import { drawLoad, formatLoad, maxPods, type Sample } from './load-picture.ts';
 export type AutoscalerPart = typeof import('#exercise/addons/horizontal-pod-autoscaler');
 
 const stepMs = 15_000;
-/** Each Pod's CPU request and target usage, in millicores. */
-const [requestMillicores, targetMillicores] = [1000, 500];
+// Each Pod's CPU request and target usage, in millicores.
+const requestMillicores = 1000;
+const targetMillicores = 500;
 const labels = { app: 'web' };
 const namespacedName = ['default', 'web'] as const;
 

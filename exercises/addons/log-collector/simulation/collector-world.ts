@@ -103,7 +103,9 @@ export class CollectorWorld implements SimulationRun {
   }
 
   #start(): LogCollector {
-    const [disk, store, checkpoints] = [this.#disk, this.#store, this.#checkpoints];
+    const disk = this.#disk;
+    const store = this.#store;
+    const checkpoints = this.#checkpoints;
     return new this.#Collector({ disk, store, checkpoints });
   }
 

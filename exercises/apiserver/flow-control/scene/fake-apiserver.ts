@@ -159,7 +159,8 @@ export class FakeApiserver {
   #findViolation(decisions: readonly FlowDecision[]): Mismatch | undefined {
     const { seats, levels } = this.#limits;
     const queueLength = levels.find(({ name }) => name === 'users')!.maxWaitingPerFlow;
-    const [running, loud] = [this.#running.length, this.list('waiting', 'loud').length];
+    const running = this.#running.length;
+    const loud = this.list('waiting', 'loud').length;
     const rejected = this.list('refused').find(({ flow }) => flow !== 'loud');
     if (running > seats)
       return {

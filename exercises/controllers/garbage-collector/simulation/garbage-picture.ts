@@ -19,8 +19,9 @@ export interface ObjectState extends GraphObject {
   readonly isRecreated: boolean;
 }
 
-/** The size of a tree's column and row in the terminal. */
-const [columnWidth, rowHeight] = [12, 4];
+// The size of a tree's column and row in the terminal.
+const columnWidth = 12;
+const rowHeight = 4;
 
 /** Draws each owner above its dependents, followed by the collector's queue and the deletion. */
 export function drawOwnerGraph(
@@ -87,7 +88,8 @@ function formatState({ object, isRecreated }: ObjectState): Span {
 /** Draws a box with its name and finalizers in the border, and an arrow from each of its owners. */
 function drawCard(canvas: Canvas, card: TreeCard, cards: readonly TreeCard[]): void {
   const [kind, state, finalizers] = card.facts as [Span, Span, Span];
-  const [x, y] = [1 + card.column * columnWidth, card.row * rowHeight];
+  const x = 1 + card.column * columnWidth;
+  const y = card.row * rowHeight;
   const isGone = card.tone === 'dim';
   canvas.frame([x, y], [2 * columnWidth - 1, 3], isGone ? '╭╮╰╯╌┆' : '╭╮╰╯─│', card.tone);
   canvas.put(x + 1, y, ` ${kind.text} ${card.name} `, isGone ? 'dim' : 'strong');

@@ -88,7 +88,8 @@ export class Pipeline {
 
   /** Returns a Pod as an informer would receive it. */
   getPod(name: string): Stored<Pod> {
-    const [{ namespace }, version] = [this.#stage, this.#pods.get(name) ?? 'v1'];
+    const { namespace } = this.#stage;
+    const version = this.#pods.get(name) ?? 'v1';
     const metadata = { namespace, name, uid: name, resourceVersion: version.slice(1) };
     return { metadata: { ...metadata, labels: { version } } } as unknown as Stored<Pod>;
   }

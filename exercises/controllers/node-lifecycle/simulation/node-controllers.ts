@@ -26,7 +26,8 @@ export class NodeControllers {
     this.log = new WriteLog(cluster.server, () => cluster.server.revision);
     this.nodeQueue = cluster.queue();
     this.podQueue = cluster.queue();
-    const [nodes, pods] = [cluster.informer('nodes'), cluster.informer('pods')];
+    const nodes = cluster.informer('nodes');
+    const pods = cluster.informer('pods');
     const shared = { client: this.log.clientOf('controllers'), clock, nodes, pods };
     this.lifecycle = new part.NodeLifecycleController({
       ...shared,

@@ -165,7 +165,8 @@ export class ReplicaSetWorld implements SimulationRun {
   }
 
   #relabel(pod: Stored<Pod>): string {
-    const [{ name }, app] = [pod.metadata, nextApp(pod)];
+    const { name } = pod.metadata;
+    const app = nextApp(pod);
     const metadata = { ...pod.metadata, labels: { app } };
     this.#cluster.server.update('pods', { ...pod, metadata });
     return t("{name} now has the label app={app}. The cache doesn't show that yet.", { name, app });
@@ -173,7 +174,8 @@ export class ReplicaSetWorld implements SimulationRun {
 }
 
 function listPodChoices(slot: number, pod: Stored<Pod> | undefined): Choice[] {
-  const [deleteId, relabelId] = [`delete-${slot}`, `relabel-${slot}`];
+  const deleteId = `delete-${slot}`;
+  const relabelId = `relabel-${slot}`;
   if (!pod) {
     const why = t("There aren't enough Pods.");
     return [

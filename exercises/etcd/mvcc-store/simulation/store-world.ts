@@ -83,7 +83,8 @@ export class StoreWorld implements SimulationRun {
   choose(id: string): void {
     this.narration = [];
     this.isReading = id.startsWith('read-');
-    const [verb, target] = [id.slice(0, id.indexOf('-')), id.slice(id.indexOf('-') + 1)];
+    const verb = id.slice(0, id.indexOf('-'));
+    const target = id.slice(id.indexOf('-') + 1);
     if (verb === 'put') this.put('You', [target]);
     else if (verb === 'delete') this.delete('You', target);
     else if (verb === 'compact')

@@ -45,7 +45,8 @@ class TimelineCanvas {
     const lastShown = Math.min(newest, range.to);
     this.drawLabel(label, row);
     for (const bar of bars) {
-      const [from, to] = [Math.max(bar.from, range.from), Math.min(bar.to, lastShown + 1)];
+      const from = Math.max(bar.from, range.from);
+      const to = Math.min(bar.to, lastShown + 1);
       if (from >= to) continue;
       const end = bar.to > newest ? this.column(to) - cellWidth + 2 : this.column(to);
       this.canvas.put(

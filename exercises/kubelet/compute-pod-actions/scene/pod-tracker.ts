@@ -96,10 +96,12 @@ export class PodTracker {
       const mine = (this.#items.get(run.id) ?? { mine: this.#startedByLearner.get(run.name) }).mine;
       this.#items.set(run.id, { text: describeRun(run, call), mine });
     }
-    const [observed, actions] = [inEnglish(() => describePodState(call)), listActions(call)];
+    const observed = inEnglish(() => describePodState(call));
+    const actions = listActions(call);
     const mine = !call.stoodIn?.length;
     for (const started of call.result.start) this.#startedByLearner.set(started, mine);
-    const [expected, answered] = [expectedActions[observed], formatActions(actions)];
+    const expected = expectedActions[observed];
+    const answered = formatActions(actions);
     const isFirst = !this.hasSeen(observed);
     this.#seenStates.add(observed);
     if (!expected || this.mistake) return undefined;

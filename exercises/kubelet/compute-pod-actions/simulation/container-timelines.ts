@@ -68,7 +68,8 @@ export class ContainerTimelines {
     const events: Marker[] = [];
     for (let at = since; at < this.length; at++) {
       const mark = this.#seconds[at]![name] ?? ' ';
-      const [tone, last] = [tones[mark], bars.at(-1)];
+      const tone = tones[mark];
+      const last = bars.at(-1);
       if (mark === '✓' || mark === '✗') events.push({ at, text: mark, tone });
       else if (last?.to === at && last.tone === tone) last.to += 1;
       else if (mark !== ' ') bars.push({ from: at, to: at + 1, tone });

@@ -52,7 +52,8 @@ export class ImageNode {
     const runningText = t('The container runs {digest}.', { digest: result.digest });
     if (result.outcome === 'Present')
       return [requestText, t('The image is already present.'), runningText];
-    const [layers, size] = [joinWithAnd(result.downloads), this.#used - before];
+    const layers = joinWithAnd(result.downloads);
+    const size = this.#used - before;
     const downloadText = layers
       ? t('It contacts the registry and downloads {layers} ({size} MB).', { layers, size })
       : t('It contacts the registry and downloads nothing ({size} MB).', { size });

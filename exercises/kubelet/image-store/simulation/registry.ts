@@ -3,7 +3,9 @@ import type { ImageFiles, ImageLayer, ImageManifest } from 'course/kit';
 // For readability, digests are plain words and sizes are in MB.
 
 const layer = (digest: string, size: number): ImageLayer => ({ digest, size });
-const [debian, alpine, python] = [layer('debian', 60), layer('alpine', 10), layer('python', 40)];
+const debian = layer('debian', 60);
+const alpine = layer('alpine', 10);
+const python = layer('python', 40);
 
 /** The layers of each job's image, by job name. */
 export const jobs: Readonly<Record<string, readonly ImageLayer[]>> = {

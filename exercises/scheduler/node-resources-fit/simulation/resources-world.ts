@@ -163,7 +163,8 @@ export class ResourcesWorld implements SimulationRun {
     );
     const scores = feasible.length > 0 ? this.#part.scoreLeastAllocated(pod, feasible) : [];
     const results = infos.map((info) => {
-      const [node, at] = [getNodeName(info), feasible.indexOf(info)];
+      const node = getNodeName(info);
+      const at = feasible.indexOf(info);
       const note = at < 0 ? t('no room') : plural('{count} point', '{count} points', scores[at]!);
       this.#notes.set(node, note);
       return at < 0

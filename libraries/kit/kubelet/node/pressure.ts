@@ -28,7 +28,8 @@ const pressureBySignal: Readonly<Record<Signal, PressureType>> = {
 /** Returns the node's current pressures, where less than the threshold is available. */
 export function pressuresSeen(available: Signals, evictionHard: Signals): PressureType[] {
   const lowSignals = (Object.keys(pressureBySignal) as Signal[]).filter((signal) => {
-    const [amount, threshold] = [available[signal], evictionHard[signal]];
+    const amount = available[signal];
+    const threshold = evictionHard[signal];
     return (
       amount !== undefined && threshold !== undefined && compareQuantities(amount, threshold) < 0
     );

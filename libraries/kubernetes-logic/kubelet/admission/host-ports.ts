@@ -37,7 +37,8 @@ export function listHostPorts({ spec }: Pod): ContainerPort[] {
 }
 
 function conflicts(a: ContainerPort, b: ContainerPort): boolean {
-  const [ipA, ipB] = [a.hostIP || anyAddress, b.hostIP || anyAddress];
+  const ipA = a.hostIP || anyAddress;
+  const ipB = b.hostIP || anyAddress;
   return (
     a.hostPort === b.hostPort &&
     (a.protocol ?? 'TCP') === (b.protocol ?? 'TCP') &&

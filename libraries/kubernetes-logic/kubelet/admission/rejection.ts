@@ -54,7 +54,8 @@ export function getPodRequest({ spec }: Pod, name: string): number {
   if (podRequest !== undefined) return toNumber(name, podRequest);
   const containerRequest = ({ resources }: Container) =>
     toNumber(name, resources?.requests?.[name] ?? resources?.limits?.[name] ?? '0');
-  let [sidecars, peak] = [0, 0];
+  let sidecars = 0;
+  let peak = 0;
   for (const init of spec?.initContainers ?? []) {
     peak = Math.max(peak, sidecars + containerRequest(init));
     if (init.restartPolicy === 'Always') sidecars += containerRequest(init);

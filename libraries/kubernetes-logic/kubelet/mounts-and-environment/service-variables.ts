@@ -20,7 +20,8 @@ export function serviceVariables(
 
 function variablesOf({ metadata, spec }: Service): [string, string][] {
   const name = variableName(metadata?.name ?? '');
-  const [host, ports] = [spec?.clusterIP ?? '', spec?.ports ?? []];
+  const host = spec?.clusterIP ?? '';
+  const ports = spec?.ports ?? [];
   const first = ports[0]!;
   const named = ports.filter((port) => port.name);
   return [

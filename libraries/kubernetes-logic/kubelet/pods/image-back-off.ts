@@ -1,7 +1,8 @@
 import type { Container } from 'course/kit';
 import type { WaitReason } from './wait-reason.ts';
 
-const [initialDelayMs, maxDelayMs] = [10_000, 300_000];
+const initialDelayMs = 10_000;
+const maxDelayMs = 300_000;
 /** How long the status shows ErrImagePull before it changes to ImagePullBackOff. */
 const showErrorMs = 2000;
 

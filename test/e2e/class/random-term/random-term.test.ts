@@ -72,7 +72,8 @@ function createSchool(seed: number): School {
 function createStudents(): Student[] {
   return ['Ada Abel', 'Ben Brandt', 'Cleo Costa', 'Dana Diaz', 'Emil Engel'].map((name, index) => {
     const [first = '', last = ''] = name.split(' ');
-    const [number, email] = [String(6_100_231 + 113 * index), `${last.toLowerCase()}@uni.example`];
+    const number = String(6_100_231 + 113 * index);
+    const email = `${last.toLowerCase()}@uni.example`;
     const roles = { hasDoctorsNote: first === 'Ben', extraDays: 0 };
     return {
       index,
@@ -136,7 +137,8 @@ for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-12'), sample
   it(`ends a term with the true grades, with seed ${seed}`, options, async () => {
     const random = seededRandom(seed);
     const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
-    const [school, students] = [createSchool(seed), createStudents()];
+    const school = createSchool(seed);
+    const students = createStudents();
     const computer = new Computer(school.dir, students);
     onTestFailed(() => console.log(computer.log.join('\n')));
     const teacher = new Teacher(computer, students);

@@ -40,7 +40,8 @@ export async function syncKubeProxy(
 
 /** Deletions come first, because a new Service may take over a cluster IP. */
 function listRequests(after: ProxyState, before: ProxyState = toState([])): ApiRequest[] {
-  const [existing, wanted] = [indexByUrl(before), indexByUrl(after)];
+  const existing = indexByUrl(before);
+  const wanted = indexByUrl(after);
   const removed = [...existing.keys()].filter((url) => !wanted.has(url));
   return [
     ...removed.map((url): ApiRequest => ({ method: 'DELETE', url, body: {} })),

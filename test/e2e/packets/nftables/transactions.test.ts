@@ -121,11 +121,9 @@ function generateHistory(random: Random, length: number): Step[] {
 
 function generateOperation(random: Random): NftOperation {
   const pick = <const T>(items: readonly T[]): T => items[random.intn(items.length)]!;
-  const [chain, target, map] = [
-    pick([...ownChains, natChain, filterChain]),
-    pick(ownChains),
-    pick(maps),
-  ];
+  const chain = pick([...ownChains, natChain, filterChain]);
+  const target = pick(ownChains);
+  const map = pick(maps);
   const key = { ip: '10.96.0.1', protocol: pick(['tcp', 'udp']), port: 80 };
   const action = pick<NftAction>([
     { type: 'goto', chain: target },

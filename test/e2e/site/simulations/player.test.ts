@@ -15,7 +15,8 @@ import {
   waitForStatus,
 } from './drive-player.ts';
 
-const [revisions, store] = ['lessons/etcd/revisions/', 'etcd/mvcc-store'];
+const revisions = 'lessons/etcd/revisions/';
+const store = 'etcd/mvcc-store';
 
 describeInBrowsers((context) => {
   it('goes back, branches off with a choice, starts a new run and resets', async () => {

@@ -30,8 +30,9 @@ import type { VerdictOptions } from './verdict-options.ts';
 
 const margin = '    ';
 
-/** The rows that the calls get at the expense of further rules, and of anything else. */
-const [preferredCallRows, minCallRows] = [7, 4];
+// The rows that the calls get at the expense of further rules, and of anything else.
+const preferredCallRows = 7;
+const minCallRows = 4;
 
 /** The maximum number of rows for each section of a failure. */
 interface RowBudget {

@@ -46,11 +46,9 @@ export const conversionChecks: readonly ConformanceCheck[] = [
         `${crd.objectUrl(version)}?fieldSelector=${encodeURIComponent(selector)}`;
       const list = async (version: string, selector: string) =>
         (await cluster.get(selectorUrl(version, selector))).items.map(nameOf);
-      const [hostEvents, hostAndPortEvents, v1Events] = [
-        await cluster.watch(selectorUrl('v2', 'host=host1')),
-        await cluster.watch(selectorUrl('v2', 'host=host1,port=80')),
-        await cluster.watch(selectorUrl('v1', 'hostPort=host1:80')),
-      ];
+      const hostEvents = await cluster.watch(selectorUrl('v2', 'host=host1'));
+      const hostAndPortEvents = await cluster.watch(selectorUrl('v2', 'host=host1,port=80'));
+      const v1Events = await cluster.watch(selectorUrl('v1', 'hostPort=host1:80'));
       const create = (name: string, fields: object) =>
         cluster.request('POST', crd.objectUrl('v2'), crd.makeObject('v2', name, fields));
       await create('a', { host: 'host1', port: '80' });

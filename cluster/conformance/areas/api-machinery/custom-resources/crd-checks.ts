@@ -59,7 +59,8 @@ export const crdChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should include custom resource definition resources in discovery documents`,
     async run(cluster) {
-      const [group, version] = ['apiextensions.k8s.io', 'v1'];
+      const group = 'apiextensions.k8s.io';
+      const version = 'v1';
       const { groups } = await cluster.get('/apis');
       const found = groups.find(({ name }: { name: string }) => name === group);
       const groupVersion = { groupVersion: `${group}/${version}`, version };
@@ -100,7 +101,8 @@ export const crdChecks: readonly ConformanceCheck[] = [
     name: 'CustomResourceDefinition Watch [Privileged:ClusterAdmin] CustomResourceDefinition Watch watch on custom resource definition objects',
     async run(cluster) {
       const crd = await createCrd(cluster, { versions: { v1: permissiveSchema } });
-      const [url, names] = [crd.objectUrl('v1'), ['a', 'b']];
+      const url = crd.objectUrl('v1');
+      const names = ['a', 'b'];
       const watches = await Promise.all(
         names.map((name) => cluster.watch(`${url}?fieldSelector=metadata.name%3D${name}`)),
       );

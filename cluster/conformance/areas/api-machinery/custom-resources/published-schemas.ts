@@ -103,7 +103,8 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} works for multiple CRDs of different groups`,
     async run(cluster) {
-      const [fooGroup, waldoGroup] = [`${cluster.namespace}-foo`, `${cluster.namespace}-waldo`];
+      const fooGroup = `${cluster.namespace}-foo`;
+      const waldoGroup = `${cluster.namespace}-waldo`;
       const first = await createCrd(cluster, {
         group: fooGroup,
         kind: 'Foo',

@@ -8,7 +8,9 @@ export interface WebhookServer {
   clientConfig(path: string): object;
 }
 
-const [name, port, containerPort] = ['hooks', 8443, 8444];
+const name = 'hooks';
+const port = 8443;
+const containerPort = 8444;
 const dayMs = 86_400_000;
 
 /**

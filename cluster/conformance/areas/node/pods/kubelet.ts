@@ -4,7 +4,8 @@ import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, readLog, runPod, shellCommand, startPod } from '../../../pods.ts';
 
 const managedHeader = '# Kubernetes-managed hosts file.';
-const [hostsPath, nodeHostsPath] = ['/etc/hosts', '/etc/hosts-original'];
+const hostsPath = '/etc/hosts';
+const nodeHostsPath = '/etc/hosts-original';
 
 /** Upstream: test/e2e/common/node/kubelet.go and test/e2e/common/node/kubelet_etc_hosts.go. */
 export const kubeletChecks: readonly ConformanceCheck[] = [
@@ -109,6 +110,7 @@ async function isManaged(
     if (stdout === '') throw cluster.fail(`something in ${path}`, 'nothing');
     return stdout;
   };
-  const [containerHosts, nodeHosts] = [await read(hostsPath), await read(nodeHostsPath)];
+  const containerHosts = await read(hostsPath);
+  const nodeHosts = await read(nodeHostsPath);
   return containerHosts.startsWith(managedHeader) && containerHosts !== nodeHosts;
 }

@@ -136,10 +136,8 @@ export const podChecks: readonly ConformanceCheck[] = [
 
 /** Patches a Pod's image and labels, replaces its status, and deletes it by label selector. */
 async function verifyPodLifecycle(cluster: ConformanceClient): Promise<void> {
-  const [url, selectorUrl] = [
-    cluster.url('pods', 'web'),
-    `${cluster.url('pods')}?labelSelector=name%3Dweb`,
-  ];
+  const url = cluster.url('pods', 'web');
+  const selectorUrl = `${cluster.url('pods')}?labelSelector=name%3Dweb`;
   const spec = { restartPolicy: 'Always', terminationGracePeriodSeconds: 1 };
   await startPod(cluster, makePod('web', { image: agnhost }, spec));
   const patch = {

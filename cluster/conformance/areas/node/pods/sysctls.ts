@@ -1,10 +1,8 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod } from '../../../pods.ts';
 
-const [invalidNames, validNames] = [
-  ['foo-', 'bar..'],
-  ['kernel.shmmax', 'safe-and-unsafe'],
-];
+const invalidNames = ['foo-', 'bar..'];
+const validNames = ['kernel.shmmax', 'safe-and-unsafe'];
 
 /** Upstream: test/e2e/common/node/sysctl.go. */
 export const sysctlChecks: readonly ConformanceCheck[] = [

@@ -47,7 +47,8 @@ export function findLimitViolations(item: LimitRangeItem, resources: Resources):
     }),
     ...checkEach(maxLimitRequestRatio, (name, bound, request = '0', limit = '0') => {
       const prefix = `${name} max limit to request ratio per ${type} is ${canonical(bound)}`;
-      const [requestMillis, limitMillis] = [quantityMilliValue(request), quantityMilliValue(limit)];
+      const requestMillis = quantityMilliValue(request);
+      const limitMillis = quantityMilliValue(limit);
       if (requestMillis === 0) return `${prefix}, but no request is specified or request is 0`;
       if (limitMillis === 0) return `${prefix}, but no limit is specified or limit is 0`;
       const ratio = limitMillis / requestMillis;

@@ -22,7 +22,9 @@ export interface SecurityCheck {
   findViolation(spec: PodSpec): string;
 }
 
-const [both, baseline, restricted] = [['baseline', 'restricted'], ['baseline'], ['restricted']];
+const both = ['baseline', 'restricted'];
+const baseline = ['baseline'];
+const restricted = ['restricted'];
 
 /** Capabilities that a container may add at the `baseline` level. */
 const baselineCapabilities = [

@@ -112,10 +112,8 @@ function validateNamespace(
   const [labels = {}, oldLabels = {}] = [object?.metadata?.labels, oldObject?.metadata.labels];
   const errors = validateLabels(labels, oldLabels);
   if (errors.length > 0) throw invalid(resource, name, errors);
-  const [{ level, version }, old] = [
-    readPolicy(labels, 'enforce'),
-    readPolicy(oldLabels, 'enforce'),
-  ];
+  const { level, version } = readPolicy(labels, 'enforce');
+  const old = readPolicy(oldLabels, 'enforce');
   const isStricter = levels.indexOf(level) > levels.indexOf(old.level) || version !== old.version;
   const warnings =
     oldObject && isStricter ? describeViolatingPods(client, name, { level, version }) : [];

@@ -31,12 +31,10 @@ function dryRunPod(
 }
 
 function securitySteps(prefix: string): Step[] {
-  const [baseline, pinned, restricted, open] = [
-    `${prefix}-baseline`,
-    `${prefix}-pinned`,
-    `${prefix}-restricted`,
-    `${prefix}-open`,
-  ];
+  const baseline = `${prefix}-baseline`;
+  const pinned = `${prefix}-pinned`;
+  const restricted = `${prefix}-restricted`;
+  const open = `${prefix}-open`;
   const container = (securityContext: object, name = 'main') => ({
     name,
     image: 'nginx',

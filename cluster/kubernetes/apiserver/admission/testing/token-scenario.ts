@@ -37,7 +37,8 @@ export function tokenScenario(namespace: string): Step[] {
     body: { spec },
     comparedFields: ['spec', 'status', 'metadata.namespace'],
   });
-  const [reviews, selfReviews] = ['subjectaccessreviews', 'selfsubjectaccessreviews'];
+  const reviews = 'subjectaccessreviews';
+  const selfReviews = 'selfsubjectaccessreviews';
   const localReviews = `namespaces/${namespace}/localsubjectaccessreviews`;
   const user = 'nobody';
   const resourceAttributes = { verb: 'get', resource: 'pods', namespace };

@@ -14,7 +14,8 @@ const registration = '/apis/admissionregistration.k8s.io/v1';
  */
 export function webhookScenario(namespace: string, clientConfig: (path: string) => object): Step[] {
   const namespacedUrl = (api: string) => `${api}/namespaces/${namespace}`;
-  const [core, apps] = [namespacedUrl('/api/v1'), namespacedUrl('/apis/apps/v1')];
+  const core = namespacedUrl('/api/v1');
+  const apps = namespacedUrl('/apis/apps/v1');
   const autoscalersUrl = (version: string) =>
     `${namespacedUrl(`/apis/autoscaling/${version}`)}/horizontalpodautoscalers`;
   const widgetsUrl = (version: string) =>

@@ -141,10 +141,8 @@ function findResponseProblem(
   { uid = '', patch, patchType }: Partial<ReviewResponse>,
   expected: ExpectedResponse,
 ): string | undefined {
-  const [actualType, expectedType] = [
-    `${apiVersion}, Kind=${kind}`,
-    `${expected.apiVersion}, Kind=AdmissionReview`,
-  ];
+  const actualType = `${apiVersion}, Kind=${kind}`;
+  const expectedType = `${expected.apiVersion}, Kind=AdmissionReview`;
   const [presentField, missingField] = patch ? ['patch', 'patchType'] : ['patchType', 'patch'];
   const rules: readonly (readonly [isBroken: unknown, text: string])[] = [
     [uid !== expected.uid, `expected response.uid="${expected.uid}", got ${JSON.stringify(uid)}`],

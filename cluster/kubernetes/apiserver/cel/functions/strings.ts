@@ -67,10 +67,8 @@ function checkIndex(text: string, index: bigint): number {
 }
 
 function substring(text: string, start: bigint, end?: bigint): string {
-  const [from, to] = [
-    checkIndex(text, start),
-    end === undefined ? Infinity : checkIndex(text, end),
-  ];
+  const from = checkIndex(text, start);
+  const to = end === undefined ? Infinity : checkIndex(text, end);
   if (from > to) fail(`invalid substring range. start: ${start}, end: ${end}`);
   return [...text].slice(from, to).join('');
 }

@@ -5,7 +5,8 @@ import { defineEach, type Library } from './overload.ts';
 /** A duration in nanoseconds, or a timestamp in nanoseconds since the Unix epoch. */
 type Time = TypedValue<bigint>;
 
-const [millisecond, second] = [1_000_000n, 1_000_000_000n];
+const millisecond = 1_000_000n;
+const second = 1_000_000_000n;
 const units: Readonly<Record<string, bigint>> = {
   ns: 1n,
   us: 1000n,
@@ -15,8 +16,9 @@ const units: Readonly<Record<string, bigint>> = {
   m: 60n * second,
   h: 3600n * second,
 };
-/** Timestamps range from year 1 to year 9999. */
-const [earliest, latest] = [-62_135_596_800n * second, 253_402_300_800n * second];
+// Timestamps range from year 1 to year 9999.
+const earliest = -62_135_596_800n * second;
+const latest = 253_402_300_800n * second;
 
 const duration = (nanos: bigint): Time => new TypedValue(durationType, int(nanos));
 const timestamp = (nanos: bigint): Time =>

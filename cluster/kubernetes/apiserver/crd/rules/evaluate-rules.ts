@@ -28,11 +28,10 @@ interface ValueNode {
   readonly list?: ValueNode | undefined;
 }
 
-/**
- * The cost limits for one expression and for all rules of one object.
- * Upstream: apiserver pkg/apis/cel/config.go.
- */
-const [expressionBudget, objectBudget] = [1_000_000, 10_000_000];
+// The cost limits for one expression and for all rules of one object.
+// Upstream: apiserver pkg/apis/cel/config.go.
+const expressionBudget = 1_000_000;
+const objectBudget = 10_000_000;
 const maxMessageLength = 5 * 1024;
 
 /** Stops the evaluation of all remaining rules. */

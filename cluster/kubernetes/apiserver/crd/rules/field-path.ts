@@ -10,7 +10,8 @@ const segmentPattern = /\.([^.[\]']+)|\['((?:[^'\\]|\\.)*)'\]/gy;
 export function normalizeFieldPath(path: string, schema: Schema): string | undefined {
   const segments = [...path.matchAll(segmentPattern)];
   if (segments.map(([match]) => match).join('') !== path) return undefined;
-  let [normalized, current] = ['', schema];
+  let normalized = '';
+  let current = schema;
   for (const [, unquoted, quoted] of segments) {
     const name = unquoted ?? quoted!.replace(/\\(.)/g, '$1');
     const { properties = {}, additionalProperties: additional } = current;

@@ -10,7 +10,8 @@ interface RuleCost {
   readonly cost: number;
 }
 
-const [ruleCostLimit, schemaCostLimit] = [10_000_000, 100_000_000];
+const ruleCostLimit = 10_000_000;
+const schemaCostLimit = 100_000_000;
 const contributedMessage =
   'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema';
 

@@ -48,10 +48,8 @@ export function validateListType(path: string, schema: Schema): FieldError[] {
     'x-kubernetes-list-map-keys': keys = [],
     items = {},
   } = schema;
-  const [typePath, keysPath] = [
-    `${path}.x-kubernetes-list-type`,
-    `${path}.x-kubernetes-list-map-keys`,
-  ];
+  const typePath = `${path}.x-kubernetes-list-type`;
+  const keysPath = `${path}.x-kubernetes-list-map-keys`;
   const mustBeMapMessage = 'must be map if x-kubernetes-list-map-keys is non-empty';
   const isAlwaysSet = (key: string) =>
     items.required?.includes(key) || items.properties?.[key]?.default !== undefined;

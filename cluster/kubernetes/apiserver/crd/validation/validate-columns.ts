@@ -21,7 +21,8 @@ export function validateColumns(
   path: string,
   columns: CrdVersion['additionalPrinterColumns'] = [],
 ): FieldError[] {
-  const [typeMessage, formatMessage] = [`must be one of ${types}`, `must be one of ${formats}`];
+  const typeMessage = `must be one of ${types}`;
+  const formatMessage = `must be one of ${formats}`;
   const pathMessage = 'must be a simple json path starting with .';
   return validateEach(path, columns, (itemPath, { name, type, format, jsonPath }) => [
     ...requiredIf(!name, `${itemPath}.name`),

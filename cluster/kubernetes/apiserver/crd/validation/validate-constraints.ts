@@ -35,7 +35,8 @@ function findSizeError(value: unknown, schema: Schema, path: string): FieldError
       detail: `may not be more than ${formatCount(maxLength, 'byte')}`,
     };
   if (typeof value !== 'object' || value === null) return undefined;
-  const [size, max] = [Object.keys(value).length, Array.isArray(value) ? maxItems : maxProperties];
+  const size = Object.keys(value).length;
+  const max = Array.isArray(value) ? maxItems : maxProperties;
   const detail = `must have at most ${formatCount(max, 'item')}`;
   return size > max
     ? { type: 'FieldValueTooMany', field: path, badValue: size, detail }

@@ -16,10 +16,8 @@ export function validateConversion(conversion: Crd['spec']['conversion']): Field
   const errors = validateEnum('spec.conversion.strategy', strategy, ['None', 'Webhook']);
   if (errors.length > 0 || strategy === 'None') return errors;
   const { clientConfig, conversionReviewVersions: versions = [] } = webhook ?? {};
-  const [configPath, versionsPath] = [
-    'spec.conversion.webhookClientConfig',
-    'spec.conversion.conversionReviewVersions',
-  ];
+  const configPath = 'spec.conversion.webhookClientConfig';
+  const versionsPath = 'spec.conversion.conversionReviewVersions';
   const hasSupportedVersion = versions.some((version) => supportedReviewVersions.includes(version));
   return [
     ...requiredIf(!clientConfig, configPath, 'required when strategy is set to Webhook'),

@@ -141,7 +141,8 @@ function validateNames(names: Partial<CrdNames>): FieldError[] {
       .flatMap((value, i) => validateString(`spec.names.${listName}[${i}]`, value, dns1035Label));
   return [
     ...required.flatMap((name) => {
-      const [path, value] = [`spec.names.${name}`, names[name]];
+      const path = `spec.names.${name}`;
+      const value = names[name];
       return validateRequiredString(path, value, /kind/i.test(name) ? kindName : dns1035Label);
     }),
     ...validateList('shortNames', shortNames),

@@ -92,7 +92,8 @@ function validateNodes(spec: Spec): FieldError[] {
 }
 
 function validateSingleTerm(path: string, selector: NodeSelector): FieldError[] {
-  const [termsPath, terms] = [`${path}.nodeSelectorTerms`, selector.nodeSelectorTerms];
+  const termsPath = `${path}.nodeSelectorTerms`;
+  const terms = selector.nodeSelectorTerms;
   const detail = 'must have exactly one node selector term';
   return [
     ...validateNodeSelector(path, selector),

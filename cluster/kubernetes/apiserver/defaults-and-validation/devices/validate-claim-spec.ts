@@ -67,7 +67,8 @@ export function requestReference({ requests = [] }: DeviceClaim): Rule<string | 
 
 function deviceRequest(compiler: ExpressionCompiler): Rule<DeviceRequest> {
   const detail = 'exactly one of `exactly` or `firstAvailable` is required';
-  const [name, rules] = [validString(dnsLabel), exactRequestRules(compiler)];
+  const name = validString(dnsLabel);
+  const rules = exactRequestRules(compiler);
   const validateFields = fields<DeviceRequest>({
     name,
     firstAvailable: setOf<Subrequest>(

@@ -21,11 +21,9 @@ const consumer = fields<Consumer>({ resource: required(), name: required(), uid:
 
 /** Upstream: kubernetes pkg/apis/resource/validation/validation.go, ValidateResourceClaimStatusUpdate. */
 export function validateClaimStatus(status: ClaimStatus, old: ResourceClaimObject): FieldError[] {
-  const [path, allocation, oldAllocation] = [
-    'status.allocation',
-    status.allocation,
-    old.status?.allocation,
-  ];
+  const path = 'status.allocation';
+  const allocation = status.allocation;
+  const oldAllocation = old.status?.allocation;
   return [
     ...setOf<Consumer>(consumer, maxConsumers, 'uid')('status.reservedFor', status.reservedFor),
     ...validateDeviceStatuses(status),

@@ -26,7 +26,8 @@ export function validateVolumeMounts(
   const { volumeMounts, volumeDevices: devices = [] } = container;
   return each<VolumeMount>((itemPath, mount, earlier) => {
     const { name = '', mountPath: target = '', subPath = '', subPathExpr = '' } = mount;
-    const [namePath, targetPath] = [`${itemPath}.name`, `${itemPath}.mountPath`];
+    const namePath = `${itemPath}.name`;
+    const targetPath = `${itemPath}.mountPath`;
     return [
       ...requiredIf(!name, namePath),
       ...(volumes && !volumes.has(name) ? [missingReference(namePath, name)] : []),
@@ -98,7 +99,8 @@ export function validateVolumeDevices(
 ): FieldError[] {
   const { volumeDevices, volumeMounts: mounts = [] } = container;
   return each<VolumeDevice>((itemPath, { name = '', devicePath: target = '' }, earlier) => {
-    const [namePath, targetPath] = [`${itemPath}.name`, `${itemPath}.devicePath`];
+    const namePath = `${itemPath}.name`;
+    const targetPath = `${itemPath}.devicePath`;
     const volume = volumes?.get(name);
     const isUnsupportedSource = volume && !volume.persistentVolumeClaim && !volume.ephemeral;
     return [

@@ -101,7 +101,8 @@ function validateGeneratedSelector(
     ...Object.entries(generatedLabels)
       .filter(([key, value]) => labels[key] !== value)
       .map(([key, value]) => {
-        const [field, detail] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
+        const field = `spec.template.metadata.labels[${key}]`;
+        const detail = `must be '${value}'`;
         return key in labels
           ? invalidValue(field, quoteLabels(labels), detail)
           : requiredValue(field, detail);

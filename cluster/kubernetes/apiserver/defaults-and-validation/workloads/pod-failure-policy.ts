@@ -75,7 +75,8 @@ function validateExitCodes(
   );
   const unknownContainerDetail =
     'must be one of the container or initContainer names in the pod template';
-  const [valuesField, values] = [`${field}.values`, rawValues ?? []];
+  const valuesField = `${field}.values`;
+  const values = rawValues ?? [];
   return [
     ...validateRequiredEnum(`${field}.operator`, operator, ['In', 'NotIn']),
     ...invalidIf(

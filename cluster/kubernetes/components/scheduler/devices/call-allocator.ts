@@ -20,7 +20,8 @@ export function estimateChoices(demands: readonly Demand[]): number {
 
 /** Counts the sets of at most `count` candidates. */
 function countSubsets({ candidates, count }: Demand): number {
-  let [ofSize, total] = [1, 1];
+  let ofSize = 1;
+  let total = 1;
   for (let size = 1; size <= count; size++) {
     ofSize *= (candidates.length - size + 1) / size;
     total += ofSize;

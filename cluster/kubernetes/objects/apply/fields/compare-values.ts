@@ -33,7 +33,8 @@ function compare(
   path: string,
   report: Report,
 ) {
-  const [oldChildren, newChildren] = [splitValue(before, schema), splitValue(after, schema)];
+  const oldChildren = splitValue(before, schema);
+  const newChildren = splitValue(after, schema);
   const isAtomic = (before !== undefined && !oldChildren) || (after !== undefined && !newChildren);
   if (!isAtomic && (oldChildren?.size || newChildren?.size))
     compareChildren(oldChildren, newChildren, path, report);
@@ -50,7 +51,8 @@ function compareChildren(
   report: Report,
 ) {
   for (const element of new Set([...(oldChildren?.keys() ?? []), ...(newChildren?.keys() ?? [])])) {
-    const [before, after] = [oldChildren?.get(element), newChildren?.get(element)];
+    const before = oldChildren?.get(element);
+    const after = newChildren?.get(element);
     const schema = findCommonSchema(before, after);
     compare(before?.value, after?.value, schema, extendPath(path, element), report);
   }

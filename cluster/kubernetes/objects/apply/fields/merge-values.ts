@@ -7,7 +7,8 @@ import type { MergeSchema } from './merge-schema.ts';
  * Upstream: structured-merge-diff typed/merge.go.
  */
 export function mergeValues(live: unknown, applied: unknown, schema: MergeSchema): unknown {
-  const [old, appliedChildren] = [splitValue(live, schema), splitValue(applied, schema)];
+  const old = splitValue(live, schema);
+  const appliedChildren = splitValue(applied, schema);
   if (!old?.size || !appliedChildren) return applied;
   const isList = Array.isArray(applied);
   return joinChildren(

@@ -41,7 +41,8 @@ export function pruneFields(
   const named = listNamedFields(value, schema);
   const withAncestors = (set: FieldSet) => union(set, intersect(listAncestors(set), named));
   const listPaths = (rest: unknown) => withAncestors(listFields(rest, schema));
-  const [all, candidates] = [listPaths(value), withAncestors(lastApplied)];
+  const all = listPaths(value);
+  const candidates = withAncestors(lastApplied);
   const retained = union(listPaths(removeFields(value, schema, candidates)), withAncestors(owned));
   // An owned field keeps its ancestors alive, so do a trial removal to see what really disappears.
   const rest = removeFields(value, schema, subtract(all, retained));

@@ -30,7 +30,8 @@ export function loadConfig(
 
 /** Lists the container's files that match a path, whose last segment may contain a `*`. */
 export function findFiles(root: string, pattern: string): string[] {
-  const [folder, name] = [dirname(pattern), basename(pattern)];
+  const folder = dirname(pattern);
+  const name = basename(pattern);
   const [start = '', end] = name.split('*');
   if (!existsSync(join(root, folder))) return [];
   // As in a shell, `*` doesn't match hidden entries, such as a ConfigMap volume's `..data`.

@@ -40,7 +40,8 @@ export function describeTable(steps: readonly PacketStep[]): TraceEntry {
 }
 
 function describeBlockingRule({ table, chain, rule }: PacketStep): TraceEntry {
-  const [condition, effect] = [formatConditions(rule), rule.target!.kind];
+  const condition = formatConditions(rule);
+  const effect = rule.target!.kind;
   return {
     outcome: 'ends',
     location: `${table} ${chain}`,
