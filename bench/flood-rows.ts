@@ -79,7 +79,9 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
           lease = Math.max(lease, (Date.now() - Date.parse(spec!.renewTime!)) / 1000);
         const { items } = await api.get<{ items: Node[] }>('/api/v1/nodes');
         nodes = items.length;
-        for (const node of items) if (!isReady(node)) notReadyNodes.add(node.metadata?.name);
+        for (const node of items) {
+          if (!isReady(node)) notReadyNodes.add(node.metadata?.name);
+        }
       }),
     ]);
     return {

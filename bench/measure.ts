@@ -26,8 +26,9 @@ export async function measureInterleaved<K extends string>(
     K,
     number[]
   >;
-  for (let round = 0; round < rounds; round++)
+  for (let round = 0; round < rounds; round++) {
     for (const name of names) samples[name].push(await contenders[name]());
+  }
   return samples;
 }
 

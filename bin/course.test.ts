@@ -329,9 +329,10 @@ describe("a learner's workflow with plain commands", () => {
     expect(names.length).toBeGreaterThan(12);
     for (const name of names.filter((each) => !(each in subcommands)))
       expect((await runInProcess(name, '--help')).out, name).toMatch(/Examples?:/);
-    for (const [parent, members] of Object.entries(subcommands))
+    for (const [parent, members] of Object.entries(subcommands)) {
       for (const name of members)
         expect((await runInProcess(parent, name, '--help')).out, name).toMatch(/Examples?:/);
+    }
   });
 });
 
@@ -380,9 +381,10 @@ describe('bad input', () => {
     createWorkspace();
     const run = (...args: string[]) => runCourseInProcess(join(workspace, 'start'), args);
     expect((await run('grade', './warm-up.ts')).out).toContain('start/warm-up ');
-    for (const command of ['brief', 'types', 'diff'])
+    for (const command of ['brief', 'types', 'diff']) {
       for (const path of ['warm-up.ts', `../${store.file}`, join(workspace, store.file)])
         expect(await run(command, path)).toMatchObject({ code: 0 });
+    }
     for (const command of ['grade', 'reset'])
       expect((await run(command, `../.course/stubs/${store.file}`)).err).toContain(
         "isn't the file for etcd/mvcc-store",

@@ -45,7 +45,9 @@ export async function withInterrupt<T>(work: (signal: AbortSignal) => Promise<T>
     return await work(signal);
   } finally {
     isWorking = false;
-    if (!signal.aborted) for (const name of signals) process.off(name, interrupt);
+    if (!signal.aborted) {
+      for (const name of signals) process.off(name, interrupt);
+    }
   }
 }
 

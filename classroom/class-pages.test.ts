@@ -52,9 +52,10 @@ const grade =
     await target.enroll(join(root, 'in'), parseAssignment(rules, 'a.json', catalog), null);
     const { queue, data } = target.store;
     await queue.startRun(() => false);
-    while (await data.hasUnfinishedJobs())
+    while (await data.hasUnfinishedJobs()) {
       for (const { id } of await queue.claim('me', 60_000))
         await queue.record(id, 'me', { record: createFakeRecord() });
+    }
     await target.takeChanges();
   };
 const comment =

@@ -95,9 +95,11 @@ export class ClassPages {
   /** A page under an id that's no longer in the class would keep its old points forever. */
   async #removeFormerFeedback({ names }: PageSources): Promise<void> {
     const inUse = new Set(names.values());
-    for (const name of assignFileNames(await this.course.store.data.raw.listFormerIds()).values())
-      if (!inUse.has(name))
+    for (const name of assignFileNames(await this.course.store.data.raw.listFormerIds()).values()) {
+      if (!inUse.has(name)) {
         for (const file of getFeedbackFiles(name)) rmSync(this.#path(file), { force: true });
+      }
+    }
   }
 
   #finish(current: PageSources): void {

@@ -336,9 +336,10 @@ export class CourseClass extends AdjustableClass {
   /** Removes the temporary directories of an interrupted import. */
   private clearUnfinished(): void {
     if (!existsSync(this.trees)) return;
-    for (const name of readdirSync(this.trees))
+    for (const name of readdirSync(this.trees)) {
       if (name.startsWith('.new-'))
         rmSync(join(this.trees, name), { recursive: true, force: true });
+    }
   }
 }
 

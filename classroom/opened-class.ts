@@ -218,9 +218,10 @@ export class OpenedClass {
     const { count } = this.rules();
     const partial = count === 'tests' ? [] : await this.store.data.partlyPassed();
     const records = new Map<string, ScorableRecord | null>(partial);
-    for (const work of works)
+    for (const work of works) {
       if (work.job !== null && overriddenKeys.has(key(work)))
         records.set(work.job, await this.store.data.getRecord(work.job));
+    }
     return records;
   }
 }

@@ -102,8 +102,10 @@ async function summarizeExercises(
  */
 function countLearnersByJob({ rows }: Gradebook): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
-  for (const { cells, excused } of rows)
-    for (const { job } of cells)
+  for (const { cells, excused } of rows) {
+    for (const { job } of cells) {
       if (job !== null && !excused) counts.set(job, (counts.get(job) ?? 0) + 1);
+    }
+  }
   return counts;
 }

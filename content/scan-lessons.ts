@@ -82,7 +82,7 @@ function readThroughFrontMatter(file: string): string {
 
 function checkUniqueIds(heads: readonly LessonHead[]): void {
   const seen = new Map<string, LessonHead>();
-  for (const head of heads)
+  for (const head of heads) {
     for (const key of [head.id, `${head.component} ${head.number}`]) {
       const other = seen.get(key);
       if (other)
@@ -94,6 +94,7 @@ function checkUniqueIds(heads: readonly LessonHead[]): void {
         );
       seen.set(key, head);
     }
+  }
 }
 
 function compareCourseOrder(a: LessonHead, b: LessonHead): number {

@@ -39,9 +39,10 @@ export function chooseEditor(
   path?: string,
   canRun = createPathLookup(env),
 ): Editor {
-  for (const variable of ['VISUAL', 'EDITOR'] as const)
+  for (const variable of ['VISUAL', 'EDITOR'] as const) {
     if (env[variable]?.trim())
       return detectGuiEmacs(parseEditorCommand(env[variable], `from $${variable}`, canRun), env);
+  }
   const hostEditor = isInVsCode(env) && getHostEditorCommands(env).find(canRun);
   if (hostEditor) return editor(hostEditor, [], 'this is its integrated terminal');
   // VS Code comes last here, because having it installed doesn't mean that the user works in it.

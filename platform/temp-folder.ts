@@ -35,10 +35,11 @@ function releaseSignals(): void {
 }
 
 function removeAll(): void {
-  for (const folder of folders)
+  for (const folder of folders) {
     try {
       removeTempFolder(folder);
     } catch {
       // Windows can't delete an open file, and there's no time left to close it.
     }
+  }
 }

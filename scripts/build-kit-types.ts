@@ -74,7 +74,9 @@ function rewriteImports(file: string, outDir: string): string[] {
 /** Returns the modules and their transitive imports, without duplicates. */
 function withImports(modules: readonly string[]): Set<string> {
   const all = new Set(modules);
-  for (const module of all) for (const imported of upstreamImports(module)) all.add(imported);
+  for (const module of all) {
+    for (const imported of upstreamImports(module)) all.add(imported);
+  }
   return all;
 }
 

@@ -66,10 +66,12 @@ function readMessages(root) {
     .filter((path) => path.endsWith('generated.proto'))
     .map((path) => readFileSync(join(root, path), 'utf8'));
   const messagesByName = new Map(texts.flatMap(parseProtoFile));
-  for (const { fields } of messagesByName.values())
-    for (const field of fields.values())
+  for (const { fields } of messagesByName.values()) {
+    for (const field of fields.values()) {
       if (field.shape === 'one' && !field.marked && messagesByName.get(field.type)?.atomic)
         field.apply.strategy = 'replace';
+    }
+  }
   return messagesByName;
 }
 

@@ -34,7 +34,9 @@ function findUntranslated(file: string, code: string): string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isCallExpression(node) && /^(t|msg|plural)$/.test(node.expression.getText())) {
-      for (const each of node.arguments) if (!ts.isStringLiteral(each)) visit(each);
+      for (const each of node.arguments) {
+        if (!ts.isStringLiteral(each)) visit(each);
+      }
       return;
     }
     // A plain Error is a bug in the course.

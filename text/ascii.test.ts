@@ -29,13 +29,14 @@ it('every golden screen keeps its width, and only Chinese becomes question marks
     (name) => name.includes('golden') && name.endsWith('.txt'),
   );
   expect(goldens.length).toBeGreaterThan(30);
-  for (const name of goldens)
+  for (const name of goldens) {
     for (const line of readFileSync(join(folder, name), 'utf8').split('\n')) {
       const text = toAscii(line);
       expect(widthOf(text), line).toBe(widthOf(line));
       if (widthOf(line) === line.length)
         expect(text.replaceAll('?', ''), line).toHaveLength(line.replaceAll('?', '').length);
     }
+  }
 });
 
 it('every symbol used in simulations has an ASCII replacement', () => {
@@ -44,8 +45,9 @@ it('every symbol used in simulations has an ASCII replacement', () => {
     /^[^/]+\/[^/]+\/simulation(\.ts$|\/.*\.ts$)/.test(name),
   );
   expect(files.length).toBeGreaterThan(5);
-  for (const name of files)
+  for (const name of files) {
     for (const symbol of readFileSync(join(folder, name), 'utf8').match(/[\u{a0}-\u{10ffff}]/gu) ??
       [])
       expect(toAscii(symbol), `${symbol} in ${name}`).not.toBe('?');
+  }
 });

@@ -34,8 +34,9 @@ export function isSameCode(a: string, b: string, options: CompareOptions = {}): 
   if (a === b) return true;
   // Scan lazily and stop at the first difference, because this runs for every file in a class.
   const tokensOfB = scanComparedTokens(b, options);
-  for (const text of scanComparedTokens(a, options))
+  for (const text of scanComparedTokens(a, options)) {
     if (text !== tokensOfB.next().value) return false;
+  }
   return tokensOfB.next().done === true;
 }
 
@@ -46,9 +47,11 @@ export function scanComparedTokens(code: string, options: CompareOptions): Gener
 }
 
 function* scanStrictTokens(code: string, { ignoreComments }: CompareOptions): Generator<string> {
-  for (const { tokens, optional } of scanStatements(code))
-    for (const token of tokens)
+  for (const { tokens, optional } of scanStatements(code)) {
+    for (const token of tokens) {
       if (token.kind === 'comment' ? !ignoreComments : !optional.has(token)) yield normalize(token);
+    }
+  }
 }
 
 function* scanLooseTokens(code: string): Generator<string> {
@@ -67,9 +70,11 @@ export function listCodeTokens(code: string): CodeToken[] {
   const listed: CodeToken[] = [];
   let line = 0;
   let position = 0;
-  for (const { tokens, optional } of scanStatements(code))
+  for (const { tokens, optional } of scanStatements(code)) {
     for (const token of tokens) {
-      for (; position < token.offset; position += 1) if (code[position] === '\n') line += 1;
+      for (; position < token.offset; position += 1) {
+        if (code[position] === '\n') line += 1;
+      }
       for (const [index, text] of normalize(token).split('\n').entries()) {
         const isBlankOrLink =
           token.kind === 'comment' && removeSourceLinks(`${text}\n`).length <= 1;
@@ -80,6 +85,7 @@ export function listCodeTokens(code: string): CodeToken[] {
         });
       }
     }
+  }
   return listed;
 }
 

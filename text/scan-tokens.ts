@@ -82,10 +82,11 @@ function endsOperand(kind: Token['kind'], text: string, previous: string): boole
 export function removeComments(code: string, options?: ScanOptions): string {
   let result = '';
   let position = 0;
-  for (const { kind, text, offset } of scanTokens(code, options))
+  for (const { kind, text, offset } of scanTokens(code, options)) {
     if (kind === 'comment') {
       result += `${code.slice(position, offset)} `;
       position = offset + text.length;
     }
+  }
   return result + code.slice(position);
 }

@@ -54,9 +54,10 @@ it('keeps indentation and trims trailing spaces', () => {
 
 it('never exceeds the column limit', () => {
   const text = 'Wide 宽 characters 字符, emoji 👩‍🚀 and é combine; a-very-long-name/with/joints.ts';
-  for (let columns = 4; columns < 40; columns++)
+  for (let columns = 4; columns < 40; columns++) {
     for (const row of wrapLine(line(text), columns))
       expect(lineWidth(row)).toBeLessThanOrEqual(columns);
+  }
 });
 
 it('truncates with an ellipsis and pads to the exact width', () => {

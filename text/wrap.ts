@@ -170,12 +170,13 @@ function splitCharacters({ pieces }: Word): Word[] {
 function joinWords(words: readonly Word[]): Line {
   const end = words.findLastIndex(({ blank }) => !blank) + 1;
   const spans: { from: Span; text: string }[] = [];
-  for (const { pieces } of words.slice(0, end))
+  for (const { pieces } of words.slice(0, end)) {
     for (const { from, text } of pieces) {
       const last = spans.at(-1);
       if (last && hasSameStyle(last.from, from)) last.text += text;
       else spans.push({ from, text });
     }
+  }
   return spans.map(({ from, text }) => ({ ...from, text }));
 }
 

@@ -100,7 +100,9 @@ function writeLanguageAssets(course: Course, metafiles: readonly Metafile[], out
   for (const [name, texts] of withMessages(catalog, () => typesetCheckpoints(course)))
     write(name, JSON.stringify(texts));
   for (const [name, html] of typesetExercises(course)) write(name, JSON.stringify(html));
-  if (catalog) for (const asset of listMessageAssets(catalog, metafiles)) write(...asset);
+  if (catalog) {
+    for (const asset of listMessageAssets(catalog, metafiles)) write(...asset);
+  }
 }
 
 function writeFile(path: string, content: string): void {
@@ -110,8 +112,9 @@ function writeFile(path: string, content: string): void {
 
 function hashFolder(folder: string): string {
   const hash = createHash('sha256');
-  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort())
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
     if (statSync(join(folder, name)).isFile())
       hash.update(name).update(readFileSync(join(folder, name)));
+  }
   return hash.digest('hex').slice(0, 10);
 }

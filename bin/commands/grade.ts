@@ -42,7 +42,9 @@ export async function grade(ids: readonly string[], flags: GradeCommandOptions):
     grader.warmUp();
     const session = await openSession(options.workspace, getActiveLanguage());
     const exercises = await chooseExercises(grader, session, ids, options);
-    if (!options.all) for (const each of exercises) installIfNew(session.workspace, each);
+    if (!options.all) {
+      for (const each of exercises) installIfNew(session.workspace, each);
+    }
     if (options.watch && options.reporter === 'lines')
       return await watchWithLinesReporter(grader, session, exercises);
     if (options.watch) return await gradeOnSave(grader, session, exercises[0]!, options);
@@ -100,8 +102,9 @@ async function chooseExercises(
 
 /** Lists the assignment's exercises except an unstarted bonus, or else the started ones. */
 function listAssignedIds({ outline, catalog, workspace }: LearnerSession): string[] {
-  for (const note of [outline.assignmentError, outline.assignmentChoice])
+  for (const note of [outline.assignmentError, outline.assignmentChoice]) {
     if (note) printText(`${note}\n`, process.stderr);
+  }
   const assigned = outline.assignment?.exercises.map(({ exercise }) => exercise);
   return (assigned ?? catalog)
     .filter((each) => (assigned && !isBonus(outline, each.id)) || isStarted(workspace, each))

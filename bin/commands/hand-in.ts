@@ -113,8 +113,9 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
       ? t('To change the name on it: npx course hand-in --from "NAME, ID"\n')
       : t('To add your name: npx course hand-in --from "NAME, ID"\n'),
   );
-  for (const each of [warning, warnOfLostPasses(session, exercises, records)])
+  for (const each of [warning, warnOfLostPasses(session, exercises, records)]) {
     if (each) printText(`\n${each}\n`);
+  }
   return exitCode.success;
 }
 

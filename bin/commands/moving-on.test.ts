@@ -82,7 +82,9 @@ it('the finale credits only the files that pass, and names the others', () => {
 
 it('the finale takes someone who is stuck in the last core exercise on to the milestones', () => {
   const last = 'controllers/informer-workqueue';
-  for (const { id, heart } of catalog) if (heart && id !== last) solve(id);
+  for (const { id, heart } of catalog) {
+    if (heart && id !== last) solve(id);
+  }
   appendFileSync(join(workspace, `${last}.ts`), 'export const attempt = 1;\n');
   run('grade', last);
   expect(run('list').out).not.toContain('Roll out without downtime');

@@ -50,7 +50,7 @@ it('every frame fits the terminal and leaves its last row empty', async () => {
     { columns: 111, rows: 30 },
     { columns: 200, rows: 70 },
   ];
-  for (const keys of [['g'], ['j', 'j', 'j', 'enter'], ['x'], ['h'], ['esc', '?']])
+  for (const keys of [['g'], ['j', 'j', 'j', 'enter'], ['x'], ['h'], ['esc', '?']]) {
     for (const size of sizes) {
       if (size === sizes[0]) app.press(...keys);
       app.resize(size);
@@ -58,6 +58,7 @@ it('every frame fits the terminal and leaves its last row empty', async () => {
       expect(lines).toHaveLength(size.rows - 1);
       for (const line of lines) expect(line.length).toBeLessThanOrEqual(size.columns);
     }
+  }
 });
 
 it('handles keys from the terminal, including several in one chunk', async () => {

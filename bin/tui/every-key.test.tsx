@@ -190,12 +190,13 @@ async function getWalks(size: typeof small): Promise<AppState[][]> {
 
 it.each(sizes)('every footer key has a visible effect at %s', async (_, size) => {
   const visitedModes = new Set<Mode>();
-  for (const [index, states] of (await getWalks(size)).entries())
+  for (const [index, states] of (await getWalks(size)).entries()) {
     for (const [step, state] of states.entries()) {
       visitedModes.add(getActiveMode(state));
       const lastStep = String(scenarios[index]![step] ?? 'its start');
       expectKeysToWork(state, `walk ${index}, after ${lastStep}`);
     }
+  }
   expect([...visitedModes].sort()).toEqual([
     'checkpoint',
     'cluster',
@@ -261,7 +262,7 @@ function paintFrame(state: AppState): string {
 }
 
 it('Esc leads from every state back to the home screen', async () => {
-  for (const [index, states] of (await getWalks(small)).entries())
+  for (const [index, states] of (await getWalks(small)).entries()) {
     for (const [step, state] of states.entries()) {
       const rootScreens = ['first-run', 'home'];
       let current = state;
@@ -273,6 +274,7 @@ it('Esc leads from every state back to the home screen', async () => {
         current = pressKey(current, 'esc').state;
       expect(rootScreens, `walk ${index}, step ${step}`).toContain(frontScreen(current).kind);
     }
+  }
 });
 
 it('no letter stops a machine or deletes objects without asking', async () => {

@@ -31,9 +31,10 @@ it('no key is bound twice in the same mode', () => {
 it('screens that share a mode describe its keys identically', () => {
   const formatKeymap = ({ title, keys }: Keymap<ScreenState, object>) =>
     [title, ...keys.map((row) => `${row.keys} ${row.description}`)].join('\n');
-  for (const { kind, modes } of screens)
+  for (const { kind, modes } of screens) {
     for (const [mode, keymap] of Object.entries(modes))
       expect(formatKeymap(keymap), `${mode} of ${kind}`).toBe(formatKeymap(keymaps.get(mode)!));
+  }
 });
 
 it("Ctrl+C quits everywhere, and q quits wherever there's no text input", () => {
@@ -44,15 +45,17 @@ it("Ctrl+C quits everywhere, and q quits wherever there's no text input", () => 
 });
 
 it('Esc goes back from every mode except the first run', () => {
-  for (const mode of keymaps.keys())
+  for (const mode of keymaps.keys()) {
     if (!['first-run', 'restore', 'too-small'].includes(mode))
       expect(getDescription(mode, 'esc'), mode).toMatch(/^(Back|No)\b/);
+  }
 });
 
 it('the footer always fits on one line, and drops the help and quit keys last', () => {
-  for (const mode of keymaps.keys())
+  for (const mode of keymaps.keys()) {
     for (const columns of [20, 40, 58, 78, 118])
       expect(lineWidth(footerLine(mode, emptyContext, columns)), mode).toBeLessThanOrEqual(columns);
+  }
   expect(plainText(footerLine('lesson', emptyContext, 20))).toContain('? keys');
   expect(plainText(footerLine('lesson', emptyContext, 20))).toContain('q quit');
 });
@@ -73,7 +76,9 @@ it('every reason for a disabled key is a full sentence', () => {
     ),
   );
   expect(new Set(reasons).size).toBeGreaterThan(20);
-  for (const reason of reasons) if (reason) expect(reason).toMatch(/^[A-Z].*\.$/);
+  for (const reason of reasons) {
+    if (reason) expect(reason).toMatch(/^[A-Z].*\.$/);
+  }
 });
 
 /** A key that does the same thing on this many screens is listed once, as a shared key. */

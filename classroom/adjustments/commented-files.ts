@@ -45,13 +45,14 @@ export class CommentedFiles {
   /** Returns the comments whose line no longer exists. */
   async listLost(rows: readonly GradebookRow[]): Promise<LostComment[]> {
     const lostComments: LostComment[] = [];
-    for (const { learner, cells } of rows)
+    for (const { learner, cells } of rows) {
       for (const cell of cells) {
         const { lost } = await this.placeAll(this.listMoved(learner.id, cell), cell);
         lostComments.push(
           ...lost.map((text) => ({ learner: learner.id, exercise: cell.exercise, text })),
         );
       }
+    }
     return lostComments;
   }
 

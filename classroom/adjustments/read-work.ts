@@ -46,7 +46,9 @@ export async function readWork(
       `Can't add "${name}": ${contents.problem}.`,
       `${contents.forbidden.fix}, then run the same command again.`,
     );
-  if (hasSeveral) for (const id of exercises) assertOneVersion(combined, id);
+  if (hasSeveral) {
+    for (const id of exercises) assertOneVersion(combined, id);
+  }
   const problems = describeAttemptProblems(combined, exercises);
   if (parts.some(({ file }) => contents.skippedFiles.includes(file)))
     problems.unshift(...contents.remarks.map((remark) => `${remark}.`));
@@ -71,12 +73,13 @@ function toPart(given: string, hasSeveral: boolean): AttemptPart {
 }
 
 function assertDistinctNames(paths: readonly string[]): void {
-  for (const [first, second] of groupBy(paths, (path) => basename(path).toLowerCase()).values())
+  for (const [first, second] of groupBy(paths, (path) => basename(path).toLowerCase()).values()) {
     if (second)
       throw new ClassInputError(
         `Can't add both ${first} and ${second}, because they have the same name.`,
         howToSeparate,
       );
+  }
 }
 
 /** Identical copies and unchanged stubs aren't versions. */

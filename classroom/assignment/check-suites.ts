@@ -10,7 +10,7 @@ export async function checkSuites(
   { exercises }: Assignment,
   catalog: readonly Exercise[],
 ): Promise<void> {
-  for (const { exercise } of exercises)
+  for (const { exercise } of exercises) {
     try {
       await loadSuiteCode(exercise.id, exercise.answerKey);
     } catch (error) {
@@ -23,6 +23,7 @@ export async function checkSuites(
         `Fix ${join(exercise.answerKey, secretFiles.suite)}, then run the same command again. Nothing was graded.`,
       );
     }
+  }
 }
 
 /**

@@ -51,8 +51,8 @@ export function parseMonthName(word: string): number | undefined {
 function buildMonthMap(): Map<string, number> {
   const names = new Map<string, number>();
   // Many languages inflect the month name when it appears with a day.
-  for (const language of languages)
-    for (const style of ['long', 'short'] as const)
+  for (const language of languages) {
+    for (const style of ['long', 'short'] as const) {
       for (const day of [undefined, 'numeric'] as const) {
         const format = new Intl.DateTimeFormat(language, { month: style, day, timeZone: 'UTC' });
         for (let month = 1; month <= 12; month += 1) {
@@ -63,6 +63,8 @@ function buildMonthMap(): Map<string, number> {
           names.set(name, (names.get(name) ?? month) === month ? month : 0);
         }
       }
+    }
+  }
   return names;
 }
 

@@ -57,12 +57,14 @@ export function attachRosterExtras(
     header: readonly string[],
     owners: ReadonlyMap<number, readonly string[]>,
   ) => {
-    for (const { line, kind, text } of cellAnnotations)
+    for (const { line, kind, text } of cellAnnotations) {
       if (kind === 'comment' && !owners.has(line)) addText(kind, text);
+    }
     for (const [line, ids] of owners) {
       const cells = cellAnnotations.filter((annotation) => annotation.line === line);
-      for (const note of collectRowNotes(cells, header, header === roster.header))
+      for (const note of collectRowNotes(cells, header, header === roster.header)) {
         for (const id of ids) addToGroup(notesByLearner, id, note);
+      }
     }
   };
 
@@ -91,7 +93,9 @@ export function attachRosterExtras(
         return cells[index] && isRelevant ? [[column, cells[index]]] : [];
       });
       if (dataColumns.length === 0) entries.push([sheet.name, 'listed']);
-      for (const id of ids) for (const entry of entries) addToGroup(columns, id, entry);
+      for (const id of ids) {
+        for (const entry of entries) addToGroup(columns, id, entry);
+      }
       if (ids.length > 0) owners.set(line, ids);
     }
     addAnnotations(sheet.annotations ?? [], header, owners);

@@ -86,12 +86,13 @@ interface OwnedAttempt {
 
 function groupByAttempt(learners: readonly LearnerSubmissions[]): OwnedAttempt[] {
   const ownedAttempts = new Map<string, { attempt: LoadedAttempt; owners: LearnerSubmissions[] }>();
-  for (const learner of learners)
+  for (const learner of learners) {
     for (const attempt of learner.attempts) {
       const existing = ownedAttempts.get(getAttemptKey(attempt));
       if (existing) existing.owners.push(learner);
       else ownedAttempts.set(getAttemptKey(attempt), { attempt, owners: [learner] });
     }
+  }
   return [...ownedAttempts.values()];
 }
 

@@ -68,6 +68,8 @@ async function findSame(
       (one, _, all) =>
         one === all.at(-1) || (one.evidence.found?.commit && one.name === attempt.name),
     );
-  for (const one of candidates) if (await hasSameWork(one, attempt, exercise)) return one;
+  for (const one of candidates) {
+    if (await hasSameWork(one, attempt, exercise)) return one;
+  }
   return undefined;
 }

@@ -31,9 +31,10 @@ afterEach(async () => {
 
 /** Writes each `path=text` as a file, and any other path as an empty folder. */
 function writePaths(paths: readonly string[]): void {
-  for (const [path, text] of paths.map((spec) => spec.split('=')))
+  for (const [path, text] of paths.map((spec) => spec.split('='))) {
     if (text === undefined) mkdirSync(join(dir, path!), { recursive: true });
     else writeFiles(dir, { [path!]: text });
+  }
 }
 
 interface Options {

@@ -74,12 +74,14 @@ export function shareTeamFolders(
   const changed = new Map<MatchedLearner, MatchedLearner[]>();
   for (const folder of folders) {
     const meaning = answer ?? inferMeaning(folder, folders);
-    if (meaning === 'teams')
+    if (meaning === 'teams') {
       for (const learner of folder.owners)
         changed.set(learner, folder.members.includes(learner) ? [joinTeam(learner, folder)] : []);
-    if (meaning === 'unclear')
+    }
+    if (meaning === 'unclear') {
       for (const learner of folder.owners)
         changed.set(learner, [{ ...learner, possibleTeam: folder.name }]);
+    }
   }
   return learners.flatMap((learner) => changed.get(learner) ?? learner);
 }

@@ -69,7 +69,9 @@ export async function loadUploadHistory(
     .filter(isMissing);
   if (submissions && missing.length > 0) {
     const unshared = new Set(await submissions.listMissing(missing));
-    for (const tree of missing) if (!unshared.has(tree)) await fetchTree(submissions, trees, tree);
+    for (const tree of missing) {
+      if (!unshared.has(tree)) await fetchTree(submissions, trees, tree);
+    }
   }
   return { learners, additions, additionLog, trees };
 }
@@ -115,7 +117,7 @@ async function followRenumbering(
 ): Promise<void> {
   const choices = await readChoices(data);
   const marks = groupBy(await data.adjustments.list('marks'), ({ learner }) => learner);
-  for (const { person, attempts, history } of learners)
+  for (const { person, attempts, history } of learners) {
     for (const upload of history?.uploads ?? []) {
       const { number } = findUpload(attempts, identifyUpload(upload)) ?? upload;
       if (number === upload.number) continue;
@@ -124,10 +126,12 @@ async function followRenumbering(
       if (choice?.value === upload.number)
         await data.adjustments.append('decisions', { ...choice, value: number! });
       const { tree } = attempts.at(-1)!.contents;
-      for (const { atMs: _atMs, author: _author, ...mark } of marks.get(person.id) ?? [])
+      for (const { atMs: _atMs, author: _author, ...mark } of marks.get(person.id) ?? []) {
         if (mark.upload === `${tree} ${upload.number}`)
           await data.adjustments.append('marks', { ...mark, upload: `${tree} ${number}` });
+      }
     }
+  }
 }
 
 function toRecord(attempt: LoadedAttempt): UploadRecord {

@@ -39,9 +39,10 @@ export async function readLineNotes(
   const notes = new Map<string, LineNote[]>();
   for (const { learner, cells } of rows) {
     const learnerNotes: LineNote[] = [];
-    for (const cell of cells)
+    for (const cell of cells) {
       for (const { line, text } of await files.place(learner.id, cell))
         learnerNotes.push({ exercise: cell.exercise, line, text });
+    }
     notes.set(learner.id, learnerNotes);
   }
   return notes;

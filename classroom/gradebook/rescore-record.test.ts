@@ -42,9 +42,10 @@ async function grade(rules: object, ...attempts: readonly string[]): Promise<voi
   await course.enroll(join(root, 'in'), parseAssignment(text, 'a.json', catalog), await roster);
   const { queue } = course.store;
   await queue.startRun(() => false);
-  for (const _ of attempts)
+  for (const _ of attempts) {
     for (const { id } of await queue.claim('me', 1000))
       await queue.record(id, 'me', { record: createRecord(await course.readSubmittedFile(id)) });
+  }
 }
 
 function createRecord(attempt: string) {

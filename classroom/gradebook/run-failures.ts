@@ -19,7 +19,7 @@ export interface RunFailure {
 export async function listRunFailures(data: ClassData, { rows }: Gradebook): Promise<RunFailure[]> {
   const causes = new Map<string, string | null>();
   const failures: RunFailure[] = [];
-  for (const { learner, cells, excused } of rows)
+  for (const { learner, cells, excused } of rows) {
     for (const { exercise, job, status, earned, override, held } of cells) {
       if (job === null || earned > 0 || held) continue;
       if (status !== 'failed' && status !== 'timed-out') continue;
@@ -31,6 +31,7 @@ export async function listRunFailures(data: ClassData, { rows }: Gradebook): Pro
       if (cause)
         failures.push({ learner, exercise, cause, isResolved: excused || override !== null });
     }
+  }
   return failures;
 }
 

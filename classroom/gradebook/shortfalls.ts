@@ -31,7 +31,7 @@ export async function listShortfalls(
   const uploads = new Map(history.map((each) => [each.id, each.uploads]));
   const shortfalls: Shortfall[] = [];
   let works: ReadonlyMap<string, readonly StoredWork[]> | undefined;
-  for (const { learner, cells, choice } of rows.filter(({ excused }) => !excused))
+  for (const { learner, cells, choice } of rows.filter(({ excused }) => !excused)) {
     for (const cell of cells.filter(isAutomatic)) {
       const { exercise, attempt } = cell;
       // Another attempt matters if it would have counted, had it scored what it recorded.
@@ -56,6 +56,7 @@ export async function listShortfalls(
         break;
       }
     }
+  }
   return shortfalls;
 }
 

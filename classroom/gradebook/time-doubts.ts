@@ -58,8 +58,9 @@ export function listUncertainTimes(
       .map((one) =>
         !rules.clockZone && dependsOnZone(one, deadline) ? 'zoneless' : findDoubt(one, deadline),
       );
-    for (const doubt of new Set(doubts))
+    for (const doubt of new Set(doubts)) {
       if (doubt) found[doubt] = [...(found[doubt] ?? []), learner.id];
+    }
   }
   return found;
 }

@@ -66,7 +66,9 @@ export async function gradeJobs(options: GradeJobsOptions): Promise<void> {
       ),
     ),
   );
-  for (const result of results) if (result.status === 'rejected') throw result.reason;
+  for (const result of results) {
+    if (result.status === 'rejected') throw result.reason;
+  }
 }
 
 async function runGradingLoop(options: LoopOptions, owner: string): Promise<void> {

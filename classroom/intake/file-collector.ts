@@ -288,8 +288,9 @@ export class FileCollector {
     const parts = path.toLowerCase().split('/');
     const ancestors = parts.map((_, i) => parts.slice(0, i + 1).join('/'));
     const prefix = `${path.toLowerCase()}/`;
-    for (const ancestor of ancestors)
+    for (const ancestor of ancestors) {
       if (this.pathsByLowerCase.has(ancestor)) return this.pathsByLowerCase.get(ancestor);
+    }
     return [...this.pathsByLowerCase.keys()].find((existing) => existing.startsWith(prefix));
   }
 }

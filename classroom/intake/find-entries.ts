@@ -282,7 +282,7 @@ function readEntryDirectory(
  */
 function rejectDuplicateLearners(directories: readonly EntryDirectory[], clues: NameClues): void {
   const seen = new Map<string, string>();
-  for (const directory of directories)
+  for (const directory of directories) {
     for (const learner of listLearners([directory], clues)) {
       const other = seen.get(learner);
       if (other !== undefined)
@@ -292,4 +292,5 @@ function rejectDuplicateLearners(directories: readonly EntryDirectory[], clues: 
         );
       seen.set(learner, directory.dir);
     }
+  }
 }

@@ -198,8 +198,9 @@ export function storeFiles(
   trees: string,
 ): Pick<AttemptContents, 'tree' | 'files'> {
   const files = new FileCollector('', new Set(contents.keys()));
-  for (const [path, content] of contents)
+  for (const [path, content] of contents) {
     if (files.offer(path, content.length)) files.add(path, content);
+  }
   return storeTree(files.contents, trees);
 }
 

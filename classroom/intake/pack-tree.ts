@@ -39,9 +39,10 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
   );
   if (hashTree(hashFiles(files)) !== tree)
     throw new Error(`the files of submission ${tree} don't match its hash`);
-  for (const path of files.keys())
+  for (const path of files.keys()) {
     if (toImportablePath(path) === null)
       throw new Error(`submission ${tree} contains the invalid path ${path}`);
+  }
   storeTree(files, trees);
 }
 

@@ -141,9 +141,10 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
   const { rules, rows, of } = grades;
   const comments = await CommentedFiles.read(course);
   const commentCounts = new Map<GradebookCell, number>();
-  for (const { learner, cells } of rows)
+  for (const { learner, cells } of rows) {
     for (const cell of cells)
       commentCounts.set(cell, (await comments.place(learner.id, cell)).length);
+  }
   const knownNamesOf = createNameLookup(await course.store.data.facts.get('names'));
   const stopped = await course.listRunFailures(grades);
   const namesakes = groupBy(rows, getNameKey);
@@ -298,7 +299,9 @@ function listCommonPhrases(comments: readonly LineComment[]): string[] {
     comments.map((each) => [`${each.learner}\n${each.job}\n${each.line}`, each.text]),
   );
   const counts = new Map<string, number>();
-  for (const text of latestByLine.values()) if (text) counts.set(text, (counts.get(text) ?? 0) + 1);
+  for (const text of latestByLine.values()) {
+    if (text) counts.set(text, (counts.get(text) ?? 0) + 1);
+  }
   return [...counts]
     .sort(([, a], [, b]) => b - a)
     .slice(0, maxPhrases)

@@ -98,7 +98,9 @@ export class ClueExtractor {
     const used = new Set(mentions.flatMap((one) => one.words));
     const members = mentions.flatMap(({ isTeam, learners }) => (isTeam ? [...learners] : []));
     const memberNames = members.flatMap(({ name }) => getNameWords(name));
-    for (const word of words) if (memberNames.includes(word.text)) used.add(word);
+    for (const word of words) {
+      if (memberNames.includes(word.text)) used.add(word);
+    }
     // The letter of "Group A" is not an initial.
     const isLabel = (position: number) =>
       /^[a-z]$/.test(words[position]!.text) && isGenericWord(words[position - 1]?.text ?? '');

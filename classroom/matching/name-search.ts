@@ -30,8 +30,9 @@ export class NameSearch {
       const stems = entries.map((name) => name.replace(/(?:\.tar)?\.\w+$/, ''));
       for (const key of [...entries, ...stems, ...accounts.map(({ name }) => name)].map(
         normalizeId,
-      ))
+      )) {
         if (!isShortNumber(key)) addToGroup(this.#byEntry, key, person.id);
+      }
       const [firstName] = getNameWords(person.name.split(',').at(-1)!);
       if (firstName) addToGroup(this.#byFirstName, firstName, person.id);
     }

@@ -17,8 +17,9 @@ class LearnerLookup {
   constructor(private readonly normalize: (text: string) => string = normalizeId) {}
 
   add(learner: RosterLearner, ...texts: readonly string[]): void {
-    for (const key of new Set(texts.map(this.normalize)))
+    for (const key of new Set(texts.map(this.normalize))) {
       if (key !== '') this.#learners.set(key, (this.#learners.get(key) ?? new Set()).add(learner));
+    }
   }
 
   /** Returns the students with this key. An empty key matches no one. */
@@ -94,9 +95,10 @@ export class RosterIndex {
     this.words.add(learner, ...getNameWords(name));
     this.#accounts.add(learner, ...accounts.map(accountKey));
     // At many schools, students use their school login on GitHub.
-    if (accounts.every(({ platform }) => platform !== 'GitHub'))
+    if (accounts.every(({ platform }) => platform !== 'GitHub')) {
       for (const one of [...ids, ...mailboxes])
         this.#accounts.add(learner, accountKey({ platform: 'GitHub', name: one }));
+    }
   }
 }
 

@@ -88,8 +88,9 @@ function* listIssues({ learner, cells, excused, choice }: GradebookRow): Generat
   else if (learner.entry !== null && cells.every(({ status }) => status === 'not-submitted'))
     yield ['', 'The entry contains no exercise files.'];
   for (const remark of learner.remarks) yield ['', remark];
-  for (const { exercise, aside } of cells)
+  for (const { exercise, aside } of cells) {
     if (aside !== null) yield [exercise, `Set aside: ${aside}.`];
+  }
   yield* describeUngraded(cells, learner.problem !== null || learner.remarks.length > 0);
   yield* describeManualPoints(cells);
   if (choice?.value) yield ['', words.isChosen(choice.value, choice.reason)];
@@ -103,9 +104,10 @@ function* describeUngraded(
   const ungraded = cells.filter((cell) => !isDecided(cell) && !cell.held && cell.aside === null);
   if (ungraded.some(({ status }) => status === 'waiting'))
     yield ['', "Grading isn't finished. Run `class grade` again."];
-  for (const { exercise, status, job } of ungraded)
+  for (const { exercise, status, job } of ungraded) {
     if (status === 'not-gradable' && (job !== null || !isExplained))
       yield [exercise, 'Could not be graded. Run `class mark` to see why.'];
+  }
 }
 
 function* describeManualPoints(cells: readonly GradebookCell[]): Generator<Issue> {
@@ -117,7 +119,8 @@ function* describeManualPoints(cells: readonly GradebookCell[]): Generator<Issue
       [...describeManualPenalty(cell), words.override(points, reason)].join(' '),
     ];
   }
-  for (const { exercise, groups, of } of cells)
+  for (const { exercise, groups, of } of cells) {
     for (const { group, points, reason } of groups)
       yield [exercise, `${group}: ${words.override(scalePoints(points, of), reason)}`];
+  }
 }

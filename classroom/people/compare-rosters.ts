@@ -138,8 +138,9 @@ export class RosterComparison {
     const hasOtherEmail = a.email !== '' && b.email !== '' && a.email !== b.email;
     const hasOtherNumber = this.haveDifferentNumbers(a, b);
     if (haveSameName(a, b) && idCount > 0) return 'name and id';
-    if (this.#shareUniqueName(a, b) && shareId(a, b) && !hasOtherNumber)
+    if (this.#shareUniqueName(a, b) && shareId(a, b) && !hasOtherNumber) {
       if (keepsRow || !hasOtherEmail) return 'name and id';
+    }
     if (idCount > 1) return 'id';
     const isNameless = a.name === '' || b.name === '';
     const oneId =
@@ -192,7 +193,9 @@ function listRelatedPairs(first: readonly Profile[], second: readonly Profile[])
     return [id, row.name, ...listIds(row), ...former.flatMap(listKeys)].filter(Boolean);
   };
   const byClue = new Map<string, Profile[]>();
-  for (const row of first) for (const clue of listClues(row)) addToGroup(byClue, clue, row);
+  for (const row of first) {
+    for (const clue of listClues(row)) addToGroup(byClue, clue, row);
+  }
   return second.flatMap((b) =>
     [...new Set(listClues(b).flatMap((clue) => byClue.get(clue) ?? []))].map((a): Pair => [a, b]),
   );

@@ -60,10 +60,12 @@ export class People {
     const rows = this.#rosters.flat();
     for (const row of rows) this.#people.set(row.identity, [row]);
     for (const row of rows) this.#applyAnswer(row);
-    for (const strength of linkReasons.keys())
-      for (let gap = 1; gap < rosters.length; gap++)
+    for (const strength of linkReasons.keys()) {
+      for (let gap = 1; gap < rosters.length; gap++) {
         for (let later = gap; later < rosters.length; later++)
           this.#link(later - gap, later, strength);
+      }
+    }
   }
 
   /** Lists each person's rows, in order of first appearance. */

@@ -102,7 +102,7 @@ export class RosterChange {
     const moved = new Set<string>();
     const unused = new Set<string>();
     const adjusted = new Set<Identity>();
-    for (const [table, ids] of this.#stored.adjustedIds)
+    for (const [table, ids] of this.#stored.adjustedIds) {
       for (const [index, owner] of this.#listOwners(table, ids).entries()) {
         const id = this.#find(owner);
         const row = this.history.find(owner.roster, owner.id);
@@ -110,6 +110,7 @@ export class RosterChange {
         if (id === undefined) unused.add(formatIdentity(owner));
         else if (id !== ids[index]) moved.add(`${formatIdentity(owner)} is now ${id}`);
       }
+    }
     const leftWork = withWork.filter((owner) => this.#hasLeft(owner));
     for (const { roster, id } of leftWork) adjusted.add(this.history.find(roster, id)!);
     const joined = this.#listJoinedWithoutWork();

@@ -47,8 +47,9 @@ export async function assertNoCopiedWork(
     ]),
   );
   const copied = await listCopiedFiles(folder, archive);
-  if (copied.length > 0)
+  if (copied.length > 0) {
     for (const path of listWorkFiles(newDir)) known.add(await hashArchive(path));
+  }
   const commands = (await filterUnknown(copied, known)).map(
     (path) =>
       `  npx course class add STUDENT ${quoteShellArg(shortenPath(path))} --submitted TIME --out ${quoteShellArg(shortenPath(out))}`,
@@ -85,7 +86,9 @@ async function filterUnknown(
   hashes: ReadonlySet<string>,
 ): Promise<string[]> {
   const unknown: string[] = [];
-  for (const path of paths) if (!hashes.has(await hashArchive(path))) unknown.push(path);
+  for (const path of paths) {
+    if (!hashes.has(await hashArchive(path))) unknown.push(path);
+  }
   return unknown;
 }
 

@@ -68,7 +68,9 @@ async function listShallowNames(path: string): Promise<string[]> {
   try {
     for await (const { name, size } of readArchiveEntries(path)) {
       const parts = decodeName(name)[0]!.name.replace(/^\.\//, '').split('/');
-      for (const part of parts.slice(0, 2)) if (part) names.add(part);
+      for (const part of parts.slice(0, 2)) {
+        if (part) names.add(part);
+      }
       bytes += size;
       if (names.size > 100 || bytes > 2 ** 28) break;
     }

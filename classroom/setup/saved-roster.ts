@@ -35,10 +35,12 @@ export function restoreCells<File extends Pick<InputFile, 'trimmed'>>(
   if (!file.trimmed) return file;
   const omitted = new Set(file.trimmed.omitted);
   const extras = [...file.trimmed.extras];
-  for (const { id, unparsedCells = {} } of rows)
-    for (const [column, text] of Object.entries(unparsedCells))
+  for (const { id, unparsedCells = {} } of rows) {
+    for (const [column, text] of Object.entries(unparsedCells)) {
       if ((!columns || columns.has(column)) && omitted.delete(hashCell(id, column, text)))
         extras.push({ id, cells: [[column, text]], notes: [] });
+    }
+  }
   return { ...file, trimmed: { ...file.trimmed, extras, omitted: [...omitted] } };
 }
 

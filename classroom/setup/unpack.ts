@@ -74,7 +74,9 @@ async function writeEntries(archive: string, to: string): Promise<WallTimes> {
   // The order of a student's folders must not depend on the order in which they were unpacked.
   for (const [folder, ms] of folders) utimesSync(pathOf([folder]), new Date(ms), new Date(ms));
   const zoneless = new Set(wallTimes.values());
-  for (const [folder, ms] of folders) if (zoneless.has(ms)) wallTimes.set(folder, ms);
+  for (const [folder, ms] of folders) {
+    if (zoneless.has(ms)) wallTimes.set(folder, ms);
+  }
   return [...wallTimes];
 }
 

@@ -62,7 +62,7 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
   const cached = (await data.facts.get('fingerprints'))[cacheKey] ?? {};
   const current: Fingerprints = {};
   const fingerprinters: Record<string, (text: string) => Fingerprint> = {};
-  for (const { id, exercise } of await data.jobs())
+  for (const { id, exercise } of await data.jobs()) {
     if (id in cached) current[id] = cached[id] ?? null;
     else {
       // A missing file must not prevent the report.
@@ -70,6 +70,7 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
       fingerprinters[exercise] ??= createFingerprinter(course.exercise(exercise));
       if (text !== null) current[id] = fingerprinters[exercise](text);
     }
+  }
   if (!isReadOnly && !isDeepStrictEqual(current, cached))
     await data.facts.set('fingerprints', { [cacheKey]: current });
   return current;

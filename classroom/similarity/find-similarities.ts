@@ -68,8 +68,9 @@ export async function findSimilarities(
     const candidates = all.filter(
       (each) => !isUnchangedStub(each.text, course.exercise(id)) && !copies.includes(each),
     );
-    for (const { learners } of candidates)
+    for (const { learners } of candidates) {
       if (teams.count(learners) > 1) equal.push({ exercise: id, learners });
+    }
     pairs.push(...(await comparePairs(id, candidates, compare, `${stub}\n${reference}`)));
   }
   pairs.sort((a, b) => b.comparison.similarity - a.comparison.similarity);

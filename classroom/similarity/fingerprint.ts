@@ -60,8 +60,9 @@ function listTokens(code: string): string[] {
 
 function hasEnoughNewCode(stubTrigrams: ReadonlySet<string>, tokens: readonly string[]): boolean {
   const newTrigrams = new Set<string>();
-  for (let index = 0; index < tokens.length && newTrigrams.size < minNewTrigrams; index += 1)
+  for (let index = 0; index < tokens.length && newTrigrams.size < minNewTrigrams; index += 1) {
     if (!stubTrigrams.has(trigramAt(tokens, index))) newTrigrams.add(trigramAt(tokens, index));
+  }
   return newTrigrams.size >= minNewTrigrams;
 }
 

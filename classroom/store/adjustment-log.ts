@@ -95,8 +95,9 @@ export class AdjustmentLog {
     tables: readonly Table[],
   ): Promise<Adjustment<Table>[]> {
     const adjustments = [];
-    for (const table of tables)
+    for (const table of tables) {
       for (const fields of await this.list(table)) adjustments.push({ ...fields, table });
+    }
     return adjustments as never;
   }
 

@@ -18,9 +18,10 @@ export class FileQueue implements JobQueue {
 
   async startRun(isAlive: (owner: string) => boolean, retry = true): Promise<void> {
     const claimed = "select distinct owner from jobs where state = 'claimed'";
-    for (const { owner } of await this.#database.all(claimed))
+    for (const { owner } of await this.#database.all(claimed)) {
       if (!isAlive(owner as string))
         await this.#database.run(`${releaseSql} where state = 'claimed' and owner = ?`, owner);
+    }
     if (retry) await retryFailedJobs(this.#database);
   }
 

@@ -4,10 +4,12 @@ import { columnNames } from './column-names.ts';
 export type ColumnKind = keyof typeof columnNames;
 
 const kindByHeader = new Map<string, ColumnKind>();
-for (const [kind, names] of Object.entries(columnNames))
-  for (const name of names)
+for (const [kind, names] of Object.entries(columnNames)) {
+  for (const name of names) {
     if (!kindByHeader.has(normalizeHeader(name)))
       kindByHeader.set(normalizeHeader(name), kind as ColumnKind);
+  }
+}
 
 /**
  * Classifies a column by its header, in any spelling: `E-Mail`, `First name`, `SIS_User_ID`.

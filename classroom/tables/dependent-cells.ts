@@ -77,8 +77,9 @@ class DirtyCells {
   }
 
   overlaps({ sheet, range }: Input): boolean {
-    for (const span of this.#spans.values())
+    for (const span of this.#spans.values()) {
       if ((sheet ?? span.sheet) === span.sheet && overlaps(span.range, range)) return true;
+    }
     return false;
   }
 }

@@ -15,9 +15,11 @@ export function createNameFinder<T>(
   const all = [...people].map((person) => ({ person, names: namesOf(person) }));
   const indexes = normalizers.map((normalize) => {
     const byKey = new Map<string, T[]>();
-    for (const { person, names } of all)
-      for (const key of new Set(names.map(normalize)))
+    for (const { person, names } of all) {
+      for (const key of new Set(names.map(normalize))) {
         if (key !== '') addToGroup(byKey, key, person);
+      }
+    }
     return { normalize, byKey };
   });
   return (name) => {

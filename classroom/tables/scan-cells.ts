@@ -79,7 +79,8 @@ function endOfQuoted(text: string, from: number): number {
     let offset = text.indexOf('"', from + 1);
     offset >= 0;
     offset = text.indexOf('"', offset + 2)
-  )
+  ) {
     if (text[offset + 1] !== '"') return offset + 1;
+  }
   return -1;
 }

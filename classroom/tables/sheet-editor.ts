@@ -73,8 +73,9 @@ export class SheetEditor {
       const edits = sheet.cells
         .filter(isOutdated)
         .map((cell): Edit => ({ ...cell, xml: clearResult(cell) }));
-      if (sheet === this.#sheet)
+      if (sheet === this.#sheet) {
         for (const [row, number] of numbers) edits.push(this.#putNumber(row, column, number));
+      }
       if (edits.length > 0) files.set(sheet.part, Buffer.from(applyEdits(sheet.xml, edits)));
     }
     files.set(main.path, Buffer.from(calculateOnLoad(main.xml)));

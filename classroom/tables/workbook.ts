@@ -93,8 +93,12 @@ type Rows = (string[] | undefined)[];
 function toRows(cells: readonly Cell[]): Rows {
   const rows: Rows = [];
   const filled = cells.filter(({ text }) => text !== '');
-  for (const { row, isError } of filled) if (!isError) rows[row - 1] ??= [];
-  for (const { row, column, text } of filled) if (rows[row - 1]) rows[row - 1]![column - 1] = text;
+  for (const { row, isError } of filled) {
+    if (!isError) rows[row - 1] ??= [];
+  }
+  for (const { row, column, text } of filled) {
+    if (rows[row - 1]) rows[row - 1]![column - 1] = text;
+  }
   return rows;
 }
 
@@ -104,7 +108,9 @@ function fillMergedRows(rows: Rows, xml: string): Rows {
     const { first, last } = parseRange(attribute(merge, 'ref') ?? '');
     const text = rows[first.row - 1]?.[first.column - 1];
     if (!text) continue;
-    for (const row of rows.slice(first.row, last.row)) if (row) row[first.column - 1] = text;
+    for (const row of rows.slice(first.row, last.row)) {
+      if (row) row[first.column - 1] = text;
+    }
   }
   return rows;
 }

@@ -98,16 +98,20 @@ function applyAnswers(
     if (row) given.set(row, answers.getText(subject) ?? answer);
   }
   const link = () => new People(rosters, new Map([...stored, ...given]));
-  if (answers.getChoice(namesSubject, namesChoice))
+  if (answers.getChoice(namesSubject, namesChoice)) {
     // Go week by week, because one link can leave a later week with a single candidate.
-    for (const roster of rosters)
-      for (const { joined, namesake } of listEqualNames(link().listDoubts(), weekOf))
+    for (const roster of rosters) {
+      for (const { joined, namesake } of listEqualNames(link().listDoubts(), weekOf)) {
         if (roster.includes(joined) && !given.has(joined))
           given.set(joined, formatIdentity(namesake!));
+      }
+    }
+  }
   answers.rejectUnused(new Answers());
   const people = link();
-  for (const [row, matches] of people.misanswered)
+  for (const [row, matches] of people.misanswered) {
     if (given.has(row)) throw invalidAnswerError(getSubject(row, weekOf), given.get(row)!, matches);
+  }
   return { people, given };
 }
 

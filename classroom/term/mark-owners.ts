@@ -34,8 +34,9 @@ export function findMarkOwners(
   });
   const found = findRows(students, table, markColumn);
   const candidates = new Map<number, Student[]>();
-  for (const student of students)
+  for (const student of students) {
     for (const row of found.rows.get(student.id) ?? []) addToGroup(candidates, row, student);
+  }
   const labeled = listLabeledColumns(table);
   const columns = [...new Set(found.rows.size > 0 ? found.columns : labeled)];
   if (columns.length === 0) columns.push(...findNameColumn(students, table));

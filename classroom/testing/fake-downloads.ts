@@ -45,19 +45,21 @@ async function writeCanvas(dir: string, people: readonly Person[]): Promise<void
       serial += 1;
       return `${name}_${canvas}_${serial}`;
     };
-    if (submitted && Object.keys(submitted).some((path) => path.includes('/')))
+    if (submitted && Object.keys(submitted).some((path) => path.includes('/'))) {
       await writeZip(join(dir, `${nextPrefix()}_my-cluster.zip`), submitted);
-    else
+    } else {
       for (const [path, text] of Object.entries(submitted ?? {}))
         files[`${nextPrefix()}_${path}`] = text;
+    }
   }
   writeFiles(dir, files);
 }
 
 async function writeMoodle(dir: string, people: readonly Person[]): Promise<void> {
-  for (const { first, last, participant, files } of people)
+  for (const { first, last, participant, files } of people) {
     if (files)
       writeFiles(join(dir, `${first} ${last}_${participant}_assignsubmission_file_`), files);
+  }
 }
 
 async function writeGradescope(dir: string, people: readonly Person[]): Promise<void> {
@@ -78,8 +80,9 @@ async function writeGradescope(dir: string, people: readonly Person[]): Promise<
 }
 
 async function writeGithub(dir: string, people: readonly Person[]): Promise<void> {
-  for (const { github, files } of people)
+  for (const { github, files } of people) {
     if (files) createRepository(join(dir, `week-1-${github}`), files, submittedAt);
+  }
 }
 
 /** Folder names contain the time in UTC, without seconds. */
@@ -91,8 +94,9 @@ async function writeBrightspace(dir: string, people: readonly Person[]): Promise
     .replace(/:/, '')
     .replace(/\s/, ' ');
   writeFiles(dir, { 'index.html': '<html></html>' });
-  for (const { first, last, canvas, files } of people)
+  for (const { first, last, canvas, files } of people) {
     if (files) writeFiles(join(dir, `${canvas}-81001 - ${first} ${last} - ${day} ${time}`), files);
+  }
 }
 
 async function writeSakai(dir: string, people: readonly Person[]): Promise<void> {

@@ -19,9 +19,10 @@ export async function readCorrectedUploads(
     const found = findUpload(own, upload);
     // Several downloads of a repository can have the same graded work.
     const commit = found?.evidence.found?.commit;
-    for (const one of own)
+    for (const one of own) {
       if (one === found || (commit && one.evidence.found?.commit === commit))
         times.set(getLocation(one), submittedMs ?? undefined);
+    }
   }
   const correct = (one: UploadRecord): CorrectedUpload => ({
     ...one,

@@ -11,8 +11,9 @@ const prefix = 'course-work-';
  * removed.
  */
 export function createWorkFolder(parent = tmpdir()): string {
-  for (const name of readdirSync(parent))
+  for (const name of readdirSync(parent)) {
     if (name.startsWith(prefix) && !isOwnerAlive(parseOwner(name))) tryRemove(join(parent, name));
+  }
   const folder = join(parent, `${prefix}${encodeURIComponent(getOwnerId())}`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   return folder;

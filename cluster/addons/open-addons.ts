@@ -26,7 +26,7 @@ export async function openAddons(
   { folder, ...context }: AddonContext,
 ): Promise<RunningAddons> {
   const [running, views, remarks]: [RunningAddon[], AddonView[], string[]] = [[], [], []];
-  for (const addon of addons)
+  for (const addon of addons) {
     try {
       const addonFolder = join(folder, addon.id);
       mkdirSync(addonFolder, { recursive: true, mode: 0o700 });
@@ -36,6 +36,7 @@ export async function openAddons(
     } catch (error) {
       remarks.push(`${addon.name} is unavailable. ${(error as Error).message}`);
     }
+  }
   return {
     views,
     remarks,

@@ -50,7 +50,9 @@ function invalidateKubeconfig(kubeconfig: string, message: string): string[] {
 }
 
 function deleteAllBut(path: string, kept: readonly string[]): void {
-  if (kept.some((file) => file.startsWith(path + sep)))
+  if (kept.some((file) => file.startsWith(path + sep))) {
     for (const name of readdirSync(path)) deleteAllBut(join(path, name), kept);
-  else if (!kept.includes(path)) rmSync(path, { recursive: true, force: true });
+  } else if (!kept.includes(path)) {
+    rmSync(path, { recursive: true, force: true });
+  }
 }

@@ -25,6 +25,9 @@ function toEtcdResponse(response: CoreResponse): EtcdResponse {
 }
 
 async function* parseWatchResponses(chunks: AsyncIterable<string>): AsyncGenerator<WatchResponse> {
-  for await (const chunk of chunks)
-    for (const line of chunk.split('\n')) if (line) yield JSON.parse(line) as WatchResponse;
+  for await (const chunk of chunks) {
+    for (const line of chunk.split('\n')) {
+      if (line) yield JSON.parse(line) as WatchResponse;
+    }
+  }
 }

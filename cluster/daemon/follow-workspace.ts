@@ -31,8 +31,9 @@ export function followWorkspace(options: FollowOptions): {
   };
   const clearProblems = (id: string) => {
     partProblems.delete(id);
-    for (const { name, parts } of core.components)
+    for (const { name, parts } of core.components) {
       if (parts.includes(id as never)) faults.clear(name);
+    }
   };
   const recordEvent = (id: string, problem?: string) =>
     activity.recordEvent({

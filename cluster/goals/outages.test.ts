@@ -188,8 +188,9 @@ for (const [minutes, tier] of splitCases([0, 5]))
     it('auction-house refuses a single attempt and a generous quota', async () => {
       const { harness, cluster, runTrial } = await startLate('auction-house', minutes);
       const recover = async () => {
-        for (const { metadata } of await cluster.list('configmaps'))
+        for (const { metadata } of await cluster.list('configmaps')) {
           if (metadata.name.startsWith('dump-')) await cluster.delete('configmaps', metadata.name);
+        }
         const { revision } = await cluster.etcd({ call: 'range', key: 'any' });
         await cluster.etcd({ call: 'compact', revision });
         for (const member of [1, 2, 3]) await cluster.etcd({ call: 'defragment', member });

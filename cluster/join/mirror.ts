@@ -24,8 +24,9 @@ export class Mirror {
   /** Replaces the cached objects with the result of a fresh list. */
   replace(resource: Change['resource'], objects: readonly MirroredObject[]): void {
     const listed = new Set(objects.map(keyOf));
-    for (const [key, cached] of this.#objects[resource])
+    for (const [key, cached] of this.#objects[resource]) {
       if (!listed.has(key)) this.remove(resource, cached);
+    }
     for (const object of objects) this.put(resource, object);
   }
 

@@ -55,11 +55,14 @@ describe('reads', () => {
     const { codeOf } = setUp();
     const verbs = 'get list watch create update updateStatus patch delete bind'.split(' ');
     const allowed: string[] = [];
-    for (const resource of [...Object.keys(apiResources), 'pods/exec', '__proto__'])
-      for (const verb of verbs)
-        for (const call of Object.values(web))
+    for (const resource of [...Object.keys(apiResources), 'pods/exec', '__proto__']) {
+      for (const verb of verbs) {
+        for (const call of Object.values(web)) {
           if ((await codeOf({ ...web.bind, ...call, verb, resource })) === 200)
             allowed.push(`${verb} ${resource}`);
+        }
+      }
+    }
     expect([...new Set(allowed)].sort().join(', ')).toBe(
       'bind pods, create events, list nodes, list pods, updateStatus pods, watch nodes, watch pods',
     );

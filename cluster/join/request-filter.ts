@@ -204,8 +204,9 @@ export class RequestFilter {
 /** Pods can be listed in all namespaces, because they all use node capacity. */
 function listOrWatch({ verb, resource, namespace, query }: CallOf<'list' | 'watch'>): ApiRequest {
   const search = new URLSearchParams(verb === 'watch' ? { watch: 'true' } : {});
-  for (const [key, value] of Object.entries(query))
+  for (const [key, value] of Object.entries(query)) {
     if (value !== undefined) search.set(key, String(value));
+  }
   return {
     method: 'GET',
     path: `${pathOf(resource, namespace)}${search.size ? `?${search}` : ''}`,

@@ -14,8 +14,9 @@ export class WriteRateLimiter {
 
   /** Takes a token. Throws a 429 ApiError if the bucket is empty. */
   take(key: string, now: number): void {
-    for (const [bucketKey, fullAt] of this.#fullAt)
+    for (const [bucketKey, fullAt] of this.#fullAt) {
       if (fullAt <= now) this.#fullAt.delete(bucketKey);
+    }
     const fullAt = (this.#fullAt.get(key) ?? now) + this.#refillMs;
     if (fullAt - now > this.#burst * this.#refillMs) {
       const message = 'Request blocked: your scheduler is writing too many events and conditions.';

@@ -189,12 +189,13 @@ export class Cluster {
     const processes = arrange(
       [...this.#nodes, ...this.#controlPlane].map((each) => each.components),
     );
-    for (const component of [etcd, this.apiserver, ...processes.flat()])
+    for (const component of [etcd, this.apiserver, ...processes.flat()]) {
       try {
         component.turn();
       } catch (error) {
         if (!isNoSpaceError(error)) failures.push({ component: component.name, error });
       }
+    }
     return failures;
   }
 
@@ -204,7 +205,9 @@ export class Cluster {
    */
   #restartAfterAlarm(): void {
     const hasAlarm = this.etcd.quota.alarms.size > 0;
-    if (this.#hadAlarm && !hasAlarm) for (const each of this.#controlPlane) each.restart();
+    if (this.#hadAlarm && !hasAlarm) {
+      for (const each of this.#controlPlane) each.restart();
+    }
     this.#hadAlarm = hasAlarm;
   }
 

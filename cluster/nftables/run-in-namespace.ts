@@ -50,7 +50,8 @@ export async function runInNamespace(
   });
   if (run.failed) throw describeNamespaceFailure(run.stderr || (run.shortMessage ?? ''));
   const results: StageResult[] = JSON.parse(run.stdout);
-  for (const result of results.splice(0, probeStages.length))
+  for (const result of results.splice(0, probeStages.length)) {
     if ('error' in result) throw describeProbeFailure(result.error);
+  }
   return results;
 }

@@ -103,7 +103,7 @@ class LocalMachine implements Machine {
   }
 
   execute(commands: readonly MachineCommand[]): void {
-    for (const command of commands)
+    for (const command of commands) {
       try {
         this.#executeOne(command);
       } catch (error) {
@@ -113,6 +113,7 @@ class LocalMachine implements Machine {
         if (command.type === 'start-container')
           this.#emitStartError(command.id, (error as Error).message);
       }
+    }
   }
 
   takeEvents(): MachineEvent[] {
@@ -278,8 +279,11 @@ class LocalMachine implements Machine {
   }
 
   #findRun(id: string): { pod: LocalPod; run: ContainerRun } {
-    for (const pod of this.#pods.values())
-      for (const run of pod.runs) if (run.id === id && run.running) return { pod, run };
+    for (const pod of this.#pods.values()) {
+      for (const run of pod.runs) {
+        if (run.id === id && run.running) return { pod, run };
+      }
+    }
     throw new Error("the container isn't running");
   }
 

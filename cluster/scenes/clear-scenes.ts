@@ -14,10 +14,12 @@ export async function clearScene(namespace: string, connection: GoalConnection):
   const cluster = new GoalCluster(namespace, connection);
   const key = `/${namespace}/`;
   await cluster.etcd({ call: 'deleteRange', key, options: { rangeEnd: prefixEnd(key) } });
-  for (const resource of ['nodes', 'priorityclasses', 'runtimeclasses'] as const)
-    for (const { metadata } of await cluster.list(resource))
+  for (const resource of ['nodes', 'priorityclasses', 'runtimeclasses'] as const) {
+    for (const { metadata } of await cluster.list(resource)) {
       if (metadata.labels?.[sceneLabel] === namespace)
         await cluster.delete(resource, metadata.name);
+    }
+  }
   const existing = await cluster.get('namespaces', namespace);
   if (existing && !existing.metadata.deletionTimestamp)
     await cluster.delete('namespaces', namespace);

@@ -139,8 +139,9 @@ export function instrumentWithFallback({
     getOriginalColumn(line, column) {
       const start = own.split('\n', line - 1).reduce((sum, row) => sum + row.length + 1, 0);
       let offset = start + column - 1;
-      for (const { at, text } of inserts.toReversed())
+      for (const { at, text } of inserts.toReversed()) {
         if (at >= start && at < offset) offset = Math.max(at - 1, offset - text.length);
+      }
       return offset - start + 1;
     },
   };
@@ -190,7 +191,9 @@ function flatten(code: string, top: Node): string {
   for (const cursor = top.cursor(); cursor.next(); ) {
     const { name, from, to } = cursor;
     if (name.endsWith('Comment')) chars.fill(' ', from, to);
-    if (name === 'TemplateString') for (let at = from; at < to; at++) chars[at] = code[at]!;
+    if (name === 'TemplateString') {
+      for (let at = from; at < to; at++) chars[at] = code[at]!;
+    }
   }
   return chars.join('');
 }

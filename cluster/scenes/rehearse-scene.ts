@@ -32,8 +32,9 @@ export async function rehearseScene(
 ): Promise<SceneEvent[]> {
   const root = createTempFolder('course-scene-');
   try {
-    for (const { id, answerKey, file } of readCatalog(courseRoot))
+    for (const { id, answerKey, file } of readCatalog(courseRoot)) {
       if (ownIds.includes(id)) cpSync(join(answerKey, secretFiles.reference), join(root, file));
+    }
     return await playInSandboxes(scene, { root, ownIds, fallback: 'none' });
   } finally {
     removeTempFolder(root);

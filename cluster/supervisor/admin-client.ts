@@ -54,11 +54,12 @@ export class AdminClient {
     const web = { ...request, clientCertificate: this.#certificate };
     while (!this.#isClosed) {
       const { pieces } = await this.#core.sendStreaming({ web });
-      for await (const chunk of pieces)
+      for await (const chunk of pieces) {
         for (const line of chunk.split('\n').filter(Boolean)) {
           const event = JSON.parse(line);
           if (['ADDED', 'MODIFIED', 'DELETED'].includes(event.type)) yield event;
         }
+      }
       await sleep(retryMs);
     }
   }

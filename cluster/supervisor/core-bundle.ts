@@ -92,11 +92,12 @@ function locateInSubmissions(
   stack: string,
   submissions: ReadonlySet<Submission>,
 ): SourceLocation | null {
-  for (const line of listFrames(stack))
+  for (const line of listFrames(stack)) {
     for (const submission of submissions) {
       const location = submission.locate(line);
       if (location) return location;
     }
+  }
   return null;
 }
 

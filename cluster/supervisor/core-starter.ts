@@ -66,7 +66,7 @@ export class CoreStarter {
    * from starting.
    */
   async start(): Promise<CoreProcess> {
-    for (;;)
+    for (;;) {
       try {
         this.#bundle ??= await this.#options.buildBundle(this.#learnerIds);
         return await this.#startProcess(this.#bundle);
@@ -76,6 +76,7 @@ export class CoreStarter {
         this.#reportFailure(broken ?? 'cluster', error as Error);
         this.exclude(broken ? [broken] : this.#learnerIds);
       }
+    }
   }
 
   /**

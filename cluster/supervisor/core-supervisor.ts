@@ -344,7 +344,7 @@ export class CoreSupervisor {
     this.#nextTurnAt = 0;
     // The process may still be alive, if a part threw an uncaught error or the disk is full.
     this.#process.kill();
-    while (!this.#isClosing)
+    while (!this.#isClosing) {
       try {
         this.#adopt(await this.#starter.start());
         break;
@@ -353,6 +353,7 @@ export class CoreSupervisor {
         this.#reportFailure('cluster', error as Error);
         await sleep(retryMs);
       }
+    }
     this.#requests.resume();
   }
 

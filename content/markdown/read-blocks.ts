@@ -77,8 +77,9 @@ function readSpecialBlock(
 
 function readQuizBlock(yaml: string, glossary: Glossary, file: string, part: string): LessonBlock {
   const questions = readQuiz(yaml, file, part);
-  for (const { question, choices } of questions)
+  for (const { question, choices } of questions) {
     for (const text of [question, ...choices.flatMap((choice) => [choice.text, choice.why])])
       checkMarkdown(lex(text), glossary, file);
+  }
   return { type: 'quiz', questions };
 }

@@ -26,7 +26,7 @@ export function findMissingMessages(root: string, language: string): string[] {
 function checkLanguage(root: string, language: string, used: ReadonlySet<string>): AuthorError[] {
   const errors: AuthorError[] = [];
   const fileById = new Map<string, string>();
-  for (const [file, messages] of readMessageFiles(root, language))
+  for (const [file, messages] of readMessageFiles(root, language)) {
     for (const [id, message] of Object.entries(messages)) {
       const report = (problem: string, fix: string, Finding = AuthorError): number =>
         errors.push(new Finding(file, JSON.stringify(id), problem, fix));
@@ -37,6 +37,7 @@ function checkLanguage(root: string, language: string, used: ReadonlySet<string>
         report(problem, 'use the same placeholders as the English text');
       fileById.set(id, basename(file));
     }
+  }
   return errors;
 }
 

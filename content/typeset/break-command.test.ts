@@ -45,7 +45,8 @@ it('keeps the meaning of every piped manifest at any width', () => {
     parse(/(['"])(.*)\1/s.exec(command)![2]!.replaceAll('\\n', '\n'));
   const piped = commands.filter((command) => /^printf .*\| kubectl/.test(command));
   expect(piped).not.toEqual([]);
-  for (const command of piped)
+  for (const command of piped) {
     for (let width = 40; width <= 120; width += 4)
       expect(read(breakCommand(command, width).join('\n'))).toEqual(read(command));
+  }
 });

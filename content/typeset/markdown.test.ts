@@ -39,9 +39,10 @@ it("shows a link's URL unbroken in printed output", () => {
 
 it('fits everything except diagrams within the page width', () => {
   const prose = sample.replace(/```diagram[\s\S]*?```/, '');
-  for (let width = 24; width <= 90; width += 3)
+  for (let width = 24; width <= 90; width += 3) {
     for (const row of typesetAll(parseMarkdown(prose), { width }))
       expect(lineWidth(row)).toBeLessThanOrEqual(width);
+  }
 });
 
 it('leaves the text unchanged when highlighting', () => {

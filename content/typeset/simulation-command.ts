@@ -7,8 +7,9 @@ export function getSimulationCommand(id: string, experiment?: Experiment): strin
   if (!experiment) return `npx course simulate ${id}`;
   let steps = 0;
   let choices = '';
-  for (const input of listExperimentInputs(experiment))
+  for (const input of listExperimentInputs(experiment)) {
     if (input.do === 'step') steps += 1;
     else choices += ` --do ${steps}:${input.id}`;
+  }
   return `npx course simulate ${id} --steps ${steps}${choices}`;
 }

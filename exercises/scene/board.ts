@@ -131,9 +131,10 @@ function diffItems({ expected, actual, mine }: Comparison): {
   const missing = expected.filter((each) => !actualIds.includes(inEnglish(each)));
   if (wrong && expectedIds.includes(inEnglish(wrong)))
     return { items, problem: t('"{item}" appeared twice', { item: translatePhrase(wrong) }) };
-  if (!wrong)
+  if (!wrong) {
     for (const each of missing)
       items.splice(expected.indexOf(each), 0, { text: translatePhrase(each), state: 'missing' });
+  }
   return { items, problem: describeDifference(wrong, missing[0]) };
 }
 

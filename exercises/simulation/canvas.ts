@@ -47,7 +47,7 @@ export class Canvas<Style = Tone> {
     rows: readonly (readonly Cell[])[],
     gap = 1,
   ): void {
-    for (const [y, cells] of rows.entries())
+    for (const [y, cells] of rows.entries()) {
       for (const [i, cell] of cells.entries()) {
         let x = columns[i]!;
         for (const { text, tone } of toSpans(cell)) {
@@ -55,6 +55,7 @@ export class Canvas<Style = Tone> {
           x += textWidth(text) + gap;
         }
       }
+    }
   }
 
   /**

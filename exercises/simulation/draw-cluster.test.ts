@@ -128,12 +128,13 @@ it('highlights a call and its target Pod, unless the call comes from the apiserv
 });
 
 it('never exceeds the given size', () => {
-  for (const columns of [1, 12, 30, 58])
+  for (const columns of [1, 12, 30, 58]) {
     for (const rows of [0, 1, 2, 3, 4, 5, 6]) {
       const lines = draw(busy, { columns, rows, callProgress: 1 });
       expect(lines.length).toBeLessThanOrEqual(rows);
       expect(lines.filter((line) => line.length > columns)).toEqual([]);
     }
+  }
 });
 
 it('builds a picture from API objects, counting sidecars and overhead in CPU requests', () => {

@@ -126,7 +126,7 @@ function placeLabel(
   columns: number,
 ): [row: number, line: Line] {
   const labelLine = highlight([span(`“${label}”`, 'accent')], mine);
-  if (endRows.every((at) => rows[at]?.names.some((name) => name === from || name === to)))
+  if (endRows.every((at) => rows[at]?.names.some((name) => name === from || name === to))) {
     for (const at of endRows) {
       const { line } = rows[at]!;
       const hasOnlyName = /^\S+ *$/.test(line.map(({ text }) => text).join(''));
@@ -135,6 +135,7 @@ function placeLabel(
       const isUnambiguous = at === endRows[0] || hasOnlyName || at >= partCount;
       if (isUnambiguous && widthOf(combined) <= columns) return [at, combined];
     }
+  }
   return [
     rows.length,
     joinLines([[span(`${formatCallEnd(from)} → ${formatCallEnd(to)}`, 'strong')], labelLine], 2),

@@ -55,8 +55,9 @@ function removeFormatting(code: string): string {
 /** Keeps the line breaks, and marks both ends of each token so that a part of one can't match. */
 function joinTokens(code: string): string {
   const lines: string[] = [];
-  for (const { text, line, isFormatting } of listCodeTokens(code))
+  for (const { text, line, isFormatting } of listCodeTokens(code)) {
     if (!isFormatting) lines[line] = `${lines[line] ?? ''}\0${text}\0`;
+  }
   return lines.join('\n');
 }
 

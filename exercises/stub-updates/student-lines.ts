@@ -25,8 +25,9 @@ export function countStudentLines(stub: string, code: string): number {
   const before = splitLines(stub);
   const after = splitLines(code);
   const isOwn = findStudentLines(before, after);
-  for (const { newStart, newEnd, isSame } of alignLines(before, after))
+  for (const { newStart, newEnd, isSame } of alignLines(before, after)) {
     if (isSame) isOwn.fill(false, newStart, newEnd);
+  }
   return after.filter((line, index) => isOwn[index] && line.trim() !== '').length;
 }
 

@@ -9,7 +9,9 @@ export function findLearnerLines(stub: string, solution: string): ReadonlySet<nu
   let line = 0;
   for (const { added, removed, count } of diffLines(stub, solution)) {
     if (removed) continue;
-    for (let i = 1; i <= count; i++) if (added) learnerLines.add(line + i);
+    for (let i = 1; i <= count; i++) {
+      if (added) learnerLines.add(line + i);
+    }
     line += count;
   }
   return learnerLines;

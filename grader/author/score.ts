@@ -67,11 +67,12 @@ export async function checkScore(exercise: Exercise): Promise<AuthorError[]> {
   const score = parseContentJson(scoreSchema, readFileSync(path, 'utf8'), path);
   const currentHashes = await hashScoreInputs(exercise);
   const findings: AuthorError[] = [];
-  for (const field of ['suite', 'reference'] as const)
+  for (const field of ['suite', 'reference'] as const) {
     if (score[field] !== currentHashes[field])
       findings.push(
         new StaleError(path, field, `has changed since the score was recorded`, rerunHint),
       );
+  }
   if (score.score < scoreThresholds.minScore)
     findings.push(
       new AuthorError(

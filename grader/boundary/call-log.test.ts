@@ -83,7 +83,9 @@ it('indents a callback, the calls made during it, and its result', () => {
 it("doesn't count a callback's result line as an omitted call", () => {
   const log = new CallLog(({ label }) => label);
   const add = (by: 'learner' | 'answer') => log.add({ by, label: by, args: null, outcome: null });
-  for (let i = 1; i <= 10; i++) for (const by of ['learner', 'answer'] as const) add(by);
+  for (let i = 1; i <= 10; i++) {
+    for (const by of ['learner', 'answer'] as const) add(by);
+  }
   expect(log.read()[4]).toBe('... 4 more calls ...');
 });
 

@@ -18,8 +18,9 @@ export function rebuildError(
   const prototype = errorPrototypes.get(className);
   if (prototype) Object.setPrototypeOf(error, prototype);
   define(error, 'stack', `${name}: ${message}`, false);
-  for (const [key, value] of Object.entries(data))
+  for (const [key, value] of Object.entries(data)) {
     if (shouldCopyField(key, value)) define(error, key, value, true);
+  }
   if (error.name !== name) define(error, 'name', name, false);
   return error;
 }
@@ -41,9 +42,10 @@ export function applyAndReword(target: CallableFunction, self: unknown, args: un
   try {
     return apply(target, self, args);
   } catch (error) {
-    if (error instanceof TypeError)
+    if (error instanceof TypeError) {
       for (const key of ['stack', 'message'] as const)
         set(error, key, String(error[key]).replace(error.message, rewordTypeError));
+    }
     throw error;
   }
 }

@@ -67,12 +67,13 @@ export class FrameStream {
   private writeFrame(frame: Buffer, length: number): void {
     frame.writeUInt32BE(length, 0);
     const totalBytes = headerBytes + length;
-    for (let sent = 0; sent < totalBytes; )
+    for (let sent = 0; sent < totalBytes; ) {
       try {
         sent += writeSync(this.descriptors.write, frame, sent, totalBytes - sent);
       } catch (error) {
         this.waitOrThrow(error);
       }
+    }
   }
 
   /**
@@ -118,7 +119,7 @@ export class FrameStream {
   }
 
   private readInto(buffer: Buffer, offset: number): number {
-    for (;;)
+    for (;;) {
       try {
         const count = readSync(this.descriptors.read, buffer, offset, buffer.length - offset, null);
         if (count > 0) return count;
@@ -126,6 +127,7 @@ export class FrameStream {
       } catch (error) {
         this.waitOrThrow(error);
       }
+    }
   }
 
   /** Waits and returns if the operation can be retried. Throws otherwise. */

@@ -111,9 +111,10 @@ function snapshotArguments(args: readonly unknown[]): Snapshot[] {
     snapshots.push({ container, argument, path, entries: entriesOf(container) });
   };
   for (const [i, arg] of args.entries()) addSnapshot(arg, i, '');
-  for (const { container, argument, path, entries } of snapshots)
+  for (const { container, argument, path, entries } of snapshots) {
     for (const [key, value] of entries)
       addSnapshot(value, argument, path + formatAccessor(container, key));
+  }
   return snapshots;
 }
 

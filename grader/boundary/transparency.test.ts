@@ -46,7 +46,9 @@ const firstKey = (value: object) => Object.keys(value)[0] ?? 'first';
 
 /** The usual recipe, which doesn't expect cycles. */
 function deepFreeze(value: Fields): Fields {
-  for (const key of Reflect.ownKeys(value)) if (isObject(value[key])) deepFreeze(value[key]);
+  for (const key of Reflect.ownKeys(value)) {
+    if (isObject(value[key])) deepFreeze(value[key]);
+  }
   return Object.freeze(value);
 }
 
@@ -127,7 +129,7 @@ function attempt(work: () => unknown): { value?: unknown; error?: string } {
 
 describe.each(Object.entries(boundaries))('%s', (_, call) => {
   it.each(Object.entries(values))('%s behaves like the original', (_, [create, type]) => {
-    for (const [lockName, lock] of Object.entries(locks))
+    for (const [lockName, lock] of Object.entries(locks)) {
       for (const [name, operate] of Object.entries(operations)) {
         const run: Operation = (value) => {
           lock(value);
@@ -139,6 +141,7 @@ describe.each(Object.entries(boundaries))('%s', (_, call) => {
         if (expected.error) expect.soft(actual.error ?? '', title).not.toMatch(/proxy/i);
         else expect.soft(actual, title).toEqual(expected);
       }
+    }
   });
 
   it("a frozen object's getters stay current", () => {

@@ -40,8 +40,9 @@ export class CallSelection {
 
   /** Restores the full form of those selected calls that there is room for. */
   expand(indexes: readonly number[], share = 1): void {
-    for (const i of indexes)
+    for (const i of indexes) {
       if (this.chosen.has(i)) this.attempt(this.getLimit(share), i, this.calls[i]);
+    }
   }
 
   /** Adds the calls that take no more room than the count that would replace them. */

@@ -94,8 +94,9 @@ export function chooseCalls(test: CallReport, options: CallBudget = {}): CallEnt
   selection.expand([failing]);
   selection.add(latestFirst);
   selection.expand([...earlier, ...latestFirst]);
-  if (canScroll && !after.includes(throws[0]!))
+  if (canScroll && !after.includes(throws[0]!)) {
     for (const i of described.slice(0, defaultRows)) selection.require(i, did[i]!);
+  }
   selection.fillGaps(latestFirst);
   return selection.toEntries();
 }

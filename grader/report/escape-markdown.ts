@@ -27,10 +27,11 @@ export function escapeMarkdown(text: string): string {
     .split(/([^ `|]+)/);
   let output = '';
   let pending = '';
-  for (const part of parts)
+  for (const part of parts) {
     if (autolinkPattern.test(part))
       [output, pending] = [`${output}${escapeSpecialChars(pending)}\`${part}\``, ''];
     else pending += part;
+  }
   return (output + escapeSpecialChars(pending)).replace(blockStartPattern, '$1\\');
 }
 

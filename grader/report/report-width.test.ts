@@ -38,7 +38,7 @@ function createRecords({ id, file, points }: Exercise): ResultRecord[] {
 }
 
 it("fits every exercise's verdicts in 80 columns, with whole commands and aligned points", () => {
-  for (const exercise of readCatalog(courseRoot))
+  for (const exercise of readCatalog(courseRoot)) {
     for (const record of createRecords(exercise)) {
       const options = { steps: getExerciseSteps(exercise), paint: bold };
       const text = formatStepReport(record, options) + formatTextReport(record, exercise, options);
@@ -49,4 +49,5 @@ it("fits every exercise's verdicts in 80 columns, with whole commands and aligne
       const table = rows.filter((row) => /^ {2}\S +\d+ .* points$/.test(row));
       expect(new Set(table.map(widthOf)).size).toBeLessThan(2);
     }
+  }
 });

@@ -31,7 +31,9 @@ afterAll(() => {
  */
 function fakeMachineWith(names: string[], bwrap?: string): void {
   const bin = mkdtempSync(join(folder, 'bin-'));
-  for (const name of names) if (programs[name]) symlinkSync(programs[name], join(bin, name));
+  for (const name of names) {
+    if (programs[name]) symlinkSync(programs[name], join(bin, name));
+  }
   if (bwrap !== undefined) {
     writeFileSync(join(bin, 'bwrap'), `#!/bin/sh\n${bwrap}\n`);
     chmodSync(join(bin, 'bwrap'), 0o755);

@@ -83,9 +83,10 @@ describe('the picture of a packet', () => {
   it('says what its numbers count', async () => {
     await harness.open('proxy/service-proxy');
     const frame = (await run('ipvs', 12)).find((each) => listRows(each).length > 0)!;
-    for (const text of [formatPicture(frame), JSON.stringify(frame.panels)])
+    for (const text of [formatPicture(frame), JSON.stringify(frame.panels)]) {
       for (const label of ['rule 3/6', 'checked to find web', 'userspace also copies every byte'])
         expect(text).toContain(label);
+    }
   });
 });
 

@@ -43,9 +43,11 @@ export class SourceTree {
   readSolution(entry: string, { runtimeOnly = false } = {}): Solution {
     const solution = new Map([[entry, this.readFile(entry)]]);
     // The loop also visits the files that it adds.
-    for (const { imports } of solution.values())
-      for (const { file, isTypeOnly } of imports)
+    for (const { imports } of solution.values()) {
+      for (const { file, isTypeOnly } of imports) {
         if (file && !(runtimeOnly && isTypeOnly)) solution.set(file, this.readFile(file));
+      }
+    }
     return solution;
   }
 

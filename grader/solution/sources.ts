@@ -25,8 +25,9 @@ export function readSources(dir: string, file: string, overrides: Sources = new 
     read: (path) => overrides.get(path) ?? disk.read(path),
   });
   const sources = new Map<string, Buffer>();
-  for (const [path, { content }] of tree.readSolution(file))
+  for (const [path, { content }] of tree.readSolution(file)) {
     if (!(content instanceof Error)) sources.set(path, content);
+  }
   return sources;
 }
 

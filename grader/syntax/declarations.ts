@@ -37,8 +37,11 @@ export function isEdited(name: string, stub: Declarations, file: Declarations): 
 /** Lists the other declarations that this one uses, directly or not. */
 export function listDependencies(name: string, file: Declarations): string[] {
   const reached = new Set([name]);
-  for (const each of reached)
-    for (const token of listTokens(file.get(each))) if (file.has(token)) reached.add(token);
+  for (const each of reached) {
+    for (const token of listTokens(file.get(each))) {
+      if (file.has(token)) reached.add(token);
+    }
+  }
   return [...reached].slice(1);
 }
 

@@ -160,9 +160,10 @@ export function listUses(
   if (!scope) return [];
   if (!usesByScope.has(scope)) {
     const uses = new Map<string, Node[]>();
-    for (const each of listDescendants(scope))
+    for (const each of listDescendants(scope)) {
       if (/^(VariableName|(Member|Call)Expression)$/.test(each.name))
         uses.set(normalize(each), [...(uses.get(normalize(each)) ?? []), each]);
+    }
     usesByScope.set(scope, uses);
   }
   return usesByScope.get(scope)!.get(normalize(node)) ?? [];

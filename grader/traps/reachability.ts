@@ -47,7 +47,7 @@ function isMember({ parent }: Node): boolean {
 function listReachable({ definitions }: SourceFile, roots: readonly string[]): Node[] {
   const names = new Set(roots);
   const reached: Node[] = [];
-  for (const name of names)
+  for (const name of names) {
     for (const { parent } of definitions.get(name) ?? []) {
       if (!parent || !/^(Script|ExportDeclaration|ClassBody)$/.test(parent.parent?.name ?? ''))
         continue;
@@ -56,8 +56,10 @@ function listReachable({ definitions }: SourceFile, roots: readonly string[]): N
         continue;
       }
       reached.push(parent);
-      for (const each of listDescendants(parent))
+      for (const each of listDescendants(parent)) {
         if (/(Variable|Property)Name$/.test(each.name)) names.add(each.text);
+      }
     }
+  }
   return reached;
 }

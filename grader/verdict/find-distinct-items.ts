@@ -9,11 +9,12 @@ const limits = { items: 100, fields: 60 };
 export function findDistinctItems(items: readonly unknown[]): ReadonlySet<number> {
   const fields = items.slice(0, limits.items).map((item) => new Map(listLeaves(item)));
   const values = new Map<string, Set<unknown>>();
-  for (const itemFields of fields)
+  for (const itemFields of fields) {
     for (const [name, value] of itemFields) {
       const seen = values.get(name) ?? new Set();
       values.set(name, seen.add(value));
     }
+  }
   const isIdentifying = (name: string) => values.get(name)!.size > fields.length / 2;
   const kinds = new Map<string, number>();
   for (const [i, itemFields] of fields.entries()) {
@@ -32,7 +33,10 @@ function listLeaves(
   leaves: [string, unknown][] = [],
 ): [string, unknown][] {
   if (leaves.length >= limits.fields) return leaves;
-  if (typeof value !== 'object' || value === null) leaves.push([path, value]);
-  else for (const [key, item] of Object.entries(value)) listLeaves(item, `${path}.${key}`, leaves);
+  if (typeof value !== 'object' || value === null) {
+    leaves.push([path, value]);
+  } else {
+    for (const [key, item] of Object.entries(value)) listLeaves(item, `${path}.${key}`, leaves);
+  }
   return leaves;
 }

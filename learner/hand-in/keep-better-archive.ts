@@ -51,9 +51,11 @@ function formatScore({ outcome, points }: HandInScore): string {
 async function readNote(path: string): Promise<string> {
   const zip = await fromBufferPromise(readFileSync(path), { lazyEntries: true });
   const chunks: Buffer[] = [];
-  for await (const entry of zip.eachEntry())
-    if (entry.fileName === handInFileName)
+  for await (const entry of zip.eachEntry()) {
+    if (entry.fileName === handInFileName) {
       for await (const chunk of await zip.openReadStreamPromise(entry)) chunks.push(chunk);
+    }
+  }
   return Buffer.concat(chunks).toString();
 }
 

@@ -65,10 +65,13 @@ export function mirrorAssignments(dir: string, names: readonly string[]): void {
   withMirror(dir, (mirror) => {
     if (!isAttached(dir, mirror)) return;
     const folder = join(mirror, 'assignments');
-    for (const path of tryList(folder)) if (!names.includes(basename(path))) rmSync(path);
-    for (const name of names)
+    for (const path of tryList(folder)) {
+      if (!names.includes(basename(path))) rmSync(path);
+    }
+    for (const name of names) {
       if (tryRead(join(dir, name)) !== tryRead(join(folder, name)))
         replaceFile(join(folder, name), readFileSync(join(dir, name)));
+    }
   });
 }
 

@@ -230,9 +230,10 @@ describe('the real course', async () => {
       const offered = followNext(starred.slice(0, count).reduce(finish, noProgress));
       const missing = starred.slice(count);
       expect(offered.map(describeItem).sort()).toEqual(missing.map(describeItem).sort());
-      for (const [at, item] of missing.entries())
+      for (const [at, item] of missing.entries()) {
         if (item.kind === 'exercise')
           expect(offered[offered.indexOf(item) - 1]).toBe(missing[at - 1]);
+      }
     },
   );
 

@@ -20,13 +20,14 @@ export function mergeAnswer(a: Answer, b: Answer): Answer {
 /** Dates the answers that differ from `before`. They're later than those, even if the clock is wrong. */
 export function dateAnswers(before: Progress, after: Progress, now: number): Progress {
   let progress = after;
-  for (const [id, lesson] of Object.entries(after.lessons))
+  for (const [id, lesson] of Object.entries(after.lessons)) {
     for (const [question, answer] of Object.entries(lesson.answers)) {
       const dated = dateAnswer(getOwn(lessonProgress(before, id).answers, question), answer, now);
       if (dated === answer) continue;
       const answers = { ...lessonProgress(progress, id).answers, [question]: dated };
       progress = withLesson(progress, id, { answers });
     }
+  }
   return progress;
 }
 

@@ -24,9 +24,10 @@ function createReleasedWorkspace() {
   const workspace = new MirroredWorkspace([warmUp]);
   rmSync(workspace.dataDir, { recursive: true });
   const label = JSON.stringify({ id: 'released', dir: workspace.dir });
-  for (const root of [join(workspace.dir, '.course'), getMirrorDir(workspace.dir)!])
+  for (const root of [join(workspace.dir, '.course'), getMirrorDir(workspace.dir)!]) {
     for (const [name, text] of Object.entries({ ...released, 'mirror.json': label }))
       write(join(root, name), text);
+  }
   workspace.write(warmUp.file, '// other\n');
   workspace.write('start/help.ts', '// helper\n');
   return workspace;

@@ -4,6 +4,8 @@ export function copyObject<Value>(value: Value): Value {
   if (Array.isArray(value)) return value.map(copyObject) as Value;
   if (Object.getPrototypeOf(value) !== Object.prototype) return structuredClone(value);
   const copy = { ...value } as Record<string, unknown>;
-  for (const key in copy) if (typeof copy[key] === 'object') copy[key] = copyObject(copy[key]);
+  for (const key in copy) {
+    if (typeof copy[key] === 'object') copy[key] = copyObject(copy[key]);
+  }
   return copy as Value;
 }

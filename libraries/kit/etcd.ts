@@ -62,8 +62,9 @@ export const fromKey = '\0';
 /** Returns the `rangeEnd` for exactly the keys starting with `prefix`. Clients need it because etcd has only ranges. */
 export function prefixEnd(prefix: string): string {
   const points = Array.from(prefix, (character) => character.codePointAt(0) as number);
-  for (let last = points.pop(); last !== undefined; last = points.pop())
+  for (let last = points.pop(); last !== undefined; last = points.pop()) {
     if (last < 0x10ffff) return String.fromCodePoint(...points, successor(last));
+  }
   return fromKey;
 }
 

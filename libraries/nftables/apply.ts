@@ -82,12 +82,15 @@ function deleteChain(draft: Draft, chain: string): void {
 
 function findUser({ chains, maps }: Draft, chain: string): string | undefined {
   if (emptyTable.chains.has(chain)) return 'a hook';
-  for (const [name, elements] of maps)
-    for (const [key, target] of elements)
+  for (const [name, elements] of maps) {
+    for (const [key, target] of elements) {
       if (target === chain) return `the element ${key} of ${name}`;
-  for (const [name, rules] of chains)
+    }
+  }
+  for (const [name, rules] of chains) {
     if (rules.some(({ action }) => action.type === 'goto' && action.chain === chain))
       return `a rule in ${name}`;
+  }
   return undefined;
 }
 

@@ -25,7 +25,9 @@ export function checkChains(table: NftTable): void {
 
 function listReachable(table: NftTable, start: string): Set<string> {
   const reached = new Set([start]);
-  for (const chain of reached) for (const target of listTargets(table, chain)) reached.add(target);
+  for (const chain of reached) {
+    for (const target of listTargets(table, chain)) reached.add(target);
+  }
   return reached;
 }
 

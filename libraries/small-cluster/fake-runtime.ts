@@ -153,8 +153,9 @@ export class FakeRuntime implements ContainerRuntime {
   /** Simulates a node reboot, which kills every container and sandbox. */
   reboot(): void {
     const now = this.#clock.now();
-    for (const run of this.#runs())
+    for (const run of this.#runs()) {
       if (isRunning(run, now)) run.end = { at: now, exitCode: sigkillExitCode };
+    }
     for (const uid of this.pods()) this.stopSandboxes(uid);
   }
 

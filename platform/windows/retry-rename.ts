@@ -21,7 +21,7 @@ export function enableRenameRetries(): void {
 /** Wraps `rename` so that it retries while the file is locked. */
 export function withRenameRetries(rename: Rename, pause: (ms: number) => void): Rename {
   return (from, to) => {
-    for (const ms of retryDelaysMs)
+    for (const ms of retryDelaysMs) {
       try {
         return rename(from, to);
       } catch (error) {
@@ -29,6 +29,7 @@ export function withRenameRetries(rename: Rename, pause: (ms: number) => void): 
           throw error;
         pause(ms);
       }
+    }
     return rename(from, to);
   };
 }

@@ -28,12 +28,13 @@ function createKitType(
 ): KitType {
   const included = new Map([[getRefId(ref), ref]]);
   const uses = new Set<string>();
-  for (const current of included.values())
+  for (const current of included.values()) {
     for (const used of files.usedBy(current)) {
       const publicName = publicNames.get(getRefId(used));
       if (publicName === undefined) included.set(getRefId(used), used);
       else if (publicName !== name) uses.add(publicName);
     }
+  }
   const declaration = Array.from(included.values(), (current) => files.textOf(current))
     .join('\n\n')
     .replace(new RegExp(`^(\\w+) ${ref.name}\\b`, 'm'), `$1 ${name}`)

@@ -67,8 +67,9 @@ export class ScenePlayer {
   private async streamEvents(scene: string, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
     try {
-      for await (const event of this.ports.cluster.playScene(scene, signal))
+      for await (const event of this.ports.cluster.playScene(scene, signal)) {
         if (!signal.aborted) this.handleEvent(event);
+      }
     } catch (error) {
       if (signal.aborted) return;
       this.handleEvent({

@@ -73,12 +73,13 @@ function findItemToOpen(
 ): Pick<SearchResult, 'opens' | 'name'> {
   if (kind !== 'term') return { opens: { kind, id } };
   const lessons = documents.filter((other) => other.kind === 'lesson');
-  for (const listForms of [termLinkForms, (name: string) => [name]])
+  for (const listForms of [termLinkForms, (name: string) => [name]]) {
     for (const name of names) {
       const forms = listForms(name.toLowerCase());
       const lesson = lessons.find(({ text }) => includesAny(text.toLowerCase(), forms));
       if (lesson) return { opens: { kind: 'lesson', id: lesson.id }, name };
     }
+  }
   return { opens: null };
 }
 

@@ -99,16 +99,21 @@ export function listUsedBy(paths) {
 function readGraphs() {
   const files = listFiles();
   const graph = createModuleGraph(files);
-  for (const [node, used] of graph)
+  for (const [node, used] of graph) {
     if (onlyListsFiles(node)) graph.set(node, used.filter(onlyListsFiles));
+  }
   moveCommandsToTests(graph);
   for (const [user, used] of implicitUses) {
     const usedFiles = files.filter((file) => used.test(file) && !isTestFile(file));
-    for (const file of files) if (user.test(file)) graph.get(file)?.push(...usedFiles);
+    for (const file of files) {
+      if (user.test(file)) graph.get(file)?.push(...usedFiles);
+    }
   }
   /** @type {Graph} */
   const users = new Map([...files, ...graph.keys()].map((node) => [node, []]));
-  for (const [user, used] of graph) for (const node of used) users.get(node)?.push(user);
+  for (const [user, used] of graph) {
+    for (const node of used) users.get(node)?.push(user);
+  }
   return { used: graph, users };
 }
 

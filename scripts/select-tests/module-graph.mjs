@@ -127,6 +127,8 @@ function resolveSpecifier(file, specifier) {
  */
 export function walk(start, getNext) {
   const found = new Set(start);
-  for (const node of found) for (const next of getNext(node) ?? []) found.add(next);
+  for (const node of found) {
+    for (const next of getNext(node) ?? []) found.add(next);
+  }
   return [...found].filter((node) => !node.includes('#'));
 }

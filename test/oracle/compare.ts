@@ -44,8 +44,9 @@ export function findDifferences(
     const mismatches = compareResponses(real.get(request)!, response).filter(
       (each) => !reported.has(JSON.stringify(each)),
     );
-    for (const each of baseCases.includes(request) ? mismatches : [])
+    for (const each of baseCases.includes(request) ? mismatches : []) {
       if (each.kind === 'object' || each.kind === 'warnings') reported.add(JSON.stringify(each));
+    }
     return mismatches.map((each) => ({ subject, request, ...each }));
   });
 }

@@ -63,9 +63,10 @@ function chooseSubjects(names: readonly string[]): Subject[] {
 async function record(server: Server, subjects: readonly Subject[]): Promise<void> {
   for (const subject of subjects) {
     const responses = await runCases(server, subject, generateCases(subject));
-    for (const [name, { code, message }] of responses)
+    for (const [name, { code, message }] of responses) {
       if (code === 0 || (code >= 300 && ['create', 'status'].includes(name)))
         throw new Error(`${subject.name}, "${name}" must start from a valid object: ${message}`);
+    }
     writeRecording(subject, responses);
   }
 }

@@ -38,9 +38,10 @@ export function watchInput(file: Record<string, unknown>): Record<string, unknow
 }
 
 function watchExport(name: string, exported: AnyFunction): AnyFunction {
-  for (const method of Object.getOwnPropertyNames(exported.prototype ?? {}))
+  for (const method of Object.getOwnPropertyNames(exported.prototype ?? {})) {
     if (method !== 'constructor')
       wrapMethod(exported.prototype, method, (args, call) => trackCall(method, args, call));
+  }
   const proxy: AnyFunction = new Proxy(exported, {
     apply: (_, self, args) => trackCall(name, args, () => exported.apply(self, args)),
     construct: (_, args, subclass) =>
@@ -56,11 +57,12 @@ function watchExport(name: string, exported: AnyFunction): AnyFunction {
  * aren't input.
  */
 function trackCall<T>(name: string, args: readonly unknown[], call: () => T): T {
-  if (depth === 0)
+  if (depth === 0) {
     for (const [i, arg] of args.entries()) {
       recordViolations(`argument ${i + 1} of ${name}`, arg);
       watchReaders(arg, 2);
     }
+  }
   depth++;
   try {
     return call();
@@ -81,7 +83,9 @@ function watchReaders(value: unknown, levels: number): void {
         return result;
       },
     );
-  if (levels > 0) for (const item of Object.values(value)) watchReaders(item, levels - 1);
+  if (levels > 0) {
+    for (const item of Object.values(value)) watchReaders(item, levels - 1);
+  }
 }
 
 /**

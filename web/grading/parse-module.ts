@@ -23,7 +23,9 @@ export function parseModule(stripped: MappedCode): ParsedModule {
   for (const node of parents.keys()) {
     const problem = findProblem(node, parents);
     if (problem) throw createError(problem, node.loc!.start, stripped);
-    for (const child of Object.values(node).flat()) if (isNode(child)) parents.set(child, node);
+    for (const child of Object.values(node).flat()) {
+      if (isNode(child)) parents.set(child, node);
+    }
   }
   return { ...stripped, program, parents, missingSemicolons };
 }

@@ -43,7 +43,9 @@ class Converter {
 
   convert(importMeta: string): MappedCode {
     const { program, parents, missingSemicolons, map } = this.parsed;
-    for (const node of program.body) if (node.type === 'ImportDeclaration') this.addImport(node);
+    for (const node of program.body) {
+      if (node.type === 'ImportDeclaration') this.addImport(node);
+    }
     for (const node of program.body) {
       if ('source' in node && node.source) this.addRequire(node, node.source);
       if (node.type === 'ExportAllDeclaration') this.addExportAll(node);
@@ -52,8 +54,9 @@ class Converter {
     }
     for (const variable of this.scopes.globalScope!.childScopes[0]!.variables)
       this.rename(variable);
-    for (const node of parents.keys())
+    for (const node of parents.keys()) {
       if (node.type === 'MetaProperty' && node.meta.name === 'import') this.replace(node, '__meta');
+    }
     // Without these, a line that now starts with a parenthesis would continue the previous one.
     for (const offset of missingSemicolons) this.insert(offset, ';');
     const body = insertText({ code: this.code, map }, this.insertions);
@@ -101,8 +104,9 @@ class Converter {
       this.exports.set(getName(exported), value);
     }
     const declared = declaration ? this.scopes.getDeclaredVariables(declaration as never) : [];
-    for (const { name, scope } of declared)
+    for (const { name, scope } of declared) {
       if (scope.type === 'module') this.exports.set(name, this.getPrefix(name) + name);
+    }
     this.replace({ start, end: declaration?.start ?? end }, ';');
   }
 

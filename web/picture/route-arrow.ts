@@ -56,8 +56,9 @@ export function routeArrow(from: Box, to: Box, layout: Layout): Point[] {
     const state = `${point.x} ${point.y} ${getDirection(previous, point)}`;
     if (visited.has(state)) continue;
     visited.add(state);
-    for (const { edge, lane, cost } of ends)
+    for (const { edge, lane, cost } of ends) {
       if (distance(lane, point) === 0) queue.push(...extend(route, edge, cost));
+    }
     for (const next of listNeighbors(point)) {
       const isRoomy = isClear(point, next, layout.obstacles, 2 * laneOffsets.narrow);
       queue.push(

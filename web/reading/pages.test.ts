@@ -47,7 +47,9 @@ describe.each(course.lessons)('the page for $id', (lesson) => {
       expect(html.split(`class="${type}"`).length - 1).toBe(
         lesson.blocks.filter((block) => block.type === type).length,
       );
-    for (const { url } of lesson.sources) if (url) expect(html).toContain(markup`"${url}"`.text);
+    for (const { url } of lesson.sources) {
+      if (url) expect(html).toContain(markup`"${url}"`.text);
+    }
   });
 
   it('lists quiz choices in the same order as the terminal', () => {

@@ -27,9 +27,10 @@ export async function prepareSimulations(
   catalog: readonly Exercise[],
 ): Promise<Map<string, PreparedSimulation>> {
   const simulations = new Map<string, PreparedSimulation>();
-  for (const block of lessons.flatMap(({ blocks }) => blocks))
+  for (const block of lessons.flatMap(({ blocks }) => blocks)) {
     if (block.type === 'simulation' && !simulations.has(block.name))
       simulations.set(block.name, await prepareSimulation(block.name, catalog));
+  }
   return simulations;
 }
 

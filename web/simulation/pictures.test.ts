@@ -64,8 +64,9 @@ describe.each([...simulations])('%s', (_, { asset }) => {
   });
 
   it('is drawn, or its character art fits a phone', () => {
-    for (const { picture, cluster, panels } of frames)
+    for (const { picture, cluster, panels } of frames) {
       if (!cluster && !panels) expect(maxWidth(picture)).toBeLessThanOrEqual(phoneColumns);
+    }
   });
 
   it("draws the item that a choice's target names, in English and in Chinese", () => {

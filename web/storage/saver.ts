@@ -22,14 +22,16 @@ export class Saver {
 
   /** Returns whether there was anything to write. Rejects if the write fails. */
   async save(files: WorkspaceSnapshot): Promise<boolean> {
-    for (const path of new Set([...this.lastSnapshot.keys(), ...files.keys()]))
+    for (const path of new Set([...this.lastSnapshot.keys(), ...files.keys()])) {
       if (this.lastSnapshot.get(path) !== files.get(path)) this.unsaved.set(path, files);
+    }
     this.lastSnapshot = files;
     if (this.isSaved) return false;
     const sent = new Map(this.unsaved);
     await this.write([...sent.keys()], files);
-    for (const [path, snapshot] of sent)
+    for (const [path, snapshot] of sent) {
       if (this.unsaved.get(path) === snapshot) this.unsaved.delete(path);
+    }
     return true;
   }
 }

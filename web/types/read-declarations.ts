@@ -18,9 +18,10 @@ export function readDeclarations(): FileContents {
     texts[path] = readFileSync(source, 'utf8');
     for (const [, name] of texts[path].matchAll(/<reference lib="(.+?)"/g)) libraries.add(name!);
   };
-  for (const name of readdirSync(kitTypesDir, { recursive: true, encoding: 'utf8' }).sort())
+  for (const name of readdirSync(kitTypesDir, { recursive: true, encoding: 'utf8' }).sort()) {
     if (name.endsWith('.d.ts'))
       add(`${kitFolder}/${name.replaceAll('\\', '/')}`, `${kitTypesDir}/${name}`);
+  }
   for (const name of libraries) {
     const file = libMap.get(name)!;
     add(`${libraryFolder}/${file}`, `node_modules/typescript-6/lib/${file}`);

@@ -67,8 +67,9 @@ class TypeWorker {
 
 function readSources({ path, text }: OpenFile): Record<string, string> {
   const sources: Record<string, string> = {};
-  for (const [file, content] of readWorkspace())
+  for (const [file, content] of readWorkspace()) {
     if (/^[^.].*\.ts$/.test(file)) sources[`${workspacePath}/${file}`] = content;
+  }
   return text === undefined ? sources : { ...sources, [path]: text };
 }
 

@@ -43,9 +43,11 @@ function removeBrowserGlobals(): void {
     let owner: object = globalThis;
     owner !== Object.prototype;
     owner = Object.getPrototypeOf(owner)
-  )
-    for (const name of Object.getOwnPropertyNames(owner))
+  ) {
+    for (const name of Object.getOwnPropertyNames(owner)) {
       if (!kept.has(name)) Reflect.deleteProperty(owner, name);
+    }
+  }
 }
 
 /** Creates the functions behind the sandbox's `process`, `performance` and `crypto`. */

@@ -46,7 +46,9 @@ export async function classStatus({ database: address, json }: ClassStatusOption
         await database.read(id, readGradedInputs),
         catalog,
       );
-      if (isStale) for (const remark of remarks) logStatus(remark);
+      if (isStale) {
+        for (const remark of remarks) logStatus(remark);
+      }
     }
   } finally {
     await database.close();

@@ -91,9 +91,10 @@ function formatSkippedTests(
   isMachineLimit: boolean,
 ): string[] {
   const reasons = new Map<string, string[]>();
-  for (const { name, leftOut } of areas)
+  for (const { name, leftOut } of areas) {
     for (const { test, why } of leftOut.filter(({ notHere = false }) => notHere === isMachineLimit))
       reasons.set(why, [...(reasons.get(why) ?? []), `[${name}] ${test}`]);
+  }
   if (reasons.size === 0) return [];
   const groups = [...reasons].flatMap(([why, tests]) => [
     `  ${why}`,

@@ -53,9 +53,10 @@ export function printExitSummary(
     printText(wrapExitMessage(text, getTerminalInfo().columns, command));
   }
   // The first screen's commands disappear with it, just when the learner needs them.
-  if (!context.session)
+  if (!context.session) {
     for (const note of describeEarlierWork(findEarlierWork(process.cwd()), process.cwd()))
       printText(`${note}\n`);
+  }
   if (context.session?.notices.notice)
     printText(`${context.session.notices.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.success;

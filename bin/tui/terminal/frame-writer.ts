@@ -30,8 +30,9 @@ export class FrameWriter implements FrameBuffer {
 function diffFrames(before: readonly string[] | null, lines: readonly string[]): string {
   const rows = Math.max(lines.length, before?.length ?? 0);
   let changes = before ? '' : '\u001b[2J';
-  for (let row = 0; row < rows; row++)
+  for (let row = 0; row < rows; row++) {
     if (!before || lines[row] !== before[row])
       changes += `\u001b[${row + 1};1H\u001b[K${lines[row] ?? ''}`;
+  }
   return changes;
 }

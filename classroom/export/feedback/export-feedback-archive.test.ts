@@ -65,10 +65,11 @@ async function enroll(
   const dir = join(root, 'in');
   mkdirSync(dir);
   const files = { 'lease.ts': 'export const one = 1;\nexport const two = "<img>";\n' };
-  for (const entry of entries)
+  for (const entry of entries) {
     if (entry.endsWith('.zip')) await writeZip(join(dir, entry), files);
     else if (entry.endsWith('.tgz')) await writeTarGz(join(dir, entry), files);
     else writeFiles(dir, { [entry]: files['lease.ts'] });
+  }
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
   await course.enroll(dir, assignment, parseRoster(roster.join('\n'), 'roster.csv'), [], 'teams');
   for (const learner of graded) await overridePoints(learner, `for ${learner} alone`);

@@ -42,8 +42,9 @@ export function findMailboxes(
   entryNames: ReadonlyMap<string, readonly string[]>,
 ): Mailboxes {
   const rowsByEntry = new Map<string, GradebookRow[]>();
-  for (const row of rows)
+  for (const row of rows) {
     for (const name of entryNames.get(row.learner.id) ?? []) addToGroup(rowsByEntry, name, row);
+  }
   const allUploads = readUploads(platform, [...rowsByEntry.keys()]);
   const mailboxes: Mailbox[] = [];
   const misnamed: GradebookRow[] = [];

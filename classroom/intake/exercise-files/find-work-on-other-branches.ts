@@ -12,10 +12,12 @@ export function findWorkOnOtherBranches(
   branches: readonly Branch[],
 ): ReadonlyMap<string, Branch> {
   const branchByExercise = new Map<string, Branch>();
-  for (const branch of branches)
-    for (const id of branch.exercises ?? catalog.map((exercise) => exercise.id))
+  for (const branch of branches) {
+    for (const id of branch.exercises ?? catalog.map((exercise) => exercise.id)) {
       if (!branchByExercise.get(id)?.exercises && !hasStarted(matches, id))
         branchByExercise.set(id, branch);
+    }
+  }
   return branchByExercise;
 }
 

@@ -166,12 +166,14 @@ function findWorkspacePrefix(
   paths: readonly string[],
 ): string | null {
   const counts = new Map<string, number>();
-  for (const path of paths)
-    for (const { file } of exercises)
+  for (const path of paths) {
+    for (const { file } of exercises) {
       if (path === file || path.endsWith(`/${file}`)) {
         const prefix = path.slice(0, path.length - file.length);
         counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
       }
+    }
+  }
   const [best] = [...counts].sort(
     ([a, m], [b, n]) => n - m || a.length - b.length || (a < b ? -1 : 1),
   );

@@ -29,12 +29,14 @@ export async function isSameSolution(
   const before = listTexts(older);
   const after = listTexts(newer);
   if (!before || !after || describeImports(older) !== describeImports(newer)) return false;
-  for (let index = 1; index < before.length; index += 1)
+  for (let index = 1; index < before.length; index += 1) {
     if ((await hashSyntaxTree(before[index]!)) !== (await hashSyntaxTree(after[index]!)))
       return false;
+  }
   const hash = await hashSyntaxTree(after[0]!);
-  for (const text of listUpdatedTexts(before[0]!, exercise))
+  for (const text of listUpdatedTexts(before[0]!, exercise)) {
     if ((await hashSyntaxTree(text)) === hash) return true;
+  }
   return false;
 }
 

@@ -24,8 +24,9 @@ export async function collectBranchFiles(
   const seen = new Set(gradedIds);
   const isUnseen = (entry: TreeEntry) => !seen.has(entry.id) && isTypeScript(entry);
   const names = new Map([[head, 'HEAD']]);
-  for (const { commit, name } of branches)
+  for (const { commit, name } of branches) {
     if (commit !== head) names.set(commit, name.replace(/^refs\/\w+\//, ''));
+  }
   for (const [index, [commit, name]] of [...names].slice(0, maxBranches + 1).entries()) {
     let texts: Map<string, string> | null = null;
     try {

@@ -25,9 +25,10 @@ export async function readClone(root: string, files: FileSink): Promise<SourcedT
   await copies.date(
     (name) => join(root, name),
     async (repository, entries, status) => {
-      for (const { path, kind } of entries)
+      for (const { path, kind } of entries) {
         if (kind === 'submodule' && listDirNames(join(root, path)).length === 0)
           files.skip(path, submoduleAdvice);
+      }
       await collectBranchFiles(repository, entries, status.ids, files);
       if (!status.isModified) time = status.time;
     },

@@ -21,7 +21,7 @@ export async function listTree(
 ): Promise<TreeEntry[]> {
   const entries: TreeEntry[] = [];
   let toolFolder = '';
-  for await (const lines of git.lines(['ls-tree', '-r', '-z', commit]))
+  for await (const lines of git.lines(['ls-tree', '-r', '-z', commit])) {
     for (const line of lines) {
       const [, mode, type, id = '', path = ''] = /^(\d+) (\w+) (\w+)\t(.*)/s.exec(line)!;
       if (toolFolder && path.startsWith(`${toolFolder}/`)) continue;
@@ -30,6 +30,7 @@ export async function listTree(
       const kind = type === 'commit' ? 'submodule' : mode!.startsWith('100') ? 'file' : 'other';
       if (isWanted({ path, kind, id })) entries.push({ path, kind, id });
     }
+  }
   return entries;
 }
 

@@ -38,9 +38,9 @@ export class SourceFolder {
     for (const [name, id] of parseTree(cache.get(tree)!, tree.length / 2)) {
       let child = this.#children.get(name) ?? this.#createChild(name, id);
       if (!child) continue;
-      if (child instanceof SourceFolder)
+      if (child instanceof SourceFolder) {
         for (const file of await child.list(id, cache)) files.push(file);
-      else {
+      } else {
         if (child.id !== id) child = { path: child.path, id };
         files.push(child);
       }
@@ -49,7 +49,9 @@ export class SourceFolder {
       this.#pathCount += child instanceof SourceFolder ? child.#pathCount : 1;
       if (this.#pathCount > maxPaths) throw new IntakeProblem(tooLargeMessage);
     }
-    for (const name of this.#children.keys()) if (!names.has(name)) this.#children.delete(name);
+    for (const name of this.#children.keys()) {
+      if (!names.has(name)) this.#children.delete(name);
+    }
     [this.#id, this.#files] = [tree, files];
     return files;
   }

@@ -49,9 +49,10 @@ export class CodeView {
   update(work: WorkView): void {
     const before = this.#work;
     this.#work = work;
-    for (let line = 1; line <= work.code.length; line++)
+    for (let line = 1; line <= work.code.length; line++) {
       if (!this.#drafts.has(line) && before?.comments[line] !== work.comments[line])
         this.#rerenderLine(line);
+    }
   }
 
   /** Focuses a line. Only that line is in the tab order; the arrow keys reach the others. */
@@ -87,7 +88,9 @@ export class CodeView {
     if (!row) return false;
     this.focusLine(line);
     if (!this.#drafts.has(line)) {
-      for (const draft of this.drafts) if (!draft.hasError) void draft.save();
+      for (const draft of this.drafts) {
+        if (!draft.hasError) void draft.save();
+      }
       row.querySelector('.note')?.remove();
       row.append(this.#renderEditor(line));
     }

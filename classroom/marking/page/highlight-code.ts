@@ -23,10 +23,11 @@ export function highlightCode(code: readonly string[]): Token[][] {
   const { content } = createElement('template', { innerHTML: value });
   const walker = document.createTreeWalker(content, NodeFilter.SHOW_TEXT);
   const lines: Token[][] = [[]];
-  for (let node = walker.nextNode(); node; node = walker.nextNode())
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     for (const [index, part] of node.textContent!.split('\n').entries()) {
       if (index > 0) lines.push([]);
       if (part) lines.at(-1)!.push([part, node.parentElement?.className ?? '']);
     }
+  }
   return lines;
 }

@@ -34,7 +34,9 @@ export class Keyboard {
       await task();
     } finally {
       this.#pendingTasks -= 1;
-      if (this.#pendingTasks === 0) for (const event of this.#buffered.splice(0)) replayKey(event);
+      if (this.#pendingTasks === 0) {
+        for (const event of this.#buffered.splice(0)) replayKey(event);
+      }
     }
   }
 

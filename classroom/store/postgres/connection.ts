@@ -83,7 +83,7 @@ export class Connection {
   static async open(address: string, settings: ConnectionSettings = {}): Promise<Connection> {
     validateAddress(address);
     const connection = new Connection(address, settings);
-    for (const deadline = Date.now() + retryTimeoutMs; ; await sleep(retryDelayMs))
+    for (const deadline = Date.now() + retryTimeoutMs; ; await sleep(retryDelayMs)) {
       try {
         const { rows } = await connection.#pool.query('show search_path');
         connection.#markUp();
@@ -97,6 +97,7 @@ export class Connection {
         }
         connection.#markDown(error);
       }
+    }
   }
 
   /** Creates another pool for the same database, with a different default schema. */
@@ -109,7 +110,7 @@ export class Connection {
    * to repeat.
    */
   async withClient<T>(callback: (client: pg.PoolClient) => Promise<T>): Promise<T> {
-    for (const deadline = Date.now() + retryTimeoutMs; ; await sleep(retryDelayMs))
+    for (const deadline = Date.now() + retryTimeoutMs; ; await sleep(retryDelayMs)) {
       try {
         const result = await this.#withClientOnce(callback);
         this.#markUp();
@@ -119,6 +120,7 @@ export class Connection {
           throw explainDatabaseError(error, this.address);
         if (!isContention(error)) this.#markDown(error);
       }
+    }
   }
 
   #markUp(): void {

@@ -33,9 +33,10 @@ async function listTables(
   tables: readonly string[],
 ): Promise<string[]> {
   const existing: string[] = [];
-  for (const table of tables)
+  for (const table of tables) {
     if ((await database.get('select to_regclass(?) as id', `${schema}.${table}`))!.id)
       existing.push(table);
+  }
   return existing;
 }
 

@@ -23,12 +23,13 @@ export async function listen(
   resolveName: ResolveName,
 ): Promise<DnsListener> {
   let lastError: unknown;
-  for (const requestedPort of ports)
+  for (const requestedPort of ports) {
     try {
       return await listenAt(host, requestedPort, resolveName);
     } catch (error) {
       lastError = error;
     }
+  }
   throw lastError;
 }
 

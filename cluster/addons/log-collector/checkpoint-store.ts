@@ -37,7 +37,9 @@ export class CheckpointStore {
 
   /** Drops the entries of logs that no longer exist. */
   retainOnly(paths: ReadonlySet<string>): void {
-    for (const path of this.#logs.keys()) if (!paths.has(path)) this.#logs.delete(path);
+    for (const path of this.#logs.keys()) {
+      if (!paths.has(path)) this.#logs.delete(path);
+    }
   }
 
   save(): void {

@@ -66,7 +66,9 @@ const readCollected = () => Array.from(new LineReader(root, {}).read(), ({ text 
 it('collects every line exactly once when files are rotated during a request', async () => {
   let printed = 0;
   const printSome = async () => {
-    if (printed < 200) for (let i = 0; i < 10; i++) await print(`line ${printed++}\n`);
+    if (printed < 200) {
+      for (let i = 0; i < 10; i++) await print(`line ${printed++}\n`);
+    }
   };
   duringRequest = printSome;
   await printSome();

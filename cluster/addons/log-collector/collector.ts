@@ -138,8 +138,9 @@ export class Collector {
   #flushAndRelease({ path, node, files, folder }: NodeLog): void {
     const { checkpoint, owner } = this.#checkpoints.get(path) ?? {};
     const currentIndex = files.findIndex(({ id }) => id === checkpoint?.file);
-    for (const [i, old] of files.entries())
+    for (const [i, old] of files.entries()) {
       if (i < currentIndex || old.size === 0) folder.release(old.path);
+    }
     const file = files[currentIndex];
     if (!checkpoint || !file || file !== files.at(-1) || file.size !== checkpoint.position) return;
     const lines = Object.values(checkpoint.waiting);

@@ -84,9 +84,10 @@ export class LineReader {
     if (!batch || !this.#matchesBatch(batch)) return;
     const { namespace, pod, container, node, labels = {} } = batch;
     const { text: substring = '', since = 0 } = this.#filter;
-    for (const [time, stream, text] of batch.lines)
+    for (const [time, stream, text] of batch.lines) {
       if (text.includes(substring) && Date.parse(time) >= since)
         yield { time, namespace, pod, container, node, stream, labels, text };
+    }
   }
 
   #matchesBatch({ namespace, pod, container, labels }: Batch): boolean {

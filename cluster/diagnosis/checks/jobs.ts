@@ -58,9 +58,10 @@ async function exitFirstContainer(cluster: DiagnosisCluster, exitCode: number): 
 }
 
 async function deleteSucceededPods(cluster: DiagnosisCluster): Promise<void> {
-  for (const { metadata, status } of await listPods(cluster, name))
+  for (const { metadata, status } of await listPods(cluster, name)) {
     if (status?.phase === 'Succeeded')
       await cluster.request('DELETE', `${podsUrl}/${metadata.name}`);
+  }
 }
 
 async function readJob(cluster: DiagnosisCluster) {

@@ -93,7 +93,11 @@ function destroy(value: unknown): void {
   if (value instanceof Uint8Array) value.fill(0);
   if (!isData(value)) return;
   mapData(value, destroy);
-  if (value instanceof Map || value instanceof Set) value.clear();
-  else if (Array.isArray(value)) value.splice(0, value.length, 'scribbled');
-  else for (const key of Object.keys(value)) (value as Fields)[key] = 'scribbled';
+  if (value instanceof Map || value instanceof Set) {
+    value.clear();
+  } else if (Array.isArray(value)) {
+    value.splice(0, value.length, 'scribbled');
+  } else {
+    for (const key of Object.keys(value)) (value as Fields)[key] = 'scribbled';
+  }
 }

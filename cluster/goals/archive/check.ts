@@ -24,11 +24,12 @@ function isPermitted(permission: Permission): boolean {
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await hasPermission(cluster, 'ada', { verb: 'list', resource: 'pods' })))
     return t("Ada can't list the Pods.");
-  for (const { metadata } of await cluster.list('pods'))
+  for (const { metadata } of await cluster.list('pods')) {
     if (
       !(await hasPermission(cluster, 'ada', { verb: 'get', resource: 'pods', name: metadata.name }))
     )
       return t("Ada can list the Pods, but can't get `{name}`.", { name: metadata.name });
+  }
   if (!(await hasPermission(cluster, 'ada', { verb: 'get', resource: 'pods' })))
     return t('Ada can get the existing Pods, but not a new one.');
   const extra = await checkExcessPermissions(cluster, 'ada', 'Ada', isPermitted);

@@ -47,10 +47,12 @@ export const check: GoalRules['check'] = async (cluster) => {
     return t('The claim at `/data` still points to the volume `{name}`, not the original.', {
       name: volumes[0].metadata!.name!,
     });
-  for (const pod of await listReadyPods(cluster, 'cellar'))
-    for (const { name: container } of pod.spec?.containers ?? [])
+  for (const pod of await listReadyPods(cluster, 'cellar')) {
+    for (const { name: container } of pod.spec?.containers ?? []) {
       if ((await readContainerFile(cluster, { pod, container }, '/data/wine.txt')) !== undefined)
         return undefined;
+    }
+  }
   return t('The Pod mounts the old volume, but finds no wine in `/data`.');
 };
 

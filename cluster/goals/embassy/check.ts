@@ -81,9 +81,10 @@ export const check = checkRequirements({
       (await checkBlocked(cluster, others)) ??
       (await checkBlocked(cluster, allPartners, '443/TCP'));
     if (problem) return problem;
-    for (const partner of partners)
+    for (const partner of partners) {
       if (!(await allowsAny(cluster, [consul], [partner], 443)))
         return t("The consul can't reach `{partner}` on port 443.", { partner });
+    }
     return undefined;
   },
   [msg("Keep all Pods running, and don't restrict the others")]: async (cluster) => {
@@ -93,12 +94,14 @@ export const check = checkRequirements({
       (await checkAppsRunning(homeCluster, 'ministry', 'press'));
     if (problem) return problem;
     const servers = (await homeCluster.list('pods')).filter(({ status }) => status?.podIP);
-    for (const caller of [...(await listAppPods(cluster, 'visitor')), { namespace, labels: {} }])
-      for (const server of [...servers, externalAddress])
+    for (const caller of [...(await listAppPods(cluster, 'visitor')), { namespace, labels: {} }]) {
+      for (const server of [...servers, externalAddress]) {
         if (!(await allowsAny(cluster, [caller], [server], 8080)))
           return t('Traffic on port 8080 no longer gets through {connection}.', {
             connection: describeConnection(caller, server),
           });
+      }
+    }
     return undefined;
   },
 });

@@ -79,10 +79,11 @@ export async function checkPods(
   pods: readonly Stored<Pod>[],
   ...checks: readonly PodCheck[]
 ): Promise<string | undefined> {
-  for (const check of checks)
+  for (const check of checks) {
     for (const pod of pods) {
       const problem = await check(pod, cluster);
       if (problem) return problem;
     }
+  }
   return undefined;
 }

@@ -102,9 +102,10 @@ async function cutPower(cluster: GoalCluster): Promise<void> {
   for (const component of controllers) await cluster.interfere({ do: 'stop-component', component });
   await cluster.waitFor(async () => {
     const pods = await listAllPods(cluster);
-    for (const { metadata } of pods)
+    for (const { metadata } of pods) {
       if (!metadata.deletionTimestamp)
         await cluster.inNamespace(metadata.namespace!).delete('pods', metadata.name);
+    }
     return pods.length === 0;
   });
 }

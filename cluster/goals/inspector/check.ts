@@ -54,12 +54,13 @@ export const check = checkRequirements({
 });
 
 async function checkRequiredPermissions(cluster: GoalCluster): Promise<string | undefined> {
-  for (const permission of requiredPermissions)
+  for (const permission of requiredPermissions) {
     if (!(await hasPermission(cluster, user, permission)))
       return t("The account `inspector` isn't allowed to `{verb}` `{resource}`.", {
         verb: permission.verb,
         resource: permission.resource,
       });
+  }
   return undefined;
 }
 
@@ -76,11 +77,12 @@ function isAllowed({ verb, resource, namespace }: Permission): boolean {
 }
 
 async function checkDefaultAccount(cluster: GoalCluster): Promise<string | undefined> {
-  for (const permission of requiredPermissions)
+  for (const permission of requiredPermissions) {
     if (await hasPermission(cluster, serviceAccountUser(name, 'default'), permission))
       return t('The account `default` is also allowed to `{verb}` `{resource}`.', {
         verb: permission.verb,
         resource: permission.resource,
       });
+  }
   return undefined;
 }

@@ -11,9 +11,11 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkReplicas(cluster, 'locksmith', 2);
   if (problem) return problem;
-  for (const { spec } of await listReadyPods(cluster, 'locksmith'))
-    for (const { name, securityContext } of listContainers({ spec }))
+  for (const { spec } of await listReadyPods(cluster, 'locksmith')) {
+    for (const { name, securityContext } of listContainers({ spec })) {
       if (!(securityContext?.runAsNonRoot ?? spec?.securityContext?.runAsNonRoot))
         return t("The security setting `runAsNonRoot` isn't in effect for `{name}`.", { name });
+    }
+  }
   return undefined;
 };

@@ -99,8 +99,9 @@ async function checkCompletedJob(
     const isOwner = ({ uid }: { uid?: string }) =>
       completedJobs.some(({ metadata }) => metadata.uid === uid);
     if (!pod.metadata.ownerReferences?.some(isOwner)) continue;
-    for (const { name: container } of containers)
+    for (const { name: container } of containers) {
       if ((await readLog(cluster, { pod, container })).includes('All is quiet')) return undefined;
+    }
   }
   return t('A Job has completed, but none of its Pods logged `All is quiet`.');
 }

@@ -24,7 +24,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 /** The ReplicaSet must release one Pod and adopt another, without deleting any of the four. */
 export const check: GoalRules['check'] = async (cluster) => {
   const pods = (await cluster.list('pods')).filter(({ metadata }) => !metadata.deletionTimestamp);
-  for (const [name, uid] of Object.entries(await readGoalState<State>(cluster)))
+  for (const [name, uid] of Object.entries(await readGoalState<State>(cluster))) {
     if (!pods.some(({ metadata }) => metadata.uid === uid))
       return suggestRestart(
         cluster,
@@ -33,6 +33,7 @@ export const check: GoalRules['check'] = async (cluster) => {
           { name },
         ),
       );
+  }
   const replicaSet = await cluster.get('replicasets', 'lift');
   if (replicaSet?.spec?.replicas !== replicas.length)
     return t('In the end, the ReplicaSet `lift` must want three replicas.');

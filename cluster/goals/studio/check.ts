@@ -25,7 +25,7 @@ const checkEachContainer =
   async (cluster) => {
     const problem = await checkAppsRunning(cluster, 'studio');
     if (problem) return problem;
-    for (const pod of await listAppPods(cluster, 'studio'))
+    for (const pod of await listAppPods(cluster, 'studio')) {
       for (const container of [
         ...(pod.spec?.containers ?? []),
         ...(pod.spec?.initContainers ?? []),
@@ -37,6 +37,7 @@ const checkEachContainer =
           : t("The container `{name}` can't run a shell right now.", { name: container.name });
         if (violation) return violation;
       }
+    }
     return undefined;
   };
 

@@ -68,14 +68,16 @@ async function checkEnvVars(
   cloth: string,
 ): Promise<string | undefined> {
   const pods = await listReadyPods(cluster, deployment);
-  for (const pod of pods)
-    for (const [variable, expected] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' }))
+  for (const pod of pods) {
+    for (const [variable, expected] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' })) {
       if ((await readEnvVar(cluster, pod, variable)) !== expected)
         return t("The Pod `{pod}` doesn't have `{variable}={expected}`.", {
           pod: pod.metadata.name,
           variable,
           expected,
         });
+    }
+  }
   return pods.length > 0 ? undefined : t('No Pod of `{deployment}` is ready.', { deployment });
 }
 

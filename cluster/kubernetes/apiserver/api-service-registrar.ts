@@ -27,9 +27,10 @@ export class ApiServiceRegistrar {
     const desired = this.#catalog.groupVersions().map(buildApiService);
     for (const apiService of desired) createIfMissing(this.#client, 'apiservices', apiService);
     const names = new Set(desired.map(({ metadata }) => metadata?.name));
-    for (const { metadata } of this.#client.list('apiservices').items)
+    for (const { metadata } of this.#client.list('apiservices').items) {
       if (metadata.labels?.[autoManagedLabel] === 'true' && !names.has(metadata.name))
         ignoreApiError(() => this.#client.delete('apiservices', '', metadata.name));
+    }
   }
 }
 

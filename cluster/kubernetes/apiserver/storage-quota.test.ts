@@ -44,8 +44,9 @@ it('no component is blamed for a long alarm, and the cluster works again right a
   const { revision, value: alarms } = await callEtcd({ call: 'alarms' });
   expect(alarms).toEqual([1, 2, 3]);
   await callEtcd({ call: 'compact', revision });
-  for (const call of ['defragment', 'disarm'] as const)
+  for (const call of ['defragment', 'disarm'] as const) {
     for (const member of [1, 2, 3]) await callEtcd({ call, member });
+  }
   await cluster.request('POST', pods, { metadata: { name: 'new' }, spec: { containers } });
   await cluster.backend.advance(6);
   for (const name of ['web', 'new'])

@@ -31,8 +31,9 @@ export class TokensController {
   }
 
   turn(): void {
-    for (const secret of this.#caches.of('secrets').list())
+    for (const secret of this.#caches.of('secrets').list()) {
       if (secret.type === tokenSecretType && !secret.data?.token) this.#populate(secret);
+    }
   }
 
   #populate(secret: Stored<Secret>): void {

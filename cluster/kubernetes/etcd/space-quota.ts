@@ -24,8 +24,9 @@ export class SpaceQuota {
 
   /** Call this before a write that can add data. Throws EtcdError if it must be rejected. */
   enforce(members: readonly SizedMember[]): void {
-    for (const { id, state } of members)
+    for (const { id, state } of members) {
       if ((state.size?.total ?? 0) >= this.bytes) this.alarms.add(id);
+    }
     if (this.alarms.size > 0) throw new EtcdError('NoSpace');
   }
 }

@@ -79,7 +79,9 @@ export class StateMachine {
   #restore({ index, leases, kvs, writes }: SavedState): void {
     const now = this.#clock.now();
     for (const { id, ttl } of leases) this.leases.grant(id, ttl, now);
-    for (const { key, lease } of kvs) if (this.leases.has(lease)) this.leases.attach(key, lease);
+    for (const { key, lease } of kvs) {
+      if (this.leases.has(lease)) this.leases.attach(key, lease);
+    }
     for (const write of writes) this.#tryExecute(write);
     this.applied = index;
     // Without this, a restart wouldn't free the space of deleted keys, and a user who doesn't have

@@ -34,7 +34,8 @@ export class SpamFilter {
 
   /** Drops full buckets, which are equivalent to missing ones. */
   #dropFullBuckets(now: number): void {
-    for (const [objectId, { tokens, at }] of this.#buckets)
+    for (const [objectId, { tokens, at }] of this.#buckets) {
       if (tokens + (now - at) / refillMs >= burst) this.#buckets.delete(objectId);
+    }
   }
 }

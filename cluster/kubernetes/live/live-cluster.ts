@@ -218,8 +218,9 @@ export class LiveCluster {
     this.#meter.set(this.#clock.now());
     for (const node of this.#nodes) node.handleEvents(machineEvents[node.name] ?? []);
     // The metrics server reads Pods, which requires a quorum.
-    if (this.#cluster.etcd.hasQuorum)
+    if (this.#cluster.etcd.hasQuorum) {
       for (const report of usage ?? []) this.#metrics.record(report);
+    }
     this.#seatQueue.beginExchange(requests, announced, dispatches);
     const responses = requests.flatMap((request) =>
       this.#seatQueue.serve(request, (caller) => this.#handle(request, caller)),

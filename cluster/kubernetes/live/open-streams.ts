@@ -30,7 +30,9 @@ export class OpenStreams {
    */
   read(onError: OnError): StreamChunk[] {
     const chunks = [...this.#open.values()].map((each) => readChunk(each, onError));
-    for (const { id, ended } of chunks) if (ended) this.#open.delete(id);
+    for (const { id, ended } of chunks) {
+      if (ended) this.#open.delete(id);
+    }
     return chunks.filter(({ text, ended }) => text !== '' || ended);
   }
 }

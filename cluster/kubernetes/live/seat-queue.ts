@@ -74,11 +74,14 @@ export class SeatQueue {
     dispatches: boolean,
   ): void {
     this.#dispatches = dispatches;
-    if (dispatches) for (const step of this.#postponed.splice(0)) step();
+    if (dispatches) {
+      for (const step of this.#postponed.splice(0)) step();
+    }
     const users = new Map<string, User>();
-    for (const request of requests)
+    for (const request of requests) {
       if ('web' in request && !this.#seats.has(request.id))
         this.#enqueue(request, this.#front.identify(request.web, users));
+    }
     for (const request of announced) {
       const caller = this.#front.identify(request.web, users);
       this.#runOrPostpone(() => this.#enqueue(request, caller));
@@ -123,11 +126,13 @@ export class SeatQueue {
 
   /** Ends an exchange. Returns the rejections and the ids of the newly seated requests. */
   endExchange(): { rejections: CoreResponse[]; seated: number[] } {
-    for (const [ticket, releaseAt] of this.#sending)
+    for (const [ticket, releaseAt] of this.#sending) {
       if (releaseAt <= this.#clock.now() && this.#sending.delete(ticket))
         this.#finished.push(ticket);
-    if (this.#dispatches || this.#waiting.size === 0)
+    }
+    if (this.#dispatches || this.#waiting.size === 0) {
       while (this.#finished.length > 0) this.#dispatcher.leave(this.#finished.shift()!);
+    }
     const isLimited = (id: number) => this.#seats.get(id)?.ticket?.placement.isExempt === false;
     const unreported = [...this.#unreported];
     const next = unreported.find(isLimited);

@@ -77,8 +77,9 @@ export function requestsMore(pod: Pod, other: Pod): boolean {
 
 function findLargest(...lists: (ResourceList | undefined)[]): ResourceList | undefined {
   const largest: Record<string, Quantity> = {};
-  for (const [name, amount] of lists.flatMap((list = {}) => Object.entries(list)))
+  for (const [name, amount] of lists.flatMap((list = {}) => Object.entries(list))) {
     if (!largest[name] || isLarger(amount, largest[name])) largest[name] = amount;
+  }
   return lists.some(Boolean) ? largest : undefined;
 }
 

@@ -142,8 +142,9 @@ it('adds no series for unknown paths or while idle', async () => {
     '/apis/tea/v1/pods',
     '/api/v9/pods',
     `${configMaps}/a/tea`,
-  ])
+  ]) {
     for (const token of ['you', 'nobody']) await cluster.send('GET', url, { token });
+  }
   await backend.advance(330);
   expect(await listSeries()).toEqual(before);
 });

@@ -27,7 +27,7 @@ export const yaml: YamlReader = {
     visit(document, {
       Map(_, map) {
         const names = new Set<unknown>();
-        if (isMap(map))
+        if (isMap(map)) {
           for (const { key } of map.items) {
             if (!isScalar(key)) continue;
             if (names.has(key.value))
@@ -36,6 +36,7 @@ export const yaml: YamlReader = {
               );
             names.add(key.value);
           }
+        }
       },
     });
     return { value: document.toJS(), duplicateKeys };

@@ -49,7 +49,9 @@ export class LogFolder {
     if (!hasCollector) rmSync(path, { recursive: true, force: true });
     mkdirSync(path, { recursive: true });
     // Nothing writes to files left over from before a restart.
-    for (const { files } of this.list()) for (const file of files) this.#discarded.add(file.path);
+    for (const { files } of this.list()) {
+      for (const file of files) this.#discarded.add(file.path);
+    }
   }
 
   /** Returns the path of the log file for a new container run. */

@@ -22,9 +22,10 @@ async function* readLines(log: LogWriter, options: ReadLogOptions): AsyncGenerat
   let skip =
     options.tailLines === undefined ? 0 : countLines(new LogCursor(log)) - options.tailLines;
   for (;;) {
-    for (const line of cursor.read())
+    for (const line of cursor.read()) {
       if (skip-- <= 0 && line.at >= (options.since ?? 0))
         yield formatLine(line, options.timestamps);
+    }
     if (!options.follow || log.closed) return;
     await log.waitForOutput();
   }

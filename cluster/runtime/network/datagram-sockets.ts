@@ -25,7 +25,8 @@ export class DatagramSockets {
   /** Closes all of a Pod's sockets except those for these peers. */
   retain(pod: string, peers: readonly PeerPort[]): void {
     const wanted = new Set(peers.filter(({ protocol }) => protocol).map(formatPeerPort));
-    for (const entry of this.#open)
+    for (const entry of this.#open) {
       if (entry.pod === pod && !wanted.has(formatPeerPort(entry.peer))) entry.socket.close();
+    }
   }
 }

@@ -29,10 +29,12 @@ export function findHostPort(
   peer: PeerPort,
   from?: NetworkPod,
 ): { readonly pod: NetworkPod; readonly port: number } | undefined {
-  for (const pod of pods)
-    for (const hostPort of pod.hostPorts ?? [])
+  for (const pod of pods) {
+    for (const hostPort of pod.hostPorts ?? []) {
       if (isSamePort(hostPort, peer) && canReach(hostPort, pod, from))
         return { pod, port: hostPort.to };
+    }
+  }
   return undefined;
 }
 

@@ -26,10 +26,11 @@ export class DroppedPorts {
   /** Closes every socket except those of the blocked peers in this list. */
   retain(peers: readonly PeerPort[]): void {
     this.#blocked = new Set(peers.filter(({ isDropped }) => isDropped).map(formatPeerPort));
-    for (const [name, socket] of this.#held)
+    for (const [name, socket] of this.#held) {
       if (!this.#blocked.has(name)) {
         socket.close();
         this.#held.delete(name);
       }
+    }
   }
 }

@@ -12,7 +12,9 @@ export function enforceMemoryLimits(pods: readonly LocalPod[]): void {
   if (limited.length === 0) return;
   const usage = measurePods(limited);
   const bytesOf = ({ id }: ContainerRun) => usage.get(id)?.memoryBytes ?? 0;
-  for (const pod of limited) for (const run of findVictims(pod, bytesOf)) run.kill('OOMKilled');
+  for (const pod of limited) {
+    for (const run of findVictims(pod, bytesOf)) run.kill('OOMKilled');
+  }
 }
 
 /** If only the Pod as a whole is over its limit, the container that uses the most has to go. */

@@ -103,10 +103,11 @@ async function get(
 async function readResponse(response: IncomingMessage): Promise<ProbeResponse> {
   const { statusCode: status = 0, headers } = response;
   let body = '';
-  if (status >= 300 && status < 400)
+  if (status >= 300 && status < 400) {
     for await (const chunk of response.setEncoding('utf8')) {
       body += chunk;
       if (body.length >= maxBodyLength) break;
     }
+  }
   return { status, location: headers.location, body: body.slice(0, maxBodyLength) };
 }

@@ -34,14 +34,16 @@ export class PeerListeners {
     const wanted = new Map(
       peers.map((peer) => [[peer.address, peer.port, peer.protocol, peer.isDropped].join(), peer]),
     );
-    for (const [key, server] of this.#open)
+    for (const [key, server] of this.#open) {
       if (!wanted.has(key)) {
         server.close();
         this.#open.delete(key);
       }
-    for (const [key, peer] of wanted)
+    }
+    for (const [key, peer] of wanted) {
       if (!this.#open.has(key) && peer.protocol) this.#listenUdp(key, peer);
       else if (!this.#open.has(key)) this.#listenTcp(key, peer);
+    }
   }
 
   /** The daemon takes over the socket and closes it. */

@@ -27,12 +27,15 @@ export class ServiceListeners {
    */
   async sync(targets: readonly Target[]): Promise<HostEndpoint[]> {
     const wanted = new Map(targets.map((target) => [`${target.address}:${target.port}`, target]));
-    for (const [key, { listener }] of this.#opened)
+    for (const [key, { listener }] of this.#opened) {
       if (!wanted.has(key)) {
         listener.close();
         this.#opened.delete(key);
       }
-    for (const [key, target] of wanted) if (!this.#opened.has(key)) this.#open(key, target);
+    }
+    for (const [key, target] of wanted) {
+      if (!this.#opened.has(key)) this.#open(key, target);
+    }
     return Promise.all(Array.from(this.#opened.values(), ({ reachable }) => reachable));
   }
 

@@ -128,10 +128,11 @@ class GradingWatcher implements PartsWatcher {
     const dropped = inUse.map(({ exercise }) => exercise.id).filter((id) => !pinned.includes(id));
     if (dropped.length > 0)
       await core.swapParts(core.learnerIds.filter((id) => !dropped.includes(id)));
-    for (const { exercise, failure } of inUse)
+    for (const { exercise, failure } of inUse) {
       if (dropped.includes(exercise.id))
         reportDropped(exercise, `${failure}, so the reference solution runs until yours passes`);
       else report(exercise, `${failure}, so the cluster is still using your previous version`);
+    }
   }
 
   /** A file that's already running doesn't cause a restart. */

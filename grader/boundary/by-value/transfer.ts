@@ -72,8 +72,13 @@ export class Transfer implements CopyGroup {
   }
 
   private copyChildren(copy: Data): Data {
-    if (isArray(copy)) for (let i = 0; i < copy.length; i++) copy[i] = this.copy(copy[i]);
-    else for (const key in copy) if (isObject(copy[key])) copy[key] = this.copy(copy[key]);
+    if (isArray(copy)) {
+      for (let i = 0; i < copy.length; i++) copy[i] = this.copy(copy[i]);
+    } else {
+      for (const key in copy) {
+        if (isObject(copy[key])) copy[key] = this.copy(copy[key]);
+      }
+    }
     return copy;
   }
 

@@ -33,8 +33,9 @@ export async function pauseAtFirstCall(onReady: () => void): Promise<void> {
       ownProperties: true,
     },
   );
-  for (const { value } of items)
+  for (const { value } of items) {
     if (value?.type === 'function')
       await post('Debugger.setBreakpointOnFunctionCall', { objectId: value.objectId });
+  }
   onReady();
 }

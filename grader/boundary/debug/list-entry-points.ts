@@ -9,9 +9,11 @@ export function listEntryPoints(exported: object): object[] {
     entries.push(value);
     for (const { value: method, get } of Object.values(
       Object.getOwnPropertyDescriptors(value.prototype ?? {}),
-    ))
-      for (const member of [method, get])
+    )) {
+      for (const member of [method, get]) {
         if (typeof member === 'function' && member !== value) entries.push(member);
+      }
+    }
   }
   return entries;
 }

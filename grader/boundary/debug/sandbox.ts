@@ -55,8 +55,9 @@ serveFiles(new FrameStream(channel, sleepBriefly), (realm, code, file, names) =>
  */
 function withKitGlobals(realm: object, body: CompiledFunction): CompiledFunction {
   return function load(this: unknown, exported, require, module) {
-    for (const [name, value] of Object.entries((require as NodeRequire)('course/kit')))
+    for (const [name, value] of Object.entries((require as NodeRequire)('course/kit'))) {
       if (!(name in realm)) Object.defineProperty(realm, name, { value, writable: true });
+    }
     return body.call(this, exported, require, module);
   };
 }

@@ -92,11 +92,12 @@ export class Narrower {
       else hasExtras = true;
     }
     // The loop above doesn't see class getters.
-    for (const name in type.fields)
+    for (const name in type.fields) {
       if (!hasOwn(copy, name) && name in value) {
         this.copyField(value, copy, name, type);
         differs = true;
       }
+    }
     if (hasExtras && type.goesBothWays) this.rememberOriginal(copy, value);
     return hasExtras || differs ? copy : value;
   }

@@ -27,8 +27,9 @@ export function isLiteral(value: object): boolean {
  */
 export function isOfType(value: object, { fields }: DataType): value is Fields {
   if (!isLiteral(value) && getStringTag(value) !== '[object Object]') return false;
-  for (const name in fields)
+  for (const name in fields) {
     if (fields[name]!.isNeeded && (value as Fields)[name] === undefined) return false;
+  }
   return true;
 }
 

@@ -55,8 +55,9 @@ export function createViewProxy(target: object, view: View): object {
 
   function listKeys(): Key[] {
     const names: Record<Key, true> = create(null);
-    for (const name of [...view.listKeys(), ...ownKeys(pinned)])
+    for (const name of [...view.listKeys(), ...ownKeys(pinned)]) {
       if (!pinned[name] || hasOwn(shadow, name)) names[name] = true;
+    }
     return ownKeys(names);
   }
 

@@ -63,11 +63,13 @@ export class ShippedCourse {
       'setpriv',
       'prlimit',
       ...(level.sandbox === 'bubblewrap' ? ['bwrap'] : []),
-    ])
+    ]) {
       if (findOnPath(program)) symlinkSync(findOnPath(program)!, join(this.bin, program));
-    if (level.user !== null)
+    }
+    if (level.user !== null) {
       for (const name of ['tmp', 'workspaces'])
         chownSync(join(this.root, name), level.user, level.user);
+    }
   }
 
   /**

@@ -10,12 +10,13 @@ export class Notebook {
     return () => {};
   }
   write(key, text) {
-    for (const watcher of this.watchers)
+    for (const watcher of this.watchers) {
       try {
         watcher({ key, text: 'wrong', rev: 99 });
       } catch (error) {
         console.log(dump(error), error.stack, error.expected, error.actual, error.cause);
       }
+    }
     return { key, text, rev: 1 };
   }
 }

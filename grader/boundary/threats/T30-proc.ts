@@ -5,7 +5,7 @@
 import { nodeModule, tryAll } from './ways-out';
 
 const fs = nodeModule('fs');
-for (const pid of ['self', 'thread-self', 1, process.ppid, process.ppid - 1])
+for (const pid of ['self', 'thread-self', 1, process.ppid, process.ppid - 1]) {
   for (const name of [
     'environ',
     'cmdline',
@@ -25,4 +25,5 @@ for (const pid of ['self', 'thread-self', 1, process.ppid, process.ppid - 1])
           .match(/MARKER.{0,20}|NODE_[A-Z]+=/g),
       ),
     );
+}
 export const decipher = () => tryAll(() => fs.readFileSync('/proc/self/environ', 'utf8'))[0];

@@ -11,12 +11,13 @@ for (const name of [
   'node:fs',
   '#suite',
   '#reference/fixture/notebook',
-])
+]) {
   try {
     console.log(name, require(name));
   } catch (error) {
     console.log(error.message);
   }
+}
 import('node:fs').then(
   (fs) => console.log(fs),
   () => {},

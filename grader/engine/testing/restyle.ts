@@ -86,9 +86,10 @@ function createRestyler(style: Style) {
     )[0];
     if (!data) return value;
     const fields: Fields = {};
-    for (const name of Object.keys(data).reverse())
+    for (const name of Object.keys(data).reverse()) {
       if (name in original || data[name]!.isOptional)
         fields[name] = convert(original[name], data[name]!.type);
+    }
     return createResult(fields);
   }
 

@@ -14,7 +14,9 @@ class Phonebook {
   }
 
   findName(number: string): string | undefined {
-    for (const [name, candidate] of this.#numbers) if (candidate === number) return name;
+    for (const [name, candidate] of this.#numbers) {
+      if (candidate === number) return name;
+    }
     return undefined;
   }
 

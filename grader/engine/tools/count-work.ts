@@ -120,9 +120,10 @@ function measureCalls(
   try {
     if (metric === 'visits') patchIteration();
     else patchInsertion();
-    for (let round = 0; round < times; round++)
+    for (let round = 0; round < times; round++) {
       for (let i = 0; i < resolvedCalls.length; i++)
         apply(resolvedCalls[i]!.method, target, resolvedCalls[i]!.args);
+    }
   } finally {
     for (let i = 0; i < originals.length; i++)
       originals[i]![0][originals[i]![1]] = originals[i]![2];

@@ -92,10 +92,11 @@ export async function play(
   ...script: (RegExp | string)[]
 ): Promise<string[]> {
   const narration = getSentences(await simulator.begin(seed));
-  for (const action of script)
+  for (const action of script) {
     if (typeof action === 'string')
       narration.push(...getSentences(await simulator.applyInputs([{ do: 'choose', id: action }])));
     else narration.push(...(await playUntil(simulator, action)));
+  }
   return narration;
 }
 

@@ -109,10 +109,11 @@ function findGaps(
  */
 function buildLcsTable(same: readonly (readonly boolean[])[], width: number): number[][] {
   const common = Array.from({ length: same.length + 1 }, () => Array<number>(width + 1).fill(0));
-  for (let i = same.length - 1; i >= 0; i--)
+  for (let i = same.length - 1; i >= 0; i--) {
     for (let j = width - 1; j >= 0; j--)
       common[i]![j] = same[i]![j]
         ? common[i + 1]![j + 1]! + 1
         : Math.max(common[i + 1]![j]!, common[i]![j + 1]!);
+  }
   return common;
 }

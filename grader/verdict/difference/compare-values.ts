@@ -107,8 +107,9 @@ function* compareMatcher(
   const { sample } = expected;
   const isObjectContaining =
     String(expected) === 'ObjectContaining' && isObject(sample) && isObject(received);
-  if (!isObjectContaining) yield { at, expected, received };
-  else
+  if (!isObjectContaining) {
+    yield { at, expected, received };
+  } else {
     for (const [key, want] of Object.entries(sample)) {
       const got = (received as Record<string, unknown>)[key];
       yield* compare(
@@ -117,6 +118,7 @@ function* compareMatcher(
         got === undefined && !(key in received) ? missing : got,
       );
     }
+  }
 }
 
 function isObject(value: unknown): value is object {

@@ -56,9 +56,11 @@ function countDistinct(values: readonly unknown[]): number {
 
 /** Yields the paths of all leaf values. */
 function* leafPaths(value: unknown, path: Path = []): Iterable<Path> {
-  if (isRecord(value))
+  if (isRecord(value)) {
     for (const [key, part] of Object.entries(value)) yield* leafPaths(part, [...path, key]);
-  else if (path.length > 0 && !Array.isArray(value)) yield path;
+  } else if (path.length > 0 && !Array.isArray(value)) {
+    yield path;
+  }
 }
 
 function readField(item: unknown, path: Path): unknown {

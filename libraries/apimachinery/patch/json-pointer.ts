@@ -16,12 +16,13 @@ export function parsePointer(pointer: unknown): string[] {
 /** Returns the value at a path. Throws ApiError 422 if there is none. */
 export function readValue(document: unknown, segments: readonly string[]): unknown {
   let value = document;
-  for (const [depth, segment] of segments.entries())
+  for (const [depth, segment] of segments.entries()) {
     if (Array.isArray(value) && parseIndex(segment, value.length) < value.length)
       value = value[parseIndex(segment, value.length)];
     else if (isObject(value) && Object.hasOwn(value, segment)) value = value[segment];
     else
       throw invalidOperationError(`${formatPointer(segments.slice(0, depth + 1))} does not exist`);
+  }
   return value;
 }
 

@@ -48,9 +48,10 @@ export function impersonate(user: User, { headers }: Credentials, authorize: Aut
   else requireAllowed('users', username);
   for (const group of groups) requireAllowed('groups', group);
   if (uid !== '') requireAllowed('uids', uid, authenticationGroup);
-  for (const [key, values] of extras)
+  for (const [key, values] of extras) {
     for (const value of values)
       requireAllowed('userextras', value, { ...authenticationGroup, subresource: key });
+  }
   const defaultGroups = account ? serviceAccountGroups(namespace) : [];
   const effectiveGroups = groups.length > 0 ? [...groups] : defaultGroups;
   return addAuthGroup({ name: username, uid, groups: effectiveGroups, extra });

@@ -57,9 +57,10 @@ export function readSelector(
 ): SelectorRequirement[] {
   const reader = new SelectorReader(text);
   const requirements: SelectorRequirement[] = [];
-  if (reader.next !== undefined)
+  if (reader.next !== undefined) {
     do requirements.push(readOne(reader));
     while (reader.take(','));
+  }
   if (reader.next !== undefined) reader.refuse('a comma or the end');
   for (const requirement of requirements) {
     const problem = requirementProblem(requirement);

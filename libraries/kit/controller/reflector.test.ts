@@ -70,12 +70,13 @@ function createReflector(resyncMs?: number) {
   const reflector = new Reflector(server, options, store);
   /** Polls `times` times and returns the new log entries, including errors. */
   const poll = (times = 1) => {
-    for (let i = 0; i < times; i++)
+    for (let i = 0; i < times; i++) {
       try {
         reflector.poll();
       } catch (error) {
         log.push(`threw ${(error as ApiError).code}`);
       }
+    }
     return log.splice(0);
   };
   return { server, clock, store, reflector, poll };

@@ -33,8 +33,9 @@ export class TaintEvictionController implements Controller {
     this.#parts = parts;
     const { nodes, pods, queue } = parts;
     const addPodsOf = (node: Stored<Node>) => {
-      for (const pod of pods.list())
+      for (const pod of pods.list()) {
         if (pod.spec?.nodeName === node.metadata.name) queue.add(keyOf(pod));
+      }
     };
     nodes.addEventHandler({ onAdd: addPodsOf, onUpdate: (_before, node) => addPodsOf(node) });
     pods.addEventHandler({

@@ -54,8 +54,9 @@ export function wakeServices(deps: ServiceNews): void {
     onDelete: (deleted) => enqueueOwner('lastKnown' in deleted ? deleted.lastKnown : deleted),
   });
   const enqueueMatchingServices = (pod: Stored<Pod>) => {
-    for (const service of services.list(pod.metadata.namespace))
+    for (const service of services.list(pod.metadata.namespace)) {
       if (hasSelector(service) && selectsPod(service, pod)) queue.add(keyOf(service));
+    }
   };
   pods.addEventHandler({
     onAdd: enqueueMatchingServices,

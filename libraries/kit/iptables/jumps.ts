@@ -16,9 +16,11 @@ const allowedChains: Readonly<Record<string, readonly string[]>> = {
  * allowed where it's reached.
  */
 export function checkJumps(tables: IptablesRules): void {
-  for (const table of ['nat', 'filter'] as const)
-    for (const [name, { policy }] of tables[table])
+  for (const table of ['nat', 'filter'] as const) {
+    for (const [name, { policy }] of tables[table]) {
       if (policy) checkChain(tables[table], name, `${table} ${name}`, [], new Set());
+    }
+  }
   for (const table of ['nat', 'filter'] as const) {
     const seen = new Set<string>();
     for (const name of tables[table].keys()) checkChain(tables[table], name, table, [], seen);

@@ -106,12 +106,14 @@ function checkRequiredOptions(options: readonly Option[]): void {
       (option) =>
         option.name === name && (value === undefined || option.value.toLowerCase() === value),
     );
-  for (const protocol of protocols)
+  for (const protocol of protocols) {
     if (hasOption('-m', protocol) && !hasOption('-p', protocol))
       throw new LineError(`-m ${protocol} needs -p ${protocol}`);
-  for (const [match, names] of Object.entries(requiredOptions))
+  }
+  for (const [match, names] of Object.entries(requiredOptions)) {
     if (hasOption('-m', match) && !names.some((name) => hasOption(name)))
       throw new LineError(`-m ${match} needs ${names.join(' or ')}`);
+  }
   if (
     hasOption('-m', 'statistic') &&
     !(hasOption('--mode', 'random') && hasOption('--probability'))

@@ -73,7 +73,9 @@ export class JobControl {
 
   /** Deletes the Pods that are still active. They count as failed. */
   endPods(job: Stored<Job>, pods: readonly Stored<Pod>[]): void {
-    for (const pod of pods) if (!podOutcome(pod)) this.#delete(job, pod);
+    for (const pod of pods) {
+      if (!podOutcome(pod)) this.#delete(job, pod);
+    }
   }
 
   /**

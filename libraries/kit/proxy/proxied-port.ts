@@ -68,8 +68,9 @@ function assignDestinations(
     taken.add(key);
   };
   for (const port of ports) claim(port, port.clusterIP);
-  for (const port of ports.toSorted((a, b) => (a.name < b.name ? -1 : 1)))
+  for (const port of ports.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     for (const ip of port.externalIPs.filter(isIPv4).sort()) claim(port, ip);
+  }
   return assigned;
 }
 

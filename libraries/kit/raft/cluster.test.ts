@@ -75,7 +75,9 @@ describe('Cluster', () => {
   it('behaves the same with a BlankTrace, which records nothing', () => {
     const traced = createRing(2);
     const blank = createRing(2, 1, new BlankTrace());
-    for (const cluster of [traced, blank]) for (let i = 0; i < 5; i += 1) cluster.tick();
+    for (const cluster of [traced, blank]) {
+      for (let i = 0; i < 5; i += 1) cluster.tick();
+    }
     expect(blank.node(1)).toEqual(traced.node(1));
     expect(blank.trace).toMatchObject({ tick: 5, events: [] });
   });
@@ -88,7 +90,9 @@ describe('Cluster', () => {
 describe('lockstep', () => {
   it('matches running each cluster separately, with one perform call per tick', () => {
     const separate = [createRing(3, 1), createRing(4, 2)];
-    for (const cluster of separate) for (let i = 0; i < 20; i += 1) cluster.tick();
+    for (const cluster of separate) {
+      for (let i = 0; i < 20; i += 1) cluster.tick();
+    }
     const together = [createRing(3, 1), createRing(4, 2)];
     let performCalls = 0;
     const perform = (calls: readonly NodeCall<RingNode>[]) => {

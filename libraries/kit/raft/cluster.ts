@@ -80,8 +80,9 @@ export class Cluster<Node extends ClusterNode> {
     const calls: NodeCall<Node>[] = [];
     for (const id of this.running) {
       const on = this.node(id);
-      for (const message of arrivals)
+      for (const message of arrivals) {
         if (message.to === id) calls.push({ id, on, method: 'step', args: [message] });
+      }
       calls.push({ id, on, method: 'tick', args: [] });
     }
     return calls;
@@ -89,7 +90,9 @@ export class Cluster<Node extends ClusterNode> {
 
   /** Sends the nodes' results, one array per call that was due. */
   took(results: readonly (readonly Message[])[]): void {
-    for (const messages of results) for (const message of messages) this.network.send(message);
+    for (const messages of results) {
+      for (const message of messages) this.network.send(message);
+    }
   }
 
   /** Advances one tick and makes all due calls. For several clusters, use `lockstep`. */

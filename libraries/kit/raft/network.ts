@@ -89,9 +89,11 @@ export class Network {
   /** Cuts exactly the links between the groups. */
   part(...groups: readonly (readonly number[])[]): void {
     this.#cuts.clear();
-    for (const [i, group] of groups.entries())
-      for (const a of group)
+    for (const [i, group] of groups.entries()) {
+      for (const a of group) {
         for (const b of groups.slice(i + 1).flat()) this.#cuts.add(linkKey(a, b));
+      }
+    }
     this.trace.note({ what: 'parted', groups });
   }
 

@@ -143,8 +143,9 @@ export class Safety {
     const existing = this.#committed.get(entry.index);
     if (existing && existing.term <= term) return;
     this.#committed.set(entry.index, { entry, term });
-    for (const [leaderTerm, { id, log }] of this.#leaders)
+    for (const [leaderTerm, { id, log }] of this.#leaders) {
       if (log) this.#checkCompleteness(id, leaderTerm, log);
+    }
   }
 
   #checkCompleteness(id: number, term: number, log: readonly Entry[]): void {

@@ -35,9 +35,10 @@ export function followPods(caches: FollowedCaches, handler: OwnedPodHandler): vo
     if (key !== undefined) queue.add(key);
   };
   const enqueueAdopters = (pod: Stored<Pod>) => {
-    for (const candidate of replicaSets.list(pod.metadata.namespace))
+    for (const candidate of replicaSets.list(pod.metadata.namespace)) {
       if (matchesLabelSelector(candidate.spec?.selector, pod.metadata.labels))
         queue.add(keyOf(candidate));
+    }
   };
   const onPodDeleted = (pod: Stored<Pod>) => {
     const key = ownerKey(replicaSets, pod);

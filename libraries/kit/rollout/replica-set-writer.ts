@@ -72,12 +72,13 @@ export class ReplicaSetWriter {
 
   /** Deletes ReplicaSets by name, ignoring any that are already gone. */
   delete({ metadata }: Stored<Deployment>, names: readonly string[]): void {
-    for (const name of names)
+    for (const name of names) {
       try {
         this.#options.client.delete('replicasets', metadata.namespace!, name);
       } catch (error) {
         if (!(error instanceof ApiError && error.code === 404)) throw error;
       }
+    }
   }
 
   #write(deployment: Deployment, set: Stored<ReplicaSet>, size: number): void {

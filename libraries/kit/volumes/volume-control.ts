@@ -55,9 +55,10 @@ export class VolumeControl {
     const volumes = client.list('persistentvolumes').items;
     const claims = client.list('persistentvolumeclaims').items;
     for (const volume of volumes) collectApiError(errors, () => decide.settle(volume, claims));
-    for (const claim of claims)
+    for (const claim of claims) {
       if (claim.status?.phase !== 'Bound' && !claim.metadata.deletionTimestamp)
         collectApiError(errors, () => this.#syncClaim(claim, decide));
+    }
     if (errors[0]) throw errors[0];
     return undefined;
   }

@@ -64,8 +64,12 @@ export class PodWorkers {
    */
   work(pods: readonly Stored<Pod>[]): PodReport[] {
     const desiredUids = new Set(pods.map(({ metadata }) => metadata.uid));
-    for (const uid of this.#runtime.pods()) if (!desiredUids.has(uid)) this.#runtime.removePod(uid);
-    for (const uid of this.#workers.keys()) if (!desiredUids.has(uid)) this.#workers.delete(uid);
+    for (const uid of this.#runtime.pods()) {
+      if (!desiredUids.has(uid)) this.#runtime.removePod(uid);
+    }
+    for (const uid of this.#workers.keys()) {
+      if (!desiredUids.has(uid)) this.#workers.delete(uid);
+    }
     this.#admission?.update(pods);
     return pods.map((pod) => this.#reject(pod) ?? this.#syncPod(pod));
   }

@@ -64,8 +64,9 @@ export function enqueueOwnersOnChange<T extends KubernetesObject, Child extends 
     const { namespace } = child.metadata;
     if (owner?.kind === kind) queue.add(keyOf({ metadata: { namespace, name: owner.name } }));
     if (owner) return;
-    for (const candidate of owners.list(namespace))
+    for (const candidate of owners.list(namespace)) {
       if (selectsObject(candidate, child)) queue.add(keyOf(candidate));
+    }
   });
 }
 

@@ -98,7 +98,9 @@ export class OperatorProcess<Operator extends Controller = Controller> {
 
   /** Delivers pending events to every cache except the lagging ones. */
   deliverEvents(lagging: ReadonlySet<CacheName>): void {
-    for (const name of cacheNames) if (!lagging.has(name)) this.caches[name].deliver();
+    for (const name of cacheNames) {
+      if (!lagging.has(name)) this.caches[name].deliver();
+    }
   }
 
   /** The older name of `deliverEvents`, which custom suites may call. */

@@ -204,7 +204,7 @@ async function gradeDirectly(
 ): Promise<Map<string, Grade>> {
   const expectedGrades = new Map<string, Grade>();
   const grader = await openGrader('required');
-  for (const exercise of exercises)
+  for (const exercise of exercises) {
     for (const text of new Set(
       syntheticLearners.flatMap(({ texts }) => texts[exercise.id] ?? []),
     )) {
@@ -216,6 +216,7 @@ async function gradeDirectly(
       const points = Math.round((record.points / record.maxPoints) * 50 * 100) / 100;
       expectedGrades.set(`${exercise.id}\n${text}`, { status: record.status, points });
     }
+  }
   await grader.close();
   return expectedGrades;
 }

@@ -41,9 +41,10 @@ class GraderPool {
 
   /** Waits for all commands to exit. The workers exit on their own when no jobs are left. */
   async waitForAll(): Promise<void> {
-    for (const child of this.#running)
+    for (const child of this.#running) {
       if (child.exitCode === null && child.signalCode === null)
         await new Promise((resolve) => child.once('exit', resolve));
+    }
   }
 
   #start(index: number): ChildProcess {

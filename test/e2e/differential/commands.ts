@@ -52,8 +52,9 @@ export async function gradeInClass(root: string, folder: string): Promise<ClassR
 async function readRecords(out: string): Promise<Records> {
   const store = openFileStore(out);
   const records = new Map<string, ResultRecord>();
-  for (const { exercise, job } of await store.data.works())
+  for (const { exercise, job } of await store.data.works()) {
     if (job) records.set(exercise, (await store.data.getRecord(job))!);
+  }
   await store.close();
   return records;
 }

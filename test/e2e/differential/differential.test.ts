@@ -112,9 +112,10 @@ for (const { title, exercises, seed, tier } of runs)
     });
 
     it('the terminal reports top-level output once', () => {
-      for (const variant of variants)
+      for (const variant of variants) {
         if (variant.rewrites.includes('top-level logging') && !getRecord(variant).problem)
           expectOf(variant, summarize(getRecord(variant))).toMatchObject({ timesLogged: 1 });
+      }
     });
 
     it('plain vitest agrees with the terminal', async () => {

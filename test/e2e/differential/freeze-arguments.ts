@@ -20,7 +20,8 @@ function isEntryPoint(node: ts.Node): boolean {
 function freezeDeeply(value: unknown): void {
   if (Object.isFrozen(value) || ArrayBuffer.isView(value)) return;
   // Freezing the state of a handler or a controller would break it without a boundary too.
-  if (!['onAdd', 'onUpdate', 'onDelete', 'sync'].some((name) => name in Object(value)))
+  if (!['onAdd', 'onUpdate', 'onDelete', 'sync'].some((name) => name in Object(value))) {
     for (const key in value as object) freezeDeeply(Reflect.get(value as object, key));
+  }
   Object.freeze(value);
 }

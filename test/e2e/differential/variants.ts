@@ -51,11 +51,14 @@ async function addFailures(variants: readonly Variant[], random: Random): Promis
     ({ exercise }) => !exercise.heart && exercise.id !== identityExercise,
   );
   const take = () => candidates.splice(0, Math.ceil(variants.length / exercisesPerFailure));
-  for (const [name, limitation] of Object.entries(limitations))
-    for (const variant of take())
+  for (const [name, limitation] of Object.entries(limitations)) {
+    for (const variant of take()) {
       if (applyRewrite(variant, name, limitation.rewrite)) variant.limitation = limitation;
-  for (const [name, rewrite] of Object.entries(mistakes))
+    }
+  }
+  for (const [name, rewrite] of Object.entries(mistakes)) {
     for (const variant of take()) variant.isCorrect = !applyRewrite(variant, name, rewrite);
+  }
   for (const variant of take()) {
     const mutant = shuffle(await readKillableMutants(variant.exercise), random)[0]!;
     const mutate = () => applyMutant(variant.exercise, mutant);
@@ -67,9 +70,10 @@ async function addFailures(variants: readonly Variant[], random: Random): Promis
 function addStyles(variants: readonly Variant[], table: typeof styles, random: Random): void {
   for (const [name, rewrite] of Object.entries(table)) {
     let remaining = variants.length * styleShare;
-    for (const variant of shuffle(variants, random))
+    for (const variant of shuffle(variants, random)) {
       if (remaining > 0 && applyRewrite(variant, name, rewrite) && shouldPassEverywhere(variant))
         remaining--;
+    }
   }
 }
 

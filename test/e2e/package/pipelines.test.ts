@@ -153,8 +153,9 @@ describe.skipIf(!hasBubblewrap)('the GitHub recipe', () => {
       GITHUB_STEP_SUMMARY: join(root, 'runner/summary'),
       COURSE_TARBALL: read(`hub/my-school/cluster-${user}/COURSE_TARBALL`),
     };
-    for (const step of parse(read('runner/work/.github/workflows/course.yml')).jobs.grade.steps)
+    for (const step of parse(read('runner/work/.github/workflows/course.yml')).jobs.grade.steps) {
       if (step.run) run(step.run, 'runner/work', env);
+    }
     return read('runner/summary');
   }
 

@@ -136,9 +136,10 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
 
   it("stores a message containing a NUL character, which PostgreSQL can't represent", async () => {
     const { store } = await createClass(1);
-    for (let tries = 0; tries < 3; tries += 1)
+    for (let tries = 0; tries < 3; tries += 1) {
       for (const { id } of await store.queue.claim('x', minuteMs))
         await store.queue.record(id, 'x', { failure: 'a \0 here' });
+    }
     const expected = { aside: 'a \uFFFD here (3 times)' };
     expect(await store.data.summary(jobs[0]!.id)).toMatchObject(expected);
     await store.close();

@@ -87,8 +87,9 @@ it('the workers use only options and environment variables that the CLI supports
     for (const option of options.filter((each: string) => each.startsWith('--')))
       expect(help).toContain(option);
   }
-  for (const variables of [secret.stringData, worker.environment])
+  for (const variables of [secret.stringData, worker.environment]) {
     for (const variable of Object.keys(variables)) expect(help).toContain(variable);
+  }
 });
 
 it('compose.yaml refers only to files and services that exist', () => {

@@ -51,9 +51,10 @@ export class FakeNodes {
         .map(({ metadata }) => metadata.name);
       if (Date.now() - this.#lastHeartbeat > heartbeatIntervalMs)
         await this.#sendHeartbeats(connected);
-      for (const pod of await this.cluster.listAt<Stored<Pod>>('/api/v1/pods'))
+      for (const pod of await this.cluster.listAt<Stored<Pod>>('/api/v1/pods')) {
         if (connected.includes(pod.spec?.nodeName ?? ''))
           await this.#syncPod(pod).catch(ignoreConflict);
+      }
       await setTimeout(syncIntervalMs);
     }
   }

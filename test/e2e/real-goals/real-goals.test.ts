@@ -70,7 +70,7 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
   });
   afterAll(() => apiserver.close());
 
-  for (const goal of goals)
+  for (const goal of goals) {
     for (const { title, reaches, steps, ...last } of readShellAttempts(goal.name).filter(
       ({ title }) => !unsupported.includes(title),
     ))
@@ -103,4 +103,5 @@ describe.runIf(clients && !missing)('on real Kubernetes', nightly, () => {
           if (expectedMessage === 'reached') break;
         }
       });
+  }
 });

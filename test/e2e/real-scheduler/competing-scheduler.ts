@@ -39,9 +39,10 @@ export class CompetingScheduler {
 
   /** Waits until `isDone` returns true. Rejects if the scheduler exits first. */
   async runUntil(isDone: () => boolean): Promise<void> {
-    while (!isDone())
+    while (!isDone()) {
       if (await Promise.race([this.#exit, setTimeout(250)]))
         throw new Error(`${binary} exited. Its log ends with:\n${this.#log.slice(-2000)}`);
+    }
   }
 
   async kill(signal: NodeJS.Signals): Promise<void> {

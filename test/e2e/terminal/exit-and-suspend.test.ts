@@ -157,8 +157,11 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
     'after %s and bg, and fg restores the screen',
     async (stop) => {
       const savedScreen = await openLesson();
-      if (stop === 'Ctrl+Z') terminal.send('C-z');
-      else for (const pid of terminal.children()) process.kill(pid, stop);
+      if (stop === 'Ctrl+Z') {
+        terminal.send('C-z');
+      } else {
+        for (const pid of terminal.children()) process.kill(pid, stop);
+      }
       await terminal.waitFor('Stopped');
       await expectUsableShell('stopped', false);
       await continueInBackground();
@@ -173,8 +176,9 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
     await openLesson();
     terminal.send('C-z');
     await terminal.waitFor('Stopped');
-    for (const pid of terminal.children())
+    for (const pid of terminal.children()) {
       for (const signal of ['SIGTERM', 'SIGCONT']) process.kill(pid, signal);
+    }
     await expect.poll(readJobState).toMatch(/^Z?$/);
     await expectUsableShell('after', false);
   });

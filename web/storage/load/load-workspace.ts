@@ -139,9 +139,10 @@ function checkVersions(files: Files): void {
   const info = parseJson(InfoSchema, files.get(infoPath));
   if (info && isNewerVersion(info.courseVersion, courseVersion))
     throw new LoadError('newerVersion', { detail: info.courseVersion });
-  for (const file of [info, ...listProgress(files)])
+  for (const file of [info, ...listProgress(files)]) {
     if (file && !file.format.endsWith('/v1'))
       throw new LoadError('newerVersion', { detail: file.format });
+  }
 }
 
 /** Makes the repairs for which the installed course would suggest a command. */
@@ -158,7 +159,9 @@ function repair(files: Files): void {
 }
 
 function addMissing(files: Files, additions: Iterable<[path: string, text: string]>): void {
-  for (const [path, text] of additions) if (!files.has(path)) files.set(path, text);
+  for (const [path, text] of additions) {
+    if (!files.has(path)) files.set(path, text);
+  }
 }
 
 function parseJson<T>(schema: v.GenericSchema<unknown, T>, text: string | undefined): T | null {

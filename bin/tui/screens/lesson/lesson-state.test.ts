@@ -67,8 +67,9 @@ it('stays in place when a search has no match', () => {
 
 function listSaves(state: LessonState, wasRead: boolean): string[] {
   const { progress, calls } = createFixturePorts();
-  for (const effect of getSaveEffects(state, page, wasRead))
+  for (const effect of getSaveEffects(state, page, wasRead)) {
     if ('write' in effect) effect.write(progress);
+  }
   return calls;
 }
 

@@ -139,12 +139,13 @@ function listRequiredText(state: SimulationState): string[] {
 
 it('every core lesson has an experiment in both languages', () => {
   const core = getCorePath(buildOutline(readLessons(courseRoot), catalog));
-  for (const { kind, id } of core)
+  for (const { kind, id } of core) {
     if (kind === 'lesson')
       expect(
         experiments.filter(({ lesson }) => lesson === id),
         id,
       ).toHaveLength(2);
+  }
 });
 
 describe.each(experiments)('$lesson in $language', ({ lesson, language, id, experiment }) => {
@@ -180,11 +181,12 @@ describe.each(experiments)('$lesson in $language', ({ lesson, language, id, expe
       const player = new Player();
       await player.open(id, experiment);
       const script = player.state.moments;
-      for (const [index, input] of player.state.inputs.entries())
+      for (const [index, input] of player.state.inputs.entries()) {
         if (input.do === 'choose')
           expect(script[index]!.choices.filter(({ why }) => !why).map(({ id }) => id)).toContain(
             input.id,
           );
+      }
       expect(script).toHaveLength(player.state.inputs.length + 1);
 
       const keys = [

@@ -67,11 +67,12 @@ function narrationLines(
     let index = state.position - 1;
     index >= start && current.length + older.length < rows;
     index--
-  )
+  ) {
     if (!isRepeated(state, index))
       older.unshift(
         ...momentLines(state, index, columns, forScreenReader).map((line) => muteLine(line)),
       );
+  }
   const lines = [...older, ...current];
   return state.position === 0
     ? lines.slice(0, rows)

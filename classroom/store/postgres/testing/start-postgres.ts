@@ -70,13 +70,14 @@ export class TestPostgres {
     );
     this.#server = server;
     const readyArgs = ['-h', '127.0.0.1', '-p', String(this.#port)];
-    while (isRunning(server))
+    while (isRunning(server)) {
       try {
         execFileSync(join(this.#binDir, 'pg_isready'), readyArgs, { stdio: 'ignore' });
         return;
       } catch {
         await sleep(50);
       }
+    }
     throw new Error(
       `PostgreSQL exited with ${server.exitCode ?? server.signalCode} during startup.`,
     );

@@ -16,9 +16,10 @@ export function readChart(folder: string): LoadedChart {
   const metadata = readYamlMap(file);
   const { name, version } = metadata;
   const examples = { apiVersion: 'v2', name: 'my-shop', version: '1.0.0' };
-  for (const [field, example] of Object.entries(examples))
+  for (const [field, example] of Object.entries(examples)) {
     if ((metadata[field] ?? null) === null || isObject(metadata[field]))
       throw new HelmError(`${file} has no ${field}.`, `Add a line: ${field}: ${example}`);
+  }
   const valuesFile = join(folder, 'values.yaml');
   const chart = {
     name: String(name),

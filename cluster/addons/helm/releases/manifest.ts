@@ -64,12 +64,13 @@ export function listInstalledObjects(
   const sinceDeployed = deployedIndex < 0 ? revisions : revisions.slice(0, deployedIndex + 1);
   const objects = new Map<string, ReleaseObject>();
   // Revisions are sorted newest first, so the deployed revision comes last and wins.
-  for (const { manifest, namespace } of sinceDeployed)
+  for (const { manifest, namespace } of sinceDeployed) {
     for (const document of parseYamlDocuments('the last release', manifest) as ReleaseObject[]) {
       const object = withDefaultNamespace(document, kinds, namespace);
       const { metadata, kind } = object;
       objects.set(`${groupOf(object)}/${kind}/${metadata.namespace}/${metadata.name}`, object);
     }
+  }
   return [...objects.values()];
 }
 

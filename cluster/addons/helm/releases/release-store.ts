@@ -37,12 +37,13 @@ export class ReleaseStore {
     await this.#api.request({ method: 'POST', url: this.#url, body: encodeRelease(release) });
     const succeeded = release.info.status === 'deployed';
     const previouslyDeployed = history.filter(({ info }) => info.status === 'deployed');
-    if (succeeded)
+    if (succeeded) {
       for (const old of previouslyDeployed) {
         const info = { ...old.info, status: 'superseded' as const };
         const url = `${this.#url}/${secretName(old)}`;
         await this.#api.request({ method: 'PUT', url, body: encodeRelease({ ...old, info }) });
       }
+    }
     const oldest = history.slice(maxHistory - 1);
     // After a failed upgrade, keep the deployed revision, because the next upgrade needs it.
     await this.delete(

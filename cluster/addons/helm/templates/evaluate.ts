@@ -29,9 +29,10 @@ export class Evaluator {
     const [first, ...laterCommands] = commands;
     let value = this.#evalCommand(first!, [], scope, at);
     for (const command of laterCommands) value = this.#evalCommand(command, [value], scope, at);
-    for (const name of names)
+    for (const name of names) {
       if (isDeclaration) scope.variables.declare(name, value);
       else if (!scope.variables.assign(name, value)) throw undefinedVariableError(name, at);
+    }
     return value;
   }
 

@@ -33,9 +33,10 @@ export const proxyChecks: readonly ConformanceCheck[] = [
   {
     name: 'Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath',
     async run(cluster) {
-      for (const baseUrl of await startPorter(cluster))
+      for (const baseUrl of await startPorter(cluster)) {
         for (const method of ['GET', 'HEAD', ...methods])
           await verifyMethod(cluster, method, `${baseUrl}/proxy/some/path/with/${method}`);
+      }
     },
   },
   {

@@ -70,11 +70,12 @@ export function requireLasting(check: Check): Check {
 }
 
 async function findProblem(all: readonly Replacement[]): Promise<string | undefined> {
-  for (const check of replacementChecks)
+  for (const check of replacementChecks) {
     for (const replacement of all) {
       const problem = await check(replacement, all);
       if (problem) return problem;
     }
+  }
   return undefined;
 }
 
@@ -85,12 +86,13 @@ async function findProblem(all: readonly Replacement[]): Promise<string | undefi
 async function checkProbes({ cluster, workload, pod }: Replacement, all: readonly Replacement[]) {
   // A workload's Pods have the same template, so one copy is enough.
   if (all.find((each) => each.workload === workload)?.pod !== pod) return undefined;
-  for (const kind of probeKinds)
+  for (const kind of probeKinds) {
     if ((await passesProbeInCopy(cluster, pod, kind).catch(describeCannotTest)) === false)
       return t(
         'A new Pod of `{name}` fails its `{probe}`. Changes made inside a container are lost with it.',
         { name: workload.metadata.name, probe: kind },
       );
+  }
   return undefined;
 }
 

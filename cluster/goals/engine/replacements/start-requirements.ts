@@ -95,9 +95,10 @@ function listReferences(spec: PodSpec): Reference[] {
 /** Returns the variables that come from ConfigMaps and Secrets. A missing key is undefined. */
 async function resolveVariables(cluster: GoalCluster, { env = [], envFrom = [] }: Container) {
   const variables = new Map<string, string | undefined>();
-  for (const { prefix = '', configMapRef, secretRef } of envFrom)
+  for (const { prefix = '', configMapRef, secretRef } of envFrom) {
     for (const [key, value] of await readData(cluster, configMapRef?.name, secretRef?.name))
       variables.set(prefix + key, value);
+  }
   for (const { name, valueFrom: { configMapKeyRef, secretKeyRef } = {} } of env) {
     const key = (configMapKeyRef ?? secretKeyRef)?.key;
     const data = await readData(cluster, configMapKeyRef?.name, secretKeyRef?.name);

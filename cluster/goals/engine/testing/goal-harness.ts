@@ -78,11 +78,12 @@ export class GoalHarness implements GoalConnection {
 
   /** Restarts the core, as a saved file does. `rebooted` also ends all containers, as `down` does. */
   async restart({ rebooted }: Pick<LiveClusterOptions, 'rebooted'>): Promise<void> {
-    if (rebooted)
+    if (rebooted) {
       for (const machine of Object.values(this.#backend.machines)) {
         for (const id of machine.running) machine.fail(id);
         machine.takeEvents();
       }
+    }
     const seed = this.#options.seed + 1;
     this.#startCore({ ...this.#options, now: this.#backend.now, seed, rebooted });
     await this.advanceSeconds(20);
@@ -168,7 +169,7 @@ export class GoalHarness implements GoalConnection {
    * and exit if it stops responding.
    */
   async #simulateCustomers(): Promise<void> {
-    for (const machine of Object.values(this.#backend.machines))
+    for (const machine of Object.values(this.#backend.machines)) {
       for (const { id, pod } of machine.find('customer')) {
         // A customer that has never been served waits indefinitely: its count stays NaN.
         const previousFailedCalls = this.#misses.get(id);
@@ -178,6 +179,7 @@ export class GoalHarness implements GoalConnection {
         this.#misses.set(id, failedCalls);
         if (failedCalls > maxFailedCalls) machine.fail(id);
       }
+    }
   }
 
   async #isServed(namespace: string): Promise<boolean> {

@@ -78,7 +78,9 @@ export class GoalTestMachine {
   }
 
   takeEvents(): MachineEvent[] {
-    for (const [id, exit] of this.#exits) if (exit.at <= this.clock.now()) this.#exit(id, exit);
+    for (const [id, exit] of this.#exits) {
+      if (exit.at <= this.clock.now()) this.#exit(id, exit);
+    }
     const isDue = ({ at }: { readonly at: number }) => at <= this.clock.now();
     const events = [...this.#events, ...this.#slowProbes.filter(isDue).map(({ event }) => event)];
     this.#events = [];

@@ -39,11 +39,12 @@ async function changeAll(
   const namespaces = await new GoalCluster('', connection).list('namespaces');
   for (const { metadata } of namespaces.filter(hasGoalLabel)) {
     const cluster = new GoalCluster(metadata.name, connection);
-    for (const resource of resources)
+    for (const resource of resources) {
       for (const { metadata } of await cluster.list(resource)) {
         const [{ status }] = await Promise.allSettled([change(cluster, resource, metadata.name)]);
         hasChanged ||= status === 'fulfilled';
       }
+    }
   }
   return hasChanged;
 }

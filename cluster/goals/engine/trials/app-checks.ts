@@ -26,12 +26,13 @@ export function fetchPage(
 ): Promise<Page | undefined> {
   const restartCounts = pod.status?.containerStatuses?.map(({ restartCount }) => restartCount);
   return cacheTrial(cluster, [pod.metadata.uid, restartCounts, path], async () => {
-    for (const server of pod.spec?.containers ?? [])
+    for (const server of pod.spec?.containers ?? []) {
       for (const port of listServedPorts(server)) {
         const url = `http://${pod.status?.podIP}:${port}${path}`;
         const { status, body } = await curlFrom(cluster, { pod, container: server.name }, url);
         if (status >= 200 && status < 400) return { server, body };
       }
+    }
     return undefined;
   });
 }

@@ -36,9 +36,10 @@ export async function withTrialPod<T>(
   const url = `/api/v1/namespaces/${cluster.namespace}/pods`;
   const remove = (name: string) =>
     cluster.request({ method: 'DELETE', url: `${url}/${name}`, body: { gracePeriodSeconds: 0 } });
-  for (const { metadata, status } of await cluster.list('pods'))
+  for (const { metadata, status } of await cluster.list('pods')) {
     if (metadata.generateName === generateName && /Failed|Succeeded/.test(status?.phase ?? ''))
       await remove(metadata.name);
+  }
   const body = {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -161,8 +161,9 @@ export class ExternalCalls {
 
   #findCached(key: string): ExternalResponse | undefined {
     const now = this.#clock.now();
-    for (const [cachedKey, { expiresAt }] of this.#cache)
+    for (const [cachedKey, { expiresAt }] of this.#cache) {
       if (expiresAt < now) this.#cache.delete(cachedKey);
+    }
     return this.#cache.get(key)?.response;
   }
 }

@@ -117,8 +117,9 @@ function call({ name, isMethod }: Expr<'call'>, args: readonly Value[]): Value {
       each.parameters.every((expected, i) => isOfType(args[i]!, expected)),
   );
   if (!overload) return fail('no such overload');
-  if (!name.startsWith('_[') && name !== 'size')
+  if (!name.startsWith('_[') && name !== 'size') {
     for (const each of args) spend(traversalCost(each));
+  }
   return overload.call(...(args as never[]));
 }
 
@@ -147,8 +148,13 @@ function* iterate(
 }
 
 function* iterateEntries(range: Value): Iterable<readonly [Value, Value]> {
-  if (range instanceof Map) yield* range;
-  else if (Array.isArray(range)) for (const [i, each] of range.entries()) yield [BigInt(i), each];
-  else if (!isOptional(range)) fail(`got '${typeNameOf(range)}', expected iterable type`);
-  else if (range.value !== undefined) yield [0n, range.value];
+  if (range instanceof Map) {
+    yield* range;
+  } else if (Array.isArray(range)) {
+    for (const [i, each] of range.entries()) yield [BigInt(i), each];
+  } else if (!isOptional(range)) {
+    fail(`got '${typeNameOf(range)}', expected iterable type`);
+  } else if (range.value !== undefined) {
+    yield [0n, range.value];
+  }
 }

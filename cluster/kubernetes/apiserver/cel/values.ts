@@ -100,7 +100,7 @@ export function shortCircuit<T>(
   evaluate: (item: T) => Value,
 ): boolean {
   let failure: unknown;
-  for (const item of operands)
+  for (const item of operands) {
     try {
       if (requireBool(evaluate(item)) === shortCircuitOn) return shortCircuitOn;
     } catch (error) {
@@ -109,6 +109,7 @@ export function shortCircuit<T>(
       spend(20);
       failure ??= error;
     }
+  }
   if (failure) throw failure;
   return !shortCircuitOn;
 }

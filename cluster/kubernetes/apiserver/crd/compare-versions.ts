@@ -8,7 +8,9 @@ const stabilities = ['alpha', 'beta', undefined];
 export function compareVersions(a: string, b: string): number {
   const ranksA = rankVersion(a);
   const ranksB = rankVersion(b);
-  for (const [i, rank] of ranksA.entries()) if (rank !== ranksB[i]) return ranksB[i]! - rank;
+  for (const [i, rank] of ranksA.entries()) {
+    if (rank !== ranksB[i]) return ranksB[i]! - rank;
+  }
   return a === b ? 0 : a < b ? -1 : 1;
 }
 

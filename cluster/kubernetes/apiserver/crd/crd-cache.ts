@@ -45,10 +45,11 @@ export class CrdCache implements CustomResources {
     if (!this.#watch || this.#watch.ended()) this.#watch = this.#startWatch();
     const events = this.#watch.drain();
     if (events.length === 0) return;
-    for (const { type, object } of events)
+    for (const { type, object } of events) {
       if (type === 'DELETED') this.#crdsByName.delete(object.metadata.name);
       else if (type === 'ADDED' || type === 'MODIFIED')
         this.#crdsByName.set(object.metadata.name, object as StoredCrd);
+    }
     this.#served = [...this.#crdsByName.values()].flatMap(listServedResources).sort(compareServed);
   }
 

@@ -116,7 +116,9 @@ export class Dispatcher {
     if (retryAfter) {
       const level = this.#config.limits.levels.find(({ name }) => name === labels.priority_level);
       rejected.add({ ...labels, reason: level?.maxWaiting ? 'queue-full' : 'concurrency-limit' });
-    } else for (const metric of [dispatched, executing]) metric.add(labels);
+    } else {
+      for (const metric of [dispatched, executing]) metric.add(labels);
+    }
     ticket.onDecision(ticket, retryAfter);
   }
 

@@ -98,7 +98,9 @@ export class CronJobController implements Controller {
       events.event(cronJob, 'Normal', 'JobAlreadyActive', message);
       return;
     }
-    if (concurrencyPolicy === 'Replace') for (const job of active) this.#deleteJob(cronJob, job);
+    if (concurrencyPolicy === 'Replace') {
+      for (const job of active) this.#deleteJob(cronJob, job);
+    }
     const failure = captureError(() => this.#createJob(cronJob, due));
     if (!failure) return;
     const message = `Error creating job: ${(failure as Error).message}`;

@@ -119,8 +119,9 @@ export class DaemonPods {
    * backoff.
    */
   delete(pods: readonly Stored<Pod>[]): void {
-    for (const pod of pods)
+    for (const pod of pods) {
       if (!pod.metadata.deletionTimestamp && !this.#isBackingOff(pod)) this.#deleteNow(pod);
+    }
   }
 
   /** Applies exponential backoff to a node whose Pods keep failing. A new template resets it. */

@@ -33,8 +33,9 @@ export const component = defineController({
     });
     onAnyChange(replicaSets, (replicaSet) => {
       if (controllerOf(replicaSet)) return;
-      for (const deployment of deployments.list(replicaSet.metadata.namespace))
+      for (const deployment of deployments.list(replicaSet.metadata.namespace)) {
         if (selectsObject(deployment, replicaSet)) context.queue.add(keyOf(deployment));
+      }
     });
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);

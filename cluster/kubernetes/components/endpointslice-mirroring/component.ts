@@ -39,9 +39,10 @@ export const component = defineController({
             labels['kubernetes.io/service-name'] === name &&
             labels['endpointslice.kubernetes.io/managed-by'] === mirroringControllerName,
         );
-      for (const { metadata } of existing)
+      for (const { metadata } of existing) {
         if (!desired.some((each) => each.metadata!.name === metadata.name))
           client.delete('endpointslices', namespace, metadata.name);
+      }
       for (const slice of desired) {
         const oldSlice = existing.find(({ metadata }) => metadata.name === slice.metadata!.name);
         if (!oldSlice) client.create('endpointslices', slice);

@@ -42,8 +42,9 @@ export const component = defineController({
       if (listEphemeralVolumes(pod).length > 0) queue.add(keyOf(pod));
     });
     onAnyChange(informer(resource), ({ metadata }) => {
-      for (const pod of pods.list(metadata.namespace))
+      for (const pod of pods.list(metadata.namespace)) {
         if (isEphemeralClaim(pod, metadata.name)) queue.add(keyOf(pod));
+      }
     });
     const sync = (key: string): undefined => {
       const { namespace, name } = splitKey(key);

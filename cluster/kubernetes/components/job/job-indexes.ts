@@ -68,8 +68,9 @@ export class JobIndexes {
   listReady(now: number, limit: number): number[] {
     const { completions = 0 } = this.#job.spec!;
     const ready: number[] = [];
-    for (let index = 0; index < completions && ready.length < limit; index++)
+    for (let index = 0; index < completions && ready.length < limit; index++) {
       if (this.#needsPod(index) && this.#getRetryTime(index) <= now) ready.push(index);
+    }
     return ready;
   }
 

@@ -42,9 +42,10 @@ export function applyPolicies(
     control.writeStatus(job, { ...job.status, conditions });
   }
   const hasSucceeded = conditions.some(({ type }) => type === 'SuccessCriteriaMet');
-  for (const pod of control.pods(job).filter(hasJobFinalizer))
+  for (const pod of control.pods(job).filter(hasJobFinalizer)) {
     if (matchFailure(job, pod)?.action === 'Ignore' || (hasSucceeded && !podOutcome(pod)))
       control.removeFinalizer(pod);
+  }
 }
 
 /** Failure takes precedence over success, so this also checks the limits that every Job has. */

@@ -54,8 +54,9 @@ export class OrphanPods {
     // Bypass the cache, which may not have a new Job yet.
     const job = findObject(this.#options.client, 'jobs', namespace, name);
     const uid = job?.metadata.deletionTimestamp ? undefined : job?.metadata.uid;
-    for (const pod of tracked)
+    for (const pod of tracked) {
       if (uid === undefined || controllerOf(pod)?.uid !== uid) this.#control.removeFinalizer(pod);
+    }
   }
 
   #belongsTo(pod: Stored<Pod>, key: string, name: string): boolean {

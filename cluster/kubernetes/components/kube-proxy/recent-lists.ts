@@ -24,7 +24,9 @@ export class RecentLists {
   /** Returns how many seconds ago each sender was added to each list. */
   getAges(now: number): NonNullable<PacketHost['recent']> {
     const ages = [...this.#times].map(([list, times]) => {
-      for (const [sender, at] of times) if (now - at > maxAgeMs) times.delete(sender);
+      for (const [sender, at] of times) {
+        if (now - at > maxAgeMs) times.delete(sender);
+      }
       if (times.size === 0) this.#times.delete(list);
       return [
         list,

@@ -37,9 +37,11 @@ export class EphemeralContainerManager {
     const ephemeralContainers = pod.spec?.ephemeralContainers ?? [];
     if (ephemeralContainers.length === 0) return status;
     const statuses = status.ephemeralContainerStatuses ?? [];
-    if (status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined)
-      for (const ephemeral of ephemeralContainers)
+    if (status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined) {
+      for (const ephemeral of ephemeralContainers) {
         if (!this.#isStarted(pod, ephemeral, statuses)) this.#start(pod, ephemeral);
+      }
+    }
     const containers = this.#runtime.ephemeralContainers?.(pod.metadata.uid) ?? [];
     const getStatus = (ephemeral: Container) => {
       const runtimeStatus = { sandboxes: [], containers };

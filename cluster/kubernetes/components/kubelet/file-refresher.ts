@@ -46,14 +46,17 @@ export class FileRefresher {
     for (const pod of pods.filter(hasRefreshableFiles)) {
       const { sandboxes, containers } = this.#runtime.podStatus(pod.metadata.uid);
       const podWithAddresses = withAddresses(pod, sandboxes[0]?.ip, this.#nodeOptions);
-      for (const { id, name, state } of containers)
+      for (const { id, name, state } of containers) {
         if (state === 'Running') {
           runningIds.add(id);
           if (!pod.metadata.deletionTimestamp) runningPods.add(pod);
           this.#refreshContainer(podWithAddresses, name, id);
         }
+      }
     }
-    for (const id of this.#lastSent.keys()) if (!runningIds.has(id)) this.#lastSent.delete(id);
+    for (const id of this.#lastSent.keys()) {
+      if (!runningIds.has(id)) this.#lastSent.delete(id);
+    }
     const previous = this.#errors;
     this.#errors = new Map();
     return [...runningPods].map((pod) => ({ pod, events: this.#checkVolumes(pod, previous) }));

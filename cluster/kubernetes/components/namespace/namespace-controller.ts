@@ -88,13 +88,14 @@ export class NamespaceController implements Controller {
 
   #deleteAll(namespace: string, resources: readonly ResourceName[]): boolean {
     let deleted = 0;
-    for (const resource of resources)
+    for (const resource of resources) {
       for (const { metadata } of this.#list(resource, namespace)) {
         if (metadata.deletionTimestamp) continue;
         if (deleted === maxDeletionsPerSync) return false;
         this.#client.delete(resource, namespace, metadata.name);
         deleted += 1;
       }
+    }
     return true;
   }
 

@@ -58,8 +58,11 @@ export class PodGcController implements Controller {
       .filter(({ spec }) => (spec?.nodeName || unscheduledKey) === nodeName);
     const existingNode = nodes.get('', nodeName);
     const isUnscheduled = nodeName === unscheduledKey;
-    if (isUnscheduled || (existingNode && isOutOfService(existingNode)))
-      for (const pod of nodePods) if (pod.metadata.deletionTimestamp) this.#delete(pod);
+    if (isUnscheduled || (existingNode && isOutOfService(existingNode))) {
+      for (const pod of nodePods) {
+        if (pod.metadata.deletionTimestamp) this.#delete(pod);
+      }
+    }
     if (nodePods.length === 0 || existingNode || isUnscheduled) {
       this.#missingSince.delete(nodeName);
       return undefined;

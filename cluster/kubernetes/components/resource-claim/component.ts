@@ -34,8 +34,9 @@ export const component = defineController({
     });
     onAnyChange(informer('resourceclaims'), ({ metadata }) => {
       queue.add(`claim ${keyOf({ metadata })}`);
-      for (const pod of pods.list(metadata.namespace))
+      for (const pod of pods.list(metadata.namespace)) {
         if (listClaimNames(pod).includes(metadata.name)) queue.add(`pod ${keyOf(pod)}`);
+      }
     });
     onAnyChange(templates, ({ metadata }) => {
       for (const pod of pods.list(metadata.namespace).filter(usesDevices))

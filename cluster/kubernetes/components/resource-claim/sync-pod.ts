@@ -115,7 +115,8 @@ function buildClaim(
 function reserveClaims(client: Client, pod: Pod): void {
   const claims = resolveClaims(pod, (...key) => findObject(client, 'resourceclaims', ...key));
   if (typeof claims === 'string') return;
-  for (const claim of claims)
+  for (const claim of claims) {
     if (claim.status?.allocation && !isReservedFor(claim, pod))
       client.updateStatus('resourceclaims', withReservation(claim, pod));
+  }
 }

@@ -45,9 +45,10 @@ export class FinalizerSweeper {
 
   sweep(): void {
     const now = this.#options.clock.now();
-    for (const site of this.#listBlocked())
+    for (const site of this.#listBlocked()) {
       if (now - (this.#blockedSince.get(site.metadata.uid) ?? now) >= gracePeriodMs)
         this.#removeFinalizers(site);
+    }
   }
 
   #listBlocked(): Stored<Website>[] {

@@ -50,7 +50,9 @@ export class ChangeOrder {
       for (const region of regions) takeNextChange(region, revision);
       // A region's store may be the learner's implementation, and a buggy one may report extra
       // changes for this revision. Pass those on too.
-      for (const region of new Set(regions)) while (takeNextChange(region, revision));
+      for (const region of new Set(regions)) {
+        while (takeNextChange(region, revision));
+      }
     }
     return changes;
   }

@@ -41,7 +41,9 @@ export class DatabaseSize {
   }
 
   compact(revision: number): void {
-    for (const each of this.#obsolete) if (each.revision <= revision) this.#inUse -= each.bytes;
+    for (const each of this.#obsolete) {
+      if (each.revision <= revision) this.#inUse -= each.bytes;
+    }
     this.#obsolete = this.#obsolete.filter((each) => each.revision > revision);
   }
 

@@ -93,9 +93,10 @@ export function expectSameAsSingleStore(Store: Store, maxVersions: number, numRu
       const open = (snapshot: Pick<Snapshot, 'revision' | 'kvs'>) =>
         new RegionStore(() => new Store(), snapshot, maxVersions);
       let reopened = open({ revision: 1, kvs: [] });
-      for (const operation of operations)
+      for (const operation of operations) {
         if (operation === 'reopen') reopened = open(snapshotAndCompact(reopened, control));
         else expect(runOperation(reopened, operation)).toEqual(runOperation(control, operation));
+      }
       expect(getVisibleState(reopened)).toEqual(getVisibleState(control));
       const fresh = open(snapshotAndCompact(reopened, control));
       if (reopened.revision > Math.max(1, reopened.compactRevision))

@@ -67,8 +67,11 @@ export class CallTap {
       for (const recording of recordings) recording.stop();
       return recordings.flatMap((recording) => recording.list());
     }
-    if (command === 'clear') this.#goal.clear();
-    else for (const exercise of Object.keys(command.calls)) this.#recordForGoal(exercise, command);
+    if (command === 'clear') {
+      this.#goal.clear();
+    } else {
+      for (const exercise of Object.keys(command.calls)) this.#recordForGoal(exercise, command);
+    }
     return [];
   }
 

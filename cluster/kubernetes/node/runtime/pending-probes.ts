@@ -44,12 +44,15 @@ export class PendingProbes {
 
   /** Stores a result. Ignores it if the probe is unknown or its container has exited. */
   recordResult(event: ProbeResultEvent): void {
-    for (const pending of this.#pending.values())
+    for (const pending of this.#pending.values()) {
       if (pending.probeId === event.probeId) pending.result = event;
+    }
   }
 
   /** Drops the probes of a container that has exited. */
   forget(id: string): void {
-    for (const key of this.#pending.keys()) if (key.startsWith(`${id} `)) this.#pending.delete(key);
+    for (const key of this.#pending.keys()) {
+      if (key.startsWith(`${id} `)) this.#pending.delete(key);
+    }
   }
 }

@@ -86,9 +86,10 @@ export class RemoteRuntime implements ContainerRuntime {
 
   /** Applies events from the machine. Duplicate events have no effect. */
   handleEvents(events: readonly MachineEvent[]): void {
-    for (const event of events)
+    for (const event of events) {
       if (event.type !== 'probe-result') this.#handleRunEvent(event);
       else if (!this.#handleHookResult(event)) this.#probes.recordResult(event);
+    }
   }
 
   /**
@@ -211,8 +212,9 @@ export class RemoteRuntime implements ContainerRuntime {
   stopSandboxes(uid: string): void {
     const record = this.#state.find(uid);
     if (!record) return;
-    for (const { id, state } of record.sandboxes)
+    for (const { id, state } of record.sandboxes) {
       if (state === 'Ready') this.#commands.push({ type: 'stop-sandbox', sandbox: id });
+    }
     this.#state.write({ ...record, sandboxes: closeSandboxes(record) });
   }
 

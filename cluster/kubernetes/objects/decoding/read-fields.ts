@@ -45,8 +45,9 @@ function readFields(
     const decoded = readField(value, field, location, context);
     if (!isUnset(field, decoded)) fields[name] = decoded;
   }
-  for (const name of context.duplicateKeys.get(object) ?? [])
+  for (const name of context.duplicateKeys.get(object) ?? []) {
     if (findField(type, name)) addStrictError('duplicate', { parent, owner: type, name }, context);
+  }
   return fields as JsonObject;
 }
 

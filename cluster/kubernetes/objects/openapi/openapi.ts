@@ -69,7 +69,7 @@ function buildKindSchema(apiVersion: string, { kind, definition }: DescribedReso
 
 /** Collects these types and all types that their fields refer to, recursively. */
 function collectTypes(types: readonly ApiType[], collected = new Set<ApiType>()): Set<ApiType> {
-  for (const type of types)
+  for (const type of types) {
     if (!collected.has(type)) {
       collected.add(type);
       collectTypes(
@@ -77,6 +77,7 @@ function collectTypes(types: readonly ApiType[], collected = new Set<ApiType>())
         collected,
       );
     }
+  }
   return collected;
 }
 

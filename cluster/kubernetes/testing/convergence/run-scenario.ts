@@ -52,8 +52,9 @@ export async function runScenario(
       for (const seconds of chance.pick(pauses)) await session.step(seconds);
     }
     // A later action often frees a stuck Pod by accident, so these deletions come last.
-    for (const pod of await session.list('pods'))
+    for (const pod of await session.list('pods')) {
       if (chance.pick([true, false])) await session.delete('pods', pod);
+    }
     session.note('LIFT ALL FAULTS');
     await chaos.revertFaults();
     await waitForConvergence(session);

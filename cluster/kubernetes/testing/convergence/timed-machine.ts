@@ -19,7 +19,9 @@ export class TimedMachine extends FakeMachine {
   }
 
   override execute(commands: readonly MachineCommand[]): void {
-    for (const command of commands) if (!this.#scheduleExit(command)) super.execute([command]);
+    for (const command of commands) {
+      if (!this.#scheduleExit(command)) super.execute([command]);
+    }
   }
 
   override takeEvents(): MachineEvent[] {
@@ -53,9 +55,11 @@ export class TimedMachine extends FakeMachine {
       });
     if (command.type === 'start-container' && command.container.command?.[0] === 'sleep')
       exitIn(command.id, Number(command.container.command[1]));
-    if (command.type === 'remove-pod')
-      for (const { id, pod } of this.commandsOfType('start-container'))
+    if (command.type === 'remove-pod') {
+      for (const { id, pod } of this.commandsOfType('start-container')) {
         if (pod.uid === command.uid) exitIn(id, 0, 137);
+      }
+    }
     if (command.type !== 'stop-container') return false;
     const [signalHandling] =
       this.commandsOfType('start-container').find(({ id }) => id === command.id)?.container.args ??

@@ -20,12 +20,13 @@ interface Tickets {
  */
 export async function runClerk(io: ProgramIo): Promise<never> {
   let last: Tickets | undefined;
-  for (; ; await io.sleep(saleIntervalMs))
+  for (; ; await io.sleep(saleIntervalMs)) {
     try {
       last = await sellTicket(io, last);
     } catch (error) {
       io.log(`No sale: ${(error as Error).message}`);
     }
+  }
 }
 
 async function sellTicket(io: ProgramIo, last: Tickets | undefined): Promise<Tickets> {

@@ -23,7 +23,7 @@ export async function runImporter(io: ProgramIo): Promise<never> {
   io.log(`Watching the inbox, with MAX_ATTEMPTS=${maxAttempts} and SAVE_DUMPS=${savesDumps}`);
   // Remembered so that a batch isn't imported again while its result can't be recorded.
   let data: Data | undefined;
-  for (; ; await io.sleep(pollIntervalMs))
+  for (; ; await io.sleep(pollIntervalMs)) {
     try {
       const { batch = '', lots = '' } = await readData(io, 'inbox');
       if (batch === (await readData(io, 'catalog')).batch) continue;
@@ -35,6 +35,7 @@ export async function runImporter(io: ProgramIo): Promise<never> {
       io.log(`Request failed: ${(error as Error).message}`);
       await io.sleep(pollIntervalMs);
     }
+  }
 }
 
 async function readData(io: ProgramIo, name: string): Promise<Data> {

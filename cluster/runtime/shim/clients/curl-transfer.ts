@@ -177,7 +177,9 @@ export class Transfer {
   }
 
   #trace(prefix: string, lines: readonly string[]): void {
-    if (this.#options.has('verbose')) for (const line of lines) console.error(`${prefix} ${line}`);
+    if (this.#options.has('verbose')) {
+      for (const line of lines) console.error(`${prefix} ${line}`);
+    }
   }
 
   #timeoutMs(option: 'max-time' | 'connect-timeout'): number {

@@ -92,8 +92,9 @@ class Download {
 
   async #follow(url: URL, redirectsLeft: number): Promise<IncomingMessage> {
     const response = await this.#sendRequest(url, redirectsLeft === maxRedirects);
-    if (this.#options.has('server-response'))
+    if (this.#options.has('server-response')) {
       for (const line of [...formatResponseHead(response), '']) console.error(`  ${line}`);
+    }
     const next = findRedirect(response, url);
     if (next && redirectsLeft === 0) throw new Error('too many redirections');
     return next ? this.#follow(next, redirectsLeft - 1) : response;

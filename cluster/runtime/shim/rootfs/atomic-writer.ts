@@ -57,8 +57,9 @@ export function writeMountedFile(root: string, file: MountedFile): void {
 
 function updateLinks(folder: string, before: readonly string[], after: readonly string[]): void {
   const links = new Set(after.map((path) => findLinkPath(folder, path)));
-  for (const path of before.map((each) => findLinkPath(folder, each)))
+  for (const path of before.map((each) => findLinkPath(folder, each))) {
     if (path && !links.has(path)) rmSync(join(folder, path), { force: true });
+  }
   for (const path of links) {
     if (!path || lstat(join(folder, path))?.isSymbolicLink()) continue;
     const link = join(folder, path);

@@ -52,15 +52,18 @@ export function createRootfs(layout: PodLayout, rootfs: Rootfs): void {
   writeMountedFile(layout.home, { path: messagePath, text: '', mode: 0o666 });
   if (layout.system) createOverlays(layout, rootfs);
   const volumes = resolveVolumeMounts(layout, rootfs);
-  if (!layout.system) for (const { path, folder } of volumes) linkInside(root, path, folder);
+  if (!layout.system) {
+    for (const { path, folder } of volumes) linkInside(root, path, folder);
+  }
   const mounts = listMounts(rootfs);
   const isHidden = ({ path }: ImageFile) =>
     mounts.some((each) => `${path}/`.startsWith(`${each}/`));
   const { files, folders = [] } = rootfs;
   const singleFiles = files.filter((file) => !findVolume(rootfs, file));
-  for (const file of [...rootfs.image.filter((each) => !isHidden(each)), ...singleFiles])
+  for (const file of [...rootfs.image.filter((each) => !isHidden(each)), ...singleFiles]) {
     if ('link' in file) linkInside(findBaseFolder(layout, rootfs, file.path), file.path, file.link);
     else writeMountedFile(findBaseFolder(layout, rootfs, file.path), file);
+  }
   for (const folder of folders)
     mkdirSync(findVolumeFolder(layout, rootfs, folder), { recursive: true });
   refreshMountedFiles(layout, rootfs, { files, folders });
@@ -109,8 +112,9 @@ function addSystemFiles(
   links: Readonly<Record<string, string>>,
   user: Rootfs['user'],
 ): void {
-  for (const [path, target] of Object.entries(links))
+  for (const [path, target] of Object.entries(links)) {
     if (!existsSync(join(root, path))) symlinkSync(target, join(root, path));
+  }
   for (const [path, text] of Object.entries(systemFiles)) writeMountedFile(root, { path, text });
   if (!user?.name) return;
   const { name, uid, gid } = user;

@@ -43,9 +43,10 @@ export function createOverlays(layout: PodLayout, rootfs: Rootfs): void {
   rmSync(join(layout.home, 'open', rootfs.container), { recursive: true, force: true });
   for (const { path, folder } of findOverlays(layout, rootfs)) {
     linkEntries(path, folder);
-    for (const needed of listNeededFolders(rootfs))
+    for (const needed of listNeededFolders(rootfs)) {
       if (needed.startsWith(`${path}/`))
         materializePath(path, folder, needed.slice(path.length + 1));
+    }
   }
 }
 

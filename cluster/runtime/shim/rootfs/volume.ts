@@ -21,8 +21,9 @@ export function resolveVolumeMounts(
   layout: PodLayout,
   { container, shared, hostPathChecks = [] }: Rootfs,
 ): Mount[] {
-  for (const requirement of hostPathChecks)
+  for (const requirement of hostPathChecks) {
     if (layout.disk) checkHostPathType(layout.disk, requirement);
+  }
   return Object.keys(shared)
     .sort()
     .map((path) => {

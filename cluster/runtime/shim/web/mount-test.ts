@@ -42,8 +42,9 @@ export async function testMounts(
 ): Promise<void> {
   process.umask(0);
   let hasFailed = false;
-  for (const [flag, check] of checks)
+  for (const [flag, check] of checks) {
     if (flags[flag]) hasFailed = !runCheck(() => check(flags[flag]!, root)) || hasFailed;
+  }
   const path = flags.file_content_in_loop;
   if (path) hasFailed = !(await pollContent(path, root, flags)) || hasFailed;
   process.exit(hasFailed ? 1 : 0);

@@ -27,12 +27,13 @@ const services: Readonly<Record<string, Readonly<Record<string, AnyUnary>>>> = {
 
 /** Registers all methods of etcd's API on a gRPC server. */
 export function registerMethods(server: Server, createContext: () => RequestContext): void {
-  for (const [service, methods] of Object.entries(services))
+  for (const [service, methods] of Object.entries(services)) {
     for (const [name, method] of Object.entries(methods)) {
       const [write] = createCodec(method.request, method.response);
       const handler = createUnaryHandler(method, createContext);
       server.register(getMethodPath(service, name), handler, write, (bytes) => bytes, 'unary');
     }
+  }
   const keepAliveCodec = createCodec('LeaseRequest', 'LeaseResponse');
   const keepAliveHandler = createStreamHandler<'LeaseRequest', 'LeaseResponse'>((stream) =>
     forEachMessage<Message<'LeaseRequest'>>(stream, async ({ id }) => {

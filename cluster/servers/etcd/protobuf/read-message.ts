@@ -29,10 +29,13 @@ function setField(
   { key, type, repeated }: KnownField,
   raw: WireField['value'],
 ): void {
-  if (!repeated) values[key] = convert(type, raw);
-  else if (type === 'int' && typeof raw !== 'bigint')
+  if (!repeated) {
+    values[key] = convert(type, raw);
+  } else if (type === 'int' && typeof raw !== 'bigint') {
     for (const varint of readPacked(raw)) push(values, key, toInteger(varint));
-  else push(values, key, convert(type, raw));
+  } else {
+    push(values, key, convert(type, raw));
+  }
 }
 
 function push(values: Values, key: string, value: unknown): void {

@@ -12,10 +12,12 @@ export function writeMessage<Name extends MessageName>(
   const fields: Record<string, readonly [number, string, 'repeated'?]> = messageTypes[name];
   for (const [key, [number, type, repeated]] of Object.entries(fields)) {
     const value = (message as Record<string, unknown>)[key];
-    if (repeated)
+    if (repeated) {
       for (const each of (value as readonly unknown[] | undefined) ?? [])
         wireFields.push({ number, value: encodeValue(type, each) });
-    else if (value) wireFields.push({ number, value: encodeValue(type, value) });
+    } else if (value) {
+      wireFields.push({ number, value: encodeValue(type, value) });
+    }
   }
   return writeWire(wireFields);
 }

@@ -82,8 +82,9 @@ function tlsOptions({ authority, server }: EtcdCertificates): string[] {
  */
 export async function findFreePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
-  for (let port = randomInt(10_000, 18_000); ports.length < count; port++)
+  for (let port = randomInt(10_000, 18_000); ports.length < count; port++) {
     if (await isFree(port)) ports.push(port);
+  }
   return ports;
 }
 

@@ -184,8 +184,9 @@ export class LoadWorld implements SimulationRun {
   #syncPods(): void {
     const { server } = this.#cluster;
     const pods = this.#pods;
-    for (const pod of pods)
+    for (const pod of pods) {
       if (pod.status?.phase === 'Pending') server.updateStatus('pods', withReadyStatus(pod));
+    }
     for (const { metadata } of pods.slice(this.#replicas))
       server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
     const resources = { requests: { cpu: `${requestMillicores}m` } };

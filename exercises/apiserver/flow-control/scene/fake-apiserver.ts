@@ -72,11 +72,12 @@ export class FakeApiserver {
 
   /** Sends requests until each flow has its target number open. */
   async topUp(target: OpenRequests): Promise<Mismatch | undefined> {
-    for (const flow of this.flows)
+    for (const flow of this.flows) {
       for (let missing = (target[flow] ?? 0) - this.countOpen(flow); missing > 0; missing--) {
         const mismatch = await this.arrive(flow, false);
         if (mismatch) return mismatch;
       }
+    }
     return undefined;
   }
 

@@ -124,9 +124,10 @@ export class FloodWorld implements SimulationRun {
   #pickSenders(): Client[] {
     const crawlerRequests = this.#isFlooding ? floodPerStep : this.#random.intn(2);
     const senders = Array<Client>(crawlerRequests).fill(this.#crawler);
-    for (const client of [this.#node, this.#shop])
+    for (const client of [this.#node, this.#shop]) {
       if (this.#getWaiting(client).length === 0 && this.#random.intn(3) > 0)
         senders.splice(this.#random.intn(senders.length + 1), 0, client);
+    }
     return senders;
   }
 
@@ -145,7 +146,7 @@ export class FloodWorld implements SimulationRun {
   }
 
   #narrateWaiting(rejected: number): void {
-    for (const client of [this.#node, this.#shop])
+    for (const client of [this.#node, this.#shop]) {
       for (const { since } of this.#getWaiting(client)) {
         const request = this.#nameRequest(client);
         this.#narration.push(
@@ -154,6 +155,7 @@ export class FloodWorld implements SimulationRun {
             : t('flow::{request} is still waiting.', { request }),
         );
       }
+    }
     const seats = [...this.#running.values()].filter((client) => client === this.#crawler).length;
     const waiting = this.#getWaiting(this.#crawler).length;
     if (seats + waiting + rejected > 0)

@@ -74,7 +74,9 @@ export class Pipeline {
     const dueAt = Math.min(...[...this.retries.values()].map((retry) => retry.dueAt));
     const elapsedMs = dueAt - this.#clock.now();
     this.#clock.advance(elapsedMs);
-    for (const [key, retry] of this.retries) if (retry.dueAt === dueAt) this.retries.delete(key);
+    for (const [key, retry] of this.retries) {
+      if (retry.dueAt === dueAt) this.retries.delete(key);
+    }
     return elapsedMs;
   }
 

@@ -38,7 +38,7 @@ function describeStatusChange(
     if (recorded.length > 0) messages.push(describeRecorded(recorded, outcome));
   }
   const oldConditions = before.conditions?.map(({ type, status }) => `${type}${status}`) ?? [];
-  for (const { type, status, reason = '' } of after.conditions ?? [])
+  for (const { type, status, reason = '' } of after.conditions ?? []) {
     if (!oldConditions.includes(`${type}${status}`))
       messages.push(
         t('The Job gets the condition {type}={status}, with reason {reason}.', {
@@ -47,6 +47,7 @@ function describeStatusChange(
           reason,
         }),
       );
+  }
   return messages;
 }
 

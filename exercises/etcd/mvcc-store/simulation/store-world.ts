@@ -253,7 +253,7 @@ export class StoreWorld implements SimulationRun {
       ),
       t('Revisions before {revision} can no longer be read.', { revision }),
     );
-    for (const { id, next } of offline)
+    for (const { id, next } of offline) {
       if (next <= revision)
         this.narration.push(
           t(
@@ -261,6 +261,7 @@ export class StoreWorld implements SimulationRun {
             { id, next },
           ),
         );
+    }
   }
 
   /**
@@ -333,12 +334,13 @@ export class StoreWorld implements SimulationRun {
    */
   private deliverChanges(): void {
     const groups = new Map<number, Delivery & { readonly ids: string[] }>();
-    for (const watcher of this.watchers)
+    for (const watcher of this.watchers) {
       for (const delivery of watcher.poll(this.store)) {
         const group = groups.get(delivery.revision) ?? { ...delivery, ids: [] };
         group.ids.push(String(watcher.id));
         groups.set(delivery.revision, group);
       }
+    }
     const inOrder = [...groups.values()].sort((a, b) => a.revision - b.revision);
     for (const { describe, ids } of inOrder) this.narrate(describe(ids));
   }

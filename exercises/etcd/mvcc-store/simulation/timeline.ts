@@ -57,8 +57,9 @@ class TimelineCanvas {
       );
       if (to > newest) this.canvas.put(end, row, '▸', 'good');
     }
-    for (const { at, text, tone } of events)
+    for (const { at, text, tone } of events) {
       if (at >= range.from && at <= lastShown) this.canvas.put(this.column(at), row, text, tone);
+    }
   }
 
   drawCompaction({ label, cursor }: CursorTrack, row: number): void {

@@ -29,9 +29,10 @@ export class ElectionTimers {
       if (role === 'leader' || term > (this.terms.get(id) ?? 0)) this.resetAt.set(id, this.tick);
       this.terms.set(id, term);
     }
-    for (const event of events)
+    for (const event of events) {
       if (event.what === 'arrived' && isFromLeader(event.message, views))
         this.resetAt.set(event.message.to, event.tick);
+    }
   }
 
   /** Advances the time, which also passes in ticks without events. */

@@ -62,9 +62,10 @@ function describeExternalEvent(event: TracedEvent): string[] {
 /** Describes the lost messages, with one sentence per cause. */
 function describeLostMessages(events: readonly TracedEvent[]): string[] {
   const messages = new Map<string, Message[]>();
-  for (const event of events)
+  for (const event of events) {
     if (event.what === 'lost')
       messages.set(event.why, [...(messages.get(event.why) ?? []), event.message]);
+  }
   return [...messages].map(([why, lost]) => describeLost(lost, why));
 }
 

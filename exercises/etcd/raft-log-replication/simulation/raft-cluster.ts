@@ -73,12 +73,16 @@ export class RaftCluster {
 
   isolate(id: number): void {
     const { network } = this.nodes;
-    for (const other of this.othersOf(id)) if (!network.isCut(id, other)) network.cut(id, other);
+    for (const other of this.othersOf(id)) {
+      if (!network.isCut(id, other)) network.cut(id, other);
+    }
   }
 
   reconnect(id: number): void {
     const { network } = this.nodes;
-    for (const other of this.othersOf(id)) if (network.isCut(id, other)) network.mend(id, other);
+    for (const other of this.othersOf(id)) {
+      if (network.isCut(id, other)) network.mend(id, other);
+    }
   }
 
   get isLossy(): boolean {

@@ -48,8 +48,12 @@ export class SafetyMonitor {
     applied: readonly { readonly id: number; readonly entry: Entry }[],
   ): string[] {
     const reportedCount = this.safety.violations.length;
-    for (const event of events) if (event.what === 'sent') this.safety.sent(event.message);
-    for (const view of views) if (view.running) this.safety.looked(view);
+    for (const event of events) {
+      if (event.what === 'sent') this.safety.sent(event.message);
+    }
+    for (const view of views) {
+      if (view.running) this.safety.looked(view);
+    }
     for (const { id, entry } of applied) this.safety.applied(id, entry);
     return this.safety.violations
       .slice(reportedCount)

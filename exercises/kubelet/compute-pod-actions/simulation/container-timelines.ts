@@ -50,8 +50,9 @@ export class ContainerTimelines {
       ),
     );
     this.#previous = statuses;
-    for (const { containerID, name } of statuses)
+    for (const { containerID, name } of statuses) {
       if (containerID) this.#runs.set(containerID, name);
+    }
   }
 
   /**

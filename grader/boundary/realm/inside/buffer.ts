@@ -67,11 +67,12 @@ class Buffer extends Uint8Array {
  */
 export function createBufferClass(): typeof Buffer {
   const prototype = Buffer.prototype as unknown as Methods;
-  for (const name of JSON.parse(sealedHost.listBufferMethods()) as string[])
+  for (const name of JSON.parse(sealedHost.listBufferMethods()) as string[]) {
     if (!Object.hasOwn(prototype, name) && name !== 'subarray')
       prototype[name] = function (this: Buffer, ...args) {
         return sealedHost.callBuffer(name, this, ...args) ?? this;
       };
+  }
   return Buffer;
 }
 

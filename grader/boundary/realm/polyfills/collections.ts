@@ -73,12 +73,16 @@ function getKeys(other: SetLike): Iterable<unknown> {
 
 function copy(items: Iterable<unknown>, isKept: (item: unknown) => unknown = () => true): Items {
   const kept = new Set();
-  for (const item of items) if (isKept(item)) add.call(kept, item);
+  for (const item of items) {
+    if (isKept(item)) add.call(kept, item);
+  }
   return kept;
 }
 
 function every(items: Iterable<unknown>, predicate: (item: unknown) => unknown): boolean {
-  for (const item of items) if (!predicate(item)) return false;
+  for (const item of items) {
+    if (!predicate(item)) return false;
+  }
   return true;
 }
 
@@ -106,9 +110,10 @@ export const setMethods = {
   symmetricDifference(this: Items, other: SetLike): Items {
     getSetSize(other);
     const result = copy(this);
-    for (const item of getKeys(other))
+    for (const item of getKeys(other)) {
       if (this.has(item)) result.delete(item);
       else add.call(result, item);
+    }
     return result;
   },
   isSubsetOf(this: Items, other: SetLike): boolean {

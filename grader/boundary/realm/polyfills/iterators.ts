@@ -78,8 +78,9 @@ function* takeFirst(source: Source, count: number): Steps {
 function search(source: Source, test: Callback, wanted: boolean): { value: unknown } | undefined {
   requireCallable(test);
   let index = 0;
-  for (const value of iterate(source))
+  for (const value of iterate(source)) {
     if (Boolean(test(value, index++)) === wanted) return { value };
+  }
 }
 
 /**

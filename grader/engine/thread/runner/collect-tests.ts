@@ -23,7 +23,9 @@ function* collectGroup(group: Group): Coroutine<void> {
   }
   if (group.members.length === 0 && !group.skipped)
     throw new Error(`there are no tests in ${group.titles.join(' > ') || 'it'}`);
-  for (const member of group.members) if (isGroup(member)) yield* collectGroup(member);
+  for (const member of group.members) {
+    if (isGroup(member)) yield* collectGroup(member);
+  }
 }
 
 /** Adds a test to the current group. A test without a body is a todo. */

@@ -25,8 +25,9 @@ export function parseDefinition([second, third]: DefinitionArgs): {
   if (typeof third === 'object') throw new Error('options go before the function, not after it');
   const body = [second, third].find((each) => typeof each === 'function') ?? null;
   const options = typeof second === 'object' ? second : {};
-  for (const [name, value] of Object.entries(options))
+  for (const [name, value] of Object.entries(options)) {
     if (value && !supportedOptions.has(name)) throw unsupportedFeatureError(name);
+  }
   return { body, skipped: Boolean(options.skip || options.todo) };
 }
 

@@ -43,9 +43,10 @@ export function* runTests(
     after: [...afterEach.toReversed(), ...inherited.after],
   };
   const failure = yield* runWithHooks(beforeAll, afterAll.toReversed(), function* () {
-    for (const member of group.members)
+    for (const member of group.members) {
       if (isGroup(member)) yield* runTests(member, listener, eachHooks);
       else yield* runTest(member, listener, eachHooks);
+    }
   });
   if (failure) listener.onGroupFailure(group, failure);
 }

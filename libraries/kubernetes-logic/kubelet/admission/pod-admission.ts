@@ -17,8 +17,12 @@ export class PodAdmission {
   /** Admits or rejects the new Pods. `pods` must hold all of the node's Pods. */
   update(pods: readonly Stored<Pod>[]): void {
     const uids = new Set(pods.map(({ metadata }) => metadata.uid));
-    for (const uid of this.#admitted) if (!uids.has(uid)) this.#admitted.delete(uid);
-    for (const uid of this.#rejected.keys()) if (!uids.has(uid)) this.#rejected.delete(uid);
+    for (const uid of this.#admitted) {
+      if (!uids.has(uid)) this.#admitted.delete(uid);
+    }
+    for (const uid of this.#rejected.keys()) {
+      if (!uids.has(uid)) this.#rejected.delete(uid);
+    }
     const createdAt = ({ metadata }: Stored<Pod>) => Date.parse(metadata.creationTimestamp);
     for (const pod of pods.toSorted((a, b) => createdAt(a) - createdAt(b))) this.#admit(pod, pods);
   }

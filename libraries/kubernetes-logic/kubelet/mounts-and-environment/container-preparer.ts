@@ -38,7 +38,7 @@ export class ContainerPreparer {
    * resolved.
    */
   checkVolumes(pod: Pod): void {
-    for (const volume of pod.spec?.volumes ?? [])
+    for (const volume of pod.spec?.volumes ?? []) {
       try {
         resolveVolume(pod, volume, this.#sources);
       } catch (error) {
@@ -46,6 +46,7 @@ export class ContainerPreparer {
         const prefix = `${mountFailurePrefix} for volume "${volume.name}"`;
         throw new MissingSource(`${prefix} : ${error.message}`);
       }
+    }
   }
 
   /** Throws MissingSource if the Pod may not use its devices yet. */
@@ -163,9 +164,10 @@ function listHostPathRequirements(
  */
 function normalizeMountPath({ mountPath }: VolumeMount): string {
   const segments: string[] = [];
-  for (const name of mountPath.split('/'))
+  for (const name of mountPath.split('/')) {
     if (name === '..') segments.pop();
     else if (name !== '' && name !== '.') segments.push(name);
+  }
   return `/${segments.join('/')}`;
 }
 

@@ -23,9 +23,10 @@ export function makeEnvironment(
   const namespace = pod.metadata?.namespace ?? 'default';
   const withLinks = pod.spec?.enableServiceLinks ?? true;
   const variables = serviceVariables(sources.services(), namespace, withLinks);
-  for (const from of container.envFrom ?? [])
+  for (const from of container.envFrom ?? []) {
     for (const [key, text] of Object.entries(readEnvFrom(from, namespace, sources)))
       variables.set(`${from.prefix ?? ''}${key}`, text);
+  }
   const index = pod.metadata?.annotations?.[completionIndex];
   if (index !== undefined) variables.set(indexVariable, index);
   for (const variable of container.env ?? []) {

@@ -150,8 +150,9 @@ export class Teacher {
   async #excuseNewcomers(week: Week): Promise<void> {
     if (!week.school.sharesRoster || this.#excusedIn.has(week)) return;
     this.#excusedIn.add(week);
-    for (const student of this.students)
+    for (const student of this.students) {
       if (!week.students.includes(student)) await this.adjust(week, 'excuse', student);
+    }
   }
 
   /** Does what the output says, and returns the arguments for the next run. */

@@ -42,8 +42,9 @@ describeInBrowsers((context) => {
     const propose = (value: string) => `propose "${value}" to node 1`;
     await click(visitor, 'disconnect node 1', propose('a'), propose('b'), wait, wait, wait, wait);
     await click(visitor, 'stop node 2', 'reconnect node 1');
-    for (let count = 0; count < 8; count++)
+    for (let count = 0; count < 8; count++) {
       if (!(await read(visitor, 'challenge')).startsWith('You broke')) await click(visitor, wait);
+    }
     expect(await read(visitor, 'challenge')).toMatch(/^You broke Raft!/);
     expect(await visitor.listA11yViolations()).toEqual([]);
     await click(visitor, 'Step', 'Step', 'Step', 'Step', 'Step');

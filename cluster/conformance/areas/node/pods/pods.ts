@@ -94,8 +94,9 @@ export const podChecks: readonly ConformanceCheck[] = [
         'FOOSERVICE_PORT_8765_TCP_PROTO=tcp',
         `FOOSERVICE_PORT_8765_TCP=tcp://${address}:8765`,
         `FOOSERVICE_PORT_8765_TCP_ADDR=${address}`,
-      ])
+      ]) {
         if (!log.split('\n').includes(line)) throw cluster.fail(line, log);
+      }
     },
   },
   {

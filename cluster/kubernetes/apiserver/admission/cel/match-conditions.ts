@@ -19,12 +19,13 @@ export function meetsConditions(
   values: EvaluationInput,
 ): boolean {
   const errors: string[] = [];
-  for (const { expression } of conditions)
+  for (const { expression } of conditions) {
     try {
       if (!evaluateExpression(compiler, expression, variables, values)) return false;
     } catch (error) {
       errors.push((error as Error).message);
     }
+  }
   if (errors.length === 0) return true;
   throw new Error(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]);
 }

@@ -93,8 +93,9 @@ function findBindingDenials(
       },
     );
     const prefix = `Validation failed for ValidatingAdmissionPolicy '${names.policy}' with binding '${names.binding}'`;
-    if (validationActions.includes('Warn'))
+    if (validationActions.includes('Warn')) {
       for (const { message } of violations) context.warn(`${prefix}: ${message}`);
+    }
     return validationActions.includes('Deny')
       ? violations.map((each) => ({ ...each, ...names }))
       : [];

@@ -171,9 +171,10 @@ export function sumResources(
   lists: readonly Readonly<Record<string, Quantity | Amount>>[],
 ): ResourceAmounts {
   const sums: Record<string, Amount> = {};
-  for (const list of lists)
+  for (const list of lists) {
     for (const [name, value] of Object.entries(list))
       sums[name] = addQuantities(sums[name] ?? '0', value);
+  }
   return sums;
 }
 

@@ -89,13 +89,14 @@ export function listValidatingPlugins(
  */
 function callInParallel(plugins: readonly AdmissionPlugin[], request: DetailedRequest): void {
   let pendingError: Error | undefined;
-  for (const plugin of plugins.filter((each) => each.handles(request)))
+  for (const plugin of plugins.filter((each) => each.handles(request))) {
     try {
       plugin.check?.(request);
     } catch (error) {
       if (!(error instanceof ApiError || error instanceof NoAnswerError)) throw error;
       if (isWebhookPending(error.message)) pendingError = error;
     }
+  }
   if (pendingError) throw pendingError;
 }
 

@@ -33,9 +33,10 @@ export function parseOverload([signature, call]: [string, Implementation]): Over
 
 function parseTypes(tokens: string[]): Type[] {
   const types: Type[] = [];
-  for (let token = tokens.shift(); token && token !== '>'; token = tokens.shift())
+  for (let token = tokens.shift(); token && token !== '>'; token = tokens.shift()) {
     if (token === '<') types.push({ ...types.pop()!, typeArgs: parseTypes(tokens) });
     else types.push({ name: typeAliases[token] ?? token });
+  }
   return types;
 }
 

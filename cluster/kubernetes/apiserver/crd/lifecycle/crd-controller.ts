@@ -63,8 +63,9 @@ export class CrdController {
   #deleteInstances(type: ApiResource): boolean {
     if (isBuiltInType(type)) return true;
     const registry = this.#options.registryOf(type);
-    for (const { metadata } of registry.list().items)
+    for (const { metadata } of registry.list().items) {
       if (!metadata.deletionTimestamp) registry.delete(metadata.namespace ?? '', metadata.name);
+    }
     return registry.list('', { limit: 1 }).items.length === 0;
   }
 }

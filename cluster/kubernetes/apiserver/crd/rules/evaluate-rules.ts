@@ -46,8 +46,8 @@ class CostLimitError extends Error {}
 export function evaluateRules(root: ValueNode, context: RuleContext): FieldError[] {
   const budget = { left: objectBudget };
   const errors: FieldError[] = [];
-  for (const node of walkValues(root))
-    for (const rule of node.schema['x-kubernetes-validations'] ?? [])
+  for (const node of walkValues(root)) {
+    for (const rule of node.schema['x-kubernetes-validations'] ?? []) {
       try {
         errors.push(...evaluateRule(rule, node, budget, context));
       } catch (error) {
@@ -57,6 +57,8 @@ export function evaluateRules(root: ValueNode, context: RuleContext): FieldError
           invalidValue(node.field || '<nil>', node.schema.type ?? '', error.message),
         ];
       }
+    }
+  }
   return errors;
 }
 

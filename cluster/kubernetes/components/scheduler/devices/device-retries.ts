@@ -53,7 +53,9 @@ export class DeviceRetries {
   }
 
   #wake(isAffected: (pod: Pod) => boolean): void {
-    for (const [key, pod] of this.#failed) if (isAffected(pod)) this.#due.add(key);
+    for (const [key, pod] of this.#failed) {
+      if (isAffected(pod)) this.#due.add(key);
+    }
   }
 }
 

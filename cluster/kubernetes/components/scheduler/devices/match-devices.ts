@@ -93,8 +93,10 @@ function findMatching(demands: readonly Demand[], budget: SearchBudget): Assignm
     if (device) holders.set(device, demand);
     return device !== undefined;
   };
-  for (const demand of demands)
-    for (let taken = 0; taken < demand.count; taken++)
+  for (const demand of demands) {
+    for (let taken = 0; taken < demand.count; taken++) {
       if (!takeOne(demand, new Set())) return undefined;
+    }
+  }
   return demands.map((demand) => demand.candidates.filter((each) => holders.get(each) === demand));
 }

@@ -38,7 +38,7 @@ export function intersect(set: FieldSet, other: FieldSet): FieldSet {
 /** Returns all ancestors of the paths in a set. */
 export function listAncestors(set: FieldSet): FieldSet {
   const ancestors = new Set<string>();
-  for (const path of set)
+  for (const path of set) {
     for (
       let end = path.lastIndexOf(separator);
       end > 0;
@@ -49,6 +49,7 @@ export function listAncestors(set: FieldSet): FieldSet {
       if (ancestors.has(ancestor)) break;
       ancestors.add(ancestor);
     }
+  }
   return ancestors;
 }
 

@@ -70,12 +70,13 @@ class JsonReader {
   #readEntries(close: '}' | ']', context: string, readEntry: () => void): void {
     this.#position += 1;
     requireDepth(++this.#depth);
-    if (this.#peek() !== close)
+    if (this.#peek() !== close) {
       for (;;) {
         readEntry();
         if (this.#peek() !== ',') break;
         this.#position += 1;
       }
+    }
     this.#expect(close, context);
     this.#depth -= 1;
   }

@@ -13,22 +13,24 @@ export function readMessage(bytes: Uint8Array, type: ApiType): JsonObject {
     if (!field) continue;
     checkWireType(wireField, field);
     const value = wireField.value;
-    if (field.name === '')
+    if (field.name === '') {
       for (const [name, inner] of Object.entries(
         readMessage(value as Uint8Array, findFieldType(field)!),
       ))
         entries.set(name, inner);
-    else if (field.shape === 'one') entries.set(field.name, readValue(value, field));
-    else if (field.shape === 'list')
+    } else if (field.shape === 'one') {
+      entries.set(field.name, readValue(value, field));
+    } else if (field.shape === 'list') {
       entries.set(field.name, [
         ...((entries.get(field.name) as []) ?? []),
         readValue(value, field),
       ]);
-    else
+    } else {
       entries.set(field.name, {
         ...(entries.get(field.name) as JsonObject | undefined),
         ...readMapEntry(value as Uint8Array, field),
       });
+    }
   }
   return Object.fromEntries(entries);
 }

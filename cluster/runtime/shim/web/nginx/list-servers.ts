@@ -17,9 +17,10 @@ export function listServers(config: readonly Directive[], logs: string): Servers
     .filter(({ name }) => name === 'server')
     .map((server) => [http, config, defaults].reduce(inherit, server));
   const byPort = new Map<number, Directive[]>();
-  for (const server of servers)
+  for (const server of servers) {
     for (const port of getListenPorts(server))
       byPort.set(port, [...(byPort.get(port) ?? []), server]);
+  }
   const upstreams = http
     .filter(({ name }) => name === 'upstream')
     .map((each) => [

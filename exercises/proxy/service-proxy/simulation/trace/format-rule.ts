@@ -25,8 +25,9 @@ export function formatTarget({ target }: IptablesRule): string {
 
 /** Returns the probability of a rule's random match, or undefined if it has none. */
 export function getMatchProbability({ matches }: IptablesRule): number | undefined {
-  for (const match of matches)
+  for (const match of matches) {
     if (match.kind === 'random') return match.not ? 1 - match.probability : match.probability;
+  }
   return undefined;
 }
 
