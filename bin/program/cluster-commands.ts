@@ -148,7 +148,7 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     .action(run(async () => (await import('../commands/cluster/logs.ts')).logs));
   command(
     'install <chart>',
-    'install or upgrade a Helm chart: a directory, or the built-in "shop" or "hello"',
+    'install or upgrade a Helm chart: a directory, or a built-in one such as "shop", "hello" or "websites"',
     'npx course cluster install shop --set replicas=2',
   )
     .helpGroup(clusterGroups.use)

@@ -21,6 +21,7 @@ import {
   itemsOf,
   type OutlineItem,
 } from './outline.ts';
+import { stepAfter } from './steps.ts';
 
 const lesson = (id: string) => ({ id, component: id.split('/')[0] }) as LessonHead;
 const exercise = (id: string, lessonId: string, order: number) =>
@@ -203,6 +204,7 @@ describe('the real course', async () => {
       expect(read.current).toEqual(progress.current);
       expect(itemAfter(realOutline, progress, primer)).toBe(item);
       expect(itemAfter(realOutline, read, primer)).toBe(item);
+      expect(stepAfter(realOutline, setCurrent(read, item), primer)).toBe(item);
       expect(formatPathProgress(realOutline, read)).toBe(formatPathProgress(realOutline, progress));
       progress = finish(progress, item);
     }

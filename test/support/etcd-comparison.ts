@@ -4,7 +4,7 @@
 import { type MultiVersionStore, type RequestOp, runOperation } from 'course/kit';
 import { onTestFinished } from 'vitest';
 import { findFreePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';
-import { type RealEtcd, startRealEtcd } from '../../grader/author/real-etcd.ts';
+import { type RealEtcd, startRealEtcd } from '../../grader/author/testing/real-etcd.ts';
 
 export const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
 

@@ -262,7 +262,9 @@ describe.runIf(hasTmux())('the UI keeps rendering correctly', () => {
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('Verdict');
     terminal.send('e');
-    await terminal.waitFor(/EDITING \+\d+ .*etcd\/mvcc-store\.ts/);
+    // With a long temporary directory, the path wraps.
+    const editing = await terminal.waitFor('EDITING');
+    expect(editing.replaceAll('\n', '')).toMatch(/EDITING \+\d+ .*etcd\/mvcc-store\.ts/);
     expect(terminal.modes()).toEqual({ alternateScreen: false, cursor: true, mouse: false });
     terminal.send('written', 'Enter');
     const back = await terminal.waitFor('Verdict');

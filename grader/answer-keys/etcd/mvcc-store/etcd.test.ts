@@ -2,8 +2,8 @@ import { runOperation } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { runWrite, seeds, startEtcd } from '../../../../test/support/etcd-comparison.ts';
 import { isEtcdInstalled } from '../../../../test/support/is-etcd-installed.ts';
-import { EtcdGateway } from '../../../author/etcd-gateway.ts';
-import { captureOutcome } from '../../../author/etcd-outcome.ts';
+import { EtcdGateway } from '../../../author/testing/etcd-gateway.ts';
+import { captureOutcome } from '../../../author/testing/etcd-outcome.ts';
 import { type Call, leases, randomCalls } from './random-calls.ts';
 import { MvccStore } from './reference.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { seeds, startEtcd } from '../../../../test/support/etcd-comparison.ts';
 import { isEtcdInstalled } from '../../../../test/support/is-etcd-installed.ts';
-import { EtcdGateway } from '../../../author/etcd-gateway.ts';
-import { captureOutcome } from '../../../author/etcd-outcome.ts';
+import { EtcdGateway } from '../../../author/testing/etcd-gateway.ts';
+import { captureOutcome } from '../../../author/testing/etcd-outcome.ts';
 import { leases } from '../mvcc-store/random-calls.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { type Call, randomTransactions } from './random-transactions.ts';

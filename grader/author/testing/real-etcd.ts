@@ -4,7 +4,7 @@ import { Agent, type IncomingMessage, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
-import { atExit, createTempFolder, removeTempFolder } from '../../platform/index.ts';
+import { atExit, createTempFolder, removeTempFolder } from '../../../platform/index.ts';
 
 /**
  * A real etcd server for tests. It listens on free loopback ports, and its data directory is

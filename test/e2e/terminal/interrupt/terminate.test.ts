@@ -1,0 +1,3 @@
+import { testInterrupt } from './test-interrupt.ts';
+
+testInterrupt('SIGTERM');
