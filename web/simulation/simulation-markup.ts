@@ -108,7 +108,7 @@ export function controlsMarkup(state: SimulationState): Markup {
 <div class="simulation-options">${[
     hasChoices && markup`<b>${t('Choices ({count})', { count: choices.length })}</b>`,
     hasChoices &&
-      markup`<button type="button" name="undo" aria-disabled="${String(findLastChoice(state) < 0)}">${t('Undo choice')}</button>`,
+      markup`<button type="button" name="undo" aria-disabled="${String(findLastChoice(state) < 0)}">${t('simulation::Undo')}</button>`,
     speedMarkup(state),
     hasChoices &&
       markup`<button type="button" name="newRun" title="${t('Start over with different random events')}" aria-disabled="${String(state.isStarting)}">${t('New run')}</button>`,

@@ -24,7 +24,7 @@ import type { SimulationScreenState } from './simulation-screen-state.ts';
  */
 export const choiceKeys: readonly SimulationKey[] = [
   {
-    keys: [...'0123456789'],
+    keys: [...'1234567890'],
     description: msg('Apply the choice with this number'),
     footer: ({ choicesVisible, choiceCount }) =>
       choicesVisible && choiceCount > 1

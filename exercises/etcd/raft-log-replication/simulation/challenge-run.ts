@@ -69,13 +69,17 @@ export class ChallengeRun implements SimulationRun {
   frame(): Frame {
     const frame = this.replay?.frame() ?? { ...this.world.frame(), sentences: this.narration };
     const text = joinSentences(this.describeStatus(frame));
-    return { ...frame, challenge: { id: this.challenge.id, text, isWon: !!this.victory } };
+    return {
+      ...frame,
+      challenge: { id: this.challenge.id, text, isWon: this.victory !== undefined },
+    };
   }
 
   private describeStatus({ over }: Frame): string[] {
     const { task, explanation } = this.challenge;
     if (!this.victory) return [t(task), ...this.listHints(), ...this.listSetbacks()];
-    if (!this.replay) return [this.victory, t(explanation)];
+    const invitation = t('Take a step to replay your moves with the safeguard on.');
+    if (!this.replay) return [this.victory, t(explanation), invitation];
     return [over ? t(explanation) : t('This is a replay of your attack, with the safeguard on.')];
   }
 
@@ -86,10 +90,7 @@ export class ChallengeRun implements SimulationRun {
   private narrate(): void {
     this.narration = this.world.narration;
     const violation = this.world.findViolation(this.challenge.goal);
-    if (!violation) return;
-    this.victory = t(this.challenge.victory, { term: violation.term });
-    const next = t('Take a step to replay your moves with the safeguard on.');
-    this.narration = [...this.narration, next];
+    if (violation) this.victory = t(this.challenge.victory, { term: violation.term });
   }
 
   private listHints(): string[] {

@@ -34,7 +34,7 @@ describeInBrowsers((context) => {
   it('plays a challenge with an undo and a reset, replays the win, and offers the next', async () => {
     const visitor = await openSimulation(context, 'lessons/etcd/raft-logs/');
     const wait = 'run until a role changes';
-    await click(visitor, 'challenge 2: longest log', wait, 'Undo choice', 'show a hint');
+    await click(visitor, 'challenge 2: longest log', wait, 'Undo', 'show a hint');
     expect(await read(visitor, 'challenge')).toMatch(/^Challenge 2: .* Hint 1: /);
     await click(visitor, 'Reset');
     expect(await readNarration(visitor)).toHaveLength(2);
