@@ -31,7 +31,10 @@ export function keyLabel(key: string): string {
 
 /** Formats all keys of a binding. Digits are shown as a range. */
 export function keysLabel({ keys }: AnyBinding): string {
-  if (keys.every((key) => /\d/.test(key))) return `${keys[0]}-${keys.at(-1)}`;
+  if (keys.every((key) => /\d/.test(key))) {
+    const digits = keys.toSorted();
+    return `${digits[0]}-${digits.at(-1)}`;
+  }
   return keys.map(keyLabel).join(' ');
 }
 

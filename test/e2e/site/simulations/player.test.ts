@@ -85,7 +85,7 @@ describeInBrowsers((context) => {
     await visitor.tab.evaluate(`${query('.simulation-log')}.focus()`);
     expect(await press('Tab', 'Tab', 'Tab', 'Tab', 'Enter', 'Enter')).toBe('Step');
     expect(await readNarration(visitor)).toEqual(narrate(store, 2));
-    await press('Tab', 'ArrowUp');
+    await press('Tab', 'Tab', 'ArrowUp');
     expect(await press('Tab', 'Tab', 'Enter')).toBe('reconnect watcher 1');
     expect(await visitor.tab.evaluate(`${query('.simulation select')}.value`)).toBe('Slow');
   });
