@@ -12,13 +12,16 @@ const maxTypedBytes = 120;
 type Entry = Named<VersionEntry>;
 
 /**
- * Lists the objects that an exercise's log can do without: old drafts, fragments, and entries that add nothing
- * to what is known about their version. The draft with the most points is kept too.
+ * Lists the objects that an exercise's log can do without: old drafts, fragments, and entries that
+ * add nothing to what is known about their version. The draft with the most points is kept too.
  */
 export function listPrunable(log: Log<VersionEntry>): string[] {
   const entries = log.read();
   const versions = [...groupBy(entries.toReversed(), ({ files }) => getVersionId(files)).values()];
-  const fragments = versions.filter((version, index) => isFragment(version, versions[index - 1]));
+  const fragments = versions.filter(
+    (version, index) =>
+      isFragment(version, versions[index - 1]) && !isBestSoFar(version, versions.slice(index + 1)),
+  );
   const drafts = versions.filter((one) => one.every(isDraft) && !fragments.includes(one));
   const expired = [...fragments, ...selectExpired(drafts)];
   const kept = versions.filter((version) => !expired.includes(version)).flatMap(selectTelling);
@@ -40,6 +43,12 @@ function isFragment(draft: readonly Entry[], next: readonly Entry[] | undefined)
     Math.abs(after.bytes - before.bytes) <= maxTypedBytes &&
     (before.score?.points ?? 0) <= (after.score?.points ?? 0)
   );
+}
+
+/** The first version to earn its points marks a finished step, and so the start of the next. */
+function isBestSoFar(version: readonly Entry[], older: readonly (readonly Entry[])[]): boolean {
+  const getPoints = (entries: readonly Entry[]) => entries[0]!.score?.points ?? 0;
+  return getPoints(version) > Math.max(0, ...older.map(getPoints));
 }
 
 function isDraft({ event, score }: Entry): boolean {

@@ -60,6 +60,17 @@ describe('pruning', () => {
     ]);
   });
 
+  it('keeps the autosave that first earned its points', () => {
+    const watch = { ...store, id: 'etcd/watch', file: 'etcd/watch.ts' };
+    for (const [index, points] of [0, 30, 30, 30].entries()) {
+      const score = { passed: false, points, maxPoints: 100 };
+      const sources = new Map([[watch.file, Buffer.from(`draft ${index}`)]]);
+      saveVersion(workspace, watch, sources, { event: 'graded', score, onSave: true });
+    }
+    const entries = openVersionLog(workspace.dir, watch.id).read();
+    expect(entries.map(({ score }) => score?.points)).toEqual([30, 30]);
+  });
+
   it("doesn't let the log grow when the learner switches between two versions", () => {
     for (let index = 0; index < 20; index++) workspace.grade(`draft ${index % 2}`);
     expect(openVersionLog(workspace.dir, store.id).read()).toHaveLength(5);
