@@ -60,8 +60,9 @@ function createHome(files: Files): string {
     'open.mjs': outputFiles[0]!.text,
     missing: 'Nothing is done.',
     'bin/kubectl': '#!/bin/sh\necho "uses $KUBECONFIG: $*."',
-    // Without this directory, fish parses every man page on the machine when it first starts.
+    // Without its directory, which newer versions moved, fish parses every man page at its first start.
     '.local/share/fish/generated_completions/none': '',
+    '.cache/fish/generated_completions/none': '',
     '.zshrc': '',
     ...files,
   };
