@@ -84,9 +84,11 @@ export class RaftWorld implements SimulationRun {
   runUntil(isDone: () => boolean, maxTicks: number): void {
     const highlights: string[] = [];
     let ticks = 1;
-    for (this.step(); ticks < maxTicks && !isDone(); ticks++) {
+    this.step();
+    while (ticks < maxTicks && !isDone()) {
       highlights.push(...this.highlights);
       this.step();
+      ticks += 1;
     }
     const passed = plural('{count} tick passes.', '{count} ticks pass.', ticks);
     this.narration = [passed, ...highlights, ...this.narration];
