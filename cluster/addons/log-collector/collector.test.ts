@@ -118,8 +118,10 @@ it('warns about a file that was deleted before it was read', async () => {
   await print('one\n');
   await collector.collect();
   rmSync(log.path);
-  log.close();
+  // A new file with the same inode, written in the same millisecond, would pass for the old one.
+  const deleted = log;
   log = openLog(0);
+  deleted.close();
   await print('two\n');
   await collector.collect();
   expect(readCollected()).toEqual([
