@@ -27,14 +27,29 @@ export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
   return stub;
 }
 
-/**
- * Returns whether the code is still the stub of any release. Comments don't count.
- */
+/** Returns whether the code is still the stub of any release. Comments don't count. */
 export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir' | 'file'>): boolean {
-  const current = getStub(exercise).text;
-  if (text === current) return true;
-  const history = readStubHistory(join(exercise.dir, '..', '..', stubHistoryFile));
-  return [current, ...listStubVersions(history, exercise.file)].some((stub) =>
-    isSameStub(text, stub, { ignoreComments: true }),
+  return (
+    text === getStub(exercise).text ||
+    listDistinctStubs(exercise).some((stub) => hasSameCode(text, stub))
   );
+}
+
+const distinctStubsByDir = new Map<string, readonly string[]>();
+
+/** Every file in a class is compared with these, and most versions only differ in their comments. */
+function listDistinctStubs(exercise: Pick<Exercise, 'dir' | 'file'>): readonly string[] {
+  const cached = distinctStubsByDir.get(exercise.dir);
+  if (cached) return cached;
+  const history = readStubHistory(join(exercise.dir, '..', '..', stubHistoryFile));
+  const stubs = [getStub(exercise).text];
+  for (const version of listStubVersions(history, exercise.file)) {
+    if (!stubs.some((stub) => hasSameCode(version, stub))) stubs.push(version);
+  }
+  distinctStubsByDir.set(exercise.dir, stubs);
+  return stubs;
+}
+
+function hasSameCode(text: string, stub: string): boolean {
+  return isSameStub(text, stub, { ignoreComments: true });
 }
