@@ -8,9 +8,9 @@ import type {
   OverallComment,
   Override,
 } from './adjustments.ts';
+import { teamTables } from './adjustments.ts';
 import { getAuthorName } from './author.ts';
 import { type Database, insertRows } from './database.ts';
-import { teamTables } from './migration/add-teams.ts';
 
 /** The tables of manual adjustments. Each has the columns `learner`, `at_ms` and `author`. */
 export const adjustmentTables = [

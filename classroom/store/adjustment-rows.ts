@@ -4,9 +4,13 @@ import { resolveGroup } from '../../exercises/index.ts';
 import { ExtensionSchema } from '../assignment/late-policy.ts';
 import type { Team } from '../teams/teams.ts';
 import { UploadIdSchema } from '../times/upload-record.ts';
-import { AddedWorkSchema, type Adjustment, type AdjustmentTable } from './adjustments.ts';
+import {
+  AddedWorkSchema,
+  type Adjustment,
+  type AdjustmentTable,
+  teamTables,
+} from './adjustments.ts';
 import type { Row } from './database.ts';
-import { teamTables } from './migration/add-teams.ts';
 import { listOf, parseStored } from './stored-json.ts';
 
 /**

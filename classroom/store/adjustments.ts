@@ -13,6 +13,9 @@ export interface Attribution {
   readonly author?: string | null;
 }
 
+/** The tables whose adjustments can be given to a team. */
+export const teamTables = ['overrides', 'comments', 'overall_comments', 'extensions'] as const;
+
 interface TeamAttribution extends Attribution {
   /** The team that the student got this with, as it was then. Null if it's their own. */
   readonly team?: Team | null;

@@ -1,5 +1,5 @@
-/** The tables whose adjustments can be given to a team. */
-export const teamTables = ['overrides', 'comments', 'overall_comments', 'extensions'] as const;
+/** A migration never changes, so this doesn't follow `teamTables`. */
+const migratedTables = ['overrides', 'comments', 'overall_comments', 'extensions'] as const;
 
 /**
  * Returns the SQL that gives each adjustment its team. Older releases stored none, but a change for
@@ -7,7 +7,7 @@ export const teamTables = ['overrides', 'comments', 'overall_comments', 'extensi
  * that no grade changes. `aggregate` is the database's way to make a JSON array of `mate.id`.
  */
 export function addTeams(aggregate: string): string {
-  const statements = teamTables.map(
+  const statements = migratedTables.map(
     (table) => `
 alter table ${table} add column team text;
 alter table ${table} add column members text;
