@@ -24,6 +24,7 @@ const releases = [
   ...'ee9ba68 9298a763 e1bf4cbc fab300bd f53757c9 0d69a0a9 bee4f7cd ba41c135'.split(' '),
   '0.9.0',
   '0.10.0',
+  '0.11.0',
 ];
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 

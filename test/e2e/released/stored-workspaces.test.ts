@@ -40,36 +40,42 @@ function restoreWorkspace(release: string) {
   };
 }
 
-describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135', '0.9.0', '0.10.0'])(
-  'from %s,',
-  (release) => {
-    const options = nightlyUnless(release === '0.10.0');
+describe.each([
+  'ee9ba68',
+  'e1bf4cbc',
+  '0d69a0a9',
+  'bee4f7cd',
+  'ba41c135',
+  '0.9.0',
+  '0.10.0',
+  '0.11.0',
+])('from %s,', (release) => {
+  const options = nightlyUnless(release === '0.10.0');
 
-    it('a workspace keeps its progress and the code that was reset', options, async () => {
-      const workspace = restoreWorkspace(release);
-      const verdict = JSON.parse(workspace.read(`.course/verdicts/${id}.json`));
-      const { code, err } = await workspace.run('undo');
-      // The archive leaves out the other exercises, so the course adds them.
-      expect({ code, err: err.replace(/^New in this version.*\n/gm, '') }).toEqual({
-        code: 0,
-        err: '',
-      });
-      expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
-      expect(workspace.readExercises()[id]).toMatchObject(history);
-      expect(workspace.open().courseVersion).toBe(courseVersion);
-
-      const { format, results } = JSON.parse(
-        (await workspace.run('grade', id, '--reporter', 'json')).out,
-      );
-      expect(format).toBe('course/results/v1');
-      expect(results).toMatchObject([{ status: 'passed', course: { version: courseVersion } }]);
-      const { inputHash: _, ...record } = verdict;
-      expect(Object.keys(results[0])).toEqual(expect.arrayContaining(Object.keys(record)));
+  it('a workspace keeps its progress and the code that was reset', options, async () => {
+    const workspace = restoreWorkspace(release);
+    const verdict = JSON.parse(workspace.read(`.course/verdicts/${id}.json`));
+    const { code, err } = await workspace.run('undo');
+    // The archive leaves out the other exercises, so the course adds them.
+    expect({ code, err: err.replace(/^New in this version.*\n/gm, '') }).toEqual({
+      code: 0,
+      err: '',
     });
-  },
-);
+    expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
+    expect(workspace.readExercises()[id]).toMatchObject(history);
+    expect(workspace.open().courseVersion).toBe(courseVersion);
 
-describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0'])(
+    const { format, results } = JSON.parse(
+      (await workspace.run('grade', id, '--reporter', 'json')).out,
+    );
+    expect(format).toBe('course/results/v1');
+    expect(results).toMatchObject([{ status: 'passed', course: { version: courseVersion } }]);
+    const { inputHash: _, ...record } = verdict;
+    expect(Object.keys(results[0])).toEqual(expect.arrayContaining(Object.keys(record)));
+  });
+});
+
+describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0', '0.11.0'])(
   'without the .course/ of %s,',
   (release) => {
     it('the data directory has the progress and the code', nightly, async () => {
