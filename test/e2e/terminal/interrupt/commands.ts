@@ -217,9 +217,9 @@ const clusterCommands: readonly Row[] = [
       await api.request('DELETE', `${bookshopJobs}?propagationPolicy=Background`);
       await expect
         .poll(() => home.course('cluster goal bookshop --check'), { timeout: 180_000 })
-        .toMatch(/start\s+the\s+test/);
+        .toMatch(/ready\s+for\s+the\s+test/);
     },
-    when: /Starting the test.*\n+\S/,
+    when: 'Watching the shop',
     code: 1,
     check: async (home) => expect((await home.api!.get(bookshopJobs)).items).toEqual([]),
   },
