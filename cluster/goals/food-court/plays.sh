@@ -44,7 +44,7 @@ kubectl patch role cashiers --type=json -p '[{"op": "replace", "path": "/rules/1
 kubectl patch role cashiers --type=json -p '[{"op": "replace", "path": "/rules/1/verbs/0", "value": "list"}]'
 kubectl get flowschema system-leader-election -o yaml |
   sed 's/name: system-leader-election/name: copy/; s/kube-system/food-court/' | kubectl create -f -
-# then says: would reset or delete it
+# then says: resets or deletes the FlowSchema
 kubectl annotate flowschema copy apf.kubernetes.io/autoupdate-spec-
 kubectl delete configmap menu-1
 # then says: has lost its data
