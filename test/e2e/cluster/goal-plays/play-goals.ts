@@ -54,14 +54,11 @@ const tierOf = defineSample(
   goals.map(({ name }) => name),
   ['archive', 'clinic', 'aquarium', 'bank', 'pharmacy', 'cloakroom'],
 );
-/**
- * The first letters of the goals in each nightly file, which has a cluster of its own. The groups
- * take about equally long.
- */
+/** The first letters of the goals in each nightly file, which has a cluster of its own. */
 const letterGroups = ['a', 'b', 'cde', 'fgh', 'ijklmnop', 'qr', 's', 'tuvwxyz'] as const;
-/** The same for the milestones' endings, whose scenarios take minutes each. */
-const endingGroups = ['abcde', 'fg', 'hijklmnop', 'qrstuvwxyz'] as const;
-type Group = 'sample' | (typeof letterGroups)[number] | `endings ${(typeof endingGroups)[number]}`;
+/** Scenarios with several stages take minutes each, so this many numbered files take turns. */
+const partCount = 8;
+type Group = 'sample' | (typeof letterGroups)[number] | number;
 /**
  * After the check has rejected a shortcut, the goal must stay unreached for this many more polls.
  */
@@ -183,11 +180,10 @@ async function expectCredit(goal: Goal, judge: GoalJudge): Promise<void> {
 }
 
 function getGroup(goal: Goal, scenario: ShellAttempt, all: readonly ShellAttempt[]): Group {
-  const { name, kind, laterStages } = goal;
+  const { name, laterStages } = goal;
   const isFirst = all.find(({ reaches }) => reaches === scenario.reaches) === scenario;
   if (isFirst && tierOf(name) !== nightly) return 'sample';
-  if (laterStages && kind !== 'outage')
-    return `endings ${endingGroups.find((letters) => letters.includes(name[0]!))!}`;
+  if (laterStages) return 1 + ((goals.indexOf(goal) + all.indexOf(scenario)) % partCount);
   return letterGroups.find((letters) => letters.includes(name[0]!)) ?? 'a';
 }
 

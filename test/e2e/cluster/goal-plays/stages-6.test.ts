@@ -1,3 +1,3 @@
 import { playGoals } from './play-goals.ts';
 
-playGoals('endings qrstuvwxyz');
+playGoals(6);

@@ -1,3 +1,3 @@
 import { playGoals } from './play-goals.ts';
 
-playGoals('endings hijklmnop');
+playGoals(8);

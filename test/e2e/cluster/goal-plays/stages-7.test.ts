@@ -1,0 +1,3 @@
+import { playGoals } from './play-goals.ts';
+
+playGoals(7);
