@@ -21,6 +21,7 @@ const exerciseCases = [
   'learner/update/stub-history.test.ts',
   'test/e2e/cluster/scenes.test.ts',
   'test/e2e/site/points.test.ts',
+  'test/e2e/site/scene-events.test.ts',
   'test/e2e/site/simulations/',
   'web/types/type-service.test.ts',
 ];

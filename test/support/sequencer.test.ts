@@ -25,8 +25,8 @@ it('starts a full run with the slowest files, whatever their project', async () 
   const sequencer = new Sequencer({ config: { root: '/course' }, projects, cache } as never);
   const files = [
     { project: projects[3], moduleId: '/course/test/e2e/site/links.test.ts' },
-    { project: projects[2], moduleId: '/course/test/e2e/cluster/goal-plays/a.test.ts' },
     { project: projects[2], moduleId: '/course/test/e2e/terminal/interrupt/interrupt.test.ts' },
+    { project: projects[2], moduleId: '/course/test/e2e/cluster/goal-plays/a.test.ts' },
   ];
   expect(await sequencer.sort(files as never)).toEqual(files.toReversed());
 });

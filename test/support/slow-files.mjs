@@ -6,10 +6,12 @@
  * out. Each tier ends by naming its slowest files, which shows what belongs here.
  */
 export const slowFiles = [
-  'test/e2e/terminal/interrupt/',
+  'test/e2e/site/scene-events.test.ts',
   'test/e2e/cluster/goal-plays/',
-  'test/e2e/real-goals/',
   'test/e2e/lessons/try',
+  'test/e2e/real-goals/',
+  'test/e2e/terminal/interrupt/',
+  'grader/engine/sandbox-reuse/part-',
   'test/e2e/conformance.test.ts',
   'test/e2e/class/random-term/',
   'test/e2e/journey/',

@@ -58,7 +58,7 @@ let browser: Probe;
 
 beforeAll(async () => {
   if (!browserBinary) return;
-  browser = await openProbe(inject('site'), chromium, browserBinary, join(scratch, 'browser'));
+  browser = await openProbe(inject('site'), chromium, browserBinary);
 });
 
 afterAll(async () => {

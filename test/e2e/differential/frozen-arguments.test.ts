@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } fro
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot, type ResultRecord } from '../../../grader/index.ts';
-import { createTempDir } from '../../support/create-temp-dir.ts';
 import { LiveWorkspace } from '../../support/live-workspace.ts';
 import { nightly } from '../../support/nightly.ts';
 import { findBrowserBinary } from '../site/browsers/browser.ts';
@@ -52,12 +51,7 @@ for (const { title, exercises, tier } of runs)
     });
 
     it.runIf(browserBinary && exercises !== catalog)('pass in the browser', async () => {
-      const browser = await openProbe(
-        inject('site'),
-        chromium,
-        browserBinary!,
-        createTempDir('course-browser-'),
-      );
+      const browser = await openProbe(inject('site'), chromium, browserBinary!);
       onTestFinished(() => browser.close());
       for (const id of ids)
         expect(

@@ -1,13 +1,10 @@
-// Checks that grading, simulations and scenes on the site match the CLI.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+// Checks that grading and simulations on the site match the CLI.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
-import { finaleId, loadScene, type SceneEvent } from '../../../cluster/index.ts';
-import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-scene.ts';
-import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
+import type { Files } from '../../../classroom/testing/write-archives.ts';
 import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
-import { publicFiles, readCatalog } from '../../../exercises/catalog.ts';
+import { publicFiles } from '../../../exercises/catalog.ts';
 import { recursionExamples } from '../../../grader/engine/testing/endless-recursion.ts';
 import {
   applyMutant,
@@ -23,53 +20,28 @@ import {
   type SimulationFrame,
   type SimulationInput,
 } from '../../../grader/index.ts';
-import {
-  createRegradePort,
-  findSceneFailures,
-  sanitizeSceneEvent,
-} from '../../../presenter/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { chromium } from './browsers/chromium.ts';
 import { describeBrowser } from './browsers/describe-browser.ts';
+import {
+  catalog,
+  findExercise,
+  importKit,
+  smokeTestIds,
+  warmUp,
+  warmUpWith,
+  writeWorkspace,
+} from './learner-files.ts';
 import { openProbe, type Probe } from './probe.ts';
 
-type Files = Readonly<Record<string, string>>;
-
-const scratch = mkdtempSync(join(tmpdir(), 'course-points-'));
-const site = inject('site');
-const catalog = readCatalog(courseRoot);
-const findExercise = (id: string) => catalog.find((each) => each.id === id)!;
 const story = getStoryOwner(courseRoot);
-const warmUp = findExercise('start/warm-up');
 const needsInstall = findExercise('apiserver/authentication');
-/**
- * These exercises are tested in every run, and they're the only ones in Firefox and WebKit. The last
- * one's simulation starts with a loop in its reference solution.
- */
-const smokeTestIds = [
-  warmUp.id,
-  'etcd/mvcc-store',
-  'controllers/replicaset',
-  'proxy/network-policy',
-];
 const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
 /** Short, but well above what the browser grader charges for a single pause on a busy machine. */
 const shortLimitMs = 1200;
 const grader = await openGrader();
 
-afterAll(async () => {
-  await grader.close();
-  rmSync(scratch, { recursive: true, force: true });
-});
-
-function writeWorkspace(files: Files): string {
-  const root = mkdtempSync(join(scratch, 'workspace-'));
-  for (const [file, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, file)), { recursive: true });
-    writeFileSync(join(root, file), text);
-  }
-  return root;
-}
+afterAll(() => grader.close());
 
 function pickVerdict({ status, points, groups, problem, tests }: ResultRecord) {
   const testResults = tests.map(({ id, status, at, output }) => ({
@@ -86,15 +58,6 @@ function pickVerdict({ status, points, groups, problem, tests }: ResultRecord) {
     told: testResults,
   };
 }
-
-/** Returns a warm-up file whose function body starts on line 2. */
-function warmUpWith(...body: string[]): Files {
-  const head = 'export function chooseNode(nodes: { name: string; ready: boolean }[]) {';
-  return { [warmUp.file]: [head, ...body, '}'].join('\n') };
-}
-
-/** A last line for `warmUpWith`. */
-const importKit = "} import { parseQuantity } from 'course/kit'; {";
 
 describeBrowser((kind, binary) => {
   const ids = kind === chromium ? [...catalog.map(({ id }) => id), story.id] : smokeTestIds;
@@ -126,26 +89,8 @@ describeBrowser((kind, binary) => {
     return frames;
   }
 
-  async function watchSceneInBoth(id: string, files: Files): Promise<SceneEvent[]> {
-    const events = (await call('watch', id, files)) as SceneEvent[];
-    const scene = await loadScene(id);
-    const root = writeWorkspace(files);
-    const { signal } = new AbortController();
-    const exercises = Object.keys(scene.listens).map(findExercise);
-    const [failure] = await findSceneFailures(createRegradePort(root), exercises, signal);
-    const installed = await (failure ? playUnfinished : playPassed)(
-      scene,
-      root,
-      signal,
-      undefined,
-      failure?.step,
-    );
-    expect(events).toEqual(installed.map(sanitizeSceneEvent));
-    return events;
-  }
-
   beforeAll(async () => {
-    probe = await openProbe(site, kind, binary, join(scratch, kind.name));
+    probe = await openProbe(inject('site'), kind, binary);
     return probe.close;
   });
 
@@ -172,32 +117,6 @@ describeBrowser((kind, binary) => {
         await simulateInBoth(id, { [part.file]: readReferenceSource(part) });
       },
     );
-
-  for (const id of [...catalog.filter((each) => each.hasScene).map(({ id }) => id), finaleId])
-    it(`plays the scene ${id} with passing files`, id === finaleId ? {} : nightly, async () => {
-      const exercises = Object.keys((await loadScene(id)).listens).map(findExercise);
-      const files = Object.fromEntries(
-        exercises.map((each) => [each.file, readReferenceSource(each)]),
-      );
-      const events = await watchSceneInBoth(id, files);
-      expect(events.at(-1)).toMatchObject({ ok: true });
-      expect(JSON.stringify(events)).not.toMatch(/\breal\b/);
-    });
-
-  for (const { id, name, write, ends } of unfinishedFiles.filter(({ id }) => ids.includes(id))) {
-    const tier = id === 'controllers/replicaset' && name === 'step 1' ? {} : nightly;
-    it(`plays the scene ${id} with ${name}`, tier, async () => {
-      const files = { [findExercise(id).file]: await write(id) };
-      // The messages for these errors differ between compilers and browsers.
-      if (!['a syntax error', 'a throw'].includes(name))
-        return void (await watchSceneInBoth(id, files));
-      const { text } = Object(((await call('watch', id, files)) as SceneEvent[]).at(-1));
-      const line = Number(/line (\d+)/.exec(text)?.[1]);
-      expect(`${text} ${files[findExercise(id).file]!.split('\n')[line - 1]?.trim()}`).toMatch(
-        ends,
-      );
-    });
-  }
 
   it('reports that an exercise needs the installed course', async () => {
     const record = await grade(needsInstall.id, {
@@ -237,20 +156,6 @@ describeBrowser((kind, binary) => {
   ])('reports the line of %s', async (_, files, line) => {
     const { problem, tests } = await gradeInBoth(warmUp.id, files);
     expect((problem ?? tests[0]!).at?.line).toBe(line);
-  });
-
-  it.each([
-    "return parseQuantity('?');",
-    'return nodes[99]!.name;',
-    'for (;;);',
-    "} throw new Error('no'); {",
-  ])('reports the line on which `%s` stops a scene', async (code) => {
-    const events = (await call(
-      'watch',
-      warmUp.id,
-      warmUpWith('', code, importKit),
-    )) as SceneEvent[];
-    expect(Object(events.at(-1)).text).toContain(`line 3 of ${warmUp.file}`);
   });
 
   it('has the same globals as a sandbox', async () => {

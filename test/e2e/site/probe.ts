@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { build } from 'esbuild';
 import { vi } from 'vitest';
 import { pageBundle } from '../../../web/bundles.ts';
@@ -11,23 +14,17 @@ export interface Probe {
   close(): Promise<void>;
 }
 
-/**
- * Serves a built site with the probe in place of the workbench, and opens it in a new browser, which
- * keeps its profile in `folder`.
- */
-export async function openProbe(
-  site: string,
-  kind: BrowserType,
-  binary: string,
-  folder: string,
-): Promise<Probe> {
+/** Serves a built site with the probe in place of the workbench, and opens it in a new browser. */
+export async function openProbe(site: string, kind: BrowserType, binary: string): Promise<Probe> {
   const script = await bundleProbe();
   const host = await SiteServer.start(site);
   host.replacements.set('workbench.js', script);
+  const folder = mkdtempSync(join(tmpdir(), 'course-probe-'));
   let browser: Browser | undefined;
   const close = async () => {
     await browser?.close();
     host.close();
+    rmSync(folder, { recursive: true, force: true });
   };
   try {
     browser = await kind.start(binary, { folder, proxyPort: host.port });

@@ -1,5 +1,5 @@
-// Tests scenes as a learner sees them in the workbench. points.test.ts checks that their events
-// match the installed course's.
+// Tests scenes as a learner sees them in the workbench. scene-events.test.ts checks that their
+// events match the installed course's.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
