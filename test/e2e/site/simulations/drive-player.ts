@@ -21,10 +21,15 @@ export const read = ({ tab }: Visitor, part: string) =>
   tab.evaluate(`${query(`.simulation-${part}`)}.textContent`) as Promise<string>;
 export const readNarration = ({ tab }: Visitor) =>
   tab.evaluate("[...document.querySelectorAll('.simulation-entry p')].map((p) => p.textContent)");
-export const scrollToButtons = ({ tab }: Visitor) =>
-  tab.evaluate(
-    `void ${query('.simulation-buttons, .simulation-moves')}.scrollIntoView({ block: 'end' })`,
-  );
+
+/** Waits until the scroll is painted. Until then, Firefox may undo the page's own next scroll. */
+export function scrollToButtons({ tab }: Visitor): Promise<unknown> {
+  return tab.evaluate(`(async () => {
+    ${query('.simulation-buttons, .simulation-moves')}.scrollIntoView({ block: 'end' });
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+  })()`);
+}
 
 export async function click(visitor: Visitor, ...labels: string[]): Promise<void> {
   for (const label of labels) {
