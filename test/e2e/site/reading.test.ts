@@ -26,11 +26,6 @@ const waitForProgressSync = (visitor: Visitor) =>
   waitUntil(visitor, "!Object.keys(localStorage).some((key) => key.includes(' note '))");
 const countQueuedEvents = ({ tab }: Visitor) =>
   tab.evaluate("Object.keys(localStorage).filter((key) => key.includes('/next/ note ')).length");
-/** Waits until the page's intersection observers have seen the current scroll position. */
-const waitForFrames = ({ tab }: Visitor) =>
-  tab.evaluate(
-    'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))))',
-  );
 
 describeInBrowsers((context) => {
   async function openLesson(path: string, score = '0 of 4 correct'): Promise<Visitor> {
@@ -175,7 +170,7 @@ describeInBrowsers((context) => {
     expect(await countQueuedEvents(visitor)).toBe(0);
     await visitor.reload();
     await visitor.waitFor('on the first try');
-    await waitForFrames(visitor);
+    await visitor.waitForFrames();
     await visitor.tab.evaluate('scrollTo(0, document.body.scrollHeight)');
     await waitForDoneMark(visitor, 'etcd/overview');
     await waitUntil(visitor, `${next}.hash === '#start/warm-up'`);
@@ -187,9 +182,9 @@ describeInBrowsers((context) => {
     const visitor = await context.visit('below', `${lesson}#sources`);
     await visitor.waitFor('on the first try');
     await visitor.tab.resize(390, 400);
-    await waitForFrames(visitor);
+    await visitor.waitForFrames();
     await visitor.tab.evaluate('scrollTo(0, document.body.scrollHeight)');
-    await waitForFrames(visitor);
+    await visitor.waitForFrames();
     expect(await visitor.tab.evaluate("document.querySelectorAll('.done-mark').length")).toBe(0);
   });
 

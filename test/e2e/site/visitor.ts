@@ -40,6 +40,13 @@ export class Visitor {
     return expect.poll(() => this.tab.evaluate(canLeave), pollOptions).toBe(true);
   }
 
+  /** Waits until the scroll position is painted, and the page's intersection observers have seen it. */
+  async waitForFrames(): Promise<void> {
+    await this.tab.evaluate(
+      'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))))',
+    );
+  }
+
   async readText(): Promise<string> {
     return String(await this.tab.evaluate("document.body?.innerText ?? ''")).replace(
       /\u00a0/g,

@@ -23,12 +23,11 @@ export const readNarration = ({ tab }: Visitor) =>
   tab.evaluate("[...document.querySelectorAll('.simulation-entry p')].map((p) => p.textContent)");
 
 /** Waits until the scroll is painted. Until then, Firefox may undo the page's own next scroll. */
-export function scrollToButtons({ tab }: Visitor): Promise<unknown> {
-  return tab.evaluate(`(async () => {
-    ${query('.simulation-buttons, .simulation-moves')}.scrollIntoView({ block: 'end' });
-    await new Promise(requestAnimationFrame);
-    await new Promise(requestAnimationFrame);
-  })()`);
+export async function scrollToButtons(visitor: Visitor): Promise<void> {
+  await visitor.tab.evaluate(
+    `void ${query('.simulation-buttons, .simulation-moves')}.scrollIntoView({ block: 'end' })`,
+  );
+  await visitor.waitForFrames();
 }
 
 export async function click(visitor: Visitor, ...labels: string[]): Promise<void> {
