@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { openOrCreateClass, readAssignment } from '../classroom/index.ts';
 import type { Database } from '../classroom/store/database.ts';
 import { openFileCopy } from '../classroom/store/file-store.ts';
@@ -115,15 +115,13 @@ async function readRate(tables: Database): Promise<number> {
   return ((Number(row.n) - 1) / (Number(row.last) - Number(row.first))) * 1000;
 }
 
-function runCourse(program: string, ...args: readonly string[]): Promise<void> {
+async function runCourse(program: string, ...args: readonly string[]): Promise<void> {
   reportWaitingFor(`course ${args.slice(0, 2).join(' ')} to exit`);
   const { PATH, HOME } = process.env;
-  return new Promise((resolve, reject) => {
-    spawn(process.execPath, [program, ...args], {
-      env: { PATH, HOME },
-      stdio: ['ignore', 'ignore', 'inherit'],
-    }).once('exit', (code) =>
-      code === 0 ? resolve() : reject(new Error(`course ${args.join(' ')} exited with ${code}`)),
-    );
+  await execa(process.execPath, [program, ...args], {
+    env: { PATH, HOME },
+    extendEnv: false,
+    stdin: 'ignore',
+    stdout: 'ignore',
   });
 }
