@@ -25,6 +25,10 @@ import type { Stages } from './goals/engine/stages/stages.ts';
 import type { JoinOptions, JoinProblem } from './join/join.ts';
 import type { NftablesReport, ServiceReport, SyncReport } from './nftables/run-nftables.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
+import type { ExportOptions } from './runtime/image-store/export-image.ts';
+import type { ImageStore, LoadedImage } from './runtime/image-store/image-store.ts';
+import type { LoadOptions, LoadProgress, LoadResult } from './runtime/image-store/load-images.ts';
+import type { MissingRequirement } from './runtime/image-store/requirements.ts';
 import type { SceneListener } from './scenes/perform-scene.ts';
 import type { LiveWorkspace } from './scenes/play-live.ts';
 import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
@@ -61,6 +65,7 @@ export { SetupFailedWithOwnParts } from './goals/engine/outage/learner-code.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
 export type { DecidedCall } from './goals/engine/stages/stage-store.ts';
 export type { StageStatus, Stages } from './goals/engine/stages/stages.ts';
+export { isImageName } from './kubernetes/node/images/is-image-name.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
@@ -70,6 +75,9 @@ export type {
   DiagnosisReport,
   InstallResult,
   LiveCluster,
+  LoadedImage,
+  LoadProgress,
+  LoadResult,
   NftablesReport,
   ObjectOutcome,
   PodReport,
@@ -182,6 +190,37 @@ export async function runNftables(
 /** Throws MachineFault unless `runNftables` can work on this machine. */
 export async function requireNftables(): Promise<void> {
   await (await import('./nftables/run-in-namespace.ts')).runInNamespace([], []);
+}
+
+/** Lists a workspace's loaded images. Throws MachineFault if their index is unreadable. */
+export async function listImages(workspace: string): Promise<readonly LoadedImage[]> {
+  return (await openImageStore(workspace)).list();
+}
+
+/** Adds the images in an archive to a workspace: all of them, or none. Throws UsageError. */
+export async function loadImages(workspace: string, options: LoadOptions): Promise<LoadResult> {
+  const { loadImages } = await import('./runtime/image-store/load-images.ts');
+  return loadImages(await openImageStore(workspace), options);
+}
+
+/** Has docker, podman or skopeo create an archive of an image. Throws UsageError. */
+export async function exportImage(name: string, options: ExportOptions): Promise<string> {
+  return (await import('./runtime/image-store/export-image.ts')).exportImage(name, options);
+}
+
+/** Removes a loaded image's name, and with its last name the image. Throws UsageError. */
+export async function removeImage(workspace: string, name: string): Promise<void> {
+  const { removeImage } = await import('./runtime/image-store/load-images.ts');
+  return removeImage(await openImageStore(workspace), name);
+}
+
+async function openImageStore(workspace: string): Promise<ImageStore> {
+  return new (await import('./runtime/image-store/image-store.ts')).ImageStore(workspace);
+}
+
+/** Returns undefined if this computer can run loaded images. */
+export async function explainWhyImagesCannotRun(): Promise<MissingRequirement | undefined> {
+  return (await import('./runtime/image-store/requirements.ts')).explainWhyImagesCannotRun();
 }
 
 /** Starts a Pod without a cluster to check how well Pods work on this machine. */

@@ -1,7 +1,12 @@
 // The `doctor` checks for the live cluster.
 
 import { readFileSync } from 'node:fs';
-import { examinePods, findCluster, requireNftables } from '../../cluster/index.ts';
+import {
+  examinePods,
+  explainWhyImagesCannotRun,
+  findCluster,
+  requireNftables,
+} from '../../cluster/index.ts';
 import { MachineFault } from '../../grader/index.ts';
 import { findWorkspace } from '../../learner/index.ts';
 import { outdatedClusterError } from './cluster/outdated-cluster.ts';
@@ -70,6 +75,18 @@ export function checkServices(): DoctorFinding {
     advice:
       'to use port 80 itself, allow it until the next reboot: sudo sysctl net.ipv4.ip_unprivileged_port_start=80',
   };
+}
+
+/** Checks what `cluster load` needs. */
+export async function checkImages(): Promise<DoctorFinding> {
+  const name = 'images';
+  const missing = await explainWhyImagesCannotRun();
+  if (!missing) {
+    const found = 'Pods can run real images from npx course cluster load';
+    return { name, state: 'good', found, advice: null };
+  }
+  const found = `${missing.message} This only affects npx course cluster load`;
+  return { name, state: 'note', found, advice: missing.fix };
 }
 
 /** Loads a few rules in a throwaway network namespace. */

@@ -32,7 +32,13 @@ import { getTerminalInfo, printJson, printText } from '../terminal.ts';
 import { withGrader } from '../with-grader.ts';
 import { formatKubectlInstall } from './cluster/installed-programs.ts';
 import { getInstallCommand } from './cluster/lesson-tools.ts';
-import { checkNftables, checkPods, checkRunningCluster, checkServices } from './doctor-cluster.ts';
+import {
+  checkImages,
+  checkNftables,
+  checkPods,
+  checkRunningCluster,
+  checkServices,
+} from './doctor-cluster.ts';
 import { checkMirror, checkTempDirectory } from './doctor-disk.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
@@ -74,7 +80,9 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
 async function checkCluster(canStartSandboxes: boolean): Promise<DoctorFinding[]> {
   return [
     // If sandboxes can't start, the Pod check would only time out.
-    ...(canStartSandboxes ? [await checkPods(), checkServices(), await checkNftables()] : []),
+    ...(canStartSandboxes
+      ? [await checkPods(), checkServices(), await checkImages(), await checkNftables()]
+      : []),
     await checkKubectl(),
     await checkTool(
       'etcdctl',

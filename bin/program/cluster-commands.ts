@@ -147,6 +147,18 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     .option('--json', 'print JSON, one object per log line')
     .action(run(async () => (await import('../commands/cluster/logs.ts')).logs));
   command(
+    'load [image]',
+    'run a real image: an archive from `docker save`, or a name for docker, podman or skopeo to fetch; with no image, list the loaded ones',
+    'npx course cluster load shop.tar',
+  )
+    .helpGroup(clusterGroups.use)
+    .option(
+      '--name <name>',
+      "the name for Pods to use, such as shop:1 (default: the archive's own)",
+    )
+    .addOption(new Option('--remove', 'remove the loaded image with this name').conflicts('name'))
+    .action(run(async () => (await import('../commands/cluster/load.ts')).load));
+  command(
     'install <chart>',
     'install or upgrade a Helm chart: a directory, or a built-in one such as "shop", "hello" or "websites"',
     'npx course cluster install shop --set replicas=2',

@@ -4,7 +4,7 @@ import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 
 /** The tools for teachers, authors and maintenance, and those that imitate real programs. */
 const englishCommandPattern =
-  /^(class|author|completion|doctor|cluster (?!(up|down|status|shell|goal|drill)$))/;
+  /^(class|author|completion|doctor|cluster (?!(up|down|status|shell|load|goal|drill)$))/;
 
 /** With an unknown COURSE_LANGUAGE, these use English, because scripts rely on them to succeed. */
 const lenientCommands = ['hand-in', 'types', 'update'];

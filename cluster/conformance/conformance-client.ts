@@ -23,6 +23,9 @@ export interface ClusterAddress {
   readonly compact: (revision: number) => Promise<unknown>;
 }
 
+/** Marks a check's namespaces, whose Pods get the supplied images even if real ones are loaded. */
+export const checkLabels = { 'course/check': 'true' };
+
 /**
  * The client that a single conformance check uses to reach a live cluster. Each check has its own
  * namespace.
@@ -186,7 +189,9 @@ export class ConformanceClient extends ClusterClient<HttpsBackend> {
 
   /** Creates the namespace before running the check. */
   override async runWithHooks(check: () => Promise<void>): Promise<void> {
-    await this.request('POST', this.url('namespaces'), { metadata: { name: this.namespace } });
+    await this.request('POST', this.url('namespaces'), {
+      metadata: { name: this.namespace, labels: checkLabels },
+    });
     // Pods can't be created until the namespace has its default ServiceAccount.
     await this.waitForStatusCode(this.url('serviceaccounts', 'default'), 200);
     await check();

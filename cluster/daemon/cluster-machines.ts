@@ -5,6 +5,7 @@ import type { Peer, PolicyQueryResult } from '../kubernetes/components/network-p
 import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
+import type { ClusterImages } from '../runtime/image-store/cluster-images.ts';
 import { openMachine } from '../runtime/local-machine.ts';
 import type { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Machine } from '../runtime/machine.ts';
@@ -36,6 +37,7 @@ export interface ClusterMachinesOptions {
    * The directory for the curl config, which redirects cluster addresses that this host can't bind.
    */
   readonly curlHome: string;
+  readonly images: ClusterImages | undefined;
   readonly core: () => CoreSupervisor;
   /** Returns the directory for a node's container logs. */
   readonly logs: (node: string) => LogFolder;
@@ -65,7 +67,16 @@ export class ClusterMachines {
   /** The addresses at which Services and Pods are reachable from the host. */
   reachable: readonly HostEndpoint[] = [];
 
-  constructor({ nodes, addresses, folder, disk, curlHome, core, logs }: ClusterMachinesOptions) {
+  constructor({
+    nodes,
+    addresses,
+    folder,
+    disk,
+    curlHome,
+    images,
+    core,
+    logs,
+  }: ClusterMachinesOptions) {
     this.#curlrc = new Curlrc(curlHome);
     this.#core = core;
     this.addresses = addresses;
@@ -94,6 +105,7 @@ export class ClusterMachines {
         address: nodeAddresses[index]!,
         folder,
         disk,
+        images,
         network: this.#network,
         logs: logFolder,
       });

@@ -37,6 +37,7 @@ import { createEtcdBackend } from './etcd-backend.ts';
 import { FailureLog } from './failure-log.ts';
 import { followWorkspace } from './follow-workspace.ts';
 import { handleWebRequest } from './handle-web-request.ts';
+import { openImages } from './open-images.ts';
 import { reclaimVolumes } from './reclaim-volumes.ts';
 import { signRequests } from './sign-requests.ts';
 import { getSourceRoot, readThrowawayInfo } from './throwaway-info.ts';
@@ -109,7 +110,9 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const state = new StateFiles(folder.state);
   let core: CoreSupervisor | undefined;
   const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
+  const { images, describe: listLoadedImages } = openImages(root, () => core!);
   const machines = new ClusterMachines({
+    images,
     nodes: nodeNames,
     addresses,
     folder: runFolder,
@@ -128,6 +131,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       buildBundle: (ids) =>
         buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake: injectedBug }),
       learnerIds,
+      listLoadedImages,
       debugPort: debugServer,
       callExternal: (call) => callWebhook(call, (...target) => machines.dialService(...target)),
       clusterOptions: {
@@ -226,6 +230,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       // restart.
       await Promise.all([openedAddons.close(), startedCore.close()]);
       await machines.close();
+      images?.close();
     },
   };
 }

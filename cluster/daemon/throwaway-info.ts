@@ -36,9 +36,18 @@ export function isCheckRoot(root: string): boolean {
   return dirname(root) === resolve(tmpdir()) && root.startsWith(getCheckRootPrefix());
 }
 
+/** Returns the workspace of a goal's throwaway cluster. Any other cluster's root is its own. */
+export function getWorkspaceOf(root: string): string {
+  return isGoalRoot(root) ? dirname(dirname(root)) : root;
+}
+
+function isGoalRoot(root: string): boolean {
+  return basename(root) === 'throwaway' && basename(dirname(root)) === '.course';
+}
+
 /** Returns the directory in which the cluster at `root` looks for the learner's files. */
 export function getSourceRoot(root: string): string {
-  return readThrowawayInfo(root)?.usesWorkspace ? dirname(dirname(root)) : root;
+  return readThrowawayInfo(root)?.usesWorkspace ? getWorkspaceOf(root) : root;
 }
 
 /**
@@ -54,8 +63,7 @@ export function getThrowawayLink(root: string): string {
  * because a directory with this metadata will be deleted.
  */
 export function readThrowawayInfo(root: string): ThrowawayInfo | undefined {
-  const isGoalRoot = basename(root) === 'throwaway' && basename(dirname(root)) === '.course';
-  if (!isGoalRoot && !isCheckRoot(root)) return undefined;
+  if (!isGoalRoot(root) && !isCheckRoot(root)) return undefined;
   return readJson(getInfoPath(root)) as ThrowawayInfo | undefined;
 }
 

@@ -1,14 +1,16 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
 import type { MachineCommand, MachineEvent } from '#kubernetes-logic';
 import { builtFile } from '../../grader/hosting.ts';
+import { removeTree } from '../../platform/index.ts';
 import type {
   ContainerLocation,
   LogConnection,
   TerminalConnection,
 } from '../kubernetes/http/pod-connection.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
+import type { ClusterImages } from './image-store/cluster-images.ts';
 import type { Disk } from './isolation/disk.ts';
 import { findIsolation } from './isolation/find-isolation.ts';
 import { createHostEnvironment, createIsolatedEnvironment } from './isolation/pod-environment.ts';
@@ -46,6 +48,8 @@ export interface MachineOptions {
    * Without it, they expose nothing of the host.
    */
   readonly disk?: string;
+  /** The loaded images, shared by all machines. Only isolated Pods can run them. */
+  readonly images?: ClusterImages | undefined;
   /** The approximate size limit for all logs combined. */
   readonly logBytes?: number;
 }
@@ -71,6 +75,7 @@ class LocalMachine implements Machine {
   readonly #network: PodNetwork;
   readonly #logs: LogFolder;
   readonly #disk: Disk | undefined;
+  readonly #images: ClusterImages | undefined;
   readonly #logBytes: number;
   readonly #program = builtFile('pod.cjs');
   readonly #pods = new Map<string, LocalPod>();
@@ -94,8 +99,9 @@ class LocalMachine implements Machine {
     this.#isolated = isolated;
     this.#address = options.address;
     this.#network = network;
+    this.#images = options.images;
     this.#logBytes = logBytes;
-    rmSync(this.#folder, { recursive: true, force: true });
+    removeTree(this.#folder);
     mkdirSync(this.#folder, { recursive: true });
     this.#logs = options.logs ?? new LogFolder(join(this.#folder, 'logs'));
     this.#disk =
@@ -141,7 +147,7 @@ class LocalMachine implements Machine {
   async dialPort(uid: string, port: number): Promise<Duplex> {
     const pod = this.#pods.get(uid);
     if (!pod) throw new Error(`there is no Pod ${uid} on this machine`);
-    return pod.process.dial(port);
+    return pod.process.dial(port, undefined, '127.0.0.1');
   }
 
   async usage(): Promise<ReadonlyMap<string, Usage>> {
@@ -151,7 +157,7 @@ class LocalMachine implements Machine {
   async close(): Promise<void> {
     clearInterval(this.#memoryTimer);
     await Promise.all(Array.from(this.#pods.keys(), (uid) => this.#removePod(uid)));
-    rmSync(this.#folder, { recursive: true, force: true });
+    removeTree(this.#folder);
   }
 
   #executeOne(command: MachineCommand): void {
@@ -171,6 +177,7 @@ class LocalMachine implements Machine {
     const home = join(this.#folder, 'pods', pod.uid);
     const { hostname = pod.name } = config;
     const disk = config.disk && this.#disk;
+    const images = this.#images && { roots: this.#images.folder, scratch: home };
     const next = new LocalPod({
       sandbox,
       pod,
@@ -178,12 +185,13 @@ class LocalMachine implements Machine {
       config,
       program: this.#program,
       environment: this.#isolated
-        ? createIsolatedEnvironment(hostname, disk)
+        ? createIsolatedEnvironment(hostname, { disk, images })
         : createHostEnvironment(
             hostname,
             { home, ...(disk && { disk: disk.folder }) },
             this.#program,
           ),
+      images: this.#images,
       logs: this.#logs,
       maxLogFileBytes: () => this.#getLogFileLimit(),
       onConnection: (endpoint, stream) => this.#network.handleConnection(pod.uid, endpoint, stream),
@@ -242,7 +250,7 @@ class LocalMachine implements Machine {
     this.#network.leave(uid);
     await pod.stop();
     pod.removeLogs();
-    rmSync(join(this.#folder, 'pods', uid), { recursive: true, force: true });
+    removeTree(join(this.#folder, 'pods', uid));
   }
 
   async #probe({ probeId, container, probe, ports }: CommandOf<'probe'>): Promise<void> {

@@ -24,6 +24,8 @@ export interface CoreSupervisorOptions extends CoreStarterOptions {
   readonly runtimeStateFile: RuntimeStateFile;
   /** Calls servers outside the core, such as webhooks. If absent, none are reachable. */
   readonly callExternal?: CallExternal;
+  /** Returns the same array until the images change. If absent, there are none. */
+  readonly listLoadedImages?: () => CoreInput['loadedImages'];
 }
 
 /** Receives the core's output. */
@@ -77,6 +79,8 @@ export class CoreSupervisor {
   readonly #interferences = new Map<string, Interference>();
   #machineEvents: Record<string, readonly MachineEvent[]> = {};
   #usage: readonly UsageReport[] = [];
+  /** The loaded images as the current process knows them. */
+  #loadedImages: CoreInput['loadedImages'];
   #process!: CoreProcess;
   #nextTurnAt = 0;
   #turnsLeft: string[] = [];
@@ -201,6 +205,7 @@ export class CoreSupervisor {
 
   #adopt(process: CoreProcess): void {
     this.#process = process;
+    this.#loadedImages = undefined;
     process.acceptDebuggers();
     for (const interference of this.interferences) void this.#requests.send({ deed: interference });
   }
@@ -251,6 +256,9 @@ export class CoreSupervisor {
     const snapshot = this.#starter.state.isSnapshotDue;
     const usage = this.#usage;
     this.#usage = [];
+    const knownImages = this.#loadedImages;
+    const loadedImages = this.#options.listLoadedImages?.();
+    this.#loadedImages = loadedImages;
     const hasTurn = (name: string) =>
       !this.#isolator.isIsolating || name === extraTurn || turns.includes(name);
     const others = { streams: hasTurn(watchesTurn), dispatches: hasTurn(flowControlTurn) };
@@ -259,6 +267,7 @@ export class CoreSupervisor {
       requests,
       announced,
       machineEvents,
+      ...(loadedImages && loadedImages !== knownImages && { loadedImages }),
       usage,
       turns,
       ...others,

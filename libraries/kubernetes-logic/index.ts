@@ -14,7 +14,12 @@ export {
   toNumber,
 } from './kubelet/admission/rejection.ts';
 export * from './kubelet/container-runtime.ts';
-export { imageName, imagePublisher } from './kubelet/image-name.ts';
+export {
+  imageName,
+  imagePublisher,
+  normalizeImageName,
+  suggestLoading,
+} from './kubelet/image-name.ts';
 export {
   type KubeletEvent,
   type PodEvent,
@@ -26,6 +31,7 @@ export {
   type ContainerFiles,
   type HookType,
   type HostPathRequirement,
+  type LoadedImageInfo,
   type MachineCommand,
   type MachineEvent,
   type MountedFile,

@@ -7,6 +7,7 @@ import type {
   User,
 } from 'course/kit';
 import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
+import type { LoadedImages } from '../node/images/loaded-images.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
 import type { ApiBackend, WriteOptions } from './api-backend.ts';
 import type { Health } from './health/health-checks.ts';
@@ -24,6 +25,7 @@ export interface ApiCall {
   readonly health: () => Health;
   /** Whether Pods run as ordinary host processes, without isolation. */
   readonly hasUnconfinedPods: boolean;
+  readonly findLoadedImage: LoadedImages['find'];
   readonly writeOptions: WriteOptions;
   /** Sends warnings to the client, whether or not the call succeeds. */
   warn(texts: readonly string[]): void;

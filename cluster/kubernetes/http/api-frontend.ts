@@ -39,6 +39,7 @@ export interface ApiFrontendOptions {
    * Whether Pods run as ordinary host processes, without isolation. Clients get a warning about it.
    */
   readonly hasUnconfinedPods?: boolean;
+  readonly findLoadedImage?: ApiCall['findLoadedImage'];
   /** Returns the body of `/metrics`. If undefined, that path doesn't exist. */
   readonly scrape?: () => string;
   /** Lists the requests that flow control has queued. If undefined, that path doesn't exist. */
@@ -150,6 +151,7 @@ export class ApiFrontend {
       metrics = noMetrics,
       health = () => allHealthy,
       hasUnconfinedPods = false,
+      findLoadedImage = () => undefined,
     } = this.#options;
     const resource = findResource(info, apiserver);
     const query = new URL(request.url, 'http://apiserver').searchParams;
@@ -167,6 +169,7 @@ export class ApiFrontend {
       metrics,
       health,
       hasUnconfinedPods,
+      findLoadedImage,
       writeOptions,
       warn: (texts) => this.#warnings.push(...texts),
       registryOf,

@@ -5,6 +5,7 @@
 import type { MachineCommand, MachineEvent, Write } from '#kubernetes-logic';
 import type { ExternalCall, ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { WebRequest, WebResponse } from '../http/web-request.ts';
+import type { LoadedImageName } from '../node/images/loaded-images.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';
 import type { PartName } from '../parts.ts';
 import type { EtcdCall, EtcdResponse } from './etcd-call.ts';
@@ -118,6 +119,8 @@ export interface CoreInput {
   readonly dispatches?: boolean;
   /** Events from each node's machine, by node name. */
   readonly machineEvents: Readonly<Record<string, readonly MachineEvent[]>>;
+  /** All loaded images. Sent to a new core, and whenever they change. */
+  readonly loadedImages?: readonly LoadedImageName[];
   /** Container resource usage per node. Sent periodically. */
   readonly usage?: readonly UsageReport[];
   /** The components that get a turn to do their pending work, after the requests are handled. */

@@ -13,6 +13,7 @@ import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
 import { ApiFrontend } from '../http/api-frontend.ts';
 import type { Loaders } from '../loaders.ts';
+import { LoadedImages } from '../node/images/loaded-images.ts';
 import { MetricsServer } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from '../parts.ts';
 import { Meter } from '../prometheus/meter.ts';
@@ -92,6 +93,9 @@ export class LiveCluster {
   readonly #clock: SettableClock;
   readonly #cluster: Cluster;
   readonly #nodes: readonly LiveNode[];
+  readonly #loadedImages = new LoadedImages((name) =>
+    this.#cluster.apiserver.caches.latest('namespaces').get('', name),
+  );
   readonly #backOffs: BackOffs;
   readonly #streams = new OpenStreams();
   readonly #router: RequestRouter;
@@ -154,6 +158,7 @@ export class LiveCluster {
         number,
         access,
         description: machine,
+        loadedImages: this.#loadedImages,
         addresses,
         mayRenew: (name: string) => this.#seatQueue.mayRenew(name),
       };
@@ -167,6 +172,7 @@ export class LiveCluster {
       scrape: () => this.#prometheus.text(),
       dumpRequests: (url): string => dumpRequests(dispatcher.waiting, url),
       hasUnconfinedPods: options.hasUnconfinedPods ?? false,
+      findLoadedImage: this.#loadedImages.find,
       health: () =>
         getControlPlaneHealth(
           this.#cluster.components.filter((name) => this.#backOffs.isWaiting(name)),
@@ -216,6 +222,7 @@ export class LiveCluster {
     const { streams = true, dispatches = true } = input;
     this.#clock.set(now);
     this.#meter.set(this.#clock.now());
+    if (input.loadedImages) this.#loadedImages.names = input.loadedImages;
     for (const node of this.#nodes) node.handleEvents(machineEvents[node.name] ?? []);
     // The metrics server reads Pods, which requires a quorum.
     if (this.#cluster.etcd.hasQuorum) {

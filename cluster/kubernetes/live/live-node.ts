@@ -7,6 +7,7 @@ import { createContainerSources } from '../components/kubelet/container-sources.
 import { Kubelet } from '../components/kubelet/kubelet.ts';
 import type { MachineDescription } from '../components/kubelet/node-description.ts';
 import { createTokenManager } from '../components/kubelet/token-manager.ts';
+import type { LoadedImages } from '../node/images/loaded-images.ts';
 import { RemoteRuntime } from '../node/runtime/remote-runtime.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { ClusterAddresses } from './addresses.ts';
@@ -30,6 +31,7 @@ export interface LiveNodeOptions {
   /** True if the machine was shut down after that state was saved. */
   readonly rebooted: boolean;
   readonly description: MachineDescription;
+  readonly loadedImages: LoadedImages;
   /** The credentials with which Pods authenticate to the apiserver. */
   readonly access: Access;
   /** Returns whether the apiserver's flow control admits the node's lease renewal. */
@@ -72,11 +74,14 @@ export class LiveNode {
         runtimeState: this.#runtime.state,
         runProbe: this.#runtime.runProbe,
         machine: () => this.#describe(),
-        sources: createContainerSources(
-          caches,
-          () => capacity,
-          accounts && ((pod, projection) => accounts.getApiAccess(pod, projection)),
-        ),
+        sources: {
+          ...createContainerSources(
+            caches,
+            () => capacity,
+            accounts && ((pod, projection) => accounts.getApiAccess(pod, projection)),
+          ),
+          loadedImage: options.loadedImages.find,
+        },
         description: () => options.description,
         mayRenew: () => options.mayRenew(name),
       });

@@ -1,5 +1,5 @@
 import type { Container } from 'course/kit';
-import { imageName, imagePublisher } from '#kubernetes-logic';
+import { imageName, imagePublisher, suggestLoading } from '#kubernetes-logic';
 import { getImageTag } from '../shim/web/site.ts';
 import { findMissingPath } from './bitnami.ts';
 import type { Image } from './image.ts';
@@ -23,7 +23,7 @@ export function explainStartError(message: string, reference: string): string {
 }
 
 function explainSubstitute(reference: string): string {
-  return `This cluster doesn't pull "${reference}". It runs a small substitute from the course instead, without the real image's scripts and programs.`;
+  return `This cluster runs a small substitute from the course for "${reference}", without the real image's scripts and programs. ${suggestLoading(reference)}`;
 }
 
 /**
@@ -38,14 +38,14 @@ export function explainMissingImage(
   const image = findImage(reference);
   if (!image) {
     const names = images.flatMap((each) => each.names).join(', ');
-    return `there is no image "${reference}" in this cluster. Available images: ${names}.`;
+    return `there is no image "${reference}" in this cluster. ${suggestLoading(reference)}. The course supplies: ${names}.`;
   }
   const tag = getImageTag(reference);
   if (tag && image.hasTag && !image.hasTag(tag))
-    return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
+    return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found. ${suggestLoading(reference)}`;
   const path = imagePublisher(reference) === 'bitnami' && findMissingPath(container, image);
   if (path)
-    return `this container can't run here because it needs ${path}. ${explainSubstitute(reference)} Use a manifest for the official ${imageName(reference)} image instead.`;
+    return `this container can't run here because it needs ${path}. Use a manifest for the official ${imageName(reference)} image instead. ${explainSubstitute(reference)}`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !isInstalled(needs.program))
     return `the image "${reference}" needs ${needs.program}, which isn't installed on this computer. Install it, for example with: ${formatInstallCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;

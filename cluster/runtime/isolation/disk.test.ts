@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { describeIsolated } from '../testing/isolation-modes.ts';
 import { prepareDisk } from './disk.ts';
+import { stageHostFolders } from './host-folders.ts';
 
 describeIsolated('with bubblewrap', () => {
   it('starts a Pod with a disk from a program that is installed under /tmp', () => {
@@ -12,7 +13,10 @@ describeIsolated('with bubblewrap', () => {
     const disk = { folder: join(root, 'disk'), logs: join(root, 'logs') };
     mkdirSync(disk.logs);
     writeFileSync(join(root, 'program'), 'echo started');
-    const [command = '', ...args] = prepareDisk(disk, ['sh', join(root, 'program')]);
+    const [command = '', ...args] = stageHostFolders(prepareDisk(disk), [
+      'sh',
+      join(root, 'program'),
+    ]);
     expect(execFileSync(command, args, { encoding: 'utf8' })).toBe('started\n');
   });
 });

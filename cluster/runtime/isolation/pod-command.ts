@@ -1,8 +1,10 @@
+import { mkdirSync } from 'node:fs';
 import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/hosting.ts';
 import { imageFolder } from '../images/image-files.ts';
-import type { PodLayout } from '../shim/rootfs/pod-layout.ts';
+import { imagePaths, type PodLayout } from '../shim/rootfs/pod-layout.ts';
 import { bindShell } from './bind-shell.ts';
-import { bindDisk, type Disk, diskMountPath, prepareDisk } from './disk.ts';
+import { type Disk, diskMountPath, prepareDisk } from './disk.ts';
+import { bindHostFolders, type HostFolder, stageHostFolders } from './host-folders.ts';
 import { findNodeExecutable, listNodeLibraries } from './node-files.ts';
 import { findSystemFolders } from './system-folders.ts';
 
@@ -11,11 +13,26 @@ const channelFd = 3;
 const programFd = 4;
 
 /**
- * Capabilities within the Pod's own namespaces. They let the shim create each container's rootfs,
- * and let containers listen on any port. The kernel requires SETFCAP for a container that runs as
- * another user.
+ * The shim's capabilities within the Pod's own namespaces. The kernel requires SETFCAP for a
+ * container that runs as another user, DAC_OVERRIDE for an overlay, and NET_ADMIN for redirecting
+ * ports. A container keeps at most NET_BIND_SERVICE.
  */
-const capabilities = ['SYS_ADMIN', 'SYS_CHROOT', 'SETPCAP', 'SETFCAP', 'NET_BIND_SERVICE'];
+const capabilities = [
+  'SYS_ADMIN',
+  'SYS_CHROOT',
+  'SETPCAP',
+  'SETFCAP',
+  'DAC_OVERRIDE',
+  'NET_ADMIN',
+  'NET_BIND_SERVICE',
+];
+
+/** The host directories that a Pod uses. */
+export interface PodStorage {
+  readonly disk?: Disk | undefined;
+  /** The unpacked images, and a directory of the Pod's own for what its containers write. */
+  readonly images?: { readonly roots: string; readonly scratch: string } | undefined;
+}
 
 /**
  * Builds the command line that runs the bundled Pod program (`shim/main.ts`) in the given mode,
@@ -32,7 +49,10 @@ export function buildNodeCommand(
 }
 
 /** Builds the command line that starts a Pod's shim in its own namespaces. */
-export function buildIsolatedShimCommand(hostname: string, disk?: Disk): string[] {
+export function buildIsolatedShimCommand(
+  hostname: string,
+  { disk, images }: PodStorage = {},
+): string[] {
   const { node, program } = builtInPaths;
   const { bound, links } = findSystemFolders();
   const realNode = findNodeExecutable();
@@ -57,11 +77,24 @@ export function buildIsolatedShimCommand(hostname: string, disk?: Disk): string[
     String(programFd),
     program,
   ];
-  if (!disk) return wrapInBubblewrap(hostname, command, extra);
-  return prepareDisk(
-    disk,
-    wrapInBubblewrap(hostname, command, [...bindDisk(disk), ...extra], getPersistentUid()),
-  );
+  const folders = [...(disk ? prepareDisk(disk) : []), ...(images ? prepareImages(images) : [])];
+  // A container can look at the shim's files through the /proc entry of its own bubblewrap. So
+  // it takes the shim's DAC_OVERRIDE to get to the images, and nothing that the shim runs can be
+  // replaced.
+  const mounts = [
+    ...['--dir', imagePaths.folder, ...bindHostFolders(folders), ...extra],
+    ...['--chmod', '0000', imagePaths.folder, '--remount-ro', '/'],
+  ];
+  if (folders.length === 0) return wrapInBubblewrap(hostname, command, mounts);
+  return stageHostFolders(folders, wrapInBubblewrap(hostname, command, mounts, getPersistentUid()));
+}
+
+function prepareImages({ roots, scratch }: NonNullable<PodStorage['images']>): HostFolder[] {
+  mkdirSync(scratch, { recursive: true });
+  return [
+    { source: roots, target: imagePaths.roots, isReadOnly: true },
+    { source: scratch, target: imagePaths.scratch },
+  ];
 }
 
 /**
@@ -103,7 +136,7 @@ export function wrapInBubblewrap(
     '/dev',
     '--tmpfs',
     '/tmp',
-    '--dir',
+    '--tmpfs',
     '/pod',
     '--dir',
     builtInPaths.folder,

@@ -8,12 +8,12 @@ import { imageFolder, wrapperFolder } from '../images/image-files.ts';
 import { createWrapperScripts } from '../images/wrapper-scripts.ts';
 import type { PodLayout } from '../shim/rootfs/pod-layout.ts';
 import type { WebOptions } from '../shim/web/serve-web.ts';
-import type { Disk } from './disk.ts';
 import { findNodeExecutable } from './node-files.ts';
 import {
   buildIsolatedShimCommand,
   buildNodeCommand,
   builtInPaths,
+  type PodStorage,
   searchPath,
 } from './pod-command.ts';
 
@@ -61,10 +61,13 @@ export interface PodEnvironment {
 }
 
 /** Creates the environment of a Pod with its own network and file system. */
-export function createIsolatedEnvironment(hostname: string, disk?: Disk): PodEnvironment {
+export function createIsolatedEnvironment(
+  hostname: string,
+  storage: PodStorage = {},
+): PodEnvironment {
   return {
     clientFolder: imageFolder,
-    shimCommand: buildIsolatedShimCommand(hostname, disk),
+    shimCommand: buildIsolatedShimCommand(hostname, storage),
     hasProgram: (name) => hasProgram(name),
     createWrappers: (_, ip) => createFilterScripts(ip, (name) => hasProgram(name)),
     getEnv: (_, containerEnv) => ({

@@ -1,4 +1,3 @@
-import { listServedPorts, listServedUdpPorts, listWildcardPorts } from '../images/served-ports.ts';
 import type { LocalPod } from '../pod/local-pod.ts';
 import { listHostPorts } from './host-ports.ts';
 import type { NetworkPod } from './network-types.ts';
@@ -18,13 +17,13 @@ export function toNetworkPod(pod: LocalPod, isIsolated: boolean, node = ''): Net
     hostname,
     namespace,
     address: pod.ip,
-    ports: [...new Set(containers.flatMap(listServedPorts))],
-    datagrams: [...new Set(containers.flatMap(listServedUdpPorts))],
+    ports: [...new Set(pod.runs.flatMap(({ image }) => image.ports.tcp))],
+    datagrams: [...new Set(pod.runs.flatMap(({ image }) => image.ports.udp))],
     node,
     hostPorts: listHostPorts(containers, node),
     wildcardPorts: pod.runs
       .filter(({ hasEnded }) => isIsolated && !hasEnded)
-      .flatMap(({ container }) => listWildcardPorts(container)),
+      .flatMap(({ image }) => image.ports.wildcard),
     dial: (port, caller) => pod.process.dial(port, caller),
     dialDatagrams: (caller) => pod.process.dialDatagrams(caller),
     updateNetwork: (networkConfig) => pod.process.updateNetwork(networkConfig),

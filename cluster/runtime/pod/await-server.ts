@@ -1,6 +1,4 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Container } from 'course/kit';
-import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { PodProcess } from './pod-process.ts';
 
 const retryIntervalMs = 30;
@@ -13,10 +11,9 @@ const maxAttempts = 200;
  */
 export async function awaitServer(
   pod: PodProcess,
-  container: Container,
+  port: number | undefined,
   ended: Promise<number>,
 ): Promise<undefined> {
-  const [port] = runsBuiltInServer(container) ? listServedPorts(container) : [];
   if (port === undefined) return;
   let hasExited = false;
   void ended.then(() => (hasExited = true));

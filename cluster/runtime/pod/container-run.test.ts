@@ -2,11 +2,12 @@ import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
 import type { MachineEvent } from '#kubernetes-logic';
 import type { LogWriter } from '../log/log-writer.ts';
-import type { Command } from '../shim/messages.ts';
+import type { ContainerImage } from './container-image.ts';
 import { ContainerRun } from './container-run.ts';
 import type { PodProcess } from './pod-process.ts';
 
 const log = { capture: async () => {}, close: () => {} } as unknown as LogWriter;
+const image = { ports: {}, prepare: async () => ({}), release() {} } as unknown as ContainerImage;
 
 /**
  * Runs a container that exits either immediately or after its start is reported. Returns the event
@@ -28,8 +29,12 @@ async function collectEvents(
   let isSameTick = false;
   const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
   const running = { ...streams, exitCode, getTerminationMessage: () => undefined };
-  const pod = { ready: Promise.resolve(), run: async () => running } as unknown as PodProcess;
-  const run = new ContainerRun('one', { name: 'app', stdin }, log, ({ type }) => {
+  const pod = {
+    ready: Promise.resolve(),
+    createRootfs() {},
+    run: async () => running,
+  } as unknown as PodProcess;
+  const run = new ContainerRun('one', { name: 'app', stdin }, image, log, ({ type }) => {
     if (!isSameTick) ticks.push([]);
     isSameTick = true;
     queueMicrotask(() => {
@@ -38,7 +43,7 @@ async function collectEvents(
     ticks.at(-1)!.push(type);
     setImmediate(exit, 0);
   });
-  await run.execute(pod, {} as Command);
+  await run.execute(pod, { files: [], shared: {} });
   return ticks;
 }
 
@@ -57,5 +62,7 @@ it.each([
   ['0Mi', Infinity],
 ])('a memory limit of %s allows %d bytes', (memory, bytes) => {
   const container = { name: 'app', image: 'web:1', resources: { limits: { memory } } };
-  expect(new ContainerRun('id', container, {} as LogWriter, () => {}).memoryLimit).toBe(bytes);
+  expect(new ContainerRun('id', container, image, {} as LogWriter, () => {}).memoryLimit).toBe(
+    bytes,
+  );
 });

@@ -1,13 +1,13 @@
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Container, quantityValue } from 'course/kit';
-import type { MachineEvent } from '#kubernetes-logic';
+import type { ContainerFiles, MachineEvent, MountedFile, SharedFolders } from '#kubernetes-logic';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
-import { explainStartError } from '../images/find-image.ts';
 import type { LogWriter } from '../log/log-writer.ts';
 import { readLog } from '../log/read-log.ts';
 import type { Command } from '../shim/messages.ts';
 import { awaitServer } from './await-server.ts';
+import type { ContainerImage, ContainerPlan } from './container-image.ts';
 import type { PodProcess, RunningCommand } from './pod-process.ts';
 
 /** The exit code that containerd reports for a container that never started. */
@@ -24,6 +24,9 @@ const attachDelayMs = 500;
 export function parseMemoryLimit(resources: Container['resources']): number {
   return quantityValue(resources?.limits?.memory ?? '0') || Infinity;
 }
+
+/** The volumes and files that the kubelet mounts into a container. */
+export type ContainerMounts = ContainerFiles & SharedFolders;
 
 /** One run of a container, from start to exit. */
 export class ContainerRun {
@@ -45,6 +48,7 @@ export class ContainerRun {
   constructor(
     readonly id: string,
     readonly container: Container,
+    readonly image: ContainerImage,
     readonly log: LogWriter,
     emit: (event: MachineEvent) => void,
   ) {
@@ -69,10 +73,12 @@ export class ContainerRun {
     return this.#command;
   }
 
-  /** Runs the command to completion after `turn`, and emits the `started` and `ended` events. */
-  async execute(pod: PodProcess, command: Command, turn?: Promise<void>): Promise<void> {
-    this.#command = command;
+  /** Runs the container to completion after `turn`, and emits the `started` and `ended` events. */
+  async execute(pod: PodProcess, mounts: ContainerMounts, turn?: Promise<void>): Promise<void> {
     try {
+      const { notice, ...plan } = await this.image.prepare(pod);
+      const command = this.#create(pod, plan, mounts);
+      this.#command = command;
       await Promise.all([pod.ready, turn]);
       this.#running = await pod.run(command);
       const at = clusterNow();
@@ -80,10 +86,11 @@ export class ContainerRun {
       const exited = this.#waitForExit(this.#running);
       const ready = this.container.stdin
         ? pause(attachDelayMs)
-        : awaitServer(pod, this.container, exited);
+        : awaitServer(pod, this.image.ports.awaited, exited);
       const earlyExitCode = await Promise.race([exited, ready]);
       this.#resolveStarted();
-      const emitStarted = () => this.#emit({ type: 'started', id: this.id, at });
+      const emitStarted = () =>
+        this.#emit({ type: 'started', id: this.id, at, ...(notice && { notice }) });
       if (earlyExitCode === undefined) emitStarted();
       const exitCode = earlyExitCode ?? (await exited);
       const message = this.#running.getTerminationMessage() ?? (await this.#readLogTail(exitCode));
@@ -92,12 +99,25 @@ export class ContainerRun {
       this.#finish(exitCode, this.#reason ?? (exitCode === 0 ? 'Completed' : 'Error'), message);
     } catch (error) {
       const { message } = error as Error;
-      this.#finish(
-        startErrorExitCode,
-        'StartError',
-        explainStartError(message, this.container.image ?? ''),
-      );
+      this.#finish(startErrorExitCode, 'StartError', this.image.explainStartError(message));
     }
+  }
+
+  /** Has the shim create the container's rootfs, and returns the command to run in it. */
+  #create(pod: PodProcess, plan: ContainerPlan, mounts: ContainerMounts): Command {
+    const { image, user, files = [], ...command } = plan;
+    const { name, tty = false, terminationMessagePath, securityContext } = this.container;
+    const isFree = ({ path }: MountedFile) => !mounts.files.some((file) => file.path === path);
+    pod.createRootfs({
+      ...mounts,
+      container: name,
+      image,
+      user,
+      files: [...files.filter(isFree), ...mounts.files],
+      isReadOnly: securityContext?.readOnlyRootFilesystem ?? false,
+      terminationMessagePath: terminationMessagePath || '/dev/termination-log',
+    });
+    return { ...command, container: name, terminal: tty };
   }
 
   /**
@@ -148,6 +168,7 @@ export class ContainerRun {
     this.#resolveStarted();
     clearTimeout(this.#killTimer);
     this.log.close();
+    this.image.release();
     this.#emit({
       type: 'ended',
       id: this.id,

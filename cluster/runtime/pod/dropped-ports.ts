@@ -23,6 +23,12 @@ export class DroppedPorts {
     return isBlocked;
   }
 
+  /** Closes every socket. The peers stay blocked, so their next sockets are kept. */
+  closeAll(): void {
+    for (const socket of this.#held.values()) socket.close();
+    this.#held.clear();
+  }
+
   /** Closes every socket except those of the blocked peers in this list. */
   retain(peers: readonly PeerPort[]): void {
     this.#blocked = new Set(peers.filter(({ isDropped }) => isDropped).map(formatPeerPort));

@@ -8,20 +8,16 @@ import type {
 } from '#kubernetes-logic';
 import { rootImageMessage, wouldRunAsRoot } from '#kubernetes-logic';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
-import { getBaseLayer } from '../images/base-layer.ts';
-import { clientFiles } from '../images/client-files.ts';
-import { containerCommand } from '../images/container-command.ts';
+import type { ClusterImages } from '../image-store/cluster-images.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
-import type { Image } from '../images/image.ts';
-import { imageFiles, layerFiles } from '../images/image-files.ts';
-import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
-import { getImageTag } from '../shim/web/site.ts';
+import type { ContainerImage } from './container-image.ts';
 import { ContainerRun } from './container-run.ts';
-import { resolveContainerUser } from './container-user.ts';
+import { createLoadedImage } from './loaded-image.ts';
 import { PodProcess, type PodProcessOptions } from './pod-process.ts';
+import { createSuppliedImage } from './supplied-image.ts';
 
 type StartContainerCommand = Extract<MachineCommand, { type: 'start-container' }>;
 
@@ -32,6 +28,8 @@ export interface PodOptions {
   readonly ip: string;
   readonly config: PodSandboxConfig;
   readonly environment: PodEnvironment;
+  /** Absent if the Pod can run only supplied images. */
+  readonly images?: ClusterImages | undefined;
   /** The path of the bundled program that runs inside Pods. */
   readonly program: string;
   readonly logs: LogFolder;
@@ -99,93 +97,43 @@ export class LocalPod {
   }
 
   /** Starts a container. The outcome is reported through events. */
-  start({
-    id,
-    container,
-    restartCount,
-    shared,
-    readOnly = [],
-    hostPathChecks = [],
-    ...mounts
-  }: StartContainerCommand): void {
-    const {
-      name,
-      image: reference = '',
-      workingDir: folder = '/',
-      tty: terminal = false,
-    } = container;
-    const missing = explainMissingImage(reference, this.#options.environment.hasProgram, container);
-    const image = findImage(reference);
-    if (missing || !image || wouldRunAsRoot(container)) {
-      const message = missing ?? rootImageMessage;
-      this.#options.emit({ type: 'no-image', id, at: clusterNow(), message });
+  start(command: StartContainerCommand): void {
+    const { id, container, restartCount, files, folders = [], shared } = command;
+    const { readOnly = [], hostPathChecks = [] } = command;
+    const image = this.#resolveImage(command);
+    if (typeof image === 'string') {
+      this.#options.emit({ type: 'no-image', id, at: clusterNow(), message: image });
       return;
     }
-    const env = this.#options.environment.getEnv(name, container.env ?? []);
-    const builtInCommand = this.#findBuiltInCommand(container, image);
-    const command = containerCommand(container, image, builtInCommand, env);
-    const { files, folders = [] } = mounts;
-    const context = { container: name, ip: this.ip };
-    const { environment } = this.#options;
-    const client = environment.getBuiltInCommand('client', { image: reference }, context);
-    const clients = clientFiles(environment.clientFolder, client, environment.hasProgram);
-    const { hostname = this.identity.name } = this.config;
-    const rootFiles = [
-      { path: '/etc/hostname', text: `${hostname}\n` },
-      ...clients,
-      ...layerFiles(getBaseLayer(reference)),
-      ...imageFiles(image, builtInCommand),
-      ...environment.createWrappers(image, this.ip),
-    ];
-    const terminationMessagePath = container.terminationMessagePath || '/dev/termination-log';
-    const rootfs = {
-      container: name,
-      files,
-      folders,
-      shared,
-      readOnly,
-      hostPathChecks,
-      terminationMessagePath,
-      image: rootFiles,
-    };
-    this.process.createRootfs({ ...rootfs, ...resolveContainerUser(container, image) });
-    const run = this.#createRun(id, container, restartCount);
+    const run = this.#createRun(id, container, image, restartCount);
     // Containers that share volumes start in order, so that a sidecar finds the log that a server
     // creates. A real kubelet starts all of them in order, but its servers start faster.
     const isSharing = Object.keys(shared).length > 0;
     const turn = isSharing ? this.#lastSharingRun?.started : undefined;
     if (isSharing) this.#lastSharingRun = run;
-    run.execute(this.process, { container: name, env, folder, terminal, command }, turn);
+    run.execute(this.process, { files, folders, shared, readOnly, hostPathChecks }, turn);
+  }
+
+  /** Returns the container's image, or the reason why it can't have one. */
+  #resolveImage({ container, loadedImage }: StartContainerCommand): ContainerImage | string {
+    const { environment, images, ip } = this.#options;
+    const { image: reference = '' } = container;
+    const context = { container, ip, hostname: this.config.hostname ?? this.identity.name };
+    if (loadedImage) {
+      const image = images?.list().find(({ id }) => id === loadedImage);
+      return images && image
+        ? createLoadedImage(image, context, images)
+        : `the image "${reference}" has just been removed or replaced`;
+    }
+    const missing = explainMissingImage(reference, environment.hasProgram, container);
+    const image = findImage(reference);
+    if (missing || !image || wouldRunAsRoot(container)) return missing ?? rootImageMessage;
+    return createSuppliedImage(image, context, environment);
   }
 
   /** Updates the mounted files of a running container. */
   refreshFiles(container: string, files: ContainerFiles): void {
     this.process.refreshFiles(container, files);
-  }
-
-  /**
-   * Returns the command line of the built-in program that substitutes for the image's real
-   * software, or an empty array if it has none.
-   */
-  #findBuiltInCommand(container: Container, { runs }: Image): string[] {
-    const { name, image = '' } = container;
-    const context = { container: name, ip: this.ip };
-    const { environment } = this.#options;
-    if (typeof runs === 'string') return environment.getBuiltInCommand(runs, { image }, context);
-    if (!('site' in runs)) return [];
-    const pages =
-      typeof runs.pages === 'function' ? runs.pages(getImageTag(image), container) : runs.pages;
-    const options = {
-      image,
-      site: runs.site,
-      ...(runs.greeting && { greeting: runs.greeting }),
-      ...(pages && { pages }),
-      ...(runs.layout && { layout: runs.layout }),
-      ports: listServedPorts(
-        runsBuiltInServer(container) ? container : { ...container, command: undefined as never },
-      ),
-    };
-    return environment.getBuiltInCommand('web', options, context);
   }
 
   /** Stops all containers and the sandbox. */
@@ -198,13 +146,18 @@ export class LocalPod {
     for (const { log } of this.runs) log.remove();
   }
 
-  #createRun(id: string, container: Container, restartCount: number): ContainerRun {
+  #createRun(
+    id: string,
+    container: Container,
+    image: ContainerImage,
+    restartCount: number,
+  ): ContainerRun {
     const { pod, logs, maxLogFileBytes: maxFileBytes, emit } = this.#options;
     const log = new LogWriter(logs.claimFile(pod, container.name, restartCount), {
       maxFileBytes,
       discard: (path) => logs.discard(path),
     });
-    const run = new ContainerRun(id, container, log, emit);
+    const run = new ContainerRun(id, container, image, log, emit);
     const [previous, ...older] = this.getRuns(container.name);
     for (const { log } of older) log.remove();
     this.#runs.set(container.name, previous ? [run, previous] : [run]);

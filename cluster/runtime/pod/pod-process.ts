@@ -82,6 +82,11 @@ export class PodProcess {
   readonly exited: Promise<void>;
   readonly #droppedPorts = new DroppedPorts();
   #networkConfig: PodNetworkConfig | undefined;
+  /** The UDP sockets on which the Pod's datagrams for its peers arrive. */
+  readonly #peerSockets = new Set<UdpSocket>();
+  #redirected: Promise<unknown> | undefined;
+  /** Where connections from outside the Pod arrive. */
+  #address = '127.0.0.1';
   #lastRequestId = 0;
 
   constructor({ command, program, onConnection, onDatagrams }: PodProcessOptions) {
@@ -159,12 +164,29 @@ export class PodProcess {
     };
   }
 
+  /**
+   * Prepares the Pod's network for real servers. They may bind any port on all addresses, and as in
+   * a real cluster, other Pods can't reach one that binds only 127.0.0.1.
+   */
+  async redirectPeers(address: string): Promise<void> {
+    const id = ++this.#lastRequestId;
+    this.#redirected ??= this.#request(id, { type: 'redirect-peers', id, address });
+    try {
+      await this.#redirected;
+    } catch (error) {
+      this.#redirected = undefined;
+      throw error;
+    }
+    if (address) this.#address = address;
+  }
+
   /** Connects to a port in the Pod. The server sees `caller` as the source address. */
-  async dial(port: number, caller?: string): Promise<Socket> {
+  async dial(port: number, caller?: string, host = this.#address): Promise<Socket> {
     const id = ++this.#lastRequestId;
     const { stdout } = await this.#request(id, {
       type: 'dial',
       id,
+      host,
       port,
       ...(caller && { caller }),
     });
@@ -222,12 +244,18 @@ export class PodProcess {
     if (!stream && (event.type === 'peer-connection' || event.type === 'datagrams')) return;
     if (event.type === 'datagrams') {
       const { type: _, ...peer } = event;
-      this.#onDatagrams(peer, this.#trackUdpSocket(stream as unknown as UdpSocket));
+      const socket = this.#trackUdpSocket(stream as unknown as UdpSocket);
+      this.#peerSockets.add(socket.once('close', () => this.#peerSockets.delete(socket)));
+      this.#onDatagrams(peer, socket);
       return;
     }
     if (event.type === 'blocked-listener') {
       if (stream) this.#holdDroppedPort(event, stream as unknown as SilentSocket);
       return;
+    }
+    if (event.type === 'redirected') {
+      for (const socket of this.#peerSockets) socket.close();
+      this.#droppedPorts.closeAll();
     }
     if (stream) prepareStream(stream);
     if (event.type === 'peer-connection') this.#onConnection(event, stream!);

@@ -1,19 +1,28 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import type { Writable } from 'node:stream';
 import { sendEvent } from './daemon-channel.ts';
-import type { Command, Rootfs } from './messages.ts';
+import type { Command } from './messages.ts';
 import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
 import { getProcessTree, listProcesses } from './process-table.ts';
+import type { ContainerRoot } from './rootfs/create-rootfs.ts';
 import { enterRootfs } from './rootfs/enter-rootfs.ts';
-import { getRootfsPath, type PodLayout } from './rootfs/pod-layout.ts';
-import { resolveExecutable } from './rootfs/resolve-executable.ts';
+import type { PodLayout } from './rootfs/pod-layout.ts';
 import { readTerminationMessage } from './rootfs/termination-message.ts';
 import { killTree, sendSignal } from './send-signal.ts';
-import { resizeTerminal, withTerminal } from './terminal.ts';
+import { resizeTerminal } from './terminal.ts';
+import { entrypointLoopMessage, watchEntrypoint } from './watch-entrypoint.ts';
 
 // How long to keep trying to resize a terminal that's still starting, and how often.
 const terminalStartTimeoutMs = 5000;
 const retryMs = 100;
+
+interface RunningProcess {
+  readonly pid: number;
+  /** How many processes, such as bubblewrap, there are above the command's own. */
+  readonly depth: number;
+  readonly stopSignal: NodeJS.Signals | number;
+}
 
 /**
  * Manages the processes in a Pod: its containers, and commands run in them with exec. It runs in
@@ -21,7 +30,7 @@ const retryMs = 100;
  * set only if the Pod is isolated with bubblewrap.
  */
 export class Commands {
-  readonly #running = new Map<number, ChildProcess>();
+  readonly #running = new Map<number, RunningProcess>();
   readonly #resizeTimers = new Map<number, NodeJS.Timeout>();
   readonly #layout: PodLayout;
 
@@ -30,31 +39,31 @@ export class Commands {
   }
 
   /** Starts a command and hands its streams to the daemon. */
-  run(id: number, rootfs: Rootfs, options: Command): void {
-    const command = options.command.with(0, resolveExecutable(this.#layout, rootfs, options));
-    const { env, folder, terminal } = options;
-    const fullCommand = terminal ? withTerminal(command) : command;
-    const [program, ...args] = enterRootfs(this.#layout, rootfs, folder, fullCommand);
+  run(id: number, container: ContainerRoot, options: Command): void {
+    const { terminal, stopSignal = 'SIGTERM' } = options;
+    const { argv, depth, env, cwd, inputs } = enterRootfs(container, options);
     const pipes = createOutputPipes(this.#layout.home, terminal ? 1 : 2);
     const [out, err = out] = pipes;
-    const child = spawn(program!, args, {
-      stdio: ['pipe', out?.writeEnd ?? 'pipe', err?.writeEnd ?? 'pipe'],
+    const child = spawn(argv[0]!, argv.slice(1), {
+      stdio: [
+        'pipe',
+        out?.writeEnd ?? 'pipe',
+        err?.writeEnd ?? 'pipe',
+        ...inputs.map(() => 'pipe' as const),
+      ],
       env,
       // Use a separate process group, so that it can be killed with all its children.
       detached: true,
-      cwd: this.#layout.system ? '/' : getRootfsPath(this.#layout, rootfs.container),
+      cwd,
     });
     closeWriteEnds(pipes);
     child.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
-    if (child.pid === undefined) return;
-    this.#running.set(id, child);
-    child.once('exit', (code, signal) =>
-      this.#handleExit(
-        id,
-        code ?? 128 + constants.signals[signal!],
-        readTerminationMessage(this.#layout, rootfs),
-      ),
-    );
+    const { pid } = child;
+    if (pid === undefined) return;
+    for (const [index, input] of inputs.entries())
+      (child.stdio[3 + index] as Writable).on('error', () => {}).end(input);
+    this.#running.set(id, { pid, depth, stopSignal });
+    this.#watch(id, child, container);
     const { stdin, stdout, stderr } = child;
     // Node closes or drains these streams when the command exits, possibly before the daemon has
     // them.
@@ -63,15 +72,15 @@ export class Commands {
     sendEvent({ type: 'stream', id, name: 'stdout' }, out?.reader ?? (stdout as never));
     if (!terminal)
       sendEvent({ type: 'stream', id, name: 'stderr' }, err?.reader ?? (stderr as never));
-    sendEvent({ type: 'running', id, pid: child.pid });
+    sendEvent({ type: 'running', id, pid });
   }
 
   /** Sends a signal. As in a container runtime, SIGTERM goes only to the main process. */
   signal(id: number, signal: 'SIGTERM' | 'SIGKILL'): void {
-    const pid = this.#running.get(id)?.pid;
-    if (pid === undefined) return;
-    if (signal === 'SIGKILL') killTree(pid);
-    else sendSignal(this.#findMainPid(pid), signal);
+    const running = this.#running.get(id);
+    if (!running) return;
+    if (signal === 'SIGKILL') killTree(running.pid);
+    else sendSignal(findMainPid(running), running.stopSignal);
   }
 
   /** Resizes the terminal. Retries, because kubectl sends the size before the terminal exists. */
@@ -88,12 +97,22 @@ export class Commands {
   }
 
   killAll(): void {
-    for (const { pid } of this.#running.values()) killTree(pid!);
+    for (const { pid } of this.#running.values()) killTree(pid);
   }
 
-  /** With isolation, the first process is bubblewrap and the command is its child. */
-  #findMainPid(pid: number): number {
-    return (this.#layout.system && getProcessTree(pid, listProcesses())[1]?.pid) || pid;
+  /** Reports the command's exit, and ends it if it would never get past its entrypoint. */
+  #watch(id: number, child: ChildProcess, { rootfs, root }: ContainerRoot): void {
+    let failure: string | undefined;
+    const onLoop = () => {
+      failure = entrypointLoopMessage;
+      killTree(child.pid!);
+    };
+    const stopWatching = root.fakesRoot ? watchEntrypoint(child.pid!, onLoop) : undefined;
+    child.once('exit', (code, signal) => {
+      stopWatching?.();
+      const message = failure ?? readTerminationMessage(this.#layout, rootfs);
+      this.#handleExit(id, code ?? 128 + constants.signals[signal!], message);
+    });
   }
 
   /** Kills any processes that the command left behind, as happens when a container exits. */
@@ -102,7 +121,12 @@ export class Commands {
     this.#running.delete(id);
     clearTimeout(this.#resizeTimers.get(id));
     this.#resizeTimers.delete(id);
-    sendSignal(-pid!, 'SIGKILL');
+    sendSignal(-pid, 'SIGKILL');
     sendEvent({ type: 'ended', id, exitCode, ...(message && { message }) });
   }
+}
+
+/** Each process above the command's own has only one child. */
+function findMainPid({ pid, depth }: RunningProcess): number {
+  return (depth > 0 && getProcessTree(pid, listProcesses())[depth]?.pid) || pid;
 }

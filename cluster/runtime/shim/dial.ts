@@ -32,9 +32,9 @@ export function dialDatagrams({
  */
 function resolveAddress(
   { system, home }: PodLayout,
-  { port, caller }: Extract<ShimRequest, { type: 'dial' }>,
+  { host, port, caller }: Extract<ShimRequest, { type: 'dial' }>,
 ): NetConnectOpts {
-  if (system) return { host: '127.0.0.1', port, ...(caller && { localAddress: caller }) };
+  if (system) return { host, port, ...(caller && { localAddress: caller }) };
   const leased = findLeasedPort(home, port);
   return leased ? { host: '127.0.0.1', port: leased } : { path: String(port) };
 }

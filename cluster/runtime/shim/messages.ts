@@ -7,6 +7,7 @@ export type ShimRequest =
   /** Updates a container's mounted files. */
   | ({ readonly type: 'refresh-files'; readonly container: string } & ContainerFiles)
   | ({ readonly type: 'run'; readonly id: number } & Command)
+  /** A command with a `stopSignal` gets that instead of SIGTERM. */
   | { readonly type: 'signal'; readonly id: number; readonly signal: 'SIGTERM' | 'SIGKILL' }
   | {
       readonly type: 'resize';
@@ -15,10 +16,18 @@ export type ShimRequest =
       readonly rows: number;
     }
   /**
-   * Connects to a port in the Pod. The server sees `caller` as the source address, by default
-   * 127.0.0.1.
+   * Connects to a port at one of the Pod's addresses. The server sees `caller` as the source
+   * address.
    */
-  | { readonly type: 'dial'; readonly id: number; readonly port: number; readonly caller?: string }
+  | {
+      readonly type: 'dial';
+      readonly id: number;
+      readonly host: string;
+      readonly port: number;
+      readonly caller?: string;
+    }
+  /** Frees the ports of peers for the Pod's own programs, from now on. `address` is the Pod's. */
+  | { readonly type: 'redirect-peers'; readonly id: number; readonly address: string }
   /** Requests a UDP socket that can send to 127.0.0.1. */
   | { readonly type: 'dial-datagrams'; readonly id: number; readonly caller?: string }
   /** Updates the peer addresses that the shim listens on, and the Pod's DNS files. */
@@ -27,18 +36,30 @@ export type ShimRequest =
 /** A file or symlink in an image. */
 export type ImageFile = MountedFile | { readonly path: string; readonly link: string };
 
+/** A loaded image that the daemon has unpacked. */
+export interface UnpackedImage {
+  /** The name of its root directory. */
+  readonly root: string;
+  /** The directories that the image declares as volumes. */
+  readonly volumes: readonly string[];
+  /** Whether changing a file's owner or a process's user should pretend to work. */
+  readonly fakesRoot: boolean;
+}
+
 /** Describes the file system of one container. */
 export interface Rootfs extends ContainerFiles, SharedFolders {
   readonly container: string;
   /** The image's files, which the container can modify. */
-  readonly image: readonly ImageFile[];
+  readonly image: { readonly files: readonly ImageFile[] } | UnpackedImage;
   /** The user that its processes run as. Defaults to root. */
-  readonly user?: {
-    readonly uid: number;
-    readonly gid: number;
-    /** The user's name in the image, if it has one. */
-    readonly name?: string;
-  };
+  readonly user?:
+    | {
+        readonly uid: number;
+        readonly gid: number;
+        /** The user's name in the image, if it has one. */
+        readonly name?: string;
+      }
+    | undefined;
   /** If true, the container can write only to its volumes. */
   readonly isReadOnly?: boolean;
   /** The path in the container where it can write its termination message. */
@@ -53,6 +74,8 @@ export interface Command {
   /** The working directory. */
   readonly folder: string;
   readonly terminal: boolean;
+  /** The number of the signal that asks it to stop, if that isn't SIGTERM. */
+  readonly stopSignal?: number | undefined;
 }
 
 /** The peers that a Pod can reach, and how it resolves their names. */
@@ -90,6 +113,8 @@ export type ShimEvent =
     }
   /** The request failed. */
   | { readonly type: 'failed'; readonly id: number; readonly message: string }
+  /** The shim has closed its listeners for peers, and the next ones will be on spare ports. */
+  | { readonly type: 'redirected'; readonly id: number }
   /** Transfers the dialed socket. */
   | { readonly type: 'connected'; readonly id: number }
   /** Transfers a connection that a process in the Pod opened to a peer. */

@@ -4,6 +4,7 @@ import { connect, createServer } from 'node:net';
 import { sendEvent, sendListeningSocket, sendUdpSocket } from './daemon-channel.ts';
 import { openGateway } from './gateway.ts';
 import type { PeerPort, PodNetworkConfig } from './messages.ts';
+import { PortRedirects } from './port-redirects.ts';
 import { getHostsPath, getResolvConfPath, type PodLayout } from './rootfs/pod-layout.ts';
 
 /** The smallest backlog that Node accepts. */
@@ -17,6 +18,7 @@ export class PeerListeners {
   readonly #open = new Map<string, { close(): void }>();
   readonly #layout: PodLayout;
   #peers: readonly PeerPort[] = [];
+  #redirects: PortRedirects | undefined;
 
   /** A Pod without its own network uses a single gateway socket instead. */
   constructor(layout: PodLayout) {
@@ -30,7 +32,24 @@ export class PeerListeners {
     writeFileSync(getHostsPath(this.#layout), hosts);
     if (resolvConf) writeFileSync(getResolvConfPath(this.#layout), resolvConf);
     this.#peers = peers;
-    if (!this.#layout.system) return;
+    if (this.#layout.system) this.#listen(peers);
+  }
+
+  /**
+   * Moves the listeners to spare ports. The daemon holds some of their sockets, so `onClosed` has
+   * to tell it before the new ones reach it.
+   */
+  redirect(podAddress: string, onClosed: () => void): void {
+    const redirects = new PortRedirects(podAddress);
+    redirects.add(this.#peers.map(({ port }) => port));
+    this.#listen([]);
+    onClosed();
+    this.#redirects = redirects;
+    this.#listen(this.#peers);
+  }
+
+  #listen(peers: readonly PeerPort[]): void {
+    this.#redirects?.add(peers.map(({ port }) => port));
     const wanted = new Map(
       peers.map((peer) => [[peer.address, peer.port, peer.protocol, peer.isDropped].join(), peer]),
     );
@@ -41,23 +60,25 @@ export class PeerListeners {
       }
     }
     for (const [key, peer] of wanted) {
-      if (!this.#open.has(key) && peer.protocol) this.#listenUdp(key, peer);
-      else if (!this.#open.has(key)) this.#listenTcp(key, peer);
+      const localPort = this.#redirects ? this.#redirects.getSparePort(peer.port) : peer.port;
+      if (this.#open.has(key) || localPort === undefined) continue;
+      if (peer.protocol) this.#listenUdp(key, peer, localPort);
+      else this.#listenTcp(key, peer, localPort);
     }
   }
 
   /** The daemon takes over the socket and closes it. */
-  #listenUdp(key: string, peer: PeerPort): void {
+  #listenUdp(key: string, peer: PeerPort, localPort: number): void {
     const socket = createSocket('udp4');
     this.#open.set(key, { close() {} });
     // A process in the Pod has bound this port on all addresses.
     socket.once('error', () => this.#open.delete(key));
-    socket.bind(peer.port, peer.address, () =>
+    socket.bind(localPort, peer.address, () =>
       sendUdpSocket({ type: 'datagrams', ...peer }, socket),
     );
   }
 
-  #listenTcp(key: string, { address, port, isDropped }: PeerPort): void {
+  #listenTcp(key: string, { address, port, isDropped }: PeerPort, localPort: number): void {
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (stream) =>
       sendEvent({ type: 'peer-connection', address, port }, stream),
     );
@@ -65,9 +86,9 @@ export class PeerListeners {
     this.#open.set(key, isDropped ? { close() {} } : server);
     // A process in the Pod has bound this port on all addresses, and takes precedence.
     server.once('error', () => this.#open.delete(key));
-    if (!isDropped) server.listen(port, address);
+    if (!isDropped) server.listen(localPort, address);
     else
-      server.listen({ port, host: address, backlog }, () =>
+      server.listen({ port: localPort, host: address, backlog }, () =>
         sendListeningSocket({ type: 'blocked-listener', address, port }, server, () =>
           fillQueue(address, port),
         ),

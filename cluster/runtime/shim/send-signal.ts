@@ -3,7 +3,7 @@ import { getProcessTree, listProcesses } from './process-table.ts';
 /**
  * Sends a signal, ignoring processes that are already gone. A negative PID means a process group.
  */
-export function sendSignal(pid: number, signal: NodeJS.Signals): void {
+export function sendSignal(pid: number, signal: NodeJS.Signals | number): void {
   try {
     process.kill(pid, signal);
   } catch {

@@ -4,7 +4,7 @@ import { onDaemonExit, sendEvent } from './daemon-channel.ts';
 import { dial, dialDatagrams } from './dial.ts';
 import type { Rootfs, ShimRequest } from './messages.ts';
 import { PeerListeners } from './peer-listeners.ts';
-import { createRootfs, refreshMountedFiles } from './rootfs/create-rootfs.ts';
+import { type ContainerRoot, createRootfs, refreshMountedFiles } from './rootfs/create-rootfs.ts';
 import type { PodLayout } from './rootfs/pod-layout.ts';
 
 /**
@@ -17,7 +17,7 @@ export function runShim(layout: PodLayout): void {
   const commands = new Commands(layout);
   const peerListeners = new PeerListeners(layout);
   /** By container name. Holds the error if the rootfs couldn't be created. */
-  const rootfsByContainer = new Map<string, Rootfs | Error>();
+  const rootfsByContainer = new Map<string, ContainerRoot | Error>();
   process.on('message', (request: ShimRequest) => {
     try {
       handleRequest(request);
@@ -36,27 +36,30 @@ export function runShim(layout: PodLayout): void {
     if (request.type === 'create-rootfs')
       rootfsByContainer.set(request.container, tryCreateRootfs(layout, request));
     else if (request.type === 'refresh-files')
-      refreshMountedFiles(layout, getRootfs(request.container), request);
+      refreshMountedFiles(getRootfs(request.container), request);
     else if (request.type === 'run')
       commands.run(request.id, getRootfs(request.container), request);
     else if (request.type === 'signal') commands.signal(request.id, request.signal);
     else if (request.type === 'resize') commands.resize(request.id, request.columns, request.rows);
     else if (request.type === 'dial') dial(layout, request);
     else if (request.type === 'dial-datagrams') dialDatagrams(request);
+    else if (request.type === 'redirect-peers')
+      peerListeners.redirect(request.address, () =>
+        sendEvent({ type: 'redirected', id: request.id }),
+      );
     else peerListeners.update(request);
   }
 
-  function getRootfs(name: string): Rootfs {
+  function getRootfs(name: string): ContainerRoot {
     const rootfs = rootfsByContainer.get(name)!;
     if (rootfs instanceof Error) throw rootfs;
     return rootfs;
   }
 }
 
-function tryCreateRootfs(layout: PodLayout, rootfs: Rootfs): Rootfs | Error {
+function tryCreateRootfs(layout: PodLayout, rootfs: Rootfs): ContainerRoot | Error {
   try {
-    createRootfs(layout, rootfs);
-    return rootfs;
+    return createRootfs(layout, rootfs);
   } catch (error) {
     return error as Error;
   }

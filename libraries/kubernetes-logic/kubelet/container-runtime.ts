@@ -8,7 +8,7 @@ import type {
   Stored,
 } from 'course/kit';
 import type { PodEvent } from './kubelet-event.ts';
-import type { ContainerFiles, SharedFolders } from './machine.ts';
+import type { ContainerFiles, LoadedImageInfo, SharedFolders } from './machine.ts';
 
 /**
  * The `specHash` of a container whose resize requires a restart. It matches no spec, so
@@ -54,7 +54,12 @@ export interface ContainerRuntime {
    */
   runSandbox(pod: Stored<Pod>, attempt: number): RuntimeSandbox;
   /** Starts a new run of a container in the newest sandbox. It may stay `Created` for a while. */
-  startContainer(pod: Stored<Pod>, container: Container, mounts?: Mounts): RuntimeContainer;
+  startContainer(
+    pod: Stored<Pod>,
+    container: Container,
+    mounts?: Mounts,
+    loadedImage?: LoadedImageInfo,
+  ): RuntimeContainer;
   /**
    * Returns why a `Created` run never started: its image doesn't exist, or a volume is invalid.
    * Optional for a runtime that always has the image.

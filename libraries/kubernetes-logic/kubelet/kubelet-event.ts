@@ -194,6 +194,7 @@ export const podEvents = {
   ],
   probeWarning: (type: ProbeType, detail: string): PodEvent =>
     warning('ProbeWarning', `${capitalize(type)} probe warning: ${detail}`),
+  imageUser: (notice: string): PodEvent => normal('ImageUser', notice),
   missingPullSecrets: (names: readonly string[]): PodEvent =>
     warning(
       'FailedToRetrieveImagePullSecret',

@@ -2,6 +2,7 @@
 import type {
   Container,
   HostAlias,
+  ImageManifest,
   PodDNSConfig,
   Probe,
   ProbeType,
@@ -16,6 +17,14 @@ export interface PodIdentity {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
+}
+
+/** What a kubelet knows about a real image that the learner has loaded. */
+export interface LoadedImageInfo extends ImageManifest {
+  /** Identifies it to the machine. */
+  readonly id: string;
+  /** Its `USER`, such as `app`, `1000:1000` or ''. */
+  readonly user: string;
 }
 
 /** The C library reads only this many name servers from /etc/resolv.conf. */
@@ -105,6 +114,8 @@ export type MachineCommand =
       readonly pod: PodIdentity;
       /** As in the Pod's spec, with `env` resolved to literal values. */
       readonly container: Container;
+      /** The `id` of its image, if that is a loaded one. */
+      readonly loadedImage?: string;
       /** 0 for the first run. */
       readonly restartCount: number;
     } & ContainerFiles &
@@ -139,7 +150,8 @@ export type MachineCommand =
  * it's stopped before it can start), or `no-image`.
  */
 export type MachineEvent =
-  | { readonly type: 'started'; readonly id: string; readonly at: number }
+  /** `notice` explains a decision that the machine made for the container. */
+  | { readonly type: 'started'; readonly id: string; readonly at: number; readonly notice?: string }
   | {
       readonly type: 'ended';
       readonly id: string;

@@ -67,7 +67,8 @@ export class EphemeralContainerManager {
       return { reason: 'CreateContainerConfigError', message, until: 0 } as const;
     if (message !== undefined) return { reason: 'ErrImagePull', message, until: 0 } as const;
     const reason =
-      !this.#isStarted(pod, ephemeral, statuses) && this.#nodeOptions.images?.findError(ephemeral);
+      !this.#isStarted(pod, ephemeral, statuses) &&
+      this.#nodeOptions.images?.findError(pod, ephemeral);
     if (!reason) return undefined;
     return { reason, message: describeImageError(reason, ephemeral.image ?? '').message, until: 0 };
   }
@@ -82,12 +83,15 @@ export class EphemeralContainerManager {
   }
 
   #start(pod: Stored<Pod>, ephemeral: Container): void {
-    if (this.#nodeOptions.images?.findError(ephemeral)) return;
+    if (this.#nodeOptions.images?.findError(pod, ephemeral)) return;
     const [sandbox] = this.#runtime.podStatus(pod.metadata.uid).sandboxes;
     const podWithAddresses = withAddresses(pod, sandbox?.ip, this.#nodeOptions);
     try {
-      const { container, mounts } = this.#nodeOptions.preparer.prepare(podWithAddresses, ephemeral);
-      const { id } = this.#runtime.startContainer(pod, container, mounts);
+      const { container, mounts, loadedImage } = this.#nodeOptions.preparer.prepare(
+        podWithAddresses,
+        ephemeral,
+      );
+      const { id } = this.#runtime.startContainer(pod, container, mounts, loadedImage);
       this.#started.set(getContainerKey(pod, ephemeral), id);
     } catch (error) {
       // An object that it refers to doesn't exist yet.

@@ -96,7 +96,12 @@ export class Kubelet implements Component {
     };
     this.#images =
       options.runtimeState &&
-      new ImageManager(parts['kubelet/image-store'], options.runtimeState, clock);
+      new ImageManager(
+        parts['kubelet/image-store'],
+        options.runtimeState,
+        clock,
+        options.sources?.loadedImage,
+      );
     this.#allocations =
       options.runtimeState &&
       new AllocationManager({

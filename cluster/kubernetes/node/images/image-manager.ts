@@ -9,7 +9,13 @@ import {
   type Stored,
   type StoredImage,
 } from 'course/kit';
-import type { ImageErrorReason, ImageGate, PodEvent } from '#kubernetes-logic';
+import type {
+  ContainerSources,
+  ImageErrorReason,
+  ImageGate,
+  LoadedImageInfo,
+  PodEvent,
+} from '#kubernetes-logic';
 import type { ClusterParts } from '../../parts.ts';
 import { type Run, toImageRequest } from '../runtime/pod-record.ts';
 import type { RuntimeState } from '../runtime/runtime-state.ts';
@@ -25,7 +31,7 @@ const maxNamesPerImage = 5;
 
 /**
  * Manages a node's images using the `kubelet/image-store` exercise. Only the machine (the host side
- * that runs the containers) knows which images exist, and it reveals that by starting a container
+ * that runs the containers) knows which images are supplied, and it reveals that by starting a container
  * or failing to. So the exercise is called twice per run of a container: `findError` checks the
  * pull policy before the start, and `recordPulls` updates the stored images after it.
  */
@@ -33,19 +39,33 @@ export class ImageManager implements ImageGate {
   readonly #part: ImageStorePart;
   readonly #state: RuntimeState;
   readonly #clock: Clock;
+  readonly #findLoaded: ContainerSources['loadedImage'];
   #nextGcAt: number;
 
-  constructor(part: ImageStorePart, state: RuntimeState, clock: Clock) {
+  constructor(
+    part: ImageStorePart,
+    state: RuntimeState,
+    clock: Clock,
+    findLoaded?: ContainerSources['loadedImage'],
+  ) {
+    this.#findLoaded = findLoaded;
     this.#part = part;
     this.#state = state;
     this.#clock = clock;
     this.#nextGcAt = clock.now() + gcIntervalMs;
   }
 
-  findError(container: Container): ImageErrorReason | undefined {
+  isLoaded({ metadata }: Pod, { image }: Container): boolean {
+    return this.#findLoaded?.(metadata?.namespace, image) !== undefined;
+  }
+
+  findError({ metadata }: Pod, container: Container): ImageErrorReason | undefined {
     const request = toImageRequest(container);
     if (!isImageName(request.image)) return 'InvalidImageName';
-    const { outcome } = this.#ensure(request);
+    const { outcome } = this.#ensure(
+      request,
+      this.#findLoaded?.(metadata?.namespace, request.image),
+    );
     return outcome === 'Present' || outcome === 'Pulled' ? undefined : outcome;
   }
 
@@ -87,14 +107,29 @@ export class ImageManager implements ImageGate {
       }));
   }
 
-  #ensure(request: ImageRequest): EnsuredImage {
-    return this.#part.ensureImage([...this.#state.images], request, manifestOf, this.#clock.now());
+  /**
+   * As after `kind load`, a loaded image is on every node without a pull. The cluster's store keeps
+   * it, so a node that has removed it gets it back.
+   */
+  #ensure(request: ImageRequest, loaded: LoadedImageInfo | undefined): EnsuredImage {
+    const resolve = loaded ? () => ({ digest: loaded.digest, layers: loaded.layers }) : manifestOf;
+    const ensure = (images: readonly StoredImage[], policy: ImageRequest['policy']) =>
+      this.#part.ensureImage([...images], { ...request, policy }, resolve, this.#clock.now());
+    // Loading or removing an image moves its name at once, whatever the pull policy.
+    const name = this.#part.fullName(request.image);
+    const { digest } = resolve(name);
+    const images = this.#state.images.map((each) =>
+      each.digest === digest
+        ? each
+        : { ...each, names: each.names.filter((other) => other !== name) },
+    );
+    return ensure(loaded ? ensure(images, 'IfNotPresent').images : images, request.policy);
   }
 
   /** The messages match kubernetes v1.32, pkg/kubelet/images/image_manager.go. */
-  #pull({ id }: Run, request: ImageRequest): PodEvent[] {
+  #pull({ id, loadedImage }: Run, request: ImageRequest): PodEvent[] {
     const { image } = request;
-    const { outcome, digest, images } = this.#ensure(request);
+    const { outcome, digest, images } = this.#ensure(request, loadedImage);
     this.#state.setImages(images);
     const imageID = `${repositoryOf(this.#part.fullName(image))}@${digest}`;
     this.#state.updateRun(id, { imageID });
@@ -131,8 +166,8 @@ export class ImageManager implements ImageGate {
     const digests = this.#state.pods
       .flatMap(({ runs }) => runs)
       .map(
-        ({ imageID, request }) =>
-          imageID?.split('@')[1] ?? (request && this.#ensure(request).digest),
+        ({ imageID, request, loadedImage }) =>
+          imageID?.split('@')[1] ?? (request && this.#ensure(request, loadedImage).digest),
       );
     return [...new Set(digests.filter((digest) => digest !== undefined))];
   }

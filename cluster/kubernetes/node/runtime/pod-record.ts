@@ -13,6 +13,7 @@ import type {
 } from 'course/kit';
 import {
   type HookType,
+  type LoadedImageInfo,
   type MachineEvent,
   mountFailurePrefix,
   type PodIdentity,
@@ -24,6 +25,8 @@ export interface Run extends RuntimeContainer {
   readonly isGuest?: true;
   /** Missing from state saved by older versions. */
   readonly request?: ImageRequest;
+  /** The image as it was when the container was created, if it's a loaded one. */
+  readonly loadedImage?: LoadedImageInfo;
   /** Set once the container has started, for example `docker.io/library/web@sha256:4c0f...`. */
   readonly imageID?: string;
   /** The termination message. */

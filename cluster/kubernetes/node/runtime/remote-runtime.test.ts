@@ -178,6 +178,8 @@ it('keeps a container Created during its postStart hook, and stops it if the hoo
   const { probeId } = command as { probeId: string };
   runtime.handleEvents([{ type: 'probe-result', probeId, result: 'failure', message: 'refused' }]);
   expect(runtime.takeCommands()).toEqual([{ type: 'stop-container', id, gracePeriodSeconds: 30 }]);
+  // A Running container without probes would make its Pod Ready until it exits.
+  expect(stateOf()).toMatchObject({ state: 'Created' });
   runtime.handleEvents([{ type: 'ended', id, at: clock.now(), exitCode: 143, reason: 'Error' }]);
   expect(stateOf()).toMatchObject({ message: 'PostStartHook failed: refused' });
 });

@@ -14,6 +14,7 @@ import type {
   ContainerFiles,
   ContainerRuntime,
   DetailedPodStatus,
+  LoadedImageInfo,
   MachineCommand,
   MachineEvent,
   Mounts,
@@ -143,6 +144,7 @@ export class RemoteRuntime implements ContainerRuntime {
     pod: Stored<Pod>,
     container: Container,
     mounts: Mounts = { files: [], shared: {} },
+    loadedImage?: LoadedImageInfo,
   ): RuntimeContainer {
     const record = this.#state.getOrEmpty(pod);
     const { name, lifecycle, ports } = container;
@@ -157,6 +159,7 @@ export class RemoteRuntime implements ContainerRuntime {
       specHash: hashContainer(container),
       restartCount,
       request: toImageRequest(container),
+      ...(loadedImage && { loadedImage }),
       resources: container.resources ?? {},
       ...(hasVariableSources(pod, name) && { env: container.env }),
       ...(lifecycle && { wishes: { lifecycle, ports } }),
@@ -172,6 +175,7 @@ export class RemoteRuntime implements ContainerRuntime {
       sandbox: record.sandboxes[0]!.id,
       pod: record.pod,
       container,
+      ...(loadedImage && { loadedImage: loadedImage.id }),
       restartCount,
       ...mounts,
     });
@@ -204,7 +208,7 @@ export class RemoteRuntime implements ContainerRuntime {
     // A repeated stop can only shorten the grace period.
     if (isStopping && run.graceSeconds <= gracePeriodSeconds) return;
     this.#state.updateRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
-    const canRunPreStop = !isStopping && run.state === 'Running';
+    const canRunPreStop = !isStopping && run.startedAt !== undefined && !run.hook;
     if (!canRunPreStop || !this.#startHook(run, 'preStop', gracePeriodSeconds))
       this.#commands.push({ type: 'stop-container', id, gracePeriodSeconds });
   }
@@ -255,6 +259,7 @@ export class RemoteRuntime implements ContainerRuntime {
       this.#probes.forget(run.id);
     } else if (run.startedAt === undefined) {
       this.#state.updateRun(run.id, { startedAt: event.at });
+      if (event.notice) this.#addEvents(run, [podEvents.imageUser(event.notice)]);
       const isStopping = run.graceSeconds !== undefined;
       if (isStopping || !this.#startHook(run, 'postStart'))
         this.#state.updateRun(run.id, { state: 'Running' });
@@ -289,12 +294,12 @@ export class RemoteRuntime implements ContainerRuntime {
   }
 
   /**
-   * Finishes a hook. A failed postStart hook stops the container. After a preStop hook, the
-   * container is stopped regardless of the result.
+   * Finishes a hook. A failed postStart hook stops the container, which never counts as running.
+   * After a preStop hook, the container is stopped regardless of the result.
    */
   #finishHook(run: Run, hook: RunningHook, failure: string | undefined): void {
     const { id, graceSeconds = 30 } = run;
-    this.#state.updateRun(id, { hook: undefined, state: 'Running' });
+    this.#state.updateRun(id, { hook: undefined });
     if (failure !== undefined) this.#addEvents(run, podEvents.hookFailed(hook.type));
     if (hook.type === 'preStop') {
       const gracePeriodSeconds = getRemainingGraceSeconds(
@@ -303,7 +308,8 @@ export class RemoteRuntime implements ContainerRuntime {
         this.#options.clock.now(),
       );
       this.#commands.push({ type: 'stop-container', id, gracePeriodSeconds });
-    } else if (failure !== undefined) {
+    } else if (failure === undefined) this.#state.updateRun(id, { state: 'Running' });
+    else {
       this.#state.updateRun(id, { message: `PostStartHook failed: ${failure}` });
       this.stopContainer(id, graceSeconds);
     }

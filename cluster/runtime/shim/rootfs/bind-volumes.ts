@@ -1,32 +1,31 @@
 import { join } from 'node:path';
-import type { Rootfs } from '../messages.ts';
-import { getMountedFilesPath, type PodLayout } from './pod-layout.ts';
+import { type ContainerRoot, findBaseFolder, listSingleFiles } from './create-rootfs.ts';
+import { getMountedFilesPath } from './pod-layout.ts';
 import { resolveVolumeMounts } from './volume.ts';
 
 /** Returns the bubblewrap arguments that mount a container's volumes. */
-export function bindVolumes(layout: PodLayout, rootfs: Rootfs): string[] {
-  const { folders = [], shared, readOnly = [] } = rootfs;
+export function bindVolumes(container: ContainerRoot): string[] {
+  const { layout, rootfs, root } = container;
+  const { folders = [], readOnly = [] } = rootfs;
   const filesRoot = getMountedFilesPath(layout, rootfs.container);
-  const fileMounts = folders.map((path) => ({ path, folder: join(filesRoot, path) }));
-  const readOnlyPaths = [...folders, ...readOnly];
-  // Mount outer directories first, or they would hide the mounts inside them.
-  const mounts = [...fileMounts, ...resolveVolumeMounts(layout, rootfs)].sort((one, other) =>
-    one.path < other.path ? -1 : 1,
+  // The other single files have been written into the root itself.
+  const files = listSingleFiles(rootfs)
+    .map(({ path }) => path)
+    .filter((path) => findBaseFolder(container, path) === filesRoot);
+  const fileMounts = [...folders, ...files].map((path) => ({
+    path,
+    folder: join(filesRoot, path),
+  }));
+  const readOnlyPaths = [...folders, ...files, ...readOnly];
+  return (
+    [...fileMounts, ...resolveVolumeMounts(layout, rootfs)]
+      .map((mount) => ({ ...mount, target: root.resolve(mount.path) }))
+      // Mount outer directories first, or they would hide the mounts inside them.
+      .sort((one, other) => (one.target < other.target ? -1 : 1))
+      .flatMap(({ path, folder, target }) => [
+        readOnlyPaths.includes(path) ? '--ro-bind' : '--bind',
+        folder,
+        target,
+      ])
   );
-  // Individual files mounted into a shared volume.
-  const files = rootfs.files.filter(
-    ({ path }) => isBelow(path, Object.keys(shared)) && !isBelow(path, folders),
-  );
-  return [
-    ...mounts.flatMap(({ path, folder }) => [
-      readOnlyPaths.includes(path) ? '--ro-bind' : '--bind',
-      folder,
-      path,
-    ]),
-    ...files.flatMap(({ path }) => ['--ro-bind', join(filesRoot, path), path]),
-  ];
-}
-
-function isBelow(path: string, folders: readonly string[]): boolean {
-  return folders.some((folder) => path.startsWith(`${folder}/`));
 }

@@ -16,13 +16,13 @@ function mount(folders: readonly string[], files: readonly MountedFile[]) {
   const terminationMessagePath = '/dev/termination-log';
   const rootfs = {
     container: 'app',
-    image: [],
+    image: { files: [] },
     shared: {},
     terminationMessagePath,
     folders,
     files,
   };
-  createRootfs(layout, rootfs as Rootfs);
+  const container = createRootfs(layout, rootfs as Rootfs);
   const root = getRootfsPath(layout, 'app');
   return {
     root,
@@ -30,7 +30,7 @@ function mount(folders: readonly string[], files: readonly MountedFile[]) {
     read: (path: string) => readFileSync(join(root, path), 'utf8'),
     target: (path: string) => readlinkSync(join(root, path)),
     refresh: (next: readonly MountedFile[]) =>
-      refreshMountedFiles(layout, rootfs as Rootfs, { folders, files: next }),
+      refreshMountedFiles(container, { folders, files: next }),
   };
 }
 

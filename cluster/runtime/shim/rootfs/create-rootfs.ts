@@ -1,72 +1,54 @@
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import type { ContainerFiles, MountedFile } from '#kubernetes-logic';
-import type { ImageFile, Rootfs } from '../messages.ts';
+import type { Rootfs } from '../messages.ts';
 import { writeMountedFile, writeVolume } from './atomic-writer.ts';
-import { createOverlays, findOverlays } from './overlays.ts';
+import type { ImageRoot } from './image-root.ts';
+import { LoadedRoot } from './loaded-root.ts';
 import {
   getHostsPath,
   getMountedFilesPath,
   getResolvConfPath,
-  getRootfsPath,
   getTerminationMessagePath,
   type PodLayout,
 } from './pod-layout.ts';
+import { SuppliedRoot } from './supplied-root.ts';
 import { listMounts, resolveVolumeMounts } from './volume.ts';
 
-/**
- * Files that most programs need at startup. As in most images, processes run as root by default.
- */
-const systemFiles = {
-  '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\n',
-  '/etc/group': 'root:x:0:\nnogroup:x:65534:\n',
-  '/etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files dns\n',
-};
+/** A container's file system, once it has been created. */
+export interface ContainerRoot {
+  readonly layout: PodLayout;
+  readonly rootfs: Rootfs;
+  readonly root: ImageRoot;
+}
 
 /**
  * Creates a container's rootfs with its files and volume mount points. As in a real cluster,
  * anything written by an earlier run is discarded. Throws if a file or volume can't be set up.
  *
  * `layout.system` is set only if the Pod is isolated with bubblewrap, which mounts the volumes
- * later. Without isolation, the rootfs is an ordinary directory and volumes are symlinks in it.
+ * later.
  */
-export function createRootfs(layout: PodLayout, rootfs: Rootfs): void {
-  const root = getRootfsPath(layout, rootfs.container);
-  const filesRoot = getMountedFilesPath(layout, rootfs.container);
-  for (const folder of [root, filesRoot]) rmSync(folder, { recursive: true, force: true });
-  for (const folder of ['tmp', 'root', 'etc', 'proc', 'dev', 'var/log', 'run'])
-    mkdirSync(join(root, folder), { recursive: true });
-  if (layout.system) addSystemFiles(root, layout.system.links, rootfs.user);
+export function createRootfs(layout: PodLayout, rootfs: Rootfs): ContainerRoot {
+  const { image, files, folders = [] } = rootfs;
+  const root =
+    'root' in image
+      ? new LoadedRoot(layout, rootfs, image)
+      : new SuppliedRoot(layout, rootfs, image.files);
+  const container = { layout, rootfs, root };
+  rmSync(getMountedFilesPath(layout, rootfs.container), { recursive: true, force: true });
+  resolveVolumeMounts(layout, rootfs);
+  root.create();
   if (!existsSync(getHostsPath(layout)))
     writeFileSync(getHostsPath(layout), '127.0.0.1 localhost\n');
   if (!existsSync(getResolvConfPath(layout))) writeFileSync(getResolvConfPath(layout), '');
   const messagePath = relative(layout.home, getTerminationMessagePath(layout, rootfs));
   writeMountedFile(layout.home, { path: messagePath, text: '', mode: 0o666 });
-  if (layout.system) createOverlays(layout, rootfs);
-  const volumes = resolveVolumeMounts(layout, rootfs);
-  if (!layout.system) {
-    for (const { path, folder } of volumes) linkInside(root, path, folder);
-  }
-  const mounts = listMounts(rootfs);
-  const isHidden = ({ path }: ImageFile) =>
-    mounts.some((each) => `${path}/`.startsWith(`${each}/`));
-  const { files, folders = [] } = rootfs;
-  const singleFiles = files.filter((file) => !findVolume(rootfs, file));
-  for (const file of [...rootfs.image.filter((each) => !isHidden(each)), ...singleFiles]) {
-    if ('link' in file) linkInside(findBaseFolder(layout, rootfs, file.path), file.path, file.link);
-    else writeMountedFile(findBaseFolder(layout, rootfs, file.path), file);
-  }
-  for (const folder of folders)
-    mkdirSync(findVolumeFolder(layout, rootfs, folder), { recursive: true });
-  refreshMountedFiles(layout, rootfs, { files, folders });
+  for (const file of listSingleFiles(rootfs))
+    writeMountedFile(findBaseFolder(container, file.path), file);
+  for (const folder of folders) mkdirSync(findVolumeFolder(container, folder), { recursive: true });
+  refreshMountedFiles(container, { files, folders });
+  return container;
 }
 
 /**
@@ -74,18 +56,30 @@ export function createRootfs(layout: PodLayout, rootfs: Rootfs): void {
  * its own isn't updated.
  */
 export function refreshMountedFiles(
-  layout: PodLayout,
-  rootfs: Rootfs,
+  container: ContainerRoot,
   { files, folders = [] }: ContainerFiles,
 ): void {
+  const { rootfs } = container;
   const all = [...files, ...rootfs.files.filter(({ isSubPath }) => isSubPath)];
   const byPath = new Map(all.map((file) => [file.path, file]));
   for (const folder of folders) {
     const contents = [...byPath.values()]
       .filter((file) => findVolume(rootfs, file) === folder)
       .map((file) => ({ ...file, path: file.path.slice(folder.length) }));
-    writeVolume(findVolumeFolder(layout, rootfs, folder), contents);
+    writeVolume(findVolumeFolder(container, folder), contents);
   }
+}
+
+/** Lists the files that are mounted on their own, rather than with a volume of mounted files. */
+export function listSingleFiles(rootfs: Rootfs): MountedFile[] {
+  return rootfs.files.filter((file) => !findVolume(rootfs, file));
+}
+
+/** Returns the directory that a mounted path in the container is stored under. */
+export function findBaseFolder({ layout, rootfs, root }: ContainerRoot, path: string): string {
+  const isInMount = layout.system && listMounts(rootfs).some((each) => path.startsWith(`${each}/`));
+  const inRoot = isInMount ? undefined : root.findBaseFolder(path);
+  return inRoot ?? getMountedFilesPath(layout, rootfs.container);
 }
 
 /** Returns the mount path of the innermost volume of mounted files that contains a file. */
@@ -93,41 +87,6 @@ function findVolume({ folders = [] }: Rootfs, { path }: MountedFile): string | u
   return folders.toSorted().findLast((folder) => path.startsWith(`${folder}/`));
 }
 
-function findVolumeFolder(layout: PodLayout, rootfs: Rootfs, mountPath: string): string {
-  return join(findBaseFolder(layout, rootfs, `${mountPath}/`), join('/', mountPath));
-}
-
-/** Returns the directory that a path in the container is stored under. */
-function findBaseFolder(layout: PodLayout, rootfs: Rootfs, path: string): string {
-  const root = getRootfsPath(layout, rootfs.container);
-  if (!layout.system) return root;
-  if (listMounts(rootfs).some((each) => path.startsWith(`${each}/`)))
-    return getMountedFilesPath(layout, rootfs.container);
-  const overlay = findOverlays(layout, rootfs).find((each) => path.startsWith(`${each.path}/`));
-  return overlay ? overlay.folder.slice(0, -overlay.path.length) : root;
-}
-
-function addSystemFiles(
-  root: string,
-  links: Readonly<Record<string, string>>,
-  user: Rootfs['user'],
-): void {
-  for (const [path, target] of Object.entries(links)) {
-    if (!existsSync(join(root, path))) symlinkSync(target, join(root, path));
-  }
-  for (const [path, text] of Object.entries(systemFiles)) writeMountedFile(root, { path, text });
-  if (!user?.name) return;
-  const { name, uid, gid } = user;
-  appendFileSync(join(root, 'etc/passwd'), `${name}:x:${uid}:${gid}::/tmp:/bin/sh\n`);
-  appendFileSync(join(root, 'etc/group'), `${name}:x:${gid}:\n`);
-}
-
-function linkInside(root: string, path: string, target: string): void {
-  const link = join(root, join('/', path));
-  mkdirSync(dirname(link), { recursive: true });
-  // A volume hides whatever the rootfs has at that path, such as /tmp. Files in another volume are
-  // kept.
-  const isInRootfs = `${realpathSync(dirname(link))}/`.startsWith(`${realpathSync(root)}/`);
-  if (isInRootfs) rmSync(link, { recursive: true, force: true });
-  if (!existsSync(link)) symlinkSync(target, link);
+function findVolumeFolder(container: ContainerRoot, mountPath: string): string {
+  return join(findBaseFolder(container, `${mountPath}/`), join('/', mountPath));
 }

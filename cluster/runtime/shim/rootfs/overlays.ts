@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Rootfs } from '../messages.ts';
+import type { ImageFile, Rootfs } from '../messages.ts';
 import type { PodLayout } from './pod-layout.ts';
 import { listMounts } from './volume.ts';
 
@@ -24,9 +24,13 @@ export interface Overlay {
  * Finds the system directories that a container needs to add to. They're read-only, so each is
  * replaced with an overlay: a new directory with a symlink for every original entry.
  */
-export function findOverlays(layout: PodLayout, rootfs: Rootfs): Overlay[] {
+export function findOverlays(
+  layout: PodLayout,
+  rootfs: Rootfs,
+  image: readonly ImageFile[],
+): Overlay[] {
   const paths = new Set<string>();
-  for (const needed of listNeededFolders(rootfs)) {
+  for (const needed of listNeededFolders(rootfs, image)) {
     const system = layout.system?.bound.find((each) => needed.startsWith(`${each}/`));
     if (system) paths.add(findExistingAncestor(dirname(needed)));
   }
@@ -39,11 +43,15 @@ export function findOverlays(layout: PodLayout, rootfs: Rootfs): Overlay[] {
 }
 
 /** Creates a container's overlays, discarding anything that an earlier run wrote there. */
-export function createOverlays(layout: PodLayout, rootfs: Rootfs): void {
+export function createOverlays(
+  layout: PodLayout,
+  rootfs: Rootfs,
+  image: readonly ImageFile[],
+): void {
   rmSync(join(layout.home, 'open', rootfs.container), { recursive: true, force: true });
-  for (const { path, folder } of findOverlays(layout, rootfs)) {
+  for (const { path, folder } of findOverlays(layout, rootfs, image)) {
     linkEntries(path, folder);
-    for (const needed of listNeededFolders(rootfs)) {
+    for (const needed of listNeededFolders(rootfs, image)) {
       if (needed.startsWith(`${path}/`))
         materializePath(path, folder, needed.slice(path.length + 1));
     }
@@ -54,9 +62,9 @@ export function createOverlays(layout: PodLayout, rootfs: Rootfs): void {
  * Lists the directories that the container needs: mount points missing on the host, and the parents
  * of its files.
  */
-function listNeededFolders(rootfs: Rootfs): string[] {
+function listNeededFolders(rootfs: Rootfs, image: readonly ImageFile[]): string[] {
   const mounts = listMounts(rootfs);
-  const filePaths = [...rootfs.image, ...rootfs.files]
+  const filePaths = [...image, ...rootfs.files]
     .map(({ path }) => path)
     .filter((path) => !mounts.some((each) => path.startsWith(`${each}/`)));
   const missing = mounts.filter((path) => !existsSync(path));

@@ -28,7 +28,17 @@ export interface HostMounts extends SystemFolders {
   readonly supplied: string;
 }
 
-/** Returns the directory that a container sees as `/`. */
+/**
+ * Where the shim sees the roots of loaded images, and the directory on disk for their containers'
+ * writable layers. Only the shim can enter `folder`.
+ */
+export const imagePaths = {
+  folder: '/images',
+  roots: '/images/roots',
+  scratch: '/images/scratch',
+};
+
+/** Returns the directory that a container with a supplied image sees as `/`. */
 export function getRootfsPath({ home }: PodLayout, container: string): string {
   return join(home, 'rooms', container);
 }

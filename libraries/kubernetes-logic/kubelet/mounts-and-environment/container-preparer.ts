@@ -3,6 +3,7 @@ import type { Mounts } from '../container-runtime.ts';
 import {
   type ContainerFiles,
   type HostPathRequirement,
+  type LoadedImageInfo,
   type MountedFile,
   mountFailurePrefix,
 } from '../machine.ts';
@@ -19,6 +20,8 @@ export const serviceAccountDir = '/var/run/secrets/kubernetes.io/serviceaccount'
 export interface PreparedContainer {
   readonly container: Container;
   readonly mounts: Mounts;
+  /** Absent for an image that the course supplies. */
+  readonly loadedImage?: LoadedImageInfo;
 }
 
 /**
@@ -61,8 +64,10 @@ export class ContainerPreparer {
   prepare(pod: Pod, container: Container): PreparedContainer {
     const variables = makeEnvironment(pod, container, this.#sources);
     const { envFrom: _, ...rest } = container;
-    const securityContext = resolveSecurityContext(pod, container);
+    const loadedImage = this.#sources.loadedImage?.(pod.metadata?.namespace, container.image);
+    const securityContext = resolveSecurityContext(pod, container, loadedImage?.user);
     return {
+      ...(loadedImage && { loadedImage }),
       container: {
         ...rest,
         ...(securityContext && { securityContext }),

@@ -2,7 +2,7 @@ import type { Container, Pod, SecurityContext } from 'course/kit';
 import { imageName, imagePublisher } from '../image-name.ts';
 import { MissingSource } from './sources.ts';
 
-/** The uids of the images that don't run as root. All other images do. */
+/** The uids of the supplied images that don't run as root. All other images do. */
 const imageUsers: Readonly<Record<string, number>> = {
   apache: 1001,
   'bitnami/nginx': 1001,
@@ -26,12 +26,14 @@ export function findCommonUser({ spec }: Pod): number | undefined {
 /**
  * Resolves the user that a container runs as. The container's settings override the Pod's, which
  * override the image's. Throws MissingSource if `runAsUser` contradicts `runAsNonRoot`. A
- * container has only one group here, so that defaults to the Pod's `fsGroup`.
+ * container has only one group here, so that defaults to the Pod's `fsGroup`. `loadedUser` is the
+ * `USER` of a loaded image, which the machine looks up in the image's files.
  * Upstream: kubernetes pkg/kubelet/kuberuntime/security_context.go, verifyRunAsNonRoot.
  */
 export function resolveSecurityContext(
   pod: Pod,
   container: Container,
+  loadedUser?: string,
 ): SecurityContext | undefined {
   const { runAsUser, runAsGroup, runAsNonRoot, fsGroup } = pod.spec?.securityContext ?? {};
   const podSettings = Object.entries({ runAsUser, runAsGroup, runAsNonRoot });
@@ -42,13 +44,24 @@ export function resolveSecurityContext(
   const { image = '' } = container;
   const imageUser =
     imageUsers[`${imagePublisher(image)}/${imageName(image)}`] ?? imageUsers[imageName(image)];
-  if (imageUser !== undefined) resolved.runAsUser ??= imageUser;
+  if (loadedUser === undefined && imageUser !== undefined) resolved.runAsUser ??= imageUser;
+  if (loadedUser !== undefined && wouldRunAsRoot({ ...container, securityContext: resolved }))
+    verifyImageUser(pod, container, loadedUser);
   if (resolved.runAsNonRoot && resolved.runAsUser === 0)
     throw new MissingSource(
       `container's runAsUser breaks non-root policy ${locate(pod, container)}`,
     );
   if (resolved.runAsUser && fsGroup !== undefined) resolved.runAsGroup ??= fsGroup;
   return Object.keys(resolved).length > 0 ? resolved : undefined;
+}
+
+function verifyImageUser(pod: Pod, container: Container, imageUser: string): void {
+  const [user = ''] = imageUser.split(':');
+  if (Number(user) === 0) throw new MissingSource(describeRootImage(pod, container));
+  if (!/^\d+$/.test(user))
+    throw new MissingSource(
+      `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${locate(pod, container)}`,
+    );
 }
 
 /** A machine's reply when it has the image of a container that `wouldRunAsRoot`. */

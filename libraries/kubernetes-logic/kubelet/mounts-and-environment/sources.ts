@@ -11,6 +11,7 @@ import {
   type ServiceAccountTokenProjection,
   utf8,
 } from 'course/kit';
+import type { LoadedImageInfo } from '../machine.ts';
 
 /** A Pod's credentials for the apiserver. */
 export interface ApiAccess {
@@ -38,6 +39,11 @@ export interface ContainerSources {
    * audience and lifetime.
    */
   apiAccess?(pod: Pod, projection?: ServiceAccountTokenProjection): ApiAccess | undefined;
+  /** Returns the image that a reference means in this namespace, if that is a loaded one. */
+  loadedImage?(
+    namespace: string | undefined,
+    image: string | undefined,
+  ): LoadedImageInfo | undefined;
   /** Throws MissingSource unless all of the Pod's ResourceClaims are reserved for it. */
   checkDevices?(pod: Pod): void;
   /** Returns the variables that tell a container which devices it has. */

@@ -109,13 +109,14 @@ export class ContainerStarter {
   start(pod: Stored<Pod>, name: string, now: number): KubeletEvent[] {
     const container = findContainer(pod, name);
     if (!container) return [];
-    const imageEvents = this.#awaitImage(container, now);
+    const imageEvents = this.#awaitImage(pod, container, now);
     if (imageEvents) return imageEvents;
     const previous = this.waitReasons.get(name);
     if (previous?.reason === 'ContainerCreating' && now < previous.until) return [];
     const prepared = catchMissingSource(() => this.#prepare(pod, container));
     if (typeof prepared === 'string') return this.#awaitConfig(name, prepared, now);
-    if (this.#rootImages.has(container.image) && wouldRunAsRoot(prepared.container))
+    const { mounts, loadedImage } = prepared;
+    if (!loadedImage && this.#rootImages.has(container.image) && wouldRunAsRoot(prepared.container))
       return this.#awaitConfig(name, describeRootImage(pod, container), now);
     const status = this.#runtime.podStatus(pod.metadata.uid);
     const lastRun = status.containers.find((each) => each.name === name);
@@ -125,7 +126,7 @@ export class ContainerStarter {
       const waitReason = { reason: 'CrashLoopBackOff', until: now + ms } as const;
       return this.#setWaiting(name, waitReason, kubeletEvents.backOff(pod, name, ms));
     }
-    const run = this.#runtime.startContainer(pod, prepared.container, prepared.mounts);
+    const run = this.#runtime.startContainer(pod, prepared.container, mounts, loadedImage);
     if (run.state === 'Created') {
       this.#starting.set(run.id, name);
       return [];
@@ -138,16 +139,17 @@ export class ContainerStarter {
    * Returns the events for a container that must wait for its image, or undefined if it doesn't
    * have to.
    */
-  #awaitImage(container: Container, now: number): KubeletEvent[] | undefined {
+  #awaitImage(pod: Pod, container: Container, now: number): KubeletEvent[] | undefined {
     const { name, image = '' } = container;
+    const { images } = this.#nodeOptions;
     const backOff = this.#images.check(container, now);
-    if (backOff)
-      return this.#setWaiting(
-        name,
-        backOff,
-        kubeletEvents.imageBackOff(container, backOff.until - now),
-      );
-    const reason = this.#nodeOptions.images?.findError(container);
+    if (backOff && !images?.isLoaded(pod, container)) {
+      // Look again soon, because loading the image ends the back-off.
+      const until = Math.min(backOff.until, now + retryDelayMs);
+      const event = kubeletEvents.imageBackOff(container, backOff.until - now);
+      return this.#setWaiting(name, { ...backOff, until }, event);
+    }
+    const reason = images?.findError(pod, container);
     if (!reason) return undefined;
     const { message } = describeImageError(reason, image);
     const waitReason = { reason, message, until: now + retryDelayMs };

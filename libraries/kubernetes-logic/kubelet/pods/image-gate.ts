@@ -1,4 +1,5 @@
-import type { Container } from 'course/kit';
+import type { Container, Pod } from 'course/kit';
+import { suggestLoading } from '../image-name.ts';
 
 /** The reason in a container's status when its image is unavailable. */
 export type ImageErrorReason = 'ErrImageNeverPull' | 'ErrImagePull' | 'InvalidImageName';
@@ -6,7 +7,9 @@ export type ImageErrorReason = 'ErrImageNeverPull' | 'ErrImagePull' | 'InvalidIm
 /** Checks a container's image before each start. */
 export interface ImageGate {
   /** Returns undefined if the node has the image or is allowed to pull it. */
-  findError(container: Container): ImageErrorReason | undefined;
+  findError(pod: Pod, container: Container): ImageErrorReason | undefined;
+  /** Returns whether the learner has loaded the image, so that it needs no pull. */
+  isLoaded(pod: Pod, container: Container): boolean;
 }
 
 /**
@@ -20,7 +23,7 @@ export function describeImageError(
   return {
     ErrImageNeverPull: {
       reason: 'ErrImageNeverPull',
-      message: `Container image "${image}" is not present with pull policy of Never`,
+      message: `Container image "${image}" is not present with pull policy of Never. ${suggestLoading(image)}`,
     },
     ErrImagePull: {
       reason: 'Failed',

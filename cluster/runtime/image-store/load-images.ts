@@ -1,0 +1,143 @@
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { normalizeImageName } from '#kubernetes-logic';
+import { sum, UsageError } from '../../../platform/index.ts';
+import { t } from '../../../text/messages.ts';
+import { isImageName } from '../../kubernetes/node/images/is-image-name.ts';
+import { invalidArchiveError } from './archive-error.ts';
+import { type ArchiveLimits, archiveLimits, type Budget } from './budget.ts';
+import { extractLayer } from './extract-layer.ts';
+import { ImageArchive } from './image-archive.ts';
+import type { ImageStore, LoadedImage } from './image-store.ts';
+import { type ArchivedImage, listArchivedImages } from './list-archived-images.ts';
+import { hostPlatform } from './requirements.ts';
+
+/** How far the current step is, from 0 to 1. */
+export interface LoadProgress {
+  readonly step: 'read' | 'unpack';
+  readonly fraction: number;
+}
+
+export interface LoadOptions {
+  /** Returns the archive's path. It may create the archive in `scratch`. */
+  readonly getArchive: (scratch: string) => Promise<string> | string;
+  /** Replaces the names in the archive, which must then have only one image. */
+  readonly name?: string | undefined;
+  readonly limits?: ArchiveLimits;
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: (progress: LoadProgress) => void;
+}
+
+export interface LoadResult {
+  /** With the names that this archive gave them. */
+  readonly images: readonly LoadedImage[];
+  /** The digests of the layers that the store didn't have before. */
+  readonly newLayers: readonly string[];
+}
+
+/** Adds an archive's images to the store: all of them, or none. Throws UsageError. */
+export async function loadImages(store: ImageStore, options: LoadOptions): Promise<LoadResult> {
+  const { getArchive, name, limits = archiveLimits, signal, onProgress } = options;
+  if (name !== undefined) requireImageName(name);
+  let result!: LoadResult;
+  await store.update(async (scratch) => {
+    const archive = await ImageArchive.open(await getArchive(scratch), {
+      scratch,
+      limits,
+      signal,
+      onProgress: (fraction) => onProgress?.({ step: 'read', fraction }),
+    });
+    const archived = assignNames(listArchivedImages(archive, hostPlatform), name);
+    result = await storeLayers(store, archived, { ...options, scratch, budget: archive.budget });
+    return result.images.reduce(addImage, store.list());
+  }, signal);
+  return result;
+}
+
+/** Removes a name, and with its last name an image. Throws UsageError if no image has it. */
+export async function removeImage(store: ImageStore, reference: string): Promise<void> {
+  const name = normalizeImageName(reference);
+  if (!store.list().some(({ names }) => names.includes(name)))
+    throw new UsageError(
+      t('No loaded image is named {name}.', { name }),
+      t('To list the loaded images, run: npx course cluster load'),
+    );
+  await store.update(() => store.list().map((image) => withoutNames(image, [name])));
+}
+
+/** Throws UsageError unless this is a valid image reference. */
+export function requireImageName(name: string): void {
+  if (isImageName(name)) return;
+  throw new UsageError(
+    t("{name} isn't a valid image name.", { name: JSON.stringify(name.slice(0, 200)) }),
+    t('A name is in lowercase and may have a tag, as in shop:1. To choose one, use --name.'),
+  );
+}
+
+function assignNames(images: readonly ArchivedImage[], name?: string): ArchivedImage[] {
+  // An index can have several variants for one platform under one name. The first runs everywhere.
+  const distinct = images.filter(
+    (image, index) => index === images.findIndex(({ digest }) => digest === image.digest),
+  );
+  if (name !== undefined && distinct.length > 1)
+    throw new UsageError(
+      t('This archive has {count} images, but --name can name only one.', {
+        count: distinct.length,
+      }),
+      t('Leave out --name, or save one image per archive.'),
+    );
+  return distinct.map((image) => {
+    const names = name === undefined ? image.names : [name];
+    if (names.length === 0)
+      throw new UsageError(
+        t("An image in this archive has no name, so Pods couldn't refer to it."),
+        t('Give it one with --name, as in: --name shop:1'),
+      );
+    names.forEach(requireImageName);
+    return { ...image, names: [...new Set(names.map(normalizeImageName))] };
+  });
+}
+
+/** Extracts the layers that the store lacks, and checks them against their digests. */
+async function storeLayers(
+  store: ImageStore,
+  images: readonly ArchivedImage[],
+  { scratch, budget, signal, onProgress }: LoadOptions & { scratch: string; budget: Budget },
+): Promise<LoadResult> {
+  const stored = store.list().flatMap(({ layers }) => layers);
+  const sizes = new Map(stored.map(({ digest, size }) => [digest, size]));
+  const wanted = images.flatMap(({ layers }) => layers).filter(({ digest }) => !sizes.has(digest));
+  const missing = new Map(wanted.map(({ digest, range }) => [digest, range]));
+  const totalBytes = sum([...missing.values()].map(({ size }) => size));
+  let doneBytes = 0;
+  for (const [digest, range] of missing) {
+    const folder = mkdtempSync(join(scratch, 'layer-'));
+    const report = (bytesRead: number) =>
+      onProgress?.({ step: 'unpack', fraction: (doneBytes + bytesRead) / totalBytes });
+    const layer = await extractLayer(range, { folder, budget, signal, onProgress: report });
+    if (layer.digest !== digest)
+      throw invalidArchiveError(t("the layer {digest} doesn't match its digest.", { digest }));
+    store.addLayer(folder, layer);
+    sizes.set(digest, layer.size);
+    doneBytes += range.size;
+  }
+  const withSizes = ({ layers, ...image }: ArchivedImage): LoadedImage => ({
+    ...image,
+    layers: layers.map(({ digest }) => ({ digest, size: sizes.get(digest)! })),
+  });
+  return { images: images.map(withSizes), newLayers: [...missing.keys()] };
+}
+
+/** Moves the image's names to it. If it was loaded before, it keeps its other names. */
+function addImage(images: readonly LoadedImage[], added: LoadedImage): readonly LoadedImage[] {
+  const others = images.map((image) => withoutNames(image, added.names));
+  const otherNames = others.find(({ id }) => id === added.id)?.names ?? [];
+  return [
+    ...others.filter(({ id }) => id !== added.id),
+    { ...added, names: [...otherNames, ...added.names] },
+  ];
+}
+
+function withoutNames(image: LoadedImage, names: readonly string[]): LoadedImage {
+  return { ...image, names: image.names.filter((name) => !names.includes(name)) };
+}

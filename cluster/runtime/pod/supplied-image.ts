@@ -1,0 +1,95 @@
+import { getBaseLayer } from '../images/base-layer.ts';
+import { clientFiles } from '../images/client-files.ts';
+import { containerCommand } from '../images/container-command.ts';
+import { explainStartError } from '../images/find-image.ts';
+import type { Image } from '../images/image.ts';
+import { imageFiles, layerFiles } from '../images/image-files.ts';
+import {
+  listServedPorts,
+  listServedUdpPorts,
+  listWildcardPorts,
+  runsBuiltInServer,
+} from '../images/served-ports.ts';
+import type { PodEnvironment } from '../isolation/pod-environment.ts';
+import { getImageTag } from '../shim/web/site.ts';
+import type { ContainerImage, ContainerPlan, ImageContext } from './container-image.ts';
+import { resolveContainerUser } from './container-user.ts';
+
+/** Runs one of the course's substitutes, with the host's programs. */
+export function createSuppliedImage(
+  image: Image,
+  context: ImageContext,
+  environment: PodEnvironment,
+): ContainerImage {
+  const { container } = context;
+  const tcp = listServedPorts(container);
+  return {
+    ports: {
+      tcp,
+      udp: listServedUdpPorts(container),
+      wildcard: listWildcardPorts(container),
+      awaited: runsBuiltInServer(container) ? tcp[0] : undefined,
+    },
+    prepare: async () => planContainer(image, context, environment),
+    explainStartError: (message) => explainStartError(message, container.image ?? ''),
+    release() {},
+  };
+}
+
+function planContainer(
+  image: Image,
+  context: ImageContext,
+  environment: PodEnvironment,
+): ContainerPlan {
+  const { container, hostname, ip } = context;
+  const { name, image: reference = '', workingDir: folder = '/' } = container;
+  const env = environment.getEnv(name, container.env ?? []);
+  const builtInCommand = findBuiltInCommand(image, context, environment);
+  const client = environment.getBuiltInCommand(
+    'client',
+    { image: reference },
+    { container: name, ip },
+  );
+  const files = [
+    { path: '/etc/hostname', text: `${hostname}\n` },
+    ...clientFiles(environment.clientFolder, client, environment.hasProgram),
+    ...layerFiles(getBaseLayer(reference)),
+    ...imageFiles(image, builtInCommand),
+    ...environment.createWrappers(image, ip),
+  ];
+  return {
+    image: { files },
+    user: resolveContainerUser(container, image),
+    command: containerCommand(container, image, builtInCommand, env),
+    env,
+    folder,
+  };
+}
+
+/**
+ * Returns the command line of the built-in program that substitutes for the image's real
+ * software, or an empty array if it has none.
+ */
+function findBuiltInCommand(
+  { runs }: Image,
+  { container, ip }: ImageContext,
+  environment: PodEnvironment,
+): string[] {
+  const { name, image = '' } = container;
+  const context = { container: name, ip };
+  if (typeof runs === 'string') return environment.getBuiltInCommand(runs, { image }, context);
+  if (!('site' in runs)) return [];
+  const pages =
+    typeof runs.pages === 'function' ? runs.pages(getImageTag(image), container) : runs.pages;
+  const options = {
+    image,
+    site: runs.site,
+    ...(runs.greeting && { greeting: runs.greeting }),
+    ...(pages && { pages }),
+    ...(runs.layout && { layout: runs.layout }),
+    ports: listServedPorts(
+      runsBuiltInServer(container) ? container : { ...container, command: undefined as never },
+    ),
+  };
+  return environment.getBuiltInCommand('web', options, context);
+}
