@@ -7,6 +7,7 @@ export { addToGroup, groupBy } from './group-by.ts';
 export { isNewerVersion } from './is-newer-version.ts';
 export { lazy } from './lazy.ts';
 export { getPermissionFixCommand, suggestPermissionFix } from './permissions.ts';
+export { removeTree } from './remove-tree.ts';
 export { quoteShellArg } from './shell-quote.ts';
 export { sleep } from './sleep.ts';
 export { sum } from './sum.ts';
