@@ -14,6 +14,7 @@ export { sum } from './sum.ts';
 export { createTempFolder, removeAtExit, removeTempFolder } from './temp-folder.ts';
 export { UsageError } from './usage-error.ts';
 export { getUserDirectory } from './user-directory.ts';
+export { walkTree } from './walk-tree.ts';
 export { windowsAdvice, windowsClusterFinding } from './windows/advice.ts';
 export {
   splitWindowsArgs,

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { atExit } from './at-exit.ts';
+import { removeTree } from './remove-tree.ts';
 
 const folders = new Set<string>();
 let removeExitHook: (() => void) | undefined;
@@ -21,7 +22,7 @@ export function removeAtExit(folder: string): string {
 }
 
 export function removeTempFolder(folder: string): void {
-  rmSync(folder, { recursive: true, force: true });
+  removeTree(folder);
   folders.delete(folder);
   // Let the event loop deliver a waiting signal first, or it would be lost with the hook.
   setImmediate(() => setImmediate(releaseSignals));

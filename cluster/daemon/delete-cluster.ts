@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { removeTree } from '../../platform/index.ts';
 import { createDeadEndKubeconfig } from '../servers/certificates/dead-end.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { releaseNetwork } from './choose-network.ts';
@@ -53,6 +54,6 @@ function deleteAllBut(path: string, kept: readonly string[]): void {
   if (kept.some((file) => file.startsWith(path + sep))) {
     for (const name of readdirSync(path)) deleteAllBut(join(path, name), kept);
   } else if (!kept.includes(path)) {
-    rmSync(path, { recursive: true, force: true });
+    removeTree(path);
   }
 }

@@ -1,8 +1,18 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { asUnprivilegedUser } from '../../learner/testing/unprivileged-user.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
+import { deleteCluster, deleteThrowaway } from './delete-cluster.ts';
 import { createPrivateFolder } from './private-folder.ts';
 
 let home: string;
@@ -33,4 +43,31 @@ it('restricts existing files to the owner, without following symlinks', () => {
   );
   expect(modes).toEqual(['700', '600', '700', '600']);
   expect([modeOf(foreign), readdirSync(cluster)]).toEqual(['666', ['kubeconfig', 'link', 'state']]);
+});
+
+it('leaves the directory that a symlink points to unchanged', () => {
+  const foreign = join(home, 'foreign');
+  mkdirSync(foreign);
+  writeFileSync(join(foreign, 'file'), '');
+  chmodSync(join(foreign, 'file'), 0o644);
+  mkdirSync(join(home, 'cluster'));
+  symlinkSync(foreign, join(home, 'cluster/link'));
+  createPrivateFolder(join(home, 'cluster'));
+  expect(modeOf(join(foreign, 'file'))).toBe('644');
+});
+
+it.each([
+  ['a cluster', deleteCluster],
+  ['a throwaway cluster', deleteThrowaway],
+])("a Pod's unreadable directory doesn't keep %s from starting or being deleted", (_, remove) => {
+  const root = join(home, 'workspace');
+  const disk = join(root, '.course/cluster/disk');
+  chmodSync(home, 0o777);
+  asUnprivilegedUser(() => {
+    mkdirSync(join(disk, 'locked/inner'), { recursive: true });
+    chmodSync(join(disk, 'locked'), 0);
+    expect(createPrivateFolder(join(root, '.course/cluster'), [disk])).toBeUndefined();
+    remove(root);
+  });
+  expect(existsSync(disk)).toBe(false);
 });

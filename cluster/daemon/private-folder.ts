@@ -1,5 +1,5 @@
-import { chmodSync, lstatSync, mkdirSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, lstatSync, mkdirSync } from 'node:fs';
+import { walkTree } from '../../platform/index.ts';
 
 const groupAndOtherBits = 0o077;
 
@@ -8,14 +8,13 @@ const groupAndOtherBits = 0o077;
  * older version, so they're restricted too, except under `excluded`, where containers keep their
  * own files. Returns a warning if the file system can't enforce this.
  */
-export function createPrivateFolder(path: string, excluded?: string): string | undefined {
+export function createPrivateFolder(
+  path: string,
+  excluded: readonly string[] = [],
+): string | undefined {
   mkdirSync(path, { recursive: true, mode: 0o700 });
   restrictToOwner(path);
-  for (const entry of readdirSync(path, { withFileTypes: true, recursive: true })) {
-    const entryPath = join(entry.parentPath, entry.name);
-    const isExcluded = excluded !== undefined && `${entryPath}/`.startsWith(`${excluded}/`);
-    if (!entry.isSymbolicLink() && !isExcluded) restrictToOwner(entryPath);
-  }
+  for (const entry of walkTree(path, (each) => excluded.includes(each))) restrictToOwner(entry);
   if (!isOpenToOthers(path)) return undefined;
   return `Other users on this computer can read the keys in ${path}, because this file system doesn't track file ownership. Use a workspace in your home directory.`;
 }

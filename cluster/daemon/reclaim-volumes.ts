@@ -1,6 +1,6 @@
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PersistentVolume, Stored } from 'course/kit';
+import { removeTree } from '../../platform/index.ts';
 import type { AdminClient } from '../supervisor/admin-client.ts';
 
 /**
@@ -11,6 +11,6 @@ export async function reclaimVolumes(client: AdminClient, disk: string): Promise
   const volumes = client.watch<Stored<PersistentVolume>>('/api/v1/persistentvolumes');
   for await (const { type, object } of volumes) {
     if (type !== 'DELETED' || object.spec?.persistentVolumeReclaimPolicy !== 'Delete') continue;
-    rmSync(join(disk, 'volumes', object.metadata.name), { recursive: true, force: true });
+    removeTree(join(disk, 'volumes', object.metadata.name));
   }
 }

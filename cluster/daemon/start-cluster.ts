@@ -37,7 +37,7 @@ export async function startInBackground({
   const folder = new ClusterFolder(root);
   const existing = await findRunningRecord(folder);
   if (existing) return { running: existing, remarks: [], isNew: false };
-  const permissionsWarning = createPrivateFolder(folder.path, folder.disk);
+  const permissionsWarning = createPrivateFolder(folder.path, [folder.disk, folder.nodes]);
   const { settings, remarks } = prepareSettings(folder, nodes, Date.now());
   folder.saveSettings(settings);
   const result = await spawnDaemon(folder, {

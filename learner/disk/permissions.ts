@@ -1,10 +1,16 @@
-import { accessSync, constants, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { accessSync, constants } from 'node:fs';
+import { walkTree } from '../../platform/index.ts';
 
-/** Returns the first path under `dir` that isn't writable, or undefined if all are. */
+/** Where Pods and images keep their files, which may be read-only on purpose. */
+const containerFolders = /[\\/]\.course[\\/](images|cluster[\\/](disk|nodes))$/;
+
+/** Returns the first of the course's paths under `dir` that isn't writable, if there is one. */
 export function findUnwritable(dir: string): string | undefined {
-  const names = readdirSync(dir, { recursive: true, encoding: 'utf8' });
-  return [dir, ...names.map((name) => join(dir, name))].find((path) => !isWritable(path));
+  if (!isWritable(dir)) return dir;
+  for (const path of walkTree(dir, (each) => containerFolders.test(each))) {
+    if (!isWritable(path)) return path;
+  }
+  return undefined;
 }
 
 function isWritable(path: string): boolean {
