@@ -31,6 +31,7 @@ describe('creating a workspace', () => {
       'package.json',
       'proxy',
       'tsconfig.json',
+      'vite.config.mjs',
     ]);
     expect(readFileSync(join(workspace.dir, 'etcd/mvcc-store.ts'), 'utf8')).toBe(stub);
     expect(readFileSync(join(workspace.dir, '.course/stubs/etcd/mvcc-store.ts'), 'utf8')).toBe(
@@ -72,6 +73,7 @@ describe('creating a workspace', () => {
       '.vscode/launch.json',
       '.prettierrc.json',
       'tsconfig.json',
+      'vite.config.mjs',
       '.gitignore',
       'README.md',
       'AGENTS.md',

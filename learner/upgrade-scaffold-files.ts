@@ -30,7 +30,10 @@ const outdatedHashes: Readonly<Record<string, readonly string[]>> = {
     'c8c90deb540422a286e44ef15269ae177553d92360b1cab40cf76d8b58bd239b',
     'd8596c10fcd5d56cea1961eb9126496dfe52c05b26bf27645c8746d7eeb10232',
   ],
-  '.vscode/settings.json': ['c6578fb00a71914ac042bdc3583448f79fe0cf2d7d17d1d54a8c57bdccb5a97e'],
+  '.vscode/settings.json': [
+    'c6578fb00a71914ac042bdc3583448f79fe0cf2d7d17d1d54a8c57bdccb5a97e',
+    'd283308918943e730c80e90f573b6e83986818c145a911de2718c1c2f610effe',
+  ],
   '.gitignore': ['da5185673d2688a5c75163a67d60d33c9d906823d3f5b7a3ef4a124502a9f802'],
 };
 

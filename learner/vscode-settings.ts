@@ -10,6 +10,9 @@ export const vscodeSettings = {
     'source.organizeImports': 'never',
     'source.removeUnusedImports': 'never',
   },
+  // Images and volumes hold many files, and symlinks that lead anywhere.
+  'files.watcherExclude': { '**/.course/{cluster,images,throwaway}/**': true },
+  'search.exclude': { '**/.course/{cluster,images,throwaway}': true },
   // An assistant's inline suggestions ignore AGENTS.md.
   'editor.inlineSuggest.enabled': false,
 };
