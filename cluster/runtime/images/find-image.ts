@@ -1,5 +1,6 @@
 import type { Container } from 'course/kit';
 import { imageName, imagePublisher } from '#kubernetes-logic';
+import { findByImageName, originalImages } from '../../kubernetes/objects/original-images.ts';
 import { getImageTag } from '../shim/web/site.ts';
 import { findMissingPath } from './bitnami.ts';
 import type { Image } from './image.ts';
@@ -7,13 +8,14 @@ import { images } from './images.ts';
 import { formatInstallCommand } from './install-command.ts';
 
 /**
- * Finds the built-in image for a reference. The registry and path are usually ignored, so
- * `registry.k8s.io/echoserver:1.10` matches `echoserver`.
+ * Finds the built-in image for a reference. A real image may have been copied to any registry and
+ * path, so `localhost:5000/team/nginx` matches `nginx`. The course's own images aren't published,
+ * so `ghcr.io/me/web` is someone else's.
  */
 export function findImage(reference: string): Image | undefined {
-  const name = imageName(reference);
-  const findByName = (candidate: string) => images.find(({ names }) => names.includes(candidate));
-  return findByName(`${imagePublisher(reference)}/${name}`) ?? findByName(name);
+  const isBareName = /^((index\.)?docker\.io\/)?(library\/)?[^/]*$/.test(reference);
+  const canMatch = isBareName || findByImageName(originalImages, reference) !== undefined;
+  return canMatch ? findByImageName(images, reference) : undefined;
 }
 
 /** Adds an explanation to a start error if the missing executable might exist in the real image. */

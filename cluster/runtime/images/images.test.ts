@@ -4,18 +4,68 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
+import { findByImageName, originalImages } from '../../kubernetes/objects/original-images.ts';
 import { bignumPatch } from './bignum-patch.ts';
 import { containerCommand } from './container-command.ts';
 import { expandVariables } from './expand-variables.ts';
 import { explainMissingImage, findImage } from './find-image.ts';
 import { hasProgram } from './has-program.ts';
 import { imageFiles, wrapperFolder } from './image-files.ts';
+import { images } from './images.ts';
 import { listServedPorts } from './served-ports.ts';
 
 it('finds an image by its base name, ignoring the registry, tag and digest', () => {
   expect(findImage('registry.k8s.io/echoserver:1.10')).toBe(findImage('echoserver'));
   expect(findImage('localhost:5000/nginx@sha256:abc')).toBe(findImage('nginx'));
   expect(findImage('nginx-ingress')).toBeUndefined();
+});
+
+// A substitute never quite matches its original, and each difference misleads someone. To run
+// another image, users load the real one with `course cluster load`.
+it('the list of supplied images is closed: new images are loaded, not imitated', () => {
+  const substitutes = `
+    agnhost alpine amazonlinux apache bash bitnami/apache bitnami/nginx busybox busyboxplus
+    centos ch03-sleep chainguard/nginx curl debian dnsutils ealen/echo-server echo-server
+    echoserver fedora fluentd gb-frontend gb-redis-follower getting-started-k8s goproxy
+    hello-app hello-frontend hello-go-gke hello-kubernetes hello-world hpa-example http-echo
+    httpd jessie-dnsutils k8sbook kiada kitten kuard kuard-amd64 kubectl kubernetes-bootcamp
+    kubia mariadb mysql nautilus netshoot network-multitool nginx nginx-slim nginx-unprivileged
+    nginxhttps node node-hello nodejs-hello-world nonewprivs pause perl podinfo postgres python
+    redis rockylinux serve_hostname simpleapp stress ubuntu valkey webapp-color whoami`;
+  const courseImages = `
+    course-bot course-cashier course-clerk course-crowd course-desk course-guests
+    course-importer course-surveyor course-tea course-toys crash hang hello orders-db web`;
+  const names = images.flatMap((image) => image.names).sort();
+  const hasOriginal = (name: string) => findByImageName(originalImages, name) !== undefined;
+  expect(names.filter(hasOriginal)).toEqual(substitutes.trim().split(/\s+/));
+  expect(names.filter((name) => !hasOriginal(name))).toEqual(courseImages.trim().split(/\s+/));
+});
+
+it('every original has a substitute', () => {
+  expect(originalImages.flatMap(({ names }) => names).filter((name) => !findImage(name))).toEqual(
+    [],
+  );
+});
+
+it.each([
+  'monopole/hello:1',
+  'ghcr.io/me/web:1',
+  'localhost:5000/web',
+  'localhost/web',
+  'acme/crash',
+  'registry.example.com/shop/orders-db',
+])("doesn't take %s for the course's image of that name", (reference) => {
+  expect(findImage(reference)).toBeUndefined();
+});
+
+it.each([
+  ['docker.io/library/web:2', 'web'],
+  ['docker.io/web', 'web'],
+  ['nginxdemos/hello', 'hello'],
+  ['harbor.example.com/dockerhub/nginx:1.27', 'nginx'],
+  ['ada/kubia', 'kubia'],
+])('runs %s as %s', (reference, name) => {
+  expect(findImage(reference)?.names).toContain(name);
 });
 
 it('command replaces the entrypoint and arguments, while args replaces only the arguments', () => {

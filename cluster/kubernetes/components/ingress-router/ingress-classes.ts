@@ -5,7 +5,10 @@ import {
 } from '../../apiserver/defaults-and-validation/network/ingresses.ts';
 import { ignoreApiError } from '../../ignore-api-error.ts';
 
-const spec = { controller: 'course.example/router' };
+/** How an IngressClass names the cluster's router. */
+export const routerName = 'course.example/router';
+
+const spec = { controller: routerName };
 const nginxClass: IngressClass = { metadata: { name: 'nginx' }, spec };
 
 /**

@@ -53,6 +53,14 @@ describe.each([
     expect(edit(changed)).toBe('');
   });
 
+  it("warns once about a variable that an image's substitute ignores", () => {
+    const image = 'hello-app:1.0';
+    warningsOf('POST', deployments, 'json', deployment({}, { image }));
+    const changed = deployment({}, { image, env: [{ name: 'PORT', value: '81' }] });
+    expect(edit(changed)).toContain(`npx course cluster load ${image}`);
+    expect(edit(changed)).toBe('');
+  });
+
   it("warns once about a volume type that can't be mounted", () => {
     const cache = { name: 'cache', emptyDir: {} };
     expect(warningsOf('POST', deployments, 'json', deployment({ volumes: [cache] }))).toBe('');
@@ -216,5 +224,44 @@ describe("an Ingress's annotations", () => {
     const warnings = warningsOf('PATCH', `${ingresses}/web`, 'merge-patch+json', { metadata });
     expect(warnings).toContain('limit-rps');
     expect(warnings).not.toContain('auth-type');
+  });
+});
+
+describe("an Ingress's class", () => {
+  const group = '/apis/networking.k8s.io/v1';
+  const ingresses = `${group}/namespaces/default/ingresses`;
+  const defaultBackend = { service: { name: 'web', port: { number: 80 } } };
+  const create = (ingressClassName?: string, annotations = {}) =>
+    warningsOf('POST', ingresses, 'json', {
+      metadata: { name: 'web', annotations },
+      spec: { ingressClassName, defaultBackend },
+    });
+
+  it("causes a warning if it doesn't exist, which names the classes that work", () => {
+    expect(create('traefik')).toMatch(/traefik.*Use the class course or nginx instead/);
+  });
+
+  it('causes a warning in the legacy annotation too', () => {
+    expect(create(undefined, { 'kubernetes.io/ingress.class': 'gce' })).toContain("doesn't serve");
+  });
+
+  it.each([undefined, 'course', 'nginx'])('causes no warning if it is %s', (name) => {
+    expect(create(name)).toBe('');
+  });
+
+  it.each([
+    ['course.example/router', false],
+    ['traefik.io/ingress-controller', true],
+  ])('with the controller %s causes a warning: %s', (controller, isWarned) => {
+    const ingressClass = { metadata: { name: 'mine' }, spec: { controller } };
+    warningsOf('POST', `${group}/ingressclasses`, 'json', ingressClass);
+    expect(create('mine').includes("doesn't serve")).toBe(isWarned);
+  });
+
+  it('causes a warning only in the edit that sets it', () => {
+    create();
+    const patch = { spec: { ingressClassName: 'traefik' } };
+    const edit = () => warningsOf('PATCH', `${ingresses}/web`, 'merge-patch+json', patch);
+    expect([edit(), edit()]).toEqual([expect.stringContaining("doesn't serve"), '']);
   });
 });

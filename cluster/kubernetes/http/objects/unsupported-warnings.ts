@@ -6,6 +6,8 @@ import type { ApiCall } from '../api-call.ts';
 import { getAddonWarnings } from './addon-warnings.ts';
 import { getFsGroupWarnings } from './fs-group-warnings.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
+import { getIngressClassWarnings } from './ingress-class-warnings.ts';
+import { getSubstituteWarnings } from './substitute-warnings.ts';
 import { getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
 
 /** Resources that a real cluster acts on, but this one only stores. */
@@ -21,10 +23,11 @@ const inertResources: readonly string[] = [
  * otherwise fail silently. For an update, covers only what changed since `before`.
  */
 export function getUnsupportedWarnings(
-  { resource, info, hasUnconfinedPods }: ApiCall,
+  call: ApiCall,
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
+  const { resource, info, hasUnconfinedPods } = call;
   if (resource.definition || info.subresource) return [];
   if (!before && resource.resource === 'storageclasses') return getProvisionerWarnings(object);
   if (!before && inertResources.includes(resource.resource))
@@ -32,8 +35,14 @@ export function getUnsupportedWarnings(
   if (hasUnconfinedPods && resource.resource === 'networkpolicies')
     return [unenforcedPolicyWarning];
   const ignored = findIgnoredFields(resource.resource, object, before);
+  const addonWarnings = getAddonWarnings(resource.resource, object);
   return [
-    ...(before ? [] : getAddonWarnings(resource.resource, object)),
+    ...(before ? [] : addonWarnings),
+    // Loading an add-on's image wouldn't help.
+    ...(addonWarnings.length > 0
+      ? []
+      : getSubstituteWarnings(resource.resource, object, before, () => false)),
+    ...(resource.resource === 'ingresses' ? getIngressClassWarnings(call, object, before) : []),
     ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
     ...getVolumeTypeWarnings(resource.resource, object, before),
     ...(hasUnconfinedPods ? getUnconfinedPodWarnings : getFsGroupWarnings)(
