@@ -1,6 +1,7 @@
-import { lstatSync, rmSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { basename, dirname, join } from 'node:path';
+import { removeTree } from '../../platform/index.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
@@ -48,7 +49,7 @@ export function readRunningRecord({ running }: ClusterFolder): RunningRecord | u
 export function removeRunFolder(path: string): void {
   if (!basename(path).startsWith('course-')) return;
   try {
-    rmSync(path, { recursive: true, force: true });
+    removeTree(path);
   } catch {
     // Ours is already gone, and another user has created a directory with the same name.
   }
