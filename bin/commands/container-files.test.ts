@@ -63,7 +63,7 @@ it("`class grade` doesn't take them for a submission's files", async () => {
   const command = 'class grade class --out results --dry-run';
   const { out, err } = await runCourseInProcess(home, command.split(' '));
   expect(out, err).toContain('start/warm-up.ts');
-  expect(out).not.toContain('foreign');
+  expect(out).not.toMatch(/foreign|left out/);
 });
 
 it("vitest and tsc don't find them", () => {
