@@ -28,7 +28,7 @@ it.each<[string, Partial<Container>, string]>([
   ['gcr.io/google-samples/hello-app:2.0', env('PORT', '50000'), 'the variable PORT'],
 ])('says what the substitute for %s ignores in %j', (image, fields, ignored) => {
   expect(warningsOf(pod(image, fields))).toEqual([
-    `this cluster runs a substitute for "${image}" that ignores ${ignored}. To run the real image, use \`npx course cluster load ${image}\``,
+    `this cluster runs a substitute for "${image}" that ignores ${ignored}. To load the real image, run \`npx course cluster load ${image}\``,
   ]);
 });
 

@@ -1,5 +1,5 @@
 import type { Container, Unstructured } from 'course/kit';
-import { imageName } from '#kubernetes-logic';
+import { imageName, suggestLoading } from '#kubernetes-logic';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import {
   findByImageName,
@@ -33,7 +33,7 @@ function getContainerWarnings(container: Container): string[] {
   const { image = '' } = container;
   const original = findByImageName(originalImages, image);
   if (!original) return [];
-  const advice = `To run the real image, use \`npx course cluster load ${image}\``;
+  const advice = suggestLoading(image);
   if (!hasKnownPublisher(image, original))
     return [
       `this cluster doesn't pull "${image}". It goes by the name alone and runs its substitute for ${imageName(image)}, which may be a different program. ${advice}`,

@@ -35,13 +35,14 @@ export function getUnsupportedWarnings(
   if (hasUnconfinedPods && resource.resource === 'networkpolicies')
     return [unenforcedPolicyWarning];
   const ignored = findIgnoredFields(resource.resource, object, before);
+  const isLoaded = (image: string) => call.findLoadedImage(info.namespace, image) !== undefined;
   const addonWarnings = getAddonWarnings(resource.resource, object);
   return [
     ...(before ? [] : addonWarnings),
     // Loading an add-on's image wouldn't help.
     ...(addonWarnings.length > 0
       ? []
-      : getSubstituteWarnings(resource.resource, object, before, () => false)),
+      : getSubstituteWarnings(resource.resource, object, before, isLoaded)),
     ...(resource.resource === 'ingresses' ? getIngressClassWarnings(call, object, before) : []),
     ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
     ...getVolumeTypeWarnings(resource.resource, object, before),

@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { removeTree } from '../../../../platform/index.ts';
 import type { ImageFile, Rootfs } from '../messages.ts';
 import type { PodLayout } from './pod-layout.ts';
 import { listMounts } from './volume.ts';
@@ -48,7 +49,7 @@ export function createOverlays(
   rootfs: Rootfs,
   image: readonly ImageFile[],
 ): void {
-  rmSync(join(layout.home, 'open', rootfs.container), { recursive: true, force: true });
+  removeTree(join(layout.home, 'open', rootfs.container));
   for (const { path, folder } of findOverlays(layout, rootfs, image)) {
     linkEntries(path, folder);
     for (const needed of listNeededFolders(rootfs, image)) {
