@@ -68,7 +68,8 @@ export function planContainer(
     ...start,
     env: { HOME: home, ...env },
     image: { root, volumes: config.Volumes, fakesRoot },
-    user: uid || gid ? { uid, gid } : undefined,
+    // Even root gets a user namespace of its own, which keeps it away from the shim's files.
+    user: { uid, gid },
     files: [{ path: '/etc/hostname', text: `${hostname}\n` }],
     stopSignal: parseSignal(config.StopSignal),
     notice,

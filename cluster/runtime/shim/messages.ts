@@ -51,7 +51,7 @@ export interface Rootfs extends ContainerFiles, SharedFolders {
   readonly container: string;
   /** The image's files, which the container can modify. */
   readonly image: { readonly files: readonly ImageFile[] } | UnpackedImage;
-  /** The user that its processes run as. Defaults to root. */
+  /** The user that its processes run as. Defaults to the Pod's root, who may bind low ports. */
   readonly user?:
     | {
         readonly uid: number;
