@@ -41,3 +41,5 @@ if [ -x "$kubernetes/bin/kube-apiserver" ] || { command -v micromamba >/dev/null
 else
   echo "The Kubernetes programs cannot be installed here: they need micromamba and conda-forge."
 fi
+# Ordinary users can't build images without subordinate ids, so the tests get them ready-made.
+bash "$(dirname "$0")/build-test-images.sh" "${1:-}" || echo "The test images cannot be built here."
