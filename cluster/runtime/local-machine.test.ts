@@ -104,7 +104,7 @@ it('lists the available images when an image is unknown', async () => {
   host.run({ image: 'oracle:17' });
   const { message } = await host.waitForEvent('no-image');
   expect(message).toContain(
-    'there is no image "oracle:17" in this cluster. Available images: web, hello, nginx,',
+    'there is no image "oracle:17" in this cluster. To load the real image, run `npx course cluster load oracle:17`. The course supplies: web, hello, nginx,',
   );
   expect(existsSync(host.folder)).toBe(true);
 });

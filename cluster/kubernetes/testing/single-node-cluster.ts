@@ -4,6 +4,7 @@ import { loadReferences } from '../../client/load-references.ts';
 import { simulatedClusterOptions } from '../../client/simulate-cluster.ts';
 import { SimulatedBackend } from '../../client/simulated-backend.ts';
 import { LiveCluster } from '../live/live-cluster.ts';
+import type { LoadedImageName } from '../node/images/loaded-images.ts';
 import { FakeMachine } from '../node/runtime/fake-machine.ts';
 
 const parts = await loadReferences();
@@ -12,6 +13,7 @@ export const pods = '/api/v1/namespaces/default/pods';
 /** A single-node live cluster that saves the same state as the daemon. */
 export class SingleNodeCluster {
   runtimeStates: Record<string, string> = {};
+  loadedImages: readonly LoadedImageName[] = [];
   readonly #log: string[] = [];
   #backend = this.#start(Date.UTC(2026, 0, 1));
 
@@ -73,7 +75,7 @@ export class SingleNodeCluster {
     };
     const core = new LiveCluster(parts, { ...simulatedClusterOptions, ...start });
     const exchange: LiveCluster['exchange'] = (input) => {
-      const output = core.exchange(input);
+      const output = core.exchange({ ...input, loadedImages: this.loadedImages });
       Object.assign(this.runtimeStates, output.runtimeStates);
       this.#log.push(...output.log);
       return output;

@@ -41,12 +41,16 @@ describeBothModes((isolated) => {
     },
   );
 
-  it("explains that a file from the real image is missing because images aren't pulled", async () => {
+  it('explains that a file from the real image is missing from its substitute', async () => {
     harness.run({ image: 'bitnami/redis', args: ['-c', '/opt/bitnami/scripts/start.sh'] });
     const { message } = await harness.waitForEvent('no-image');
-    expect(message).toContain("needs /opt/bitnami/scripts/start.sh. This cluster doesn't pull");
+    expect(message).toContain(
+      'needs /opt/bitnami/scripts/start.sh. Use a manifest for the official',
+    );
     harness.run({ image: 'httpd', command: ['/no-entrypoint.sh'] });
-    expect((await harness.waitForEvent('ended')).message).toContain('doesn\'t pull "httpd"');
+    expect((await harness.waitForEvent('ended')).message).toContain(
+      'run `npx course cluster load httpd`',
+    );
   });
 
   it('nginx -t reports ignored and invalid directives', async () => {

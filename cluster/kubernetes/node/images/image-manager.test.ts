@@ -24,7 +24,7 @@ it('keeps a container with the Never policy waiting until another Pod has pulled
   await node.run('local', { imagePullPolicy: 'Never' });
   expect((await node.status('local')).state!.waiting!.reason).toBe('ErrImageNeverPull');
   expect(await node.events('local')).toEqual([
-    'ErrImageNeverPull: Container image "web" is not present with pull policy of Never',
+    'ErrImageNeverPull: Container image "web" is not present with pull policy of Never. To load the real image, run `npx course cluster load web`',
     'Failed: Error: ErrImageNeverPull',
   ]);
   await node.run('web', {});

@@ -67,10 +67,12 @@ export class FakeMachine {
   #execute(command: MachineCommand): MachineEvent[] {
     const at = this.#clock.now();
     if (command.type === 'start-container') {
-      const { id, container } = command;
+      const { id, container, loadedImage } = command;
       const message = `available images: ${[...this.images].join(', ')}`;
-      if (!this.images.has(container.image ?? '')) return [{ type: 'no-image', id, at, message }];
-      if (wouldRunAsRoot(container))
+      const isSupplied = loadedImage === undefined;
+      if (isSupplied && !this.images.has(container.image ?? ''))
+        return [{ type: 'no-image', id, at, message }];
+      if (isSupplied && wouldRunAsRoot(container))
         return [{ type: 'no-image', id, at, message: rootImageMessage }];
       this.#running.add(id);
       return [{ type: 'started', id, at }];

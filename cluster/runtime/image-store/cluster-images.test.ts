@@ -1,0 +1,121 @@
+import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { mergeLayers } from '#reference/kubelet/image-store';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
+import { ClusterImages } from './cluster-images.ts';
+import { removeImage } from './load-images.ts';
+import { TestStore } from './testing/test-store.ts';
+
+async function openCluster(layers, merge = mergeLayers) {
+  const test = new TestStore();
+  await test.loadLayers('shop:1', layers);
+  const core = { merge, calls: 0 };
+  const images = new ClusterImages({
+    store: test.store,
+    folder: join(test.store.path, 'roots'),
+    mergeLayers: async (batch) => {
+      core.calls += 1;
+      return core.merge(batch);
+    },
+    getMergeVersion: () => core.merge,
+  });
+  const [image] = images.list();
+  const start = async () => {
+    const { name, release } = await images.acquire(image);
+    return { root: join(images.folder, name), release };
+  };
+  return { store: test.store, images, core, start };
+}
+
+/** Describes each path as its mode and contents, or its target. */
+function describeTree(root, folder = '') {
+  return Object.fromEntries(
+    readdirSync(join(root, folder)).flatMap((name) => {
+      const path = `${folder}/${name}`;
+      const stats = lstatSync(join(root, path));
+      const mode = (stats.mode & 0o7777).toString(8);
+      if (stats.isSymbolicLink()) return [[path, `-> ${readlinkSync(join(root, path))}`]];
+      if (stats.isFile()) return [[path, `${mode} ${readFileSync(join(root, path))}`]];
+      return [[path, mode], ...Object.entries(describeTree(root, path))];
+    }),
+  );
+}
+
+it('unpacks the files, links and modes that the layers amount to', async () => {
+  const { start } = await openCluster([
+    {
+      tmp: { type: 'directory', mode: 0o1777 },
+      locked: { type: 'directory', mode: 0o555 },
+      'bin/su': { contents: 'su', mode: 0o4755 },
+      'etc/shadow': { contents: 'secret', mode: 0o040 },
+      'etc/key': 'key',
+      'www/old': '',
+      'dev/null': { type: 'character-device' },
+    },
+    {
+      'tmp/file': 'temp',
+      'etc/.wh.key': '',
+      'www/.wh..wh..opq': '',
+      'www/new': 'new',
+      'www/same': { type: 'link', linkname: 'www/new' },
+      'www/su': { type: 'link', linkname: 'bin/su' },
+      'www/soft': { type: 'symlink', linkname: '/etc/key' },
+    },
+  ]);
+  expect(describeTree((await start()).root)).toEqual({
+    '/tmp': '1777',
+    '/tmp/file': '644 temp',
+    '/locked': '755',
+    '/bin': '755',
+    '/bin/su': '755 su',
+    '/etc': '755',
+    '/etc/shadow': '440 secret',
+    '/www': '755',
+    '/www/new': '644 new',
+    '/www/same': '644 new',
+    '/www/su': '755 su',
+    '/www/soft': '-> /etc/key',
+  });
+});
+
+it('writes nothing through a symlink, even if mergeLayers keeps a file below it', async () => {
+  const outside = createTempDir('outside-');
+  const layers = [{ out: { type: 'symlink', linkname: outside } }, { 'out/file': 'x' }];
+  const { core, images, start } = await openCluster(layers, (all) => Object.assign({}, ...all));
+  await expect(start()).rejects.toThrow('returned /out as both a file and a directory');
+  expect(readdirSync(images.folder)).toEqual([]);
+  core.merge = mergeLayers;
+  expect(describeTree((await start()).root)).toEqual({ '/out': '755', '/out/file': '644 x' });
+  expect(readdirSync(outside)).toEqual([]);
+});
+
+it("rejects a hard link to this computer's files", async () => {
+  const { start } = await openCluster([
+    { a: '' },
+    { x: { type: 'link', linkname: '/etc/passwd' } },
+  ]);
+  await expect(start()).rejects.toThrow('/x is a hard link to a file that the image lacks');
+});
+
+it('shares one root among containers, until mergeLayers decides differently', async () => {
+  const { core, start } = await openCluster([{ a: 'old' }, { a: 'new' }]);
+  const [first, second] = await Promise.all([start(), start()]);
+  expect([second.root, core.calls]).toEqual([first.root, 1]);
+  core.merge = (layers) => mergeLayers(layers);
+  expect((await start()).root).toBe(first.root);
+  core.merge = (layers) => mergeLayers(layers.toReversed());
+  expect(describeTree((await start()).root)).toEqual({ '/a': '644 old' });
+  expect(describeTree(first.root)).toEqual({ '/a': '644 new' });
+});
+
+it("keeps a removed image's files until its last container exits", async () => {
+  const { store, images, start } = await openCluster([{ a: 'kept' }]);
+  const [first, second] = [await start(), await start()];
+  await removeImage(store, 'shop:1');
+  expect(images.list()).toEqual([]);
+  first.release();
+  expect(describeTree(second.root)).toEqual({ '/a': '644 kept' });
+  second.release();
+  expect(existsSync(second.root)).toBe(false);
+});
