@@ -63,9 +63,10 @@ describe('planDrill', () => {
     expect(plan({ seed: 7 }).goals).not.toEqual(plan({ seed: 8 }).goals);
   });
 
-  it("never draws an outage, so adding one doesn't change a seed's goals", () => {
-    const outage = makeGoal('flood', { kind: 'outage', cka: 'troubleshooting' });
-    expect(plan({ goals: 50 }, [outage, ...goals]).goals).toEqual(plan({ goals: 50 }).goals);
+  it("never draws a goal with stages, so adding one doesn't change a seed's goals", () => {
+    const laterStages = [{ task: '', hints: [], objects: '' }];
+    const staged = makeGoal('flood', { laterStages, cka: 'troubleshooting' });
+    expect(plan({ goals: 50 }, [staged, ...goals]).goals).toEqual(plan({ goals: 50 }).goals);
   });
 
   it('never repeats a goal, and uses other domains when one has too few', () => {

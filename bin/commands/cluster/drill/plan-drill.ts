@@ -16,8 +16,8 @@ import { formatUnavailableGoals } from './wording.ts';
 const minutesPerGoal = 6;
 
 /**
- * Picks a drill's goals, excluding outages and those that need anything in `lacking`. Throws
- * UsageError.
+ * Picks a drill's goals, excluding those that need anything in `lacking`, and those with stages,
+ * which take too long. Throws UsageError.
  */
 export function planDrill(
   allGoals: readonly Goal[],
@@ -26,7 +26,7 @@ export function planDrill(
 ): Drill {
   const domains = findDomains(request);
   const candidates = allGoals
-    .filter((goal) => goal.kind !== 'outage' && domains.some((domain) => isInDomain(goal, domain)))
+    .filter((goal) => !goal.laterStages && domains.some((domain) => isInDomain(goal, domain)))
     .map((goal) => ({ goal, lacks: getUnmetNeeds(goal, { lacking }) }));
   const leftOut = candidates.filter(({ lacks }) => lacks.length > 0);
   const available = candidates.filter((each) => !leftOut.includes(each)).map(({ goal }) => goal);
