@@ -28,7 +28,6 @@ import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
 import type { ExportOptions } from './runtime/image-store/export-image.ts';
 import type { ImageStore, LoadedImage } from './runtime/image-store/image-store.ts';
 import type { LoadOptions, LoadProgress, LoadResult } from './runtime/image-store/load-images.ts';
-import type { MissingRequirement } from './runtime/image-store/requirements.ts';
 import type { SceneListener } from './scenes/perform-scene.ts';
 import type { LiveWorkspace } from './scenes/play-live.ts';
 import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
@@ -53,6 +52,7 @@ export {
   exams,
   isInDomain,
 } from './goals/engine/domains.ts';
+export { explainWhyImagesCannotRun } from './runtime/image-store/requirements.ts';
 export { findIsolation } from './runtime/isolation/find-isolation.ts';
 
 import { requireUnix } from './daemon/require-unix.ts';
@@ -216,11 +216,6 @@ export async function removeImage(workspace: string, name: string): Promise<void
 
 async function openImageStore(workspace: string): Promise<ImageStore> {
   return new (await import('./runtime/image-store/image-store.ts')).ImageStore(workspace);
-}
-
-/** Returns undefined if this computer can run loaded images. */
-export async function explainWhyImagesCannotRun(): Promise<MissingRequirement | undefined> {
-  return (await import('./runtime/image-store/requirements.ts')).explainWhyImagesCannotRun();
 }
 
 /** Starts a Pod without a cluster to check how well Pods work on this machine. */

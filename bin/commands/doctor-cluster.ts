@@ -78,9 +78,9 @@ export function checkServices(): DoctorFinding {
 }
 
 /** Checks what `cluster load` needs. */
-export async function checkImages(): Promise<DoctorFinding> {
+export function checkImages(): DoctorFinding {
   const name = 'images';
-  const missing = await explainWhyImagesCannotRun();
+  const missing = explainWhyImagesCannotRun();
   if (!missing) {
     const found = 'Pods can run real images from npx course cluster load';
     return { name, state: 'good', found, advice: null };

@@ -81,7 +81,7 @@ async function checkCluster(canStartSandboxes: boolean): Promise<DoctorFinding[]
   return [
     // If sandboxes can't start, the Pod check would only time out.
     ...(canStartSandboxes
-      ? [await checkPods(), checkServices(), await checkImages(), await checkNftables()]
+      ? [await checkPods(), checkServices(), checkImages(), await checkNftables()]
       : []),
     await checkKubectl(),
     await checkTool(

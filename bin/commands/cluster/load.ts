@@ -35,7 +35,7 @@ export async function load(source: string | undefined, options: LoadCommandOptio
     );
   if (source === undefined) {
     const images = await listImages(workspace);
-    if (images.length === 0) await requireImageSupport();
+    if (images.length === 0) requireImageSupport();
     printText(formatImageList(images));
   } else if (options.remove) {
     await removeImage(workspace, source);
@@ -43,13 +43,13 @@ export async function load(source: string | undefined, options: LoadCommandOptio
       `${t('Removed {name}. Containers that are running keep it until they exit.', { name: source })}\n`,
     );
   } else {
-    await requireImageSupport();
+    requireImageSupport();
     await loadFrom(source, workspace, options);
   }
 }
 
-async function requireImageSupport(): Promise<void> {
-  const missing = await explainWhyImagesCannotRun();
+function requireImageSupport(): void {
+  const missing = explainWhyImagesCannotRun();
   if (missing) throw new UsageError(missing.message, missing.fix);
 }
 
