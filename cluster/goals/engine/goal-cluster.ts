@@ -91,6 +91,8 @@ export interface GoalConnection {
   readonly accessContainer?: (request: ContainerRequest) => Promise<ContainerResponse>;
   /** Returns the Ingress router's HTTPS port, if it has one. Absent on simulated machines. */
   readonly findHttpsPort?: () => Promise<number | undefined>;
+  /** The directory of the learner's workspace. Absent on simulated machines. */
+  readonly workspace?: string;
   /** Waits for one polling interval. */
   readonly pause: () => Promise<void>;
   /** Absent if the connection doesn't support goals that break the control plane. */

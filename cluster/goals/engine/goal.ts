@@ -3,8 +3,8 @@ import type { Decisions } from './decisions.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import type { Cause } from './outage/evidence.ts';
 
-/** Tools that some goals require and that may not be installed. */
-export const goalNeeds = ['bubblewrap', 'helm', 'etcdctl', 'openssl'] as const;
+/** Tools that some goals require. `images` stands for everything that `cluster load` requires. */
+export const goalNeeds = ['bubblewrap', 'helm', 'etcdctl', 'openssl', 'images'] as const;
 export type GoalNeed = (typeof goalNeeds)[number];
 
 /** One stage of a goal. The texts are Markdown. */

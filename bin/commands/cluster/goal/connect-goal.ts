@@ -46,6 +46,7 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
       const { addons } = await withCluster((cluster) => cluster.view());
       return addons.find(({ httpsPort }) => httpsPort)?.httpsPort;
     },
+    workspace,
     pause: () => setTimeout(pauseMs),
     throwaway: {
       async start(goal, mistake, own) {

@@ -10,7 +10,8 @@ import {
   renderLines,
   truncateAtWord,
 } from '../../../../text/index.ts';
-import { joinItems, joinSentences, joinWithAnd, msg, t } from '../../../../text/messages.ts';
+import { joinItems, joinSentences, msg, t } from '../../../../text/messages.ts';
+import { formatNeeds } from './prerequisites.ts';
 import { renderMarkdown } from './wording.ts';
 
 /** The learner's progress and machine, which personalize the list. */
@@ -147,7 +148,7 @@ function formatGoalRow(
     domain === undefined ? (goal.cka ?? goal.ckad ?? '').padEnd(maxLength(domainNames) + 1) : '';
   const mark = isReached(goal, player.progress) ? line('✓', 'pass') : line('·');
   const row = [...mark, ...line(` ${name} `), ...line(domainColumn, 'muted'), ...line(goal.title)];
-  const unmetNeeds = joinWithAnd(getUnmetNeeds(goal, player));
+  const unmetNeeds = formatNeeds(getUnmetNeeds(goal, player));
   return unmetNeeds
     ? [
         row,

@@ -1,6 +1,11 @@
-import { findIsolation, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
+import {
+  explainWhyImagesCannotRun,
+  findIsolation,
+  type Goal,
+  type GoalNeed,
+} from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { joinWithAnd, t } from '../../../../text/messages.ts';
+import { joinSentences, joinWithAnd, t } from '../../../../text/messages.ts';
 import { describeGoalObstacle, isInstalled } from '../installed-programs.ts';
 import { getInstallCommand, type LessonTool } from '../lesson-tools.ts';
 
@@ -21,6 +26,13 @@ const prerequisites: Record<GoalNeed, Prerequisite> = {
   },
   etcdctl: toolPrerequisite('etcdctl'),
   openssl: toolPrerequisite('openssl'),
+  images: {
+    isMet: () => explainWhyImagesCannotRun() === undefined,
+    advice() {
+      const missing = explainWhyImagesCannotRun();
+      return missing ? joinSentences([missing.message, missing.fix]) : '';
+    },
+  },
 };
 
 function toolPrerequisite(tool: LessonTool): Prerequisite {
@@ -34,6 +46,13 @@ function toolPrerequisite(tool: LessonTool): Prerequisite {
 export function findMissingPrerequisites(goals: readonly Pick<Goal, 'needs'>[]): GoalNeed[] {
   const needs = new Set(goals.flatMap((goal) => goal.needs ?? []));
   return [...needs].filter((need) => !prerequisites[need].isMet());
+}
+
+/** Names prerequisites for use in a sentence. */
+export function formatNeeds(needs: readonly GoalNeed[]): string {
+  return joinWithAnd(
+    needs.map((need) => (need === 'images' ? t('support for real images') : need)),
+  );
 }
 
 /** Throws UsageError if this machine is missing any of the goal's prerequisites. */
@@ -55,7 +74,7 @@ function checkPrerequisites(goal: Pick<Goal, 'name' | 'needs'>): UsageError | un
   return new UsageError(
     t('The "{name}" goal needs {tools}, which this computer doesn\'t have.', {
       name: goal.name,
-      tools: joinWithAnd(missing),
+      tools: formatNeeds(missing),
     }),
     missing.map((need) => prerequisites[need].advice()).join('\n'),
   );

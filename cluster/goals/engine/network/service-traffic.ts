@@ -19,6 +19,18 @@ interface Target {
   readonly source?: string;
 }
 
+/** Returns where each simulated connection goes, or undefined if it's refused or dropped. */
+export function sampleDestinations(
+  cluster: GoalCluster,
+  target: Target,
+): Promise<(Target | undefined)[]> {
+  return Promise.all(
+    Array.from({ length: sampleCount }, (_, index) =>
+      cluster.dial({ ...target, dice: (index + 0.5) / sampleCount }),
+    ),
+  );
+}
+
 /** Counts how many of the simulated connections reach this Deployment's Pods. */
 export async function countServed(
   cluster: GoalCluster,
@@ -28,11 +40,7 @@ export async function countServed(
   const served = (await listReadyPods(cluster, deployment)).flatMap(({ spec, status }) =>
     (spec?.containers ?? []).flatMap(listServedPorts).map((port) => `${status?.podIP}:${port}`),
   );
-  const destinations = await Promise.all(
-    Array.from({ length: sampleCount }, (_, index) =>
-      cluster.dial({ ...target, dice: (index + 0.5) / sampleCount }),
-    ),
-  );
+  const destinations = await sampleDestinations(cluster, target);
   return destinations.filter((destination) =>
     served.includes(`${destination?.address}:${destination?.port}`),
   ).length;

@@ -171,7 +171,7 @@ async function expectCredit(goal: Goal, judge: GoalJudge): Promise<void> {
   if (!usesAccepted(goal)) return;
   const debrief = await readDebrief(goal, judge, workspace);
   if (goal.kind === 'outage') expect(debrief).toContain(`ran on ${parts.length} files`);
-  if (goal.laterStages && goal.kind !== 'outage') {
+  if (goal.laterStages && goal.checkpoint) {
     const credited = [...debrief!.matchAll(/^## What your `(.*)\.ts` decided/gm)];
     expect(credited.map(([, id]) => id).sort(), debrief).toEqual(goal.exercises.toSorted());
   }
