@@ -5,7 +5,7 @@ import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { createProject } from './project.ts';
 
 it('restores a missing file, and keeps one that the learner has edited', () => {
-  const workspace = createTempDir();
+  const workspace = createTempDir('shipyard-');
   const dir = join(workspace, 'shipyard');
   createProject(workspace);
   writeFileSync(join(dir, 'server.js'), 'mine');
