@@ -196,6 +196,10 @@ class LocalMachine implements Machine {
       maxLogFileBytes: () => this.#getLogFileLimit(),
       onConnection: (endpoint, stream) => this.#network.handleConnection(pod.uid, endpoint, stream),
       onDatagrams: (endpoint, socket) => this.#network.handleDatagrams(pod.uid, endpoint, socket),
+      onPortsChange: () => {
+        if (next.process.isAlive)
+          this.#network.join(toNetworkPod(next, this.#isolated, this.#address));
+      },
       emit: (event) => this.#emit(event),
     });
     if (previous) {

@@ -44,4 +44,6 @@ export interface ImageContext {
   readonly hostname: string;
   /** The Pod's IP address, or '' if it uses the host network. */
   readonly ip: string;
+  /** To be called if the image's `ports` change. */
+  readonly onPortsChange: () => void;
 }

@@ -8,6 +8,8 @@ import type { LoadedImage } from '../image-store/image-store.ts';
 import { expandVariables } from '../images/expand-variables.ts';
 import type { ContainerImage, ContainerPlan, ImageContext } from './container-image.ts';
 import { resolveImageUser } from './image-user.ts';
+import { awaitListeningPorts } from './listening-ports.ts';
+import type { PodProcess } from './pod-process.ts';
 
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -18,18 +20,21 @@ export function createLoadedImage(
   images: ClusterImages,
 ): ContainerImage {
   let lease: RootLease | undefined;
+  const tcp = listPorts(image.config, context, 'TCP');
+  // Other Pods can only connect to ports that we know of, and many manifests name none.
+  const discoverPorts = async (pod: PodProcess) => {
+    tcp.push(...(await awaitListeningPorts(pod)));
+    if (tcp.length > 0) context.onPortsChange();
+  };
   return {
-    ports: {
-      tcp: listPorts(image.config, context, 'TCP'),
-      udp: listPorts(image.config, context, 'UDP'),
-      wildcard: [],
-    },
+    ports: { tcp, udp: listPorts(image.config, context, 'UDP'), wildcard: [] },
     async prepare(pod) {
       lease = await images.acquire(image).catch((cause: Error) => {
         const reference = context.container.image;
         throw new Error(`failed to unpack image "${reference}": ${cause.message}`, { cause });
       });
       await pod.redirectPeers(context.ip);
+      if (tcp.length === 0) void discoverPorts(pod);
       return planContainer(image.config, context, lease.name, join(images.folder, lease.name));
     },
     explainStartError: (message) => message,

@@ -37,6 +37,8 @@ export interface PodOptions {
   readonly maxLogFileBytes: () => number;
   readonly onConnection: PodProcessOptions['onConnection'];
   readonly onDatagrams: PodProcessOptions['onDatagrams'];
+  /** Called when a running container turns out to listen on other ports. */
+  readonly onPortsChange: () => void;
   readonly emit: (event: MachineEvent) => void;
 }
 
@@ -116,9 +118,14 @@ export class LocalPod {
 
   /** Returns the container's image, or the reason why it can't have one. */
   #resolveImage({ container, loadedImage }: StartContainerCommand): ContainerImage | string {
-    const { environment, images, ip } = this.#options;
+    const { environment, images, ip, onPortsChange } = this.#options;
     const { image: reference = '' } = container;
-    const context = { container, ip, hostname: this.config.hostname ?? this.identity.name };
+    const context = {
+      container,
+      ip,
+      onPortsChange,
+      hostname: this.config.hostname ?? this.identity.name,
+    };
     if (loadedImage) {
       const image = images?.list().find(({ id }) => id === loadedImage);
       return images && image

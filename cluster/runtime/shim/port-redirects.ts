@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 const firstSparePort = 62_001;
 const lastPort = 65_535;
 /** Nothing listens here, so a connection that's sent to it is refused. */
-const closedPort = 62_000;
+export const closedPort = 62_000;
 
 /**
  * Keeps the shim's listeners off the ports that a Pod's own programs use. The addresses of Services
