@@ -7,6 +7,12 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get update -qq
 apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewrap iproute2 iptables nftables procps \
   git zip unzip tmux zsh fish ksh mksh curl wget bind9-dnsutils postgresql >/dev/null
+# The tests start their own servers, so stop the ones that these packages start. Leave an earlier installation alone.
+for service in mariadb redis-server; do
+  [ ! -e /etc/init.d/$service ] || continue
+  apt-get install -y -qq --no-install-recommends "${service%-server}-server" >/dev/null
+  { systemctl disable --now $service || service $service stop; } >/dev/null 2>&1 || true
+done
 # Debian packages both browsers. Ubuntu has only snaps, but GitHub's runners come with both.
 if ! command -v chromium >/dev/null; then
   apt-get install -y -qq --no-install-recommends chromium >/dev/null || echo "Chromium cannot be installed here."
