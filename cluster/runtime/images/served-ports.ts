@@ -25,9 +25,16 @@ export function listWildcardPorts(container: Container): number[] {
   if (runsBuiltInServer(container)) return [];
   const runs = findImage(container.image ?? '')?.runs;
   const hasHostServer = typeof runs === 'object' && !('site' in runs);
+  if (hasHostServer && startsRedisReplica(container, runs.args)) return [];
   return hasHostServer && startsHostServer(container, runs.needs?.program ?? '')
     ? listServedPorts(container)
     : listDeclaredPorts(container);
+}
+
+/** A replica binds only the Pod's own addresses, so that it can reach its leader. */
+function startsRedisReplica({ command, args }: Container, imageArgs: readonly string[]): boolean {
+  const words = command || args ? [...(command ?? []), ...(args ?? [])] : imageArgs;
+  return words.some((word) => /^--(replicaof|slaveof)\b/.test(word));
 }
 
 /** Looks for the server where a shell expects a program, because `psql -h postgres` isn't one. */
@@ -36,7 +43,7 @@ function startsHostServer({ command = [], args = [] }: Container, program: strin
   if (command.length === 0 && (!replacesServer(args) || args[0]!.endsWith('.conf'))) return true;
   const scripts = words.filter((_, index) => index === 0 || /^-[a-z]*c$/.test(words[index - 1]!));
   const pattern = new RegExp(
-    `(?:^|[;&|(\\n]|\\bexec )\\s*(?:\\S*/)?(?:${program}|docker-entrypoint)\\b`,
+    `(?:^|[;&|(\\n]|\\bexec )\\s*(?:\\S*/)?(?:${program}|mariadbd|valkey-server|docker-entrypoint)\\b`,
   );
   return scripts.some((script) => pattern.test(script));
 }

@@ -5,20 +5,53 @@ import type { Image } from './image.ts';
 import { scriptFile, wrapperFolder } from './image-files.ts';
 
 /**
+ * A Node.js program that prints a free port and relays its connections through the built-in `nc`,
+ * which can reach Services. It exits after the process whose ID it's given.
+ */
+const relay = `
+const [host, port, owner] = process.argv.slice(1);
+const server = require("net").createServer((client) => {
+  const nc = require("child_process").spawn("nc", [host, port], { stdio: ["pipe", "pipe", 2] });
+  require("stream").pipeline(nc.stdout, client, nc.stdin, () => nc.kill());
+});
+server.listen(0, "127.0.0.1", () => console.log(server.address().port));
+process.on("uncaughtException", () => process.exit());
+setInterval(() => process.kill(owner, 0), 100);`;
+
+/**
  * Creates the image's wrapper scripts, which shadow host programs in a container that isn't
- * isolated. In a script, `$real` is the wrapped program, and `lease_port 6379` prints a free port
- * on 127.0.0.1 and maps the Pod's port 6379 to it.
+ * isolated. A script can use:
+ *
+ * - `$real`, the wrapped program
+ * - `lease_port 6379 ARGS...`, which prints a free port on 127.0.0.1 and maps a Pod port to it: the
+ *   one that a server's arguments set, or else 6379
+ * - `reach_port HOST PORT`, which prints a port on 127.0.0.1 that leads to that address. For the
+ *   Pod's own address, that's the leased port or a closed one, and never the host's own database.
+ * - `is_own_host HOST`, which tests for the Pod's own address or a socket directory
  */
 export function createWrapperScripts(
   { shims = {} }: Image,
   folders: readonly string[],
   leasePort: readonly string[],
 ): MountedFile[] {
+  const [node = 'node'] = leasePort;
+  const functions = `
+lease_port() {
+  port=$(printf ' %s' "$@" | tr '\\n' ' ' | sed -nE 's/.* (-p ?|(--)?port[ =])([0-9]+).*/\\3/p')
+  ${leasePort.map(quoteShellArg).join(' ')} "\${port:-$1}"
+}
+is_own_host() {
+  case "$1" in ''|/*|localhost|127.0.0.1|0.0.0.0|::1|"$HOSTNAME") return;; esac
+  grep -F "$HOSTNAME" "$POD_FILES/../../hosts" | grep -q "^$1[[:space:]]"
+}
+reach_port() {
+  if is_own_host "$1"; then cat "$POD_FILES/../../$2.port" 2> /dev/null || lease_port unused
+  else (${quoteShellArg(node)} -e ${quoteShellArg(relay)} "$1" "$2" $$ &) | head -n 1; fi
+}`;
   return Object.entries(shims).flatMap(([name, script]) => {
     const real = locateProgram(name, folders);
     if (!real) return [];
-    const lease = `lease_port() { ${leasePort.map(quoteShellArg).join(' ')} "$1"; }`;
-    const lines = ['set -e', `real=${quoteShellArg(real)}`, lease, script];
+    const lines = ['set -e', `real=${quoteShellArg(real)}`, functions, script];
     return scriptFile(`${wrapperFolder}/${name}`, lines.join('\n'));
   });
 }
