@@ -1,21 +1,32 @@
 import type { MountedFile } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../platform/index.ts';
+import { gatewayFile } from '../shim/gateway.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './image.ts';
 import { scriptFile, wrapperFolder } from './image-files.ts';
 
 /**
- * A Node.js program that prints a free port and relays its connections through the built-in `nc`,
- * which can reach Services. It exits after the process whose ID it's given.
+ * A Node.js program that prints a free port and relays its connections to a host, through the
+ * Pod's gateway (`shim/gateway.ts`) if that host is in the cluster. It exits with its owner.
  */
 const relay = `
 const [host, port, owner] = process.argv.slice(1);
-const server = require("net").createServer((client) => {
-  const nc = require("child_process").spawn("nc", [host, port], { stdio: ["pipe", "pipe", 2] });
-  require("stream").pipeline(nc.stdout, client, nc.stdin, () => nc.kill());
+const lookUp = () => String(child_process.spawnSync("getent", ["hosts", host]).stdout).split(" ")[0];
+const server = net.createServer((client) => {
+  const address = net.isIP(host) ? host : lookUp();
+  if (!address) console.error("Could not resolve host: " + host);
+  const isExternal = address && !address.startsWith("127.");
+  const target = isExternal ? net.connect(port, address) : net.connect("${gatewayFile}");
+  const join = () => client.pipe(target).pipe(client);
+  client.on("error", () => target.destroy());
+  target.on("error", () => client.destroy());
+  if (isExternal) return join();
+  target.write(address + " " + port);
+  target.once("readable", () => (target.read(1) ? join() : client.destroy()));
 });
 server.listen(0, "127.0.0.1", () => console.log(server.address().port));
 process.on("uncaughtException", () => process.exit());
+// This throws once the owner is gone.
 setInterval(() => process.kill(owner, 0), 100);`;
 
 /**
@@ -45,8 +56,9 @@ is_own_host() {
   grep -F "$HOSTNAME" "$POD_FILES/../../hosts" | grep -q "^$1[[:space:]]"
 }
 reach_port() {
-  if is_own_host "$1"; then cat "$POD_FILES/../../$2.port" 2> /dev/null || lease_port unused
-  else (${quoteShellArg(node)} -e ${quoteShellArg(relay)} "$1" "$2" $$ &) | head -n 1; fi
+  cd "$POD_FILES/../.."
+  if is_own_host "$1"; then cat "$2.port" 2> /dev/null || lease_port unused; return; fi
+  (${quoteShellArg(node)} -e ${quoteShellArg(relay)} "$1" "$2" $$ &) | head -n 1
 }`;
   return Object.entries(shims).flatMap(([name, script]) => {
     const real = locateProgram(name, folders);

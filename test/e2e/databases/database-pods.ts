@@ -51,7 +51,7 @@ export class DatabasePods {
     };
     const variables = Object.entries(env).map(([name, value]) => ({ name, value }));
     const spec = { image: this.#image, ...container, env: variables };
-    return this.machine.run(spec, mounts, { disk: volume !== undefined });
+    return this.machine.run(spec, mounts, volume ? { disk: true } : {});
   }
 
   /** Starts a Pod and waits until a probe passes. If the container exits, fails with its log. */

@@ -3,6 +3,8 @@ import { nightly } from '../../support/nightly.ts';
 import { awkwardPassword, describeImage, failedWith, printed } from './database-pods.ts';
 
 const env = { MYSQL_ROOT_PASSWORD: 'pw' };
+// A Secret that was encoded with `echo` ends with a newline.
+const rootPassword = `${awkwardPassword}\n`;
 const probe = 'mysqladmin ping';
 const volume = '/var/lib/mysql';
 
@@ -15,7 +17,7 @@ describeImage('mysql:8.0', 'mysqld', (pods) => {
       {
         args: ['--max-connections=23', '--mysql-native-password=ON'],
         env: {
-          MYSQL_ROOT_PASSWORD: awkwardPassword,
+          MYSQL_ROOT_PASSWORD: rootPassword,
           MYSQL_DATABASE: 'my-shop',
           MYSQL_USER: 'clerk',
           MYSQL_PASSWORD_FILE: '/secrets/password',
@@ -35,7 +37,7 @@ describeImage('mysql:8.0', 'mysqld', (pods) => {
       /^Warning: .* ignores MYSQL_ONETIME_PASSWORD\.\nWarning: .* ignores \/etc\/mysql\/conf.d\/my.cnf/,
     );
     const query = ['my-shop', '-e', 'SELECT n, @@max_connections FROM t'];
-    expect(await logIn(awkwardPassword, ...query)).toEqual(printed('2\t23\n'));
+    expect(await logIn(rootPassword, ...query)).toEqual(printed('2\t23\n'));
     expect(await logIn(`${awkwardPassword}2`, '-uclerk', ...query)).toEqual(printed('2\t23\n'));
     expect(await logIn(`${awkwardPassword}2`, '-uclerk', 'mysql')).toEqual(failedWith('denied'));
     expect(await logIn('wrong', ...query)).toEqual(failedWith('Access denied'));
@@ -45,8 +47,8 @@ describeImage('mysql:8.0', 'mysqld', (pods) => {
       expect(await pods.exec(uid, `${client} -p"$MYSQL_ROOT_PASSWORD"`)).toEqual(printed('1\n'));
     }
     const accounts = "SELECT host FROM mysql.user WHERE user IN ('root', '') ORDER BY 1";
-    expect(await logIn(awkwardPassword, '-e', accounts)).toEqual(printed('%\nlocalhost\n'));
-    expect(await logIn(awkwardPassword, '-e', 'SELECT @@bind_address')).toEqual(
+    expect(await logIn(rootPassword, '-e', accounts)).toEqual(printed('%\nlocalhost\n'));
+    expect(await logIn(rootPassword, '-e', 'SELECT @@bind_address')).toEqual(
       printed(pods.isolated ? 'NULL\n' : '127.0.0.1\n'),
     );
   });

@@ -33,6 +33,8 @@ describeImage('postgres:16', 'postgres', (pods) => {
     expect(await logIn('wrong')).toEqual(failedWith('password authentication failed'));
     const url = `postgres://my%20shop:${encodeURIComponent(awkwardPassword)}@db:5432/my%20shop`;
     expect(await pods.complete({ args: ['psql', url, '-Atc', sql] })).toEqual(printed('2|23\n'));
+    const disconnect = ['psql', url, '-c', 'SELECT pg_terminate_backend(pg_backend_pid())'];
+    expect(await pods.complete({ args: disconnect })).toEqual(failedWith('server was lost'));
     expect(await pods.exec(uid, "psql -U 'my shop' -Atc 'SHOW listen_addresses'")).toEqual(
       printed(pods.isolated ? '*\n' : '127.0.0.1\n'),
     );
@@ -70,8 +72,9 @@ describeImage('postgres:16', 'postgres', (pods) => {
       },
       probe,
     );
+    const withNewline = { POSTGRES_PASSWORD: 'pw\n', POSTGRES_DB: 'shop' };
     const other = await pods.serve(
-      { command: ['docker-entrypoint.sh'], args: ['-p', '5433'], env },
+      { command: ['docker-entrypoint.sh'], args: ['-p', '5433'], env: withNewline },
       'pg_isready -p 5433',
     );
     expect(await pods.machine.log(trusting)).toMatch(/^Warning: .* ignores the locale xx_XX/);

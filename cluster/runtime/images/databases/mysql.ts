@@ -34,8 +34,10 @@ for arg; do
 done
 data=$POD_FILES$data
 docker_process_sql() { MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql -uroot --database="$MYSQL_DATABASE" "$@"; }
-quote() { printf %s "$1$2$1" | sed "s/[\\\\\\\\$1]/&&/g; 1s/^.//; \\$s/.$//"; }
-string() { quote "'" "$1"; }
+# Prints a SQL string on one line, because a Secret's value often ends with a newline.
+quote() {
+  printf '%s\\n' "$1" | sed "s/[\\\\']/&&/g" | awk '{ printf "%s%s", (NR > 1 ? "\\\\n" : "\\47"), $0 } END { print "\\47" }'
+}
 
 check_settings() {
   [ -n "$MYSQL_ROOT_PASSWORD$MYSQL_RANDOM_ROOT_PASSWORD$MYSQL_ALLOW_EMPTY_PASSWORD$MARIADB_ALLOW_EMPTY_ROOT_PASSWORD" ] ||
@@ -54,7 +56,7 @@ check_settings() {
 
 # Prints one statement per line, as --init-file requires.
 print_root_accounts() {
-  local remote="root@$(string "\${MYSQL_ROOT_HOST:-%}")" password=$(string "$MYSQL_ROOT_PASSWORD")
+  local remote="root@$(quote "\${MYSQL_ROOT_HOST:-%}")" password=$(quote "$MYSQL_ROOT_PASSWORD")
   echo "DROP USER IF EXISTS root@'127.0.0.1', root@'::1';"
   echo "ALTER USER root@localhost IDENTIFIED BY $password;"
   echo "CREATE USER IF NOT EXISTS $remote IDENTIFIED BY $password;"
@@ -62,10 +64,10 @@ print_root_accounts() {
 }
 
 print_database_and_user() {
-  local database=$(quote '\`' "$MYSQL_DATABASE") user=$(string "$MYSQL_USER")
+  local database=$(printf '\`%s\`' "$MYSQL_DATABASE") user=$(quote "$MYSQL_USER")
   [ -z "$MYSQL_DATABASE" ] || echo "CREATE DATABASE IF NOT EXISTS $database;"
   [ -n "$MYSQL_USER" ] && [ -n "$MYSQL_PASSWORD" ] || return 0
-  echo "CREATE USER $user IDENTIFIED BY $(string "$MYSQL_PASSWORD");"
+  echo "CREATE USER $user IDENTIFIED BY $(quote "$MYSQL_PASSWORD");"
   [ -z "$MYSQL_DATABASE" ] || echo "GRANT ALL ON $database.* TO $user;"
 }
 

@@ -30,7 +30,7 @@ create_data_folder() {
   [ -n "$POSTGRES_PASSWORD" ] || [ "$method" = trust ] || fail \\
     'Error: Database is uninitialized and superuser password is not specified.' \\
     '       You must specify POSTGRES_PASSWORD to a non-empty value for the superuser.'
-  if [[ "$flags $LANG" =~ [a-z]{2}_[A-Z]{2} && "$(locale -a)" != *$BASH_REMATCH* ]]; then
+  if [[ "$flags $LANG" =~ [a-z]{2}_[A-Z]{2} && "$(locale -a 2> /dev/null)" != *$BASH_REMATCH* ]]; then
     warn_ignored "the locale $BASH_REMATCH, which isn't installed on this computer"
     flags+=' --locale=C --lc-collate=C --lc-ctype=C'
   fi
@@ -55,7 +55,7 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
   create_data_folder
   (
     # On another port, so that probes fail until the real server is up.
-    export PGPORT=5431 PGHOST= PGPASSWORD=$POSTGRES_PASSWORD
+    export PGPORT=5431 PGHOST= PGPASSWORD=\${POSTGRES_PASSWORD%%$'\\n'*}
     start_temporary_server pg_isready postgres "$@" -c listen_addresses= -p $PGPORT
     case "$POSTGRES_DB" in
       postgres|template1) ;;

@@ -62,7 +62,7 @@ run_init_scripts() {
       *.sql.bz2) bzip2 -dc < "$script" | docker_process_sql;;
       *.sql.xz) xz -dc < "$script" | docker_process_sql;;
       *.sql.zst) zstd -dc < "$script" | docker_process_sql;;
-      *) warn_ignored 'this file, which is neither .sh nor .sql';;
+      *) warn_ignored "\${script##*/}, which is neither a .sh nor a .sql file";;
     esac
   done
 }
