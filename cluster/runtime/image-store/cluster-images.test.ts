@@ -1,9 +1,18 @@
-import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { mergeLayers } from '#reference/kubelet/image-store';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { ClusterImages } from './cluster-images.ts';
+import { ImageStore } from './image-store.ts';
 import { removeImage } from './load-images.ts';
 import { TestStore } from './testing/test-store.ts';
 
@@ -118,4 +127,28 @@ it("keeps a removed image's files until its last container exits", async () => {
   expect(describeTree(second.root)).toEqual({ '/a': '644 kept' });
   second.release();
   expect(existsSync(second.root)).toBe(false);
+});
+
+it('opens a store in the format course/images/v1', async () => {
+  const store = new ImageStore(createTempDir('images-'));
+  const layer = join(store.path, 'layers', 'a'.repeat(64));
+  mkdirSync(layer, { recursive: true });
+  writeFileSync(join(layer, '1'), 'app', { mode: 0o600 });
+  writeFileSync(
+    join(layer, 'entries.json'),
+    '[{"path":"/bin","type":"directory","mode":448},{"path":"/bin/app","type":"file","file":"1"},{"path":"/app","type":"symlink","target":"bin/app"}]',
+  );
+  writeFileSync(
+    join(store.path, 'index.json'),
+    `{"format":"course/images/v1","images":[{"id":"sha256:1","digest":"sha256:2","names":["app:1"],"config":{"User":"","Env":[],"Entrypoint":[],"Cmd":["app"],"WorkingDir":"","StopSignal":"","ExposedPorts":[],"Volumes":[]},"layers":[{"digest":"sha256:${'a'.repeat(64)}","size":3072}]}]}`,
+  );
+  const folder = join(store.path, 'roots');
+  const merge = async (layers) => mergeLayers(layers);
+  const images = new ClusterImages({ store, folder, mergeLayers: merge, getMergeVersion() {} });
+  const { name } = await images.acquire(images.list()[0]);
+  expect(describeTree(join(folder, name))).toEqual({
+    '/bin': '700',
+    '/bin/app': '600 app',
+    '/app': '-> bin/app',
+  });
 });

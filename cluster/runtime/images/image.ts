@@ -32,6 +32,8 @@ export interface Image {
   readonly isShellOnly?: true;
   /** The user ID to run as if the Pod doesn't set one. Defaults to root. */
   readonly user?: number;
+  /** The signal that asks its program to stop. Defaults to SIGTERM. */
+  readonly stopSignal?: NodeJS.Signals;
 }
 
 /** What an image runs: a built-in web server, another built-in program or a command on the host. */

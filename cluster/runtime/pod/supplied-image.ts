@@ -63,6 +63,7 @@ function planContainer(
     command: containerCommand(container, image, builtInCommand, env),
     env,
     folder,
+    stopSignal: image.stopSignal,
   };
 }
 

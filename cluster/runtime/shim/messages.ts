@@ -74,8 +74,8 @@ export interface Command {
   /** The working directory. */
   readonly folder: string;
   readonly terminal: boolean;
-  /** The number of the signal that asks it to stop, if that isn't SIGTERM. */
-  readonly stopSignal?: number | undefined;
+  /** The signal that asks it to stop, if that isn't SIGTERM. */
+  readonly stopSignal?: NodeJS.Signals | number | undefined;
 }
 
 /** The peers that a Pod can reach, and how it resolves their names. */

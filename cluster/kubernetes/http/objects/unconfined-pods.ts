@@ -78,7 +78,7 @@ function getCommandWarnings(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [
     `commands in container ${names.join(', ')} aren't sandboxed: they run ${unsandboxedExplanation}`,
-    "these commands have no ServiceAccount token in /var/run/secrets, only the provided wget, curl, nc, nslookup and dig can resolve Service names, and Services can't reach servers that you start yourself",
+    "these commands have no ServiceAccount token in /var/run/secrets, only the provided wget, curl, nc, nslookup, dig and database clients can resolve Service names, and Services can't reach servers that you start yourself",
   ];
 }
 

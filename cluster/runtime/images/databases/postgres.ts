@@ -135,4 +135,6 @@ export const postgresImage: Image = {
   },
   hasTag: versionsUpTo([19, 9]),
   user: 999,
+  // After SIGTERM, the server would wait for its clients to disconnect.
+  stopSignal: 'SIGINT',
 };
