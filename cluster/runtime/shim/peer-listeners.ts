@@ -70,11 +70,11 @@ export class PeerListeners {
   /** The daemon takes over the socket and closes it. */
   #listenUdp(key: string, peer: PeerPort, localPort: number): void {
     const socket = createSocket('udp4');
-    this.#open.set(key, { close() {} });
+    const isWanted = this.#openForDaemon(key);
     // A process in the Pod has bound this port on all addresses.
     socket.once('error', () => this.#open.delete(key));
     socket.bind(localPort, peer.address, () =>
-      sendUdpSocket({ type: 'datagrams', ...peer }, socket),
+      isWanted() ? sendUdpSocket({ type: 'datagrams', ...peer }, socket) : socket.close(),
     );
   }
 
@@ -82,17 +82,31 @@ export class PeerListeners {
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (stream) =>
       sendEvent({ type: 'peer-connection', address, port }, stream),
     );
-    // For a blocked peer, the daemon takes over the socket and closes it.
-    this.#open.set(key, isDropped ? { close() {} } : server);
     // A process in the Pod has bound this port on all addresses, and takes precedence.
     server.once('error', () => this.#open.delete(key));
-    if (!isDropped) server.listen(localPort, address);
-    else
-      server.listen({ port: localPort, host: address, backlog }, () =>
+    if (!isDropped) {
+      this.#open.set(key, server.listen(localPort, address));
+      return;
+    }
+    const isWanted = this.#openForDaemon(key);
+    server.listen({ port: localPort, host: address, backlog }, () => {
+      if (!isWanted()) server.close();
+      else
         sendListeningSocket({ type: 'blocked-listener', address, port }, server, () =>
           fillQueue(address, port),
-        ),
-      );
+        );
+    });
+  }
+
+  /**
+   * Records a socket that the daemon will take over and close. Binding is asynchronous, so this
+   * returns a check for whether it's still wanted. One that reached the daemon after a redirect
+   * would stay open on the port that the Pod's own server needs.
+   */
+  #openForDaemon(key: string): () => boolean {
+    const entry = { close() {} };
+    this.#open.set(key, entry);
+    return () => this.#open.get(key) === entry;
   }
 }
 

@@ -69,7 +69,7 @@ describe.skipIf(!canRunImages || !hasImages('shop:1', 'shop:2'))('a loaded image
     await expect.poll(send).toBe('back');
   });
 
-  it('is subject to NetworkPolicies', async () => {
+  it('is subject to NetworkPolicies, and can listen on the port of a blocked peer', async () => {
     await expect.poll(() => get('front', 'vault')).toBe('vault');
     await cluster.apply({
       apiVersion: 'networking.k8s.io/v1',
@@ -83,6 +83,10 @@ describe.skipIf(!canRunImages || !hasImages('shop:1', 'shop:2'))('a loaded image
     const attempt = 'timeout 1 wget -qO- vault:8080/name || echo blocked';
     await expect.poll(() => cluster.exec('front', attempt)).toBe('blocked');
     expect(await get('back', 'vault')).toBe('vault');
+    // An image's first Pod starts late, just as the shim listens in place of the blocked peer.
+    cluster.load('shop:2');
+    await cluster.apply(createPod('outsider', { image: 'shop:2' }));
+    await expect.poll(() => get('outsider', 'localhost')).toBe('outsider');
   });
 
   it('passes input and the exit code through kubectl exec', async () => {
