@@ -9,6 +9,7 @@ import { benchIncrementalChanges } from './change-rows.ts';
 import { benchCluster } from './cluster-rows.ts';
 import { benchFlood } from './flood-rows.ts';
 import { benchClassGrading, benchColdGrading, benchWorkspaceGrading } from './grading-rows.ts';
+import { benchImages } from './image-rows.ts';
 import { benchInstall } from './install-rows.ts';
 import { copyWithoutTypeScript, installCourse } from './installed-course.ts';
 import { benchList } from './list-rows.ts';
@@ -44,6 +45,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   list: () => benchList(installed.program, folder, catalog),
   terminal: () => benchTerminal(installed.program, folder, exercise, idle),
   cluster: benchCluster,
+  images: () => benchImages(installed.program, folder),
   flood: benchFlood,
   install: () => benchInstall(installed),
 };

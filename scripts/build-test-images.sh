@@ -4,7 +4,7 @@
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
 archives=/usr/local/share/course-test-images
-apt-get install -y -qq --no-install-recommends buildah podman skopeo umoci >/dev/null
+apt-get install -y -qq --no-install-recommends buildah podman uidmap skopeo umoci >/dev/null
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -66,7 +66,8 @@ function createToolEnvironment(tool: string): Record<string, string> {
     // Without root, Podman leaves a process behind that holds its user namespace.
     const pidFile = join(home, 'libpod', 'tmp', 'pause.pid');
     if (existsSync(pidFile)) process.kill(Number(readFileSync(pidFile, 'utf8')), 'SIGKILL');
-    removeTree(join(home, 'images'));
+    // Its images have read-only directories.
+    removeTree(home);
   });
   return { PATH: bin, HOME: home, XDG_RUNTIME_DIR: home, CONTAINERS_STORAGE_CONF: storage };
 }
