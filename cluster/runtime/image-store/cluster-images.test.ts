@@ -8,15 +8,17 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import type { ImageFiles } from 'course/kit';
 import { expect, it } from 'vitest';
 import { mergeLayers } from '#reference/kubelet/image-store';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { ClusterImages } from './cluster-images.ts';
 import { ImageStore } from './image-store.ts';
 import { removeImage } from './load-images.ts';
+import type { TarEntries } from './testing/build-archive.ts';
 import { TestStore } from './testing/test-store.ts';
 
-async function openCluster(layers, merge = mergeLayers) {
+async function openCluster(layers: TarEntries[], merge = mergeLayers) {
   const test = new TestStore();
   await test.loadLayers('shop:1', layers);
   const core = { merge, calls: 0 };
@@ -31,14 +33,14 @@ async function openCluster(layers, merge = mergeLayers) {
   });
   const [image] = images.list();
   const start = async () => {
-    const { name, release } = await images.acquire(image);
+    const { name, release } = await images.acquire(image!);
     return { root: join(images.folder, name), release };
   };
   return { store: test.store, images, core, start };
 }
 
 /** Describes each path as its mode and contents, or its target. */
-function describeTree(root, folder = '') {
+function describeTree(root: string, folder = ''): Record<string, string> {
   return Object.fromEntries(
     readdirSync(join(root, folder)).flatMap((name) => {
       const path = `${folder}/${name}`;
@@ -90,7 +92,10 @@ it('unpacks the files, links and modes that the layers amount to', async () => {
 
 it('writes nothing through a symlink, even if mergeLayers keeps a file below it', async () => {
   const outside = createTempDir('outside-');
-  const layers = [{ out: { type: 'symlink', linkname: outside } }, { 'out/file': 'x' }];
+  const layers: TarEntries[] = [
+    { out: { type: 'symlink', linkname: outside } },
+    { 'out/file': 'x' },
+  ];
   const { core, images, start } = await openCluster(layers, (all) => Object.assign({}, ...all));
   await expect(start()).rejects.toThrow('returned /out as both a file and a directory');
   expect(readdirSync(images.folder)).toEqual([]);
@@ -143,9 +148,9 @@ it('opens a store in the format course/images/v1', async () => {
     `{"format":"course/images/v1","images":[{"id":"sha256:1","digest":"sha256:2","names":["app:1"],"config":{"User":"","Env":[],"Entrypoint":[],"Cmd":["app"],"WorkingDir":"","StopSignal":"","ExposedPorts":[],"Volumes":[]},"layers":[{"digest":"sha256:${'a'.repeat(64)}","size":3072}]}]}`,
   );
   const folder = join(store.path, 'roots');
-  const merge = async (layers) => mergeLayers(layers);
+  const merge = async (layers: ImageFiles[]) => mergeLayers(layers);
   const images = new ClusterImages({ store, folder, mergeLayers: merge, getMergeVersion() {} });
-  const { name } = await images.acquire(images.list()[0]);
+  const { name } = await images.acquire(images.list()[0]!);
   expect(describeTree(join(folder, name))).toEqual({
     '/bin': '700',
     '/bin/app': '600 app',

@@ -115,7 +115,9 @@ async function savePipe(path: string, options: OpenArchiveOptions): Promise<stri
     }
   }
   const source = path === '/dev/stdin' ? process.stdin : createReadStream(path);
-  await pipeline(source, measure, createWriteStream(copy), { signal: options.signal });
+  await pipeline(source, measure, createWriteStream(copy), { signal: options.signal }).finally(() =>
+    options.signal?.throwIfAborted(),
+  );
   return copy;
 }
 

@@ -62,7 +62,7 @@ export class ImageStore {
 
   /**
    * Replaces the images with those that `change` returns, and deletes the layers that none of them
-   * uses. It gets an empty directory to work in. Changes by other processes wait their turn.
+   * uses. It gets the path of a directory that it may create to work in. Changes by other processes wait their turn.
    */
   async update(
     change: (scratch: string) => Promise<readonly LoadedImage[]> | readonly LoadedImage[],
@@ -72,9 +72,9 @@ export class ImageStore {
     const unlock = await lockFolder(this.path, signal);
     try {
       this.#prune();
-      mkdirSync(this.#scratch);
       const images = (await change(this.#scratch)).filter(({ names }) => names.length > 0);
-      replaceFile(this.#index, JSON.stringify({ format, images }));
+      this.#writeIndex(JSON.stringify({ format, images }));
+      this.#cache = undefined;
     } finally {
       try {
         this.#prune();
@@ -100,6 +100,18 @@ export class ImageStore {
       }),
       t('Use that version, or delete {path} and load your images again.', { path: this.path }),
     );
+  }
+
+  #writeIndex(text: string): void {
+    try {
+      replaceFile(this.#index, text);
+    } catch (error) {
+      // Removing an image has to work on a full disk, and overwriting a file takes no more room.
+      const size = statSync(this.#index, { throwIfNoEntry: false })?.size ?? 0;
+      const padding = size - Buffer.byteLength(text);
+      if (padding < 0) throw error;
+      writeFileSync(this.#index, text + ' '.repeat(padding), { flag: 'r+' });
+    }
   }
 
   #prune(): void {

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../platform/index.ts';
 import { archiveLimits } from './budget.ts';
-import { removeImage } from './load-images.ts';
+import { type LoadProgress, removeImage } from './load-images.ts';
 import { hostPlatform } from './requirements.ts';
 import {
   digestOf,
@@ -12,6 +12,7 @@ import {
   getBlobName,
   OciLayout,
   packTar,
+  type TarEntries,
   toDockerFiles,
 } from './testing/build-archive.ts';
 import { TestStore } from './testing/test-store.ts';
@@ -39,14 +40,14 @@ describe('archive layouts', () => {
     ]);
     const [file] = store.readLayer(digestOf(app));
     expect(file).toMatchObject({ path: '/app/server.js', type: 'file' });
-    expect(readFileSync(store.locateFile(digestOf(app), file), 'utf8')).toBe('version 1');
+    expect(readFileSync(store.locateFile(digestOf(app), file as never), 'utf8')).toBe('version 1');
   });
 
   it('follows the link that stands for a repeated layer', async () => {
     const files = toDockerFiles({ layers: [base, base] }, ['twice']);
-    const link = { type: 'symlink', linkname: '../0/layer.tar' };
+    const link = { type: 'symlink', linkname: '../0/layer.tar' } as const;
     const { images } = await new TestStore().load({ ...files, '1/layer.tar': link });
-    expect(images[0].layers).toHaveLength(2);
+    expect(images[0]!.layers).toHaveLength(2);
   });
 
   it("takes the layers from Docker 25's own manifest, and the digest from its OCI one", async () => {
@@ -145,11 +146,20 @@ describe('the store', () => {
     );
   });
 
+  it('removes an image even if no new file can be written', async () => {
+    const test = new TestStore();
+    await test.load(shopArchive);
+    await test.loadLayers('kept', [{ kept: '' }]);
+    mkdirSync(join(test.store.path, 'index.json.part'));
+    await removeImage(test.store, 'shop:1');
+    expect([test.names, test.leftovers.layers]).toEqual([['kept:latest'], 1]);
+  });
+
   it('is unchanged by a load that is cancelled after its first layer', async () => {
     const test = new TestStore();
     await test.loadLayers('kept', [{ kept: '' }]);
     const controller = new AbortController();
-    const onProgress = ({ step, fraction }) => {
+    const onProgress = ({ step, fraction }: LoadProgress) => {
       if (step === 'unpack' && fraction > 0.5) controller.abort(new Error('cancelled'));
     };
     await expect(test.load(shopArchive, { signal: controller.signal, onProgress })).rejects.toThrow(
@@ -185,11 +195,11 @@ describe('the store', () => {
 });
 
 describe('bad archives', () => {
-  const withLayer = async (entries) =>
+  const withLayer = async (entries: TarEntries) =>
     toDockerFiles({ layers: [base, await packTar(entries)] }, ['bad']);
   const files = toDockerFiles(shop, ['shop:1']);
   const configName = Object.keys(files).find((name) => /^\w{64}\.json$/.test(name));
-  const withConfig = (config) => ({
+  const withConfig = (config: object) => ({
     config: JSON.stringify({ ...JSON.parse(formatConfig(shop)), ...config }),
     'manifest.json': '[{"Config":"config","RepoTags":["bad"]}]',
   });
@@ -213,7 +223,7 @@ describe('bad archives', () => {
     ],
     [
       'a changed configuration',
-      () => ({ ...files, [configName]: '{}' }),
+      () => ({ ...files, [configName!]: '{}' }),
       "doesn't match its digest",
     ],
     ['a manifest that is no JSON', () => ({ 'manifest.json': '[' }), 'manifest.json is invalid'],
@@ -249,7 +259,7 @@ describe('bad archives', () => {
     ],
   ])('rejects %s and stores nothing', async (_, create, message) => {
     const test = new TestStore();
-    const error = await test.load(await create()).catch((each) => each);
+    const error = await test.load((await create()) as TarEntries).catch((each) => each);
     expect(error).toBeInstanceOf(UsageError);
     expect(error.message).toContain(message);
     expect([test.names, test.leftovers]).toEqual([[], { layers: 0, others: [] }]);

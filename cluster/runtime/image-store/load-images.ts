@@ -1,4 +1,4 @@
-import { mkdtempSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizeImageName } from '#kubernetes-logic';
 import { sum, UsageError } from '../../../platform/index.ts';
@@ -41,6 +41,9 @@ export async function loadImages(store: ImageStore, options: LoadOptions): Promi
   if (name !== undefined) requireImageName(name);
   let result!: LoadResult;
   await store.update(async (scratch) => {
+    mkdirSync(scratch);
+    // The learner may have taken `.course/` out of their own list.
+    writeFileSync(join(store.path, '.gitignore'), '*\n');
     const archive = await ImageArchive.open(await getArchive(scratch), {
       scratch,
       limits,

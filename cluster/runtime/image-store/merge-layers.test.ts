@@ -1,21 +1,22 @@
 import { posix } from 'node:path';
-import { seededRandom } from 'course/kit';
+import { type Random, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { mergeLayers } from '#reference/kubelet/image-store';
-import { selectEntries } from './merge-layers.ts';
+import type { LayerEntry } from './extract-layer.ts';
+import { type PlacedEntry, selectEntries } from './merge-layers.ts';
 
-const file = (path) => ({ path, type: 'file', file: '0' });
+const file = (path: string): LayerEntry => ({ path, type: 'file', file: '0' });
 
 /** Creates a layer with many paths, of which the other layers share, hide or replace some. */
-function createLayer(random) {
-  const entries = new Map();
-  const pick = (names) => names[random.intn(names.length)];
+function createLayer(random: Random) {
+  const entries = new Map<string, LayerEntry>();
+  const pick = <T>(names: T[]) => names[random.intn(names.length)]!;
   for (let count = 0; count < 400; count++) {
     const depth = pick([1, 2, 2, 2, 3, 3, 3, 3]);
     const folders = Array.from({ length: depth }, () => pick(['a', 'a-b', 'a.c', 'b', 'c', 'd']));
     const name = pick(['a', 'b', '.wh.a', '.wh.x', '.wh..wh..opq', ...'xyzxyzxyzuvwuvw']);
     const parents = folders.map((_, index) => `/${folders.slice(0, index + 1).join('/')}`);
-    const path = posix.join(parents.at(-1), name);
+    const path = posix.join(parents.at(-1)!, name);
     if (entries.has(path) || parents.some((each) => entries.get(each)?.type === 'file')) continue;
     for (const parent of parents) entries.set(parent, { path: parent, type: 'directory' });
     entries.set(path, file(path));
@@ -26,16 +27,16 @@ function createLayer(random) {
 it.each([1, 2, 3])('keeps the same files in batches as one merge would (seed %d)', async (seed) => {
   const random = seededRandom(seed);
   const layers = [createLayer(random), createLayer(random), createLayer(random)];
-  const sizes = [];
+  const sizes: number[] = [];
   const kept = await selectEntries(layers, async (batch) => {
     sizes.push(batch.flatMap(Object.keys).length);
     return mergeLayers(batch);
   });
-  const toFiles = (placed) =>
+  const toFiles = (placed: PlacedEntry[]) =>
     Object.fromEntries(
       placed
         .filter(({ entry }) => entry.type === 'file')
-        .map(({ layer, entry }) => [entry.path, layer]),
+        .map(({ layer, entry }) => [entry.path, `${layer}`]),
     );
   const whole = layers.map((entries, layer) => toFiles(entries.map((entry) => ({ layer, entry }))));
   expect(toFiles(kept)).toEqual(mergeLayers(whole));

@@ -37,23 +37,28 @@ export async function readTar(
   onEntry: (header: TarHeader, contents: Chunks) => Promise<void> | void,
 ): Promise<void> {
   const tar = extract();
-  let failure: unknown;
-  tar.on('entry', async (header, contents, next) => {
-    try {
-      // The pipeline reports the same error.
-      contents.on('error', () => {});
+  /** Resolves with the error of the latest call, if it has one. */
+  let handled: Promise<unknown> = Promise.resolve();
+  tar.on('entry', (header, contents, next) => {
+    // The pipeline reports the same error.
+    contents.on('error', () => {});
+    const handle = async () => {
       await onEntry(header as TarHeader, contents as Chunks);
       contents.resume();
       next();
-    } catch (error) {
-      failure = error;
-      tar.destroy(error as Error);
-    }
+    };
+    handled = handle().catch((error) => {
+      tar.destroy(error);
+      return error;
+    });
   });
-  await decompress(range, options, tar as unknown as NodeJS.WritableStream).catch((error) => {
-    // Leaving a loop over the contents destroys the stream first, with a meaningless error.
-    throw error instanceof UsageError || !failure ? error : toArchiveError(failure);
-  });
+  try {
+    await decompress(range, options, tar as unknown as NodeJS.WritableStream);
+  } catch (error) {
+    // If `onEntry` fails to write, its loop destroys the stream, which then only looks truncated.
+    const cause = await handled;
+    throw isSystemError(cause) ? cause : error;
+  }
 }
 
 /** Streams a range's uncompressed data to `destination`. Throws UsageError if it's damaged. */
@@ -117,9 +122,13 @@ function createDecoders(range: FileRange): Transform[] {
 
 /** An error that isn't ours or the operating system's comes from a decoder or the tar parser. */
 function toArchiveError(error: unknown): unknown {
-  if (error instanceof UsageError || (error as NodeJS.ErrnoException).syscall) return error;
+  if (error instanceof UsageError || isSystemError(error)) return error;
   const reason = t("it's incomplete, or it isn't a tar file ({detail}).", {
     detail: (error as Error).message,
   });
   return invalidArchiveError(reason, error);
+}
+
+function isSystemError(error: unknown): boolean {
+  return error instanceof Error && 'syscall' in error;
 }

@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
+import type { UnpackedImage } from '../shim/messages.ts';
 import { createLoadedImage, planContainer } from './loaded-image.ts';
 
 const emptyConfig = {
@@ -14,7 +15,7 @@ const accounts = {
   '/etc/group': 'root:x:0:\nstaff:x:50:\n',
 };
 
-function createRoot(files) {
+function createRoot(files: Record<string, string>) {
   const root = createTempDir('root-');
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -23,8 +24,13 @@ function createRoot(files) {
   return root;
 }
 
-function plan(config, container = {}, root = createRoot(accounts)) {
-  const context = { container: { name: 'app', ...container }, hostname: 'web', ip: '' };
+function plan(config: object, container = {}, root = createRoot(accounts)) {
+  const context = {
+    container: { name: 'app', ...container },
+    hostname: 'web',
+    ip: '',
+    onPortsChange() {},
+  };
   return planContainer({ ...emptyConfig, ...config }, context, '1', root);
 }
 
@@ -57,7 +63,7 @@ it.each(['SIGQUIT', 'quit', '3'])('understands the stop signal %s', (StopSignal)
 it('serves the ports that the image exposes or the spec declares', () => {
   const config = { ...emptyConfig, ExposedPorts: ['80', '443/tcp', '53/udp', '99999/tcp', 'x'] };
   const container = { name: 'app', ports: [{ containerPort: 8080 }] };
-  const { ports } = createLoadedImage({ config }, { container }, undefined);
+  const { ports } = createLoadedImage({ config } as never, { container } as never, {} as never);
   expect(ports).toEqual({ tcp: [80, 443, 8080], udp: [53], wildcard: [] });
 });
 
@@ -72,7 +78,7 @@ describe('the user', () => {
     ['postgres', { runAsGroup: 7 }, 999, 7],
   ])('for USER %j with %j is %d:%d', (User, securityContext, uid, gid) => {
     const { user, image } = plan({ User }, { securityContext });
-    expect([user, image.fakesRoot]).toEqual([{ uid, gid }, uid === 0]);
+    expect([user, (image as UnpackedImage).fakesRoot]).toEqual([{ uid, gid }, uid === 0]);
   });
 
   it('must be one that the image knows', () => {
@@ -86,7 +92,7 @@ describe('the user', () => {
     expect(() => plan({ User: 'postgres' }, {}, root)).toThrow('no user "postgres"');
   });
 
-  const withScript = (line) =>
+  const withScript = (line: string) =>
     createRoot({ ...accounts, '/usr/local/bin/entry.sh': `#!/bin/sh\n${line}\n` });
 
   it.each([
@@ -96,7 +102,7 @@ describe('the user', () => {
     'exec setpriv --reuid=999 --clear-groups -- "$0" "$@"',
   ])('is the one that the entrypoint switches to with: %s', (line) => {
     const { user, env, notice, image } = plan({ Entrypoint: ['entry.sh'] }, {}, withScript(line));
-    expect([user, env.HOME, image.fakesRoot]).toEqual([
+    expect([user, env.HOME, (image as UnpackedImage).fakesRoot]).toEqual([
       { uid: 999, gid: 998 },
       '/var/lib/postgresql',
       true,
@@ -108,7 +114,7 @@ describe('the user', () => {
     [['tini', '--', 'entry.sh']],
     [['sh', '-c', 'sleep 1; exec /usr/local/bin/entry.sh db']],
   ])('is found behind %j', (command) => {
-    expect(plan({}, { command }, withScript('gosu postgres')).user.uid).toBe(999);
+    expect(plan({}, { command }, withScript('gosu postgres')).user!.uid).toBe(999);
   });
 
   it.each([
@@ -122,6 +128,6 @@ describe('the user', () => {
       { securityContext },
       withScript(line),
     );
-    expect([user.uid, notice]).toEqual([0, undefined]);
+    expect([user!.uid, notice]).toEqual([0, undefined]);
   });
 });

@@ -1,10 +1,12 @@
+import type { Node } from 'course/kit';
 import { expect, it } from 'vitest';
 import { normalizeImageName } from '#kubernetes-logic';
 import { pods, SingleNodeCluster } from '../../testing/single-node-cluster.ts';
+import type { LoadedImageName } from './loaded-images.ts';
 
-const toDigest = (digit) => `sha256:${String(digit).repeat(64)}`;
+const toDigest = (digit: number) => `sha256:${String(digit).repeat(64)}`;
 
-function toImage(name, digit, fields = {}) {
+function toImage(name: string, digit: number, fields = {}) {
   const layers = [{ digest: toDigest(digit), size: 1000 * digit }];
   const image = { id: `id-${digit}`, digest: toDigest(digit), layers, user: '' };
   return { name, ...image, hidesSupplied: false, ...fields };
@@ -30,7 +32,7 @@ it.each(['Never', 'IfNotPresent', 'Always'])(
     await node.run('shop', { image: 'shop:1', imagePullPolicy });
     const imageID = `docker.io/library/shop@${toDigest(1)}`;
     expect(await node.status('shop')).toMatchObject({ ready: true, imageID });
-    expect((await node.get('/api/v1/nodes/node-1')).status.images).toEqual([
+    expect((await node.get<Node>('/api/v1/nodes/node-1')).status!.images).toEqual([
       { names: [imageID, 'docker.io/library/shop:1'], sizeBytes: 1000 },
     ]);
     const hasPulled = (await node.events('shop')).includes('Pulling: Pulling image "shop:1"');
@@ -51,7 +53,7 @@ it('starts a container as soon as its missing image is loaded', async () => {
   const node = new SingleNodeCluster();
   await node.run('shop', { image: 'shop:1' });
   await node.backend.advance(80);
-  expect((await node.status('shop')).state.waiting.reason).toBe('ImagePullBackOff');
+  expect((await node.status('shop')).state!.waiting!.reason).toBe('ImagePullBackOff');
   node.loadedImages = [toImage('shop:1', 1)];
   await node.backend.advance(3);
   expect((await node.status('shop')).ready).toBe(true);
@@ -59,11 +61,11 @@ it('starts a container as soon as its missing image is loaded', async () => {
 
 it('follows a name when its image is loaded, replaced and removed', async () => {
   const node = new SingleNodeCluster();
-  const run = async (name, imagePullPolicy, images) => {
+  const run = async (name: string, imagePullPolicy: string, images: LoadedImageName[]) => {
     node.loadedImages = images;
     await node.run(name, { image: 'web:1', imagePullPolicy });
     const { imageID, state } = await node.status(name);
-    return state.waiting?.reason ?? imageID.split('@')[1];
+    return state!.waiting?.reason ?? imageID!.split('@')[1];
   };
   const supplied = await run('a', 'IfNotPresent', []);
   expect(await run('b', 'IfNotPresent', [toImage('web:1', 1)])).toBe(toDigest(1));
@@ -79,7 +81,7 @@ it('still runs a loaded image with Never after the node has removed it', async (
   await node.run('first', { image: 'huge:1' });
   await node.send('DELETE', `${pods}/first`, {});
   await node.run('web', {});
-  expect((await node.get('/api/v1/nodes/node-1')).status.images).toMatchObject([
+  expect((await node.get<Node>('/api/v1/nodes/node-1')).status!.images).toMatchObject([
     { sizeBytes: 150e6 },
   ]);
   await node.run('second', { image: 'huge:1', imagePullPolicy: 'Never' });
@@ -117,7 +119,7 @@ it.each([
   node.loadedImages = [toImage('pause:latest', 1, { user })];
   await node.run('app', { image: 'pause', securityContext: { runAsNonRoot: true } });
   const { state } = await node.status('app');
-  expect(state.waiting?.message).toEqual(message && expect.stringContaining(message));
+  expect(state!.waiting?.message).toEqual(message && expect.stringContaining(message));
 });
 
 it("doesn't warn about a substitute whose real image is loaded", async () => {

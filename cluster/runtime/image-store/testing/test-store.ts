@@ -31,7 +31,9 @@ export class TestStore {
   /** The layers on disk, and anything else that's in the store's directory. */
   get leftovers(): { layers: number; others: string[] } {
     const { path } = this.store;
-    const others = readdirSync(path).filter((name) => !['index.json', 'layers'].includes(name));
+    const others = readdirSync(path).filter(
+      (name) => !['.gitignore', 'index.json', 'layers'].includes(name),
+    );
     return { layers: readdirSync(join(path, 'layers')).length, others };
   }
 }
