@@ -67,6 +67,8 @@ function listAttempts(name: string, file: string): Attempt[] {
       [
         'skopeo',
         'copy',
+        // After Ctrl+C, skopeo leaves its download behind, by default in /var/tmp.
+        '--tmpdir=.',
         ...(isLocal ? ['--src-tls-verify=false'] : []),
         `docker://${fullName}`,
         // Relative, because skopeo would end the path at a colon.
