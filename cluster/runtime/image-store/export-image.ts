@@ -39,6 +39,9 @@ export async function exportImage(name: string, options: ExportOptions): Promise
   for (const attempt of attempts) {
     const error = await runAttempt(attempt, options);
     if (error === undefined) return file;
+    // Neither another program nor another name would help.
+    if (/no space left on device/i.test(error))
+      throw Object.assign(new Error(`${attempt[0]![0]}: ${error}`), { code: 'ENOSPC' });
     errors.set(attempt[0]![0]!, error);
   }
   const details = Array.from(errors, ([program, error]) => `  ${program}: ${error}`);
