@@ -46,6 +46,9 @@ export default {
   ignoreExportsUsedInFile: true,
   ignoreDependencies: ['@commander-js/extra-typings', 'buffer', 'events', 'path-browserify'],
   ignoreBinaries: [
+    'mount',
+    'nft',
+    'umount',
     'kube-controller-manager',
     'openssl',
     'pg_dump',
