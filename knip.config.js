@@ -67,6 +67,10 @@ export default {
     'dig',
     'ldd',
     'Xvfb',
+    'du',
+    'docker-registry',
+    'podman',
+    'skopeo',
   ],
   ignore: [
     'grader/answer-keys/*/*/released/*.ts',
