@@ -40,7 +40,7 @@ export class LoadReporter {
 }
 
 /** Lists each loaded image's layers, and which of them had to be unpacked. */
-export function describeLoad({ images, newLayers }: LoadResult): string {
+export function describeLoad({ images, newLayers, overridden }: LoadResult): string {
   const descriptions = images.map((image) => {
     const values = { names: image.names.join(', '), size: formatImageSize(image) };
     const count = image.layers.length;
@@ -60,7 +60,10 @@ export function describeLoad({ images, newLayers }: LoadResult): string {
   const advice = t('New containers with the image {name} now run it.', {
     name: images[0]!.names[0]!,
   });
-  return `${descriptions.join('')}${advice}\n`;
+  const notes = overridden.map((name) =>
+    t('It takes the place of the supplied {name}, except in goals and checks.', { name }),
+  );
+  return `${descriptions.join('')}${[advice, ...notes].join('\n')}\n`;
 }
 
 export function formatImageList(images: readonly LoadedImage[]): string {

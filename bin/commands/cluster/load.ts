@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
   explainWhyImagesCannotRun,
@@ -83,11 +83,12 @@ async function loadFrom(
 /** Returns the path of the archive that `source` names, or undefined if it's an image's name. */
 function findArchive(source: string): string | undefined {
   if (source === '-') return '/dev/stdin';
+  const path = resolve(source);
   const isDirectory = existsSync(source) && statSync(source).isDirectory();
-  if (existsSync(source) && !isDirectory) return resolve(source);
+  if (existsSync(source) && !isDirectory) return requireReadable(path);
   if (isDirectory && existsSync(resolve(source, 'oci-layout')))
     throw new UsageError(
-      t('{path} is a directory, not an archive.', { path: resolve(source) }),
+      t('{path} is a directory, not an archive.', { path }),
       t('To pack and load it, run: tar -cC {path} . | npx course cluster load -', {
         path: quoteShellArg(source),
       }),
@@ -95,7 +96,23 @@ function findArchive(source: string): string | undefined {
   // An app's directory often has the same name as its image.
   if (isImageName(source) && !archiveName.test(source)) return undefined;
   throw new UsageError(
-    t('There is no archive at {path}.', { path: resolve(source) }),
+    isDirectory
+      ? t('{path} is a directory, not an archive.', { path })
+      : t('There is no archive at {path}.', { path }),
     t("Give a file from `docker save` or `podman save`, or an image's name, such as nginx:1.27."),
   );
+}
+
+/** An archive from `sudo docker save` belongs to root. */
+function requireReadable(path: string): string {
+  try {
+    accessSync(path, constants.R_OK);
+    return path;
+  } catch (cause) {
+    throw new UsageError(
+      t("You don't have permission to read {path}.", { path }),
+      t('To make it yours, run: sudo chown "$USER" {path}', { path: quoteShellArg(path) }),
+      { cause },
+    );
+  }
 }

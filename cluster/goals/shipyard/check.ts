@@ -55,9 +55,12 @@ async function checkApp(
 const runsLoadedImage: PodCheck = (pod, cluster) =>
   listImages(pod, cluster).length > 0
     ? undefined
-    : t("The Pod `{pod}` isn't running any of the images that `npx course cluster load` lists.", {
-        pod: pod.metadata.name,
-      });
+    : t(
+        "The Pod `{pod}` isn't running any of the images that `npx course cluster load` lists. If you loaded its tag again, it still runs the previous build.",
+        {
+          pod: pod.metadata.name,
+        },
+      );
 
 const addsSmallLayer: PodCheck = async (pod, cluster) => {
   const firstLayers = await readGoalState<FirstLayers>(cluster);

@@ -4,6 +4,7 @@ import { normalizeImageName } from '#kubernetes-logic';
 import { sum, UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import { isImageName } from '../../kubernetes/node/images/is-image-name.ts';
+import { findImage } from '../images/find-image.ts';
 import { invalidArchiveError } from './archive-error.ts';
 import { type ArchiveLimits, archiveLimits, type Budget } from './budget.ts';
 import { extractLayer } from './extract-layer.ts';
@@ -33,6 +34,8 @@ export interface LoadResult {
   readonly images: readonly LoadedImage[];
   /** The digests of the layers that the store didn't have before. */
   readonly newLayers: readonly string[];
+  /** The names under which the course supplies an image too. */
+  readonly overridden: readonly string[];
 }
 
 /** Adds an archive's images to the store: all of them, or none. Throws UsageError. */
@@ -128,7 +131,8 @@ async function storeLayers(
     ...image,
     layers: layers.map(({ digest }) => ({ digest, size: sizes.get(digest)! })),
   });
-  return { images: images.map(withSizes), newLayers: [...missing.keys()] };
+  const overridden = images.flatMap(({ names }) => names).filter(findImage);
+  return { images: images.map(withSizes), newLayers: [...missing.keys()], overridden };
 }
 
 /** Moves the image's names to it. If it was loaded before, it keeps its other names. */

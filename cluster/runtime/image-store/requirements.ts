@@ -27,11 +27,10 @@ export function explainWhyImagesCannotRun(): MissingRequirement | undefined {
         'Run the course in a Linux virtual machine, such as Lima on macOS or WSL 2 on Windows. The supplied images, such as nginx and busybox, work here too.',
       ),
     };
-  const { isAvailable, advice } = findIsolation();
-  if (!isAvailable)
+  if (!findIsolation().isAvailable)
     return {
       message: t("Real images need bubblewrap, which isn't installed or doesn't work here."),
-      fix: advice ?? t('To find out why, run: npx course doctor'),
+      fix: t('To see how to get it working, run: npx course doctor'),
     };
   if (!canMountHostFolders())
     return {
