@@ -53,7 +53,7 @@ function prepareEmptyDir(): { dir: string; contents: CourseContents } {
 
 function expectRepairable({ dir, contents }: ReturnType<typeof prepareEmptyDir>): void {
   const { created, unchanged, workspace } = createWorkspace(dir, contents);
-  expect([...created, ...unchanged]).toHaveLength(19);
+  expect([...created, ...unchanged]).toHaveLength(20);
   expect(read(dir, `${exercise}.ts`)).toBe(stub);
   expect(JSON.parse(read(dir, 'package.json')).type).toBe('module');
   expect(read(dir, '.course/types/index.d.ts')).toContain('1.0.0');
