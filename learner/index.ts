@@ -65,8 +65,8 @@ export {
   type CheckpointQuestion,
   countQuestionsLeft,
   findDueCheckpoint,
-  findInterruptedCheckpoint,
   formatCheckpointTitle,
+  formatReachedLabel,
   getCheckpointMinutes,
   getCheckpointStatus,
   isCheckpointPending,
@@ -87,9 +87,10 @@ export {
   findMilestoneReachedBy,
   formatMilestoneTitle,
   isMilestoneReached,
+  isPastCorePath,
   recommendMilestone,
 } from './outline/milestones.ts';
-export { currentExercise, nextItem, nextMilestone } from './outline/next-item.ts';
+export { currentExercise, isOnCorePath, nextItem, nextMilestone } from './outline/next-item.ts';
 export {
   clusterItems,
   type ExerciseItem,
@@ -118,7 +119,6 @@ export {
 export {
   formatStepTitle,
   listAssignedSteps,
-  nextFromLastScreen,
   nextStep,
   type PathStep,
   stepAfter,
@@ -181,6 +181,7 @@ export {
   revealGoalHint,
   setCurrent,
   setLanguage,
+  setLeftCorePath,
   setPlace,
   setPosition,
   setShowsAll,

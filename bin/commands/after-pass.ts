@@ -140,9 +140,9 @@ function suggestCheckpoint(
 function suggestNextStep({ outline, progress: file }: LearnerSession): string[] {
   const progress = file.read();
   const step = canChooseMilestone(outline, progress) && nextStep(outline, progress);
-  if (!step) return [];
+  if (!step || step.kind === 'checkpoint') return [];
   return [
-    'milestone' in step
+    step.kind === 'milestone'
       ? t('Choose your next milestone: npx course list')
       : assignmentMessages.next(step),
   ];

@@ -9,6 +9,7 @@ import {
   formatMilestoneTitle,
   formatMinutes,
   formatPathProgress,
+  formatStepTitle,
   getCheckpointStatus,
   getEpilogue,
   isBonus,
@@ -20,13 +21,12 @@ import {
   type Milestone,
   maxPoints,
   milestoneMinutesLeft,
-  nextItem,
   nextMilestone,
   nextStep,
   type Outline,
   type OutlineItem,
+  type PathStep,
   type Progress,
-  recommendMilestone,
   scoreAssignment,
   type VerdictLookup,
 } from '../../learner/index.ts';
@@ -54,8 +54,10 @@ export function formatOutline(
   paint: Paint,
   getVerdict: VerdictLookup = () => null,
 ): string {
-  const pendingFinalSummary = findDueEnding(outline, progress);
-  const next = !pendingFinalSummary && nextStep(outline, progress) && nextItem(outline, progress);
+  const step = nextStep(outline, progress);
+  // An ending follows its checkpoint, and comes before anything else.
+  const ending = step?.kind !== 'checkpoint' && findDueEnding(outline, progress);
+  const next = ending ? undefined : step;
   const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
   const idWidth = Math.max(...itemsOf(outline).map(({ id }) => id.length));
   const line = (item: OutlineItem) =>
@@ -75,10 +77,11 @@ export function formatOutline(
       ? t("✓ done  > next  ★ the core path, which builds a cluster's main components")
       : t('✓ done  > next'),
     ...(isAssignmentActive ? [] : [formatPathProgress(outline, progress)]),
-    ...(pendingFinalSummary
+    ...formatNextLine(next),
+    ...(ending
       ? [
           t('Next: {title}. Run npx course launch to see it.', {
-            title: builtWords.endingTitles[pendingFinalSummary],
+            title: builtWords.endingTitles[ending],
           }),
         ]
       : []),
@@ -87,12 +90,19 @@ export function formatOutline(
       : t('The full course: npx course list --all'),
   ];
   // What the learner needs now comes last, where a short terminal still shows it.
-  const isChoosing = showAll || recommendMilestone(outline, progress);
+  const isChoosing = showAll || step?.kind === 'milestone';
   const body = isChoosing ? [...sections, choices] : [choices, ...sections];
   return `${[...body, assigned, footer]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
+}
+
+/** Names a next step that isn't a lesson or an exercise, since not every listing has a row for it. */
+function formatNextLine(next: PathStep | undefined): string[] {
+  if (!next || !('milestone' in next)) return [];
+  const title = t('Next: {title}.', { title: formatStepTitle(next) });
+  return [next.kind === 'checkpoint' ? `${title} ${getQuizCommand(next.milestone)}` : title];
 }
 
 /** Formats the core path or, past its end, the next milestone and finally the epilogue. */
@@ -102,8 +112,11 @@ function formatPath(
   mark: (item: OutlineItem) => string,
   paint: Paint,
 ): string[][] {
+  const next = nextStep(outline, progress);
   const milestones = canChooseMilestone(outline, progress)
-    ? [nextMilestone(outline, progress) ?? recommendMilestone(outline, progress) ?? []].flat()
+    ? [
+        next && 'milestone' in next ? next.milestone : (nextMilestone(outline, progress) ?? []),
+      ].flat()
     : listCoreMilestones(outline);
   if (milestones.length === 0)
     return [[paint('strong', t('Epilogue')), ...formatCompactRows(getEpilogue(outline), mark)]];
@@ -113,7 +126,7 @@ function formatPath(
     paint('strong', formatMilestoneTitle(milestone)),
     ...(milestone.summary ? [milestone.summary] : []),
     ...milestone.items.map((item) => lines[path.indexOf(item)]!),
-    formatCheckpointRow(milestone, progress, paint),
+    formatCheckpointRow(outline, milestone, progress, paint),
   ]);
 }
 
@@ -141,17 +154,29 @@ function formatChoices(outline: Outline, progress: Progress, paint: Paint): stri
   ];
 }
 
-function formatCheckpointRow(milestone: Milestone, progress: Progress, paint: Paint): string {
+function formatCheckpointRow(
+  outline: Outline,
+  milestone: Milestone,
+  progress: Progress,
+  paint: Paint,
+): string {
   const title = formatCheckpointTitle(milestone);
   const status = getCheckpointStatus(milestone, progress);
   if (status === 'finished') return `${paint('good', '✓')} ${title}`;
-  const row = `· ${title}  ${formatQuizCommand(milestone, progress, paint)}`;
+  const next = nextStep(outline, progress);
+  const marker =
+    next?.kind === 'checkpoint' && next.id === milestone.id ? paint('warning', '>') : '·';
+  const row = `${marker} ${title}  ${formatQuizCommand(milestone, progress, paint)}`;
   return status === 'skipped' ? `${row}  (${checkpointWords.skipped()})` : row;
 }
 
 function formatQuizCommand(milestone: Milestone, progress: Progress, paint: Paint): string {
   if (getCheckpointStatus(milestone, progress) === 'finished') return '';
-  return paint('quiet', `npx course quiz checkpoint-${milestone.number}`);
+  return paint('quiet', getQuizCommand(milestone));
+}
+
+function getQuizCommand({ number }: Milestone): string {
+  return `npx course quiz checkpoint-${number}`;
 }
 
 /**
@@ -177,7 +202,7 @@ function formatAssignment(
   const itemRows = formatCompactRows(assignment.items, mark, note);
   const rows = listAssignedSteps(outline, progress).map((step) =>
     'milestone' in step
-      ? formatCheckpointRow(step.milestone, progress, paint)
+      ? formatCheckpointRow(outline, step.milestone, progress, paint)
       : itemRows[assignment.items.indexOf(step)]!,
   );
   const goals = (assignment.goals ?? []).map((name) =>

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { parseGlossary } from '../../content/glossary.ts';
 import { readBlocks } from '../../content/markdown/read-blocks.ts';
 import { nextItem } from '../../learner/index.ts';
-import { formatStepTitle, nextFromLastScreen } from '../../learner/outline/steps.ts';
 import { markLessonRead, noProgress, setPlace } from '../../learner/progress/progress-state.ts';
+import { getNextTitle } from '../commands/launch/exit-summary.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixtureContent } from './fixture/course.ts';
 import { fixtureOutline } from './fixture/outline.ts';
@@ -66,8 +66,14 @@ it("while reading, a digit answers a question only if it's in view", () => {
   expect(savedAnswers()).toEqual([expect.stringMatching(/ 1$/)]);
 });
 
+it('a lesson that was only revisited leads to the item beside it, and the exit message to the next step', async () => {
+  app = renderApp(inLesson(partialProgress));
+  app.press('G');
+  expect(await app.lastFrame()).toContain('Next: MVCC store (press ])');
+  expect(getNextTitle(fixtureOutline, app.ports.progress.read())).toBe('Watching');
+});
+
 it.each([
-  ['only revisited', partialProgress],
   ['just read, whose exercise has passed', { ...partialProgress, lessons: {} }],
   ['just read', markLessonRead(noProgress, 'etcd/watching', 0)],
 ])(
@@ -75,8 +81,8 @@ it.each([
   async (_, before) => {
     app = renderApp(inLesson(before));
     app.press('G');
-    const next = nextFromLastScreen(fixtureOutline, app.ports.progress.read())!;
-    expect(await app.lastFrame()).toContain(`Next: ${formatStepTitle(next)} (press ])`);
+    const next = getNextTitle(fixtureOutline, app.ports.progress.read());
+    expect(await app.lastFrame()).toContain(`Next: ${next} (press ])`);
   },
 );
 

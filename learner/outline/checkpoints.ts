@@ -89,11 +89,31 @@ function getQuestionKey({ lesson, id }: CheckpointQuestion): string {
   return `${lesson}#${id}`;
 }
 
+/** Labels a milestone whose exercises have passed. It only says "reached" after the checkpoint. */
+export function formatReachedLabel(milestone: Milestone, progress: Progress): string {
+  const status = getCheckpointStatus(milestone, progress);
+  if (status === 'finished') return t('milestone::✓ reached');
+  return status === 'skipped' ? t('checkpoint skipped') : t('checkpoint to do');
+}
+
+/**
+ * Returns the milestone whose checkpoint is the next step: it was interrupted, it's due, or the
+ * learner has moved on to it from an exercise that they're stuck in.
+ */
+export function findNextCheckpoint(outline: Outline, progress: Progress): Milestone | undefined {
+  const due = findInterruptedCheckpoint(outline, progress) ?? findDueCheckpoint(outline, progress);
+  if (due || !progress.current || getAssignedPath(outline).length > 0) return due;
+  const milestone = findCheckpointAfter(outline, progress, progress.current);
+  if (!milestone) return undefined;
+  const hasMovedOn =
+    isDone(milestone.items.at(-1)!, progress) && !isMilestoneReached(milestone, progress);
+  return hasMovedOn || getCheckpointStatus(milestone, progress) === 'started'
+    ? milestone
+    : undefined;
+}
+
 /** Returns the milestone whose checkpoint was open when the learner quit, unless nothing is left of it. */
-export function findInterruptedCheckpoint(
-  outline: Outline,
-  progress: Progress,
-): Milestone | undefined {
+function findInterruptedCheckpoint(outline: Outline, progress: Progress): Milestone | undefined {
   const { id, inCheckpoint } = progress.place;
   const milestone = outline.milestones.find((each) => each.id === id);
   if (!inCheckpoint || !milestone) return undefined;

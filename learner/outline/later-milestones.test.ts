@@ -149,7 +149,8 @@ it('ends with the epilogue', () => {
     .toReversed()
     .flatMap(({ items }) => items)
     .reduce(finish, pastCore);
-  expect(nextStep(outline, progress)).toBe(getEpilogue(outline)[0]);
+  expect(nextStep(outline, progress)).toEqual(toStep('checkpoint', later[0]!));
+  expect(nextStep(outline, skipCheckpoint(progress, later[0]!.id))).toBe(getEpilogue(outline)[0]);
 });
 
 it("counts none of the course's own content as custom, which would relax its checks", () => {

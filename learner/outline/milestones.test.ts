@@ -48,9 +48,7 @@ it('has no next milestone at the end of the core path', () => {
 
 it('announces a milestone at its last exercise, and only when it is reached', () => {
   const reached = pass('start/warm-up', fit);
-  expect(announceMilestone(outline, reached, fit)).toBe(
-    'Milestone 1 of 8 reached: Schedule a Pod.',
-  );
+  expect(announceMilestone(outline, reached, fit)).toBe('Milestone 1 of 8 built: Schedule a Pod.');
   expect(announceMilestone(outline, reached, 'start/warm-up')).toBeUndefined();
   expect(announceMilestone(outline, pass(fit), fit)).toBeUndefined();
 });

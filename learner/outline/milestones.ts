@@ -120,7 +120,7 @@ export function announceMilestone(
     !outline.assignment ||
     core.every((each) => isMilestoneReached(each, progress) === each.number <= number);
   return heart && isCount
-    ? t('Milestone {number} of {total} reached: {title}.', { number, total: core.length, title })
+    ? t('Milestone {number} of {total} built: {title}.', { number, total: core.length, title })
     : t("You've built everything for “{title}”.", { title });
 }
 

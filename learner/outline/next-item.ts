@@ -1,6 +1,7 @@
-// Decides what a learner should do next.
+// Picks the lesson or exercise to do next. Screens ask `nextStep`, which also knows about checkpoints.
 import { warmUpId } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
+import { exerciseProgress } from '../progress/exercise-progress.ts';
 import { lessonProgress, type Progress } from '../progress/progress-state.ts';
 import {
   findChosenMilestone,
@@ -10,11 +11,14 @@ import {
 } from './milestones.ts';
 import {
   getCorePath,
+  getDoneAt,
   getEpilogue,
   getFullPath,
   getRecommendedOrder,
+  type ItemRef,
   isDone,
   isExercise,
+  isSameItem,
   listCoreMilestones,
   listLaterMilestones,
   type Milestone,
@@ -22,16 +26,31 @@ import {
   type OutlineItem,
 } from './outline.ts';
 
-/**
- * A learner is on the core path until they're past its end, unless the lesson that they
- * read last is off it. Only reading decides this, so grading another file never changes the path.
- */
+/** A learner is on the core path until they're past its end, or choose to leave it. */
 export function isOnCorePath(outline: Outline, progress: Progress): boolean {
-  const items = getFullPath(outline);
-  const readAt = ({ id }: OutlineItem): number => lessonProgress(progress, id).readAt!;
-  const read = items.filter((item) => item.kind === 'lesson' && isDone(item, progress));
-  if (read.sort((a, b) => readAt(a) - readAt(b)).at(-1)?.heart === false) return false;
-  return !isPastCorePath(outline, progress);
+  const hasLeft = progress.leftCorePath ?? hasLeftByReading(outline, progress);
+  return !hasLeft && !isPastCorePath(outline, progress);
+}
+
+/**
+ * Reading a side lesson only leaves the core path if a teacher assigned it, or if it was read in a
+ * release that had no other way to leave. Reading a lesson of the core path then returns to it.
+ */
+function hasLeftByReading(outline: Outline, progress: Progress): boolean {
+  const setsPath = (item: OutlineItem): boolean =>
+    item.heart ||
+    !lessonProgress(progress, item.id).keepsPath ||
+    outline.assignment?.items.includes(item) === true;
+  const lessons = getFullPath(outline).filter((item) => item.kind === 'lesson' && setsPath(item));
+  return findLastDone(lessons, progress)?.heart === false;
+}
+
+function findLastDone(items: readonly OutlineItem[], progress: Progress): OutlineItem | undefined {
+  const doneAt = (item: OutlineItem): number => getDoneAt(item, progress) ?? 0;
+  return items
+    .filter((item) => isDone(item, progress))
+    .sort((a, b) => doneAt(a) - doneAt(b))
+    .at(-1);
 }
 
 /**
@@ -61,16 +80,25 @@ export function nextMilestone(outline: Outline, progress: Progress): Milestone |
   return unreached.find(({ items }) => next && items.includes(next)) ?? unreached[0];
 }
 
+/** Returns whether the learner follows the core path, and this item isn't on it. */
+export function isDetour(outline: Outline, progress: Progress, item: ItemRef | null): boolean {
+  return (
+    !getCorePath(outline).some((each) => isSameItem(each, item)) && isOnCorePath(outline, progress)
+  );
+}
+
 /**
- * If a learner on the core path has graded an exercise off it, or has no current item, they
- * continue after the furthest item that's done.
+ * During a detour, makes the learner's place on the core path current again. That's what they
+ * finished last, or the exercise after it if they've started that.
  */
-function withoutDetour(outline: Outline, progress: Progress): Progress {
-  const { current } = progress;
+export function withoutDetour(outline: Outline, progress: Progress): Progress {
+  if (!isDetour(outline, progress, progress.current)) return progress;
   const path = getCorePath(outline);
-  const isOnPath = path.some(({ kind, id }) => kind === current?.kind && id === current.id);
-  if (isOnPath || !isOnCorePath(outline, progress)) return progress;
-  return { ...progress, current: path.findLast((item) => isDone(item, progress)) ?? null };
+  const finished = findLastDone(path, progress) ?? null;
+  const following = path.slice(finished ? path.indexOf(finished) + 1 : 0).find(isExercise);
+  const isStarted =
+    following && !['none', 'passed'].includes(exerciseProgress(progress, following.id).status);
+  return { ...progress, current: isStarted ? following : finished };
 }
 
 /**
@@ -111,7 +139,8 @@ function chooseNext<Item extends OutlineItem = OutlineItem>(
   const isPending = (item: OutlineItem): item is Item => isWanted(item) && !isDone(item, progress);
   const pending = rotateToCurrent(getRecommendedOrder(outline), current).filter(isPending);
   const [first] = pending;
-  if (first && isInProgress(first, current)) return first;
+  const followsCurrent = progress.leftCorePath && !isPastCorePath(outline, progress);
+  if (first && (followsCurrent || isInProgress(first, current))) return first;
   return (
     listMilestoneItems(outline, progress).find(isPending) ??
     pending.find(({ heart }) => heart) ??

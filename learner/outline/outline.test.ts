@@ -168,8 +168,8 @@ describe('the core path', () => {
     );
   });
 
-  it('resumes after work in progress outside it is finished', () => {
-    const read = markRead(noProgress, 'etcd/watch');
+  it('resumes after work in progress is finished, for someone who left it in 0.11.0', () => {
+    const read = markLessonRead(noProgress, 'etcd/watch', 1, false);
     expect(next(read)).toBe('exercise etcd/watch');
     expect(currentExercise(course, read)?.id).toBe('etcd/watch');
     expect(next(pass(read, 'etcd/watch'))).toBe('lesson proxy/rules');

@@ -1,7 +1,12 @@
 import { t } from '../../text/messages.ts';
 import type { Progress } from '../progress/progress-state.ts';
-import { itemAfter } from './active-path.ts';
-import { findCheckpointAfter, formatCheckpointTitle, getClosingItem } from './checkpoints.ts';
+import { isJustFinished, itemAfter } from './active-path.ts';
+import {
+  findCheckpointAfter,
+  findNextCheckpoint,
+  formatCheckpointTitle,
+  getClosingItem,
+} from './checkpoints.ts';
 import {
   canChooseMilestone,
   findChosenMilestone,
@@ -10,12 +15,13 @@ import {
   isMilestoneReached,
   recommendMilestone,
 } from './milestones.ts';
-import { nextItem } from './next-item.ts';
+import { isDetour, nextItem, withoutDetour } from './next-item.ts';
 import {
   getAssignedPath,
   type ItemRef,
   isDone,
   isExercise,
+  isSameItem,
   itemsOf,
   listLaterMilestones,
   type Milestone,
@@ -67,10 +73,21 @@ export function listAssignedSteps(outline: Outline, progress: Progress): PathSte
 }
 
 /**
- * Returns the next item, unless the learner is between two milestones and has a choice to make.
- * Nothing follows a finished assignment, because only the teacher knows what comes next.
+ * Says what's next, for every screen, command and page: a checkpoint, a lesson, an exercise, or the
+ * choice of a milestone. Work on a detour doesn't change the answer.
  */
 export function nextStep(outline: Outline, progress: Progress): PathStep | undefined {
+  const checkpoint = findNextCheckpoint(outline, resumePath(outline, progress));
+  return checkpoint ? toStep('checkpoint', checkpoint) : nextBesidesCheckpoint(outline, progress);
+}
+
+/** In an assignment, work off the core path is no detour. */
+function resumePath(outline: Outline, progress: Progress): Progress {
+  return getAssignedPath(outline).length > 0 ? progress : withoutDetour(outline, progress);
+}
+
+/** Nothing follows a finished assignment, because only the teacher knows what comes next. */
+function nextBesidesCheckpoint(outline: Outline, progress: Progress): PathStep | undefined {
   const milestone = recommendMilestone(outline, progress);
   if (milestone) return toStep('milestone', milestone);
   const assigned = getAssignedPath(outline);
@@ -78,14 +95,27 @@ export function nextStep(outline: Outline, progress: Progress): PathStep | undef
   return isFinished ? undefined : nextItem(outline, progress);
 }
 
-/** Returns where "Next" leads from an item. It never enters a later milestone without asking. */
+/**
+ * Returns where "Next" leads from an item. That's `nextStep` once the item is finished. Otherwise
+ * the learner is skipping or browsing, and moves along the path, but never into a later milestone
+ * without being asked.
+ */
 export function stepAfter(
   outline: Outline,
   progress: Progress,
   from: ItemRef,
 ): PathStep | undefined {
+  const next = leadsToNextStep(outline, progress, from) && nextStep(outline, progress);
+  if (next) return next;
   const checkpoint = findCheckpointAfter(outline, progress, from);
   return checkpoint ? toStep('checkpoint', checkpoint) : moveOn(outline, progress, from);
+}
+
+/** An assignment has its own order, and may put a checkpoint before what's left of it. */
+function leadsToNextStep(outline: Outline, progress: Progress, from: ItemRef): boolean {
+  const item = itemsOf(outline).find((each) => isSameItem(each, from));
+  if (!item || !isDone(item, progress) || getAssignedPath(outline).length > 0) return false;
+  return isJustFinished(item, progress) || isDetour(outline, progress, item);
 }
 
 /** Returns what follows a checkpoint. It doesn't lead back to an exercise that the learner has left. */
@@ -94,8 +124,9 @@ export function stepAfterCheckpoint(
   progress: Progress,
   milestone: Milestone,
 ): PathStep | undefined {
-  const next = nextStep(outline, progress);
-  const isLeaving = findMilestoneOf(outline, progress.current)?.id === milestone.id;
+  const next = nextBesidesCheckpoint(outline, progress);
+  const { current } = resumePath(outline, progress);
+  const isLeaving = findMilestoneOf(outline, current)?.id === milestone.id;
   if (!isLeaving || (milestone.heart && isMilestoneReached(milestone, progress))) return next;
   if (milestone.heart) return moveOn(outline, progress, milestone.items.at(-1)!);
   const other = listLaterMilestones(outline).find(
@@ -110,12 +141,4 @@ function moveOn(outline: Outline, progress: Progress, from: ItemRef): PathStep |
   if (!milestone || milestone.heart || !canChooseMilestone(outline, progress)) return item;
   const entered = [findMilestoneOf(outline, from), findChosenMilestone(outline, progress)];
   return entered.includes(milestone) ? item : toStep('milestone', milestone);
-}
-
-/** Returns what follows the screen that was last open, unless its lesson or exercise isn't done. */
-export function nextFromLastScreen(outline: Outline, progress: Progress): PathStep | undefined {
-  const { screen, id } = progress.place;
-  const open = itemsOf(outline).find((item) => item.kind === screen && item.id === id);
-  if (!open) return nextStep(outline, progress);
-  return isDone(open, progress) ? moveOn(outline, progress, open) : undefined;
 }

@@ -15,7 +15,7 @@ import {
 } from './progress-state.ts';
 
 /** The fields that the learner can change back and forth. */
-const choices = ['current', 'showsAll', 'language', 'seenEnd'] as const;
+const choices = ['current', 'showsAll', 'leftCorePath', 'language', 'seenEnd'] as const;
 type Choice = (typeof choices)[number];
 
 /** Adds what `theirs` knows to `ours`. Neither the order of merges nor repeating one matters. */
@@ -90,6 +90,7 @@ function mergeLesson(ours: LessonProgress, theirs: LessonProgress): LessonProgre
   return {
     ...ours,
     ...pickEarlier('readAt', ours, theirs),
+    ...(theirs.keepsPath && { keepsPath: true }),
     answers: mergeValues(ours.answers, theirs.answers, mergeAnswer),
   };
 }

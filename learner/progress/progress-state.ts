@@ -40,6 +40,8 @@ export interface Answer {
 /** Progress in one lesson. Times are in milliseconds since the epoch. */
 export interface LessonProgress {
   readonly readAt?: number;
+  /** Absent if it was read in 0.11.0 or earlier, where reading a side lesson left the core path. */
+  readonly keepsPath?: boolean;
   readonly position: Position;
   /** Answers by question id. */
   readonly answers: Readonly<Record<string, Answer>>;
@@ -105,6 +107,8 @@ export interface Progress {
   readonly goals?: Readonly<Record<string, GoalProgress>>;
   /** Whether the learner chose to see the whole course on the map. Absent until they choose. */
   readonly showsAll?: boolean;
+  /** Whether the learner chose to leave the core path before its end. Absent until they choose. */
+  readonly leftCorePath?: boolean;
   /**
    * The ending (of the core path or the whole course) whose completion page was last shown, if any.
    */
@@ -139,11 +143,16 @@ export function isRead(progress: Progress, lesson: string): boolean {
  * Marks a lesson as read and, unless it's the primer, makes it the current item. Only the first call
  * has an effect.
  */
-export function markLessonRead(progress: Progress, lesson: string, now: number): Progress {
+export function markLessonRead(
+  progress: Progress,
+  lesson: string,
+  now: number,
+  keepsPath = true,
+): Progress {
   if (isRead(progress, lesson)) return progress;
   const current =
     lesson === primerId ? progress.current : ({ kind: 'lesson', id: lesson } as const);
-  return withLesson(setCurrent(progress, current), lesson, { readAt: now });
+  return withLesson(setCurrent(progress, current), lesson, { readAt: now, keepsPath });
 }
 
 /** Saves the scroll position in a lesson. */
@@ -210,6 +219,11 @@ export function setPlace(progress: Progress, place: Place): Progress {
 /** Saves whether the map shows the whole course or only the core path. */
 export function setShowsAll(progress: Progress, showsAll: boolean): Progress {
   return { ...progress, showsAll };
+}
+
+/** Saves whether the learner has left the core path, and makes the map list the path they chose. */
+export function setLeftCorePath(progress: Progress, leftCorePath: boolean): Progress {
+  return { ...progress, leftCorePath, showsAll: leftCorePath };
 }
 
 /** Saves the learner's language, or clears it if undefined. */

@@ -92,7 +92,7 @@ describe('the plan by milestone', () => {
     const student = new Student();
     const weeks = [0, 1, 2, 13, 6, 3].map((index) => byMilestone[index]!);
     expect(await student.take(weeks)).toEqual(['1 2 3', '4 5 6', '7 8 short-way', '19', '12', '9']);
-    expect(student.announcements[5]).toContain('Milestone 6 of 8 reached');
+    expect(student.announcements[5]).toContain('Milestone 6 of 8 built');
   });
 
   it('gives the finale to a student who skipped a week, and its checkpoints if they catch up', async () => {

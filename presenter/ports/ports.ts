@@ -57,6 +57,7 @@ export interface ProgressPort {
   /** Makes "Next" continue from this item, which is how the learner chooses a milestone. */
   saveCurrent(item: NonNullable<Progress['current']>): void;
   saveShowsAll(showsAll: boolean): void;
+  saveLeftCorePath(hasLeft: boolean): void;
   saveEndingSeen(ending: string): void;
   saveLessonPosition(lesson: string, position: Position): void;
   saveLessonRead(lesson: string): void;

@@ -13,6 +13,7 @@ import {
   saveGrading,
   setBriefPosition,
   setCurrent,
+  setLeftCorePath,
   setPlace,
   setPosition,
   setShowsAll,
@@ -33,6 +34,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
     read: () => context.session?.progress.read() ?? noProgress,
     savePlace: (place) => update((before) => setPlace(before, place)),
     saveCurrent: ({ kind, id }) => update((before) => setCurrent(before, { kind, id })),
+    saveLeftCorePath: (hasLeft) => update((before) => setLeftCorePath(before, hasLeft)),
     saveShowsAll: (all) => update((before) => setShowsAll(before, all)),
     saveEndingSeen: (ending) => update((before) => markEndSeen(before, ending)),
     saveLessonPosition: (lesson, position) =>

@@ -1,8 +1,7 @@
 /// <reference lib="dom" />
 import {
-  findMilestoneOf,
+  formatReachedLabel,
   formatStepTitle,
-  getCheckpointStatus,
   isDone,
   isMilestoneReached,
   isNewLearner,
@@ -10,7 +9,6 @@ import {
   nextStep,
   type Outline,
   type Progress,
-  toStep,
 } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
 import { watchProgress } from '../storage/page-progress.ts';
@@ -27,9 +25,7 @@ export function showProgress(onResume: (title: string, address: string) => void)
   watchProgress((progress) => {
     markCompletedItems(progress);
     showMilestones(outline, progress);
-    const current = findMilestoneOf(outline, progress.current);
-    const isAtCheckpoint = current && getCheckpointStatus(current, progress) === 'started';
-    const next = isAtCheckpoint ? toStep('checkpoint', current) : nextStep(outline, progress);
+    const next = nextStep(outline, progress);
     if (next && !isNewLearner(progress)) onResume(formatStepTitle(next), stepAddress(next));
   });
 }
@@ -37,7 +33,8 @@ export function showProgress(onResume: (title: string, address: string) => void)
 /** Marks the milestones that are reached, and expands the next one and shows its progress bar. */
 function showMilestones(outline: Outline, progress: Progress): void {
   const next = nextMilestone(outline, progress);
-  for (const { number, items } of outline.milestones) {
+  for (const each of outline.milestones) {
+    const { number, items } = each;
     const milestone = document.querySelector(`.short-way > li[value="${number}"]`)!;
     const isNext = number === next?.number;
     const isReached = isMilestoneReached({ items }, progress);
@@ -47,7 +44,7 @@ function showMilestones(outline: Outline, progress: Progress): void {
     status.hidden = !isReached && !isNext && done === 0;
     status.querySelector('progress')!.value = done;
     status.querySelector('small')!.textContent = isReached
-      ? t('Reached')
+      ? formatReachedLabel(each, progress)
       : t('{done} of {total} done', { done, total: items.length });
     if (isNext) milestone.querySelector('details')?.setAttribute('open', '');
   }

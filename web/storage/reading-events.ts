@@ -8,6 +8,8 @@ import { storageName } from './database.ts';
 const ReadingEventSchema = v.object({
   at: v.number(),
   lesson: v.string(),
+  /** See `LessonProgress`. */
+  keepsPath: v.optional(v.boolean()),
   /** If absent, the event means that the lesson was read to the end. */
   answer: v.optional(
     v.object({ question: v.string(), choice: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
@@ -27,7 +29,10 @@ const prefix = () => `${storageName()} note `;
 /** Queues an event. Returns false if storage is full or blocked. */
 export function queueEvent(event: ReadingEvent): boolean {
   try {
-    localStorage.setItem(`${prefix()}${event.at} ${Math.random()}`, JSON.stringify(event));
+    localStorage.setItem(
+      `${prefix()}${event.at} ${Math.random()}`,
+      JSON.stringify({ ...event, keepsPath: true }),
+    );
     return true;
   } catch {
     return false;
@@ -66,8 +71,9 @@ export function applyReadingEvents(progress: Progress, events: readonly ReadingE
   return events.toSorted((a, b) => a.at - b.at).reduce(applyReadingEvent, progress);
 }
 
-function applyReadingEvent(progress: Progress, { at, lesson, answer }: ReadingEvent): Progress {
+function applyReadingEvent(progress: Progress, event: ReadingEvent): Progress {
+  const { at, lesson, answer, keepsPath = false } = event;
   return answer
     ? answerQuestion(progress, lesson, answer.question, answer.choice)
-    : markLessonRead(progress, lesson, at);
+    : markLessonRead(progress, lesson, at, keepsPath);
 }

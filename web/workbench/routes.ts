@@ -3,7 +3,6 @@ import { listLessonSimulations, storyId } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import {
   currentExercise,
-  findDueCheckpoint,
   formatCheckpointTitle,
   isDone,
   itemsOf,
@@ -67,8 +66,8 @@ export function listRoutes(outline: Outline): Route[] {
 
 /** Picks what opens without a hash: the exercise that was last open, unless it has passed. */
 export function findStartRoute(outline: Outline, progress: Progress): Route {
-  const milestone = findDueCheckpoint(outline, progress);
-  if (milestone) return toCheckpointRoute(milestone);
+  const next = nextStep(outline, progress);
+  if (next?.kind === 'checkpoint') return toRoute(next);
   if (isEndingDue(outline, progress)) return summary;
   const findExercise = (id?: string | null) =>
     itemsOf(outline).find((item) => item.kind === 'exercise' && item.id === id);
@@ -85,9 +84,9 @@ export function findNextRoute(
   progress: Progress,
 ): Route | undefined {
   if (from.kind === 'finale') return summary;
-  const milestone = findDueCheckpoint(outline, progress);
-  if (milestone && from.kind !== 'checkpoint' && from.id === progress.current?.id)
-    return toCheckpointRoute(milestone);
+  const next = nextStep(outline, progress);
+  if (next?.kind === 'checkpoint' && from.kind !== 'checkpoint' && from.id === progress.current?.id)
+    return toRoute(next);
   const afterLeaving = from.kind === 'checkpoint' ? skipCheckpoint(progress, from.id) : progress;
   if (from.kind !== 'summary' && isEndingDue(outline, afterLeaving)) return finale;
   const step = findNextStep(from, outline, progress);

@@ -3,22 +3,25 @@ import { issuesUrl, type ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   describeEarlierWork,
-  findDueCheckpoint,
   findEarlierWork,
-  findInterruptedCheckpoint,
   formatAssignmentLines,
-  formatCheckpointTitle,
   formatEarnedPoints,
   formatPathProgress,
   formatStepTitle,
+  isDone,
   isMilestoneReached,
   isReadyToHandIn,
   isWorkspace,
-  nextFromLastScreen,
+  nextStep,
   readVerdict,
   scoreRecord,
 } from '../../../learner/index.ts';
-import { builtWords, findDueEnding, type LearnerContext } from '../../../presenter/index.ts';
+import {
+  builtWords,
+  findDueEnding,
+  findItem,
+  type LearnerContext,
+} from '../../../presenter/index.ts';
 import { line, renderLines, wrapLine } from '../../../text/index.ts';
 import { joinSentences, t } from '../../../text/messages.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -128,11 +131,12 @@ function describeVerdict(verdict: ResultRecord, outline: Outline): string {
  * closing page (an "ending") for a learning path that was just completed.
  */
 export function getNextTitle(outline: Outline, progress: Progress): string | null {
-  const milestone =
-    findInterruptedCheckpoint(outline, progress) ?? findDueCheckpoint(outline, progress);
-  if (milestone) return formatCheckpointTitle(milestone);
+  const next = nextStep(outline, progress);
+  if (next?.kind === 'checkpoint') return formatStepTitle(next);
   const ending = findDueEnding(outline, progress);
   if (ending) return builtWords.endingTitles[ending];
-  const next = !isReadyToHandIn(outline, progress) && nextFromLastScreen(outline, progress);
-  return next ? formatStepTitle(next) : null;
+  const { screen, id } = progress.place;
+  const open = screen !== 'home' && id !== null && findItem(outline, { kind: screen, id });
+  const isBusy = (open && !isDone(open, progress)) || isReadyToHandIn(outline, progress);
+  return next && !isBusy ? formatStepTitle(next) : null;
 }

@@ -2,19 +2,12 @@
 // or an exercise, and a place is the saved screen that the next launch resumes. The functions are
 // pure: they return the new stack, and effects that start the top screen's background work and stop
 // the rest.
-import {
-  findDueCheckpoint,
-  findInterruptedCheckpoint,
-  isJustFinished,
-  isNewLearner,
-  nextStep,
-} from '../../../learner/index.ts';
+import { isJustFinished, isNewLearner, nextStep } from '../../../learner/index.ts';
 import { findItem, type ItemRef } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
 import {
   findShownCheckpoint,
   navigateToStep,
-  resumeCheckpoint,
 } from '../screens/checkpoint/checkpoint-navigation.ts';
 import type { GoalState } from '../screens/goal/goal-state.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
@@ -52,11 +45,8 @@ export function restoreScreens(context: ScreenContext): NavigationResult {
   const selected = findSavedSelection(place, context) ?? next ?? null;
   const item = screen !== 'home' && id !== null && findItem(outline, { kind: screen, id });
   if (place.inCheckpoint || (item && isJustFinished(item, progress))) {
-    const home = [createHomeState(next ?? selected)];
-    const milestone =
-      findInterruptedCheckpoint(outline, progress) ?? findDueCheckpoint(outline, progress);
-    if (milestone) return openScreen(home, resumeCheckpoint(milestone, context), context);
-    if (context.completed) return openScreen(home, createSummaryState(null), context);
+    if (context.completed && next?.kind !== 'checkpoint')
+      return openScreen([createHomeState(next ?? selected)], createSummaryState(null), context);
     if (next) return resume();
   }
   if (!item) return activateTopScreen([createHomeState(selected)], context);

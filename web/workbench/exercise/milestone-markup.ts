@@ -31,7 +31,7 @@ export function milestoneReachedMarkup(options: VerdictOptions): Markup | null {
   const isReached = milestone && isMilestoneReached(milestone, options.progress);
   if (milestone?.heart && !isReached) return null;
   return markup`<div class="milestone-reached">
-${isReached ? markup`<h2>${describe(milestone.heart ? msg('Milestone {number} of {total} reached: {title}') : msg("You've built everything for “{title}”."), milestone, options)}</h2>` : null}
+${isReached ? markup`<h2>${describe(milestone.heart ? msg('Milestone {number} of {total} built: {title}') : msg("You've built everything for “{title}”."), milestone, options)}</h2>` : null}
 ${options.exercise.does ? markup`<p>${inlineCodeMarkup(joinSentences([t('Your code works.'), t(options.exercise.does)]))}</p>` : null}
 <p class="muted">${options.storageRisk ?? t('This browser has the only copy of your work, so now is a good time for a backup.')}</p>
 <button type="button" data-download>${t('Download your work')}</button></div>`;

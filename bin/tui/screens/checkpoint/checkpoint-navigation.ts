@@ -19,13 +19,12 @@ import type { ScreenState } from '../screen-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';
 import { type CheckpointState, createCheckpointState } from './checkpoint-state.ts';
 
-/** Returns the milestone whose checkpoint follows this screen: the map, or the exercise that passed. */
+/** Returns the milestone whose checkpoint follows this screen's exercise, which has just passed. */
 function findOfferedCheckpoint(
   { kind, id }: ScreenState,
   { outline, progress }: ScreenContext,
 ): Milestone | undefined {
-  if (kind === 'exercise' && id) return findDueCheckpoint(outline, progress, { kind, id });
-  return kind === 'home' ? findDueCheckpoint(outline, progress) : undefined;
+  return kind === 'exercise' && id ? findDueCheckpoint(outline, progress, { kind, id }) : undefined;
 }
 
 /** Says that a checkpoint follows this screen, or returns null if none does. */
@@ -106,6 +105,6 @@ export function navigateToStep(
 ): StackNavigation {
   if (!step || step.kind === 'milestone') return { to: 'map', item: step };
   if (step.kind === 'checkpoint')
-    return { to: 'screen', screen: createCheckpointState(step.milestone, context) };
+    return { to: 'screen', screen: resumeCheckpoint(step.milestone, context) };
   return { to: 'item', item: step, closes };
 }

@@ -40,14 +40,27 @@ it('a lists the full course and persists, while the progress bar still measures 
   expect(await app.lastFrame()).toContain('▸ ○ lesson    Watching');
 });
 
-it('lists and measures the full course after work outside the core path, and can switch back', async () => {
+it('lists and measures the full course for someone who left the core path in 0.11.0', async () => {
   app = renderApp(
-    { progress: markLessonRead(partialProgress, 'etcd/leases', Date.UTC(2030)) },
+    { progress: markLessonRead(partialProgress, 'etcd/leases', Date.UTC(2030), false) },
     large,
   );
   expect(await app.lastFrame()).toContain(nonCoreLesson);
   expect(await app.lastFrame()).toMatch(/full course .* 3 of 24 built/);
   app.press('a');
+  expect(await app.lastFrame()).not.toContain(nonCoreLesson);
+});
+
+it('stays on the core path after a side lesson, until P leaves it', async () => {
+  const progress = markLessonRead(partialProgress, 'etcd/leases', Date.UTC(2030));
+  app = renderApp({ progress }, large);
+  expect(await app.lastFrame()).toMatch(/core path .* 2 of 5 built/);
+  app.press('P');
+  expect(await app.lastFrame()).toMatch(/full course .* 3 of 24 built.*P rejoin path/s);
+  app = renderApp({ progress: app.ports.progress.read() }, large);
+  expect(await app.lastFrame()).toContain(nonCoreLesson);
+  app.press('P');
+  expect(await app.lastFrame()).toMatch(/core path .* 2 of 5 built/);
   expect(await app.lastFrame()).not.toContain(nonCoreLesson);
 });
 
@@ -59,10 +72,12 @@ it('groups the core path by milestone, and counts progress toward the next one',
     'scheduler/node-resources-fit',
     'controllers/replicaset',
   ].reduce((before, exercise) => recordGrading(before, { ...passed, exercise }, 0), noProgress);
-  app = renderApp({ outline, progress }, large);
+  const played = markGoalReached(progress, outline.milestones[0]!.goal, 0);
+  app = renderApp({ outline, progress: played }, large);
   const frame = await app.lastFrame();
   expect(frame).toMatch(/milestone 3 of 8 .* 0 of 2 done/);
   expect(frame).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
+  expect(frame).toMatch(/Milestone 2: .* checkpoint to do/);
   expect(frame).not.toMatch(/Milestone 3: .*reached/);
 });
 

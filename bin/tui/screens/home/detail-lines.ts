@@ -2,15 +2,13 @@ import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/in
 import { translateStepTitle } from '../../../../grader/index.ts';
 import {
   exerciseProgress,
-  findDueCheckpoint,
-  formatCheckpointTitle,
   formatEarnedPoints,
   formatMinutes,
+  formatStepTitle,
   getCheckpointMinutes,
   isExercise,
   isPassing,
   minutesLeft,
-  nextItem,
   nextStep,
   titleOf,
 } from '../../../../learner/index.ts';
@@ -112,8 +110,8 @@ function summaryOf(item: Entry, context: ScreenContext): string {
 /** Names the next item in a few words. */
 export function nextLine(context: ScreenContext): Line {
   const { outline, progress } = context;
-  const next = nextStep(outline, progress) && nextItem(outline, progress);
-  const title = pendingCompletionTitle(context) ?? (next && titleOf(next));
+  const next = nextStep(outline, progress);
+  const title = pendingCompletionTitle(context) ?? (next && formatStepTitle(next));
   if (!title) return [span(t('all done'), 'pass')];
   return [span(t('next: '), 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
 }
@@ -127,8 +125,8 @@ export function pendingCompletionTitle({
   outline,
   progress,
 }: ScreenContext): string | null {
-  const milestone = findDueCheckpoint(outline, progress);
-  if (milestone) return formatCheckpointTitle(milestone);
+  const next = nextStep(outline, progress);
+  if (next?.kind === 'checkpoint') return formatStepTitle(next);
   const end = completed?.component === null && findEnding(outline, progress);
   return end ? builtWords.endingTitles[end] : null;
 }

@@ -1,15 +1,18 @@
 import {
   findFirstUnfinished,
   findMilestoneOf,
+  isOnCorePath,
   isPassing,
   listLaterMilestones,
   type Milestone,
   nextItem,
   nextMilestone,
+  nextStep,
   recommendMilestone,
   toStep,
 } from '../../../../learner/index.ts';
 import { lookUpExercise } from '../../../../presenter/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { ExerciseItem } from '../../ports.ts';
 import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
@@ -46,6 +49,8 @@ export function revealSelection(state: HomeState, context: ScreenContext): HomeS
   const item = [
     state.selected,
     nextGoal,
+    nextStep(context.outline, context.progress),
+    // The full course has no rows for checkpoints and milestones.
     nextItem(context.outline, context.progress),
     list.items[0]?.item,
   ].find((each) => each && isListed(each, list));
@@ -88,6 +93,18 @@ export function toggleFullCourse(state: HomeState, context: ScreenContext): Outc
   return {
     state: revealSelection({ ...state, showsAll, search: null, top: 0 }, context),
     effects: [save((progress) => progress.saveShowsAll(showsAll))],
+  };
+}
+
+/** Leaves the core path for the full course, or returns to it. */
+export function toggleCorePath(state: HomeState, context: ScreenContext): Outcome<HomeState> {
+  const leaves = isOnCorePath(context.outline, context.progress);
+  return {
+    state: revealSelection({ ...state, showsAll: leaves, search: null, top: 0 }, context),
+    effects: [save((progress) => progress.saveLeftCorePath(leaves))],
+    message: leaves
+      ? t("You've left the core path. Next now follows whatever you work on.")
+      : t("You're back on the core path."),
   };
 }
 

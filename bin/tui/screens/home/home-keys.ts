@@ -1,4 +1,4 @@
-import { nextItem } from '../../../../learner/index.ts';
+import { nextItem, nextStep } from '../../../../learner/index.ts';
 import { createSceneState } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
@@ -14,7 +14,7 @@ import { clusterKey, findKey, storyKey } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { openDueCheckpoint, resumeCheckpoint } from '../checkpoint/checkpoint-navigation.ts';
+import { navigateToStep, resumeCheckpoint } from '../checkpoint/checkpoint-navigation.ts';
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
@@ -23,6 +23,7 @@ import {
   chooseMilestone,
   findOfferedScene,
   showMilestones,
+  toggleCorePath,
   toggleFullCourse,
 } from './home-actions.ts';
 import { selectedEntry } from './home-list.ts';
@@ -40,6 +41,8 @@ export interface HomeKeyContext extends MoveKeyContext, SearchKeyContext, Contin
   /** Whether the learner has finished the core path or the course. */
   readonly hasFinishedPath: boolean;
   readonly canChooseMilestone: boolean;
+  /** Whether the learner follows the core path. Absent if they have no choice to make. */
+  readonly followsCorePath?: boolean | undefined;
   /** Whether there is a scene (a demo of the learner's code) for `w` to play. */
   readonly hasScene?: boolean;
   readonly isGoalSelected: boolean;
@@ -85,12 +88,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
     description: msg('Continue with the next lesson or exercise'),
     footer: { rank: 2, label: msg('key::continue') },
     disabledReason: ifAllFinished,
-    press: (state, context) => {
-      const completion = openDueCheckpoint(state, context) ?? openCompletionSummary(state, context);
-      if (completion) return completion;
-      const item = nextItem(context.outline, context.progress)!;
-      return { state, navigation: { to: 'item', item } };
-    },
+    press: openNextStep,
   },
   {
     keys: ['w'],
@@ -128,6 +126,18 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
               : msg('key::show all'),
           },
     press: toggleFullCourse,
+  },
+  {
+    keys: ['P'],
+    description: msg('Leave the core path, or return to it'),
+    footer: ({ followsCorePath }) =>
+      followsCorePath === false ? { rank: 2, label: msg('key::rejoin path') } : null,
+    disabledReason: ({ followsCorePath, isAssigned }) =>
+      followsCorePath === undefined &&
+      (isAssigned
+        ? msg('Your assignment sets the order. Press a to see everything.')
+        : msg("You've reached the end of the core path")),
+    press: toggleCorePath,
   },
   {
     keys: ['i'],
@@ -170,6 +180,17 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   },
   ...appKeys,
 ];
+
+function openNextStep(state: HomeState, context: ScreenContext): Outcome<HomeState> {
+  const { outline, progress } = context;
+  // A finished assignment has no next step, but the course is still open.
+  const step = nextStep(outline, progress) ?? nextItem(outline, progress);
+  const summary = step?.kind !== 'checkpoint' && openCompletionSummary(state, context);
+  if (summary) return summary;
+  if (step?.kind === 'milestone' && state.selected?.kind === 'milestone')
+    return openSelected(state, context);
+  return { state, navigation: navigateToStep(step, context) };
+}
 
 function openSelected(state: HomeState, context: ScreenContext): Outcome<HomeState> {
   const item = selectedEntry(state, context);

@@ -4,6 +4,7 @@ import { selectTopic } from '../../../../content/index.ts';
 import {
   formatEarnedPoints,
   formatMinutes,
+  formatReachedLabel,
   getCheckpointMinutes,
   getCheckpointStatus,
   isBonus,
@@ -132,8 +133,11 @@ function sectionLine(
   { title, entries, milestone }: Section,
   { context, width, showsAll }: RowOptions,
 ): Line {
-  if (milestone && isMilestoneReached(milestone, context.progress))
-    return justifyLine([span(title, 'heading')], [span(t('milestone::✓ reached'), 'pass')], width);
+  if (milestone && isMilestoneReached(milestone, context.progress)) {
+    const style = getCheckpointStatus(milestone, context.progress) === 'finished' ? 'pass' : 'note';
+    const label = span(formatReachedLabel(milestone, context.progress), style);
+    return justifyLine([span(title, 'heading')], [label], width);
+  }
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
   const done = tasks.filter((task) => entryStatus(task, context) === 'done').length;
   const goals = context.goals.filter(({ kind }) => (kind === 'outage') === tasks.some(isOutage));
@@ -211,7 +215,8 @@ function noteOf(entry: Entry, { context, width }: RowOptions): string {
     return width >= wideListWidth ? formatMinutes(getCheckpointMinutes(entry.milestone)) : '';
   }
   if (entry.kind === 'milestone') {
-    if (entryStatus(entry, context) === 'done') return t('milestone::✓ reached');
+    if (isMilestoneReached(entry.milestone, context.progress))
+      return formatReachedLabel(entry.milestone, context.progress);
     const time = formatMinutes(milestoneMinutesLeft(entry.milestone, context.progress));
     const tools = width >= wideListWidth && listMissingTools(entry.milestone, context);
     return tools ? `${t('its task needs {tools}', { tools })}  ${time}` : time;

@@ -1,4 +1,10 @@
-import { canChooseMilestone, isOnFocusedPath, nextItem } from '../../../../learner/index.ts';
+import {
+  canChooseMilestone,
+  isOnCorePath,
+  isOnFocusedPath,
+  isPastCorePath,
+  nextItem,
+} from '../../../../learner/index.ts';
 import { findEnding } from '../../../../presenter/index.ts';
 import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
@@ -32,12 +38,15 @@ export const homeScreen: Screen<HomeState, HomeKeyContext, 'home' | 'search'> = 
 
 function getHomeKeyContext(state: HomeState, context: ScreenContext): HomeKeyContext {
   const list = homeList(state, context);
+  const { outline, progress } = context;
+  const hasPathChoice = !outline.assignment?.isActive && !isPastCorePath(outline, progress);
   return {
     ...homeEdges(state, list),
     showsAll: isAllShown(state, context),
     isAssigned: context.outline.assignment?.isActive,
     hasFinishedPath: findEnding(context.outline, context.progress) !== null,
     canChooseMilestone: canChooseMilestone(context.outline, context.progress),
+    followsCorePath: hasPathChoice ? isOnCorePath(outline, progress) : undefined,
     hasScene: findOfferedScene(state, context) !== undefined,
     isGoalSelected: state.selected?.kind === 'goal',
     isOutermost: state.search === null,

@@ -77,7 +77,7 @@ it('leads from a closing lesson to the checkpoint, and back to the choice', asyn
   app.press(']');
   expect(await app.lastFrame()).toContain('Question 1 of 3');
   app.press(']', ']');
-  expect(await app.lastFrame()).toMatch(/▸ ○ Roll out.*GPU jobs +✓ reached/s);
+  expect(await app.lastFrame()).toMatch(/▸ ○ Roll out.*GPU jobs +checkpoint skipped/s);
 });
 
 it("doesn't look for programs again on every frame", async () => {
