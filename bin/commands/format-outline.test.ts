@@ -47,7 +47,7 @@ it('suggests the closing page once the core path is complete, until the learner 
 });
 
 it('estimates the time left for the path that the learner is on', () => {
-  const offCorePath = markLessonRead(partialProgress, 'etcd/leases', Date.UTC(2030));
+  const offCorePath = markLessonRead(partialProgress, 'etcd/leases', Date.UTC(2030), false);
   expect(formatOutline(fixtureOutline, partialProgress, true, plainPaint)).toContain(
     'Core path: 2 of 5 built, about 2 h 30 left.',
   );

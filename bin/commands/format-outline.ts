@@ -9,6 +9,7 @@ import {
   formatMilestoneTitle,
   formatMinutes,
   formatPathProgress,
+  formatReachedLabel,
   formatStepTitle,
   getCheckpointStatus,
   getEpilogue,
@@ -139,8 +140,11 @@ function formatChoices(outline: Outline, progress: Progress, paint: Paint): stri
     const exercise = milestone.items.find(
       (item) => item.kind === 'exercise' && !isDone(item, progress),
     );
-    if (!exercise)
-      return `${paint('good', '✓')} ${title}  ${formatQuizCommand(milestone, progress, paint)}`.trimEnd();
+    if (!exercise) {
+      if (getCheckpointStatus(milestone, progress) === 'finished')
+        return `${paint('good', '✓')} ${title}`.trimEnd();
+      return `· ${title}  ${formatReachedLabel(milestone, progress)}  ${paint('quiet', getQuizCommand(milestone))}`;
+    }
     const time = formatMinutes(milestoneMinutesLeft(milestone, progress));
     return [
       `· ${title}  ${padToWidth(time, 12)}  ${paint('quiet', exercise.id)}`,
@@ -166,13 +170,8 @@ function formatCheckpointRow(
   const next = nextStep(outline, progress);
   const marker =
     next?.kind === 'checkpoint' && next.id === milestone.id ? paint('warning', '>') : '·';
-  const row = `${marker} ${title}  ${formatQuizCommand(milestone, progress, paint)}`;
+  const row = `${marker} ${title}  ${paint('quiet', getQuizCommand(milestone))}`;
   return status === 'skipped' ? `${row}  (${checkpointWords.skipped()})` : row;
-}
-
-function formatQuizCommand(milestone: Milestone, progress: Progress, paint: Paint): string {
-  if (getCheckpointStatus(milestone, progress) === 'finished') return '';
-  return paint('quiet', getQuizCommand(milestone));
 }
 
 function getQuizCommand({ number }: Milestone): string {

@@ -86,7 +86,7 @@ it.each(seeds)(
     )!;
     if (isDone(last, progress)) expect(stepAfter(outline, progress, last)).toEqual(step);
 
-    const app = renderApp({ outline, content, progress });
+    const app = renderApp({ outline, progress, real: { content } });
     expect(frontScreen(app.session.current())).toMatchObject({
       selected: { kind: step.kind, id: step.id },
     });

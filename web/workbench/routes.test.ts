@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { getCorePath, noProgress, type Progress, readCourseOutline } from '../../learner/index.ts';
-import { recordGrading } from '../../learner/progress/exercise-progress.ts';
+import { recordGrading, skipCheckpoint } from '../../learner/progress/exercise-progress.ts';
 import { setCurrent } from '../../learner/progress/progress-state.ts';
 import { findNextRoute, findStartRoute, listRoutes } from './routes.ts';
 
@@ -52,7 +52,7 @@ it('the core path ends with a checkpoint, the finale and the summary', () => {
   expect(after(ids.at(-1)!, progress)).toBe(checkpoint);
   expect(after(checkpoint, progress)).toBe('finale');
   expect(after('finale', progress)).toBe('summary');
-  expect(after('summary', progress)).toBe('milestones');
+  expect(after('summary', skipCheckpoint(progress, ids.at(-1)!))).toBe('milestones');
 });
 
 it('the last checkpoint leads to the finale with one exercise left, but not with most left', () => {
