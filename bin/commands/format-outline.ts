@@ -63,10 +63,19 @@ export function formatOutline(
   const idWidth = Math.max(...itemsOf(outline).map(({ id }) => id.length));
   const line = (item: OutlineItem) =>
     `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(idWidth)}  ${formatDetails(item, progress)}${item === next ? paint('warning', t('  <- next')) : ''}`;
+  // The full course only has a row for the checkpoint that's next.
+  const withCheckpoint = (item: OutlineItem): string[] => {
+    if (next?.kind !== 'checkpoint' || next.milestone.items.at(-1) !== item) return [line(item)];
+    const row = formatCheckpointRow(outline, next.milestone, progress, paint);
+    return [line(item), `${next.heart ? star : ' '} ${row}${paint('warning', t('  <- next'))}`];
+  };
   const assigned = formatAssignment(outline, progress, mark, paint, getVerdict);
   const isAssignmentActive = outline.assignment?.isActive;
   const sections = showAll
-    ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
+    ? outline.components.map(({ title, items }) => [
+        paint('strong', title),
+        ...items.flatMap(withCheckpoint),
+      ])
     : isAssignmentActive
       ? []
       : formatPath(outline, progress, mark, paint);
@@ -99,7 +108,7 @@ export function formatOutline(
     .join('\n\n')}\n`;
 }
 
-/** Names a next step that isn't a lesson or an exercise, since not every listing has a row for it. */
+/** Names a next step that isn't a lesson or an exercise, since its row may have scrolled away. */
 function formatNextLine(next: PathStep | undefined): string[] {
   if (!next || !('milestone' in next)) return [];
   const title = t('Next: {title}.', { title: formatStepTitle(next) });

@@ -72,9 +72,9 @@ it.each(seeds)(
     expect(getNextTitle(outline, progress)).toBe(title);
 
     const lines = formatOutline(outline, progress, true, plainPaint).split('\n');
-    expect(lines.filter((line) => /<- next|^Next: /.test(line))).toEqual([
-      expect.stringContaining('milestone' in step ? title : step.id),
-    ]);
+    const marked = lines.filter((line) => /<- next|^Next: /.test(line));
+    expect(marked).toHaveLength(step.kind === 'checkpoint' ? 2 : 1);
+    for (const line of marked) expect(line).toContain('milestone' in step ? title : step.id);
 
     const summary = listRoutes(outline).find(({ kind }) => kind === 'summary')!;
     const route = findNextRoute(summary, outline, progress)!;
