@@ -42,7 +42,9 @@ export function restoreScreens(context: ScreenContext): NavigationResult {
   const resume = (): NavigationResult =>
     navigate([createHomeState(next ?? null)], navigateToStep(next, context), context);
   if (isNewLearner(progress)) return resume();
-  const selected = findSavedSelection(place, context) ?? next ?? null;
+  // The map's status line announces a checkpoint, so the cursor shouldn't be elsewhere.
+  const saved = next?.kind === 'checkpoint' ? undefined : findSavedSelection(place, context);
+  const selected = saved ?? next ?? null;
   const item = screen !== 'home' && id !== null && findItem(outline, { kind: screen, id });
   if (place.inCheckpoint || (item && isJustFinished(item, progress))) {
     if (context.completed && next?.kind !== 'checkpoint')
