@@ -9,6 +9,8 @@ import {
   formatMilestoneTitle,
   formatMinutes,
   formatPathProgress,
+  formatReachedLabel,
+  formatStepTitle,
   getCheckpointStatus,
   getEpilogue,
   isBonus,
@@ -20,13 +22,12 @@ import {
   type Milestone,
   maxPoints,
   milestoneMinutesLeft,
-  nextItem,
   nextMilestone,
   nextStep,
   type Outline,
   type OutlineItem,
+  type PathStep,
   type Progress,
-  recommendMilestone,
   scoreAssignment,
   type VerdictLookup,
 } from '../../learner/index.ts';
@@ -54,16 +55,27 @@ export function formatOutline(
   paint: Paint,
   getVerdict: VerdictLookup = () => null,
 ): string {
-  const pendingFinalSummary = findDueEnding(outline, progress);
-  const next = !pendingFinalSummary && nextStep(outline, progress) && nextItem(outline, progress);
+  const step = nextStep(outline, progress);
+  // An ending follows its checkpoint, and comes before anything else.
+  const ending = step?.kind !== 'checkpoint' && findDueEnding(outline, progress);
+  const next = ending ? undefined : step;
   const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
   const idWidth = Math.max(...itemsOf(outline).map(({ id }) => id.length));
   const line = (item: OutlineItem) =>
     `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(idWidth)}  ${formatDetails(item, progress)}${item === next ? paint('warning', t('  <- next')) : ''}`;
+  // The full course only has a row for the checkpoint that's next.
+  const withCheckpoint = (item: OutlineItem): string[] => {
+    if (next?.kind !== 'checkpoint' || next.milestone.items.at(-1) !== item) return [line(item)];
+    const row = formatCheckpointRow(outline, next.milestone, progress, paint);
+    return [line(item), `${next.heart ? star : ' '} ${row}${paint('warning', t('  <- next'))}`];
+  };
   const assigned = formatAssignment(outline, progress, mark, paint, getVerdict);
   const isAssignmentActive = outline.assignment?.isActive;
   const sections = showAll
-    ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
+    ? outline.components.map(({ title, items }) => [
+        paint('strong', title),
+        ...items.flatMap(withCheckpoint),
+      ])
     : isAssignmentActive
       ? []
       : formatPath(outline, progress, mark, paint);
@@ -75,10 +87,11 @@ export function formatOutline(
       ? t("✓ done  > next  ★ the core path, which builds a cluster's main components")
       : t('✓ done  > next'),
     ...(isAssignmentActive ? [] : [formatPathProgress(outline, progress)]),
-    ...(pendingFinalSummary
+    ...formatNextLine(next),
+    ...(ending
       ? [
           t('Next: {title}. Run npx course launch to see it.', {
-            title: builtWords.endingTitles[pendingFinalSummary],
+            title: builtWords.endingTitles[ending],
           }),
         ]
       : []),
@@ -87,12 +100,19 @@ export function formatOutline(
       : t('The full course: npx course list --all'),
   ];
   // What the learner needs now comes last, where a short terminal still shows it.
-  const isChoosing = showAll || recommendMilestone(outline, progress);
+  const isChoosing = showAll || step?.kind === 'milestone';
   const body = isChoosing ? [...sections, choices] : [choices, ...sections];
   return `${[...body, assigned, footer]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
+}
+
+/** Names a next step that isn't a lesson or an exercise, since its row may have scrolled away. */
+function formatNextLine(next: PathStep | undefined): string[] {
+  if (!next || !('milestone' in next)) return [];
+  const title = t('Next: {title}.', { title: formatStepTitle(next) });
+  return [next.kind === 'checkpoint' ? `${title} ${getQuizCommand(next.milestone)}` : title];
 }
 
 /** Formats the core path or, past its end, the next milestone and finally the epilogue. */
@@ -102,8 +122,11 @@ function formatPath(
   mark: (item: OutlineItem) => string,
   paint: Paint,
 ): string[][] {
+  const next = nextStep(outline, progress);
   const milestones = canChooseMilestone(outline, progress)
-    ? [nextMilestone(outline, progress) ?? recommendMilestone(outline, progress) ?? []].flat()
+    ? [
+        next && 'milestone' in next ? next.milestone : (nextMilestone(outline, progress) ?? []),
+      ].flat()
     : listCoreMilestones(outline);
   if (milestones.length === 0)
     return [[paint('strong', t('Epilogue')), ...formatCompactRows(getEpilogue(outline), mark)]];
@@ -113,7 +136,7 @@ function formatPath(
     paint('strong', formatMilestoneTitle(milestone)),
     ...(milestone.summary ? [milestone.summary] : []),
     ...milestone.items.map((item) => lines[path.indexOf(item)]!),
-    formatCheckpointRow(milestone, progress, paint),
+    formatCheckpointRow(outline, milestone, progress, paint),
   ]);
 }
 
@@ -126,8 +149,11 @@ function formatChoices(outline: Outline, progress: Progress, paint: Paint): stri
     const exercise = milestone.items.find(
       (item) => item.kind === 'exercise' && !isDone(item, progress),
     );
-    if (!exercise)
-      return `${paint('good', '✓')} ${title}  ${formatQuizCommand(milestone, progress, paint)}`.trimEnd();
+    if (!exercise) {
+      if (getCheckpointStatus(milestone, progress) === 'finished')
+        return `${paint('good', '✓')} ${title}`.trimEnd();
+      return `· ${title}  ${formatReachedLabel(milestone, progress)}  ${paint('quiet', getQuizCommand(milestone))}`;
+    }
     const time = formatMinutes(milestoneMinutesLeft(milestone, progress));
     return [
       `· ${title}  ${padToWidth(time, 12)}  ${paint('quiet', exercise.id)}`,
@@ -141,17 +167,24 @@ function formatChoices(outline: Outline, progress: Progress, paint: Paint): stri
   ];
 }
 
-function formatCheckpointRow(milestone: Milestone, progress: Progress, paint: Paint): string {
+function formatCheckpointRow(
+  outline: Outline,
+  milestone: Milestone,
+  progress: Progress,
+  paint: Paint,
+): string {
   const title = formatCheckpointTitle(milestone);
   const status = getCheckpointStatus(milestone, progress);
   if (status === 'finished') return `${paint('good', '✓')} ${title}`;
-  const row = `· ${title}  ${formatQuizCommand(milestone, progress, paint)}`;
+  const next = nextStep(outline, progress);
+  const marker =
+    next?.kind === 'checkpoint' && next.id === milestone.id ? paint('warning', '>') : '·';
+  const row = `${marker} ${title}  ${paint('quiet', getQuizCommand(milestone))}`;
   return status === 'skipped' ? `${row}  (${checkpointWords.skipped()})` : row;
 }
 
-function formatQuizCommand(milestone: Milestone, progress: Progress, paint: Paint): string {
-  if (getCheckpointStatus(milestone, progress) === 'finished') return '';
-  return paint('quiet', `npx course quiz checkpoint-${milestone.number}`);
+function getQuizCommand({ number }: Milestone): string {
+  return `npx course quiz checkpoint-${number}`;
 }
 
 /**
@@ -177,7 +210,7 @@ function formatAssignment(
   const itemRows = formatCompactRows(assignment.items, mark, note);
   const rows = listAssignedSteps(outline, progress).map((step) =>
     'milestone' in step
-      ? formatCheckpointRow(step.milestone, progress, paint)
+      ? formatCheckpointRow(outline, step.milestone, progress, paint)
       : itemRows[assignment.items.indexOf(step)]!,
   );
   const goals = (assignment.goals ?? []).map((name) =>
