@@ -79,6 +79,8 @@ export class GoalNotices {
   }
 
   private send(file: NoticeFile, text: string): void {
+    // In fish, the previous status would otherwise stay on screen, below a newer notice.
+    if (file === 'notice') this.take('accepted');
     // A notice waits for the next prompt, so the previous one may not have been shown yet.
     const flag = file === 'notice' ? 'a' : 'w';
     writeFileSync(join(this.shell!.folder, file), formatColored(text), { flag });
