@@ -29,7 +29,7 @@ export const check: GoalRules['check'] = async (cluster) => {
       return suggestRestart(
         cluster,
         t(
-          'The Pod `{name}` was deleted. `kubectl get events` shows whether the controller did that.',
+          'The Pod `{name}` was deleted. `kubectl -n ski-lift get events` shows whether the controller did that.',
           { name },
         ),
       );

@@ -24,9 +24,12 @@ export const check: GoalRules['check'] = async (cluster) => {
     });
   const problem = await checkDeployment(cluster, name, { image });
   if (problem)
-    return t('{problem} If that goes on, `kubectl describe pods --show-events` says why.', {
-      problem,
-    });
+    return t(
+      '{problem} If that goes on, `kubectl -n tea-room describe pods --show-events` says why.',
+      {
+        problem,
+      },
+    );
   return (await checkNoneTerminating(cluster)) ?? checkServiceRouting(cluster, name, 80, name);
 };
 
