@@ -394,6 +394,14 @@ describe('bad input', () => {
   it('suggests the closest match for an unknown command', () =>
     expectExit(2, /Did you mean grade\?/, 'grad'));
 
+  it.each([
+    ['status', /unknown command 'status'.*npx course list.*npx course cluster status/s],
+    ['continue', /npx course launch/],
+    ['reset --all', /unknown option '--all'.*npx course init --fresh/s],
+  ])('says what to run instead of %s', (guess, advice) =>
+    expectExit(2, advice, ...guess.split(' ')),
+  );
+
   it('rejects a non-numeric seed', () => expectExit(2, /whole number/, 'grade', '--seed', 'abc'));
 
   it('explains how to create a workspace when there is none', () =>

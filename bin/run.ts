@@ -3,11 +3,12 @@ import { ClassInputError } from '../classroom/index.ts';
 import { AuthorError } from '../exercises/index.ts';
 import { withIssuesUrl } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
+import { activateLanguage, getCurrentLanguage } from './choose-language.ts';
 import { describeSystemError } from './describe-system-error.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
 import { CancelledError } from './interrupt.ts';
 import { createProgram } from './program.ts';
-import { suggestCommand } from './suggest-command.ts';
+import { findWrongGuess, formatWrongGuess } from './suggest-command.ts';
 import { hasMentionedNpxCourse, printText } from './terminal.ts';
 
 /** Runs a command line and returns its exit code. Never throws. */
@@ -22,11 +23,14 @@ export async function run(args: readonly string[]): Promise<number> {
 }
 
 async function runCommand(args: readonly string[]): Promise<number> {
-  const suggestion = suggestCommand(args[0] ?? '');
-  if (suggestion) return fail(`error: unknown command '${args[0]}'\n${suggestion}`, exitCode.usage);
   let code: ExitCode = exitCode.success;
   const words = args.length > 0 ? args : ['launch'];
   try {
+    const guess = findWrongGuess(words);
+    if (guess) {
+      activateLanguage(getCurrentLanguage(undefined));
+      return fail(formatWrongGuess(guess), exitCode.usage);
+    }
     await createProgram((commandCode) => {
       code = commandCode;
     }, words[0]).parseAsync(words, { from: 'user' });
