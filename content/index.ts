@@ -20,6 +20,7 @@ export {
   type Lesson,
   type LessonBlock,
   type LessonHead,
+  listCheckpointQuestions,
   listExperimentInputs,
   listQuestions,
   moreTitle,

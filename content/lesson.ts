@@ -56,6 +56,8 @@ export interface MarkdownBlock {
 export interface QuizBlock {
   readonly type: 'quiz';
   readonly questions: readonly Question[];
+  /** The questions that the lesson doesn't show, so that they're new in a checkpoint. */
+  readonly checkpointQuestions?: readonly Question[];
 }
 
 /** A text diagram of at most 76 columns, with a description for screen readers. */
@@ -125,6 +127,8 @@ export interface TryStep {
 /** A quiz question with exactly one correct choice. Its ID is unique within the lesson. */
 export interface Question {
   readonly id: string;
+  /** Whether only checkpoints ask it. */
+  readonly checkpoint?: boolean;
   /** One paragraph of Markdown, like a choice's `text` and `why`. */
   readonly question: string;
   readonly choices: readonly Choice[];
@@ -140,4 +144,9 @@ export interface Choice {
 /** Lists the questions from all of a lesson's quizzes, in order. */
 export function listQuestions(lesson: Pick<Lesson, 'blocks'>): Question[] {
   return lesson.blocks.flatMap((block) => (block.type === 'quiz' ? block.questions : []));
+}
+
+/** Lists the questions that a lesson reserves for checkpoints. */
+export function listCheckpointQuestions({ blocks }: Pick<Lesson, 'blocks'>): Question[] {
+  return blocks.flatMap((block) => (block.type === 'quiz' && block.checkpointQuestions) || []);
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type Glossary, readGlossary } from './glossary.ts';
-import type { Lesson, LessonBlock, LessonHead } from './lesson.ts';
+import type { Lesson, LessonBlock, LessonHead, Question } from './lesson.ts';
 import { addGoals, type LessonGoal } from './lesson-goals.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from './markdown/front-matter.ts';
@@ -38,9 +38,13 @@ export function readLesson(
 
 function shuffleQuizChoices(block: LessonBlock): LessonBlock {
   if (block.type !== 'quiz') return block;
-  const questions = block.questions.map((question) => ({
+  const shuffle = (question: Question): Question => ({
     ...question,
     choices: shuffleChoices(question.id, question.choices),
-  }));
-  return { ...block, questions };
+  });
+  return {
+    ...block,
+    questions: block.questions.map(shuffle),
+    checkpointQuestions: block.checkpointQuestions?.map(shuffle) ?? [],
+  };
 }

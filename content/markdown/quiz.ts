@@ -15,6 +15,7 @@ const QuestionSchema = v.strictObject({
     v.string(),
     v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lowercase words joined by hyphens'),
   ),
+  checkpoint: v.exactOptional(v.boolean()),
   question: text,
   choices: v.pipe(v.array(ChoiceSchema), v.minLength(2, 'provide at least two choices')),
 });

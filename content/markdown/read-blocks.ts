@@ -1,7 +1,7 @@
 import type { Token } from 'marked';
 import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
-import { type LessonBlock, listQuestions } from '../lesson.ts';
+import { type LessonBlock, listCheckpointQuestions, listQuestions } from '../lesson.ts';
 import { readDiagram } from './diagram.ts';
 import { checkMarkdown, getFenceLanguage, isMoreHeading, lex, specialFences } from './markdown.ts';
 import { checkQuestionIds, readQuiz } from './quiz.ts';
@@ -17,7 +17,7 @@ export function readBlocks(body: string, glossary: Glossary, file: string): Less
     seen[fence] = (seen[fence] ?? 0) + 1;
     return readSpecialBlock(fence, group[0]!, file, `${fence} ${seen[fence]}`, glossary);
   });
-  checkQuestionIds(listQuestions({ blocks }), file);
+  checkQuestionIds([...listQuestions({ blocks }), ...listCheckpointQuestions({ blocks })], file);
   checkMoreIsLast(blocks, file);
   return blocks;
 }
@@ -81,5 +81,9 @@ function readQuizBlock(yaml: string, glossary: Glossary, file: string, part: str
     for (const text of [question, ...choices.flatMap((choice) => [choice.text, choice.why])])
       checkMarkdown(lex(text), glossary, file);
   }
-  return { type: 'quiz', questions };
+  return {
+    type: 'quiz',
+    questions: questions.filter(({ checkpoint }) => !checkpoint),
+    checkpointQuestions: questions.filter(({ checkpoint }) => checkpoint),
+  };
 }

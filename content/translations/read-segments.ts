@@ -157,8 +157,11 @@ export class SegmentReader {
   }
 
   private readQuestions({ text }: Tokens.Code): Segment[] {
-    return readQuiz(text, this.file, 'the quiz').map(({ id, question, choices }) => ({
-      ...this.readProse('question', lex(question), `id: ${id}`, [`id: ${id}`]),
+    return readQuiz(text, this.file, 'the quiz').map(({ id, checkpoint, question, choices }) => ({
+      ...this.readProse('question', lex(question), `id: ${id}`, [
+        `id: ${id}`,
+        ...(checkpoint ? ['checkpoint: true'] : []),
+      ]),
       parts: choices.map(({ text, why, correct }) => {
         this.line += 1;
         const invariants = correct ? ['correct: true'] : [];

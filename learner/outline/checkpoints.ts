@@ -1,4 +1,4 @@
-// Each milestone ends with a checkpoint: a few questions from the lessons so far, then a goal that
+// Each milestone ends with a checkpoint: a few questions about the lessons so far, then a goal that
 // runs the learner's code. It's derived from the progress, and never blocks anything.
 
 import { t } from '../../text/messages.ts';
@@ -38,6 +38,8 @@ export interface CheckpointQuestion {
   readonly lesson: string;
   readonly id: string;
   readonly choices: readonly { readonly correct: boolean }[];
+  /** The questions in that lesson's own quiz, which show whether the learner struggled with it. */
+  readonly quiz?: readonly CheckpointQuestion[] | undefined;
 }
 
 export function formatCheckpointTitle({ number }: Pick<Milestone, 'number'>): string {
@@ -227,11 +229,12 @@ export function pickQuestions<Question extends CheckpointQuestion>(
 
 /**
  * Returns 0 for a missed question, 1 for a skipped one and 2 for the rest. A lesson lets the learner
- * retry at once, so only a correct answer in a checkpoint makes up for a wrong first try.
+ * retry at once, so only a correct answer in a checkpoint makes up for a wrong first try. A new
+ * question counts as missed if one in its lesson's quiz was.
  */
-function rankByNeed({ lesson, id, choices }: CheckpointQuestion, progress: Progress): number {
+function rankByNeed({ lesson, id, choices, quiz }: CheckpointQuestion, progress: Progress): number {
   const answer = getOwn(lessonProgress(progress, lesson).answers, id);
-  if (!answer) return 1;
+  if (!answer) return quiz?.some((each) => rankByNeed(each, progress) === 0) ? 0 : 1;
   const tries = answer.reviewedAt === undefined ? [answer.first, answer.last] : [answer.last];
   return tries.every((choice) => choices[choice]?.correct) ? 2 : 0;
 }

@@ -1,21 +1,36 @@
-import { type Lesson, listQuestions, type Question } from '../../content/index.ts';
-import type { CheckpointQuestion, Milestone } from '../../learner/index.ts';
+import {
+  type Lesson,
+  listCheckpointQuestions,
+  listQuestions,
+  type Question,
+} from '../../content/index.ts';
+import { type CheckpointQuestion, type Milestone, questionCount } from '../../learner/index.ts';
 import { t } from '../../text/messages.ts';
 
 /** A question that is asked outside its lesson. */
 export type ReviewQuestion = Question & CheckpointQuestion;
 
-/** Lists the questions of these lessons, for a checkpoint to pick from. */
+/**
+ * Lists the questions that these lessons reserve for checkpoints. If there are too few, as in an
+ * author's own lessons, it adds the ones from their quizzes.
+ */
 export function listReviewQuestions(lessons: readonly Lesson[]): ReviewQuestion[] {
-  return lessons.flatMap((lesson) =>
-    listQuestions(lesson).map((question) => ({ ...question, lesson: lesson.id })),
-  );
+  const hasEnough = lessons.flatMap(listCheckpointQuestions).length >= questionCount;
+  return lessons.flatMap((lesson) => {
+    const quiz = listQuestions(lesson).map((question) => ({ ...question, lesson: lesson.id }));
+    const reserved = listCheckpointQuestions(lesson).map((question) => ({
+      ...question,
+      lesson: lesson.id,
+      quiz,
+    }));
+    return hasEnough ? reserved : [...reserved, ...quiz];
+  });
 }
 
 /** The wording that every front end's checkpoint shares. Backticks mark code. */
 export const checkpointWords = {
-  about: () => t('Three questions from your lessons so far, then a task on a cluster.'),
-  source: (title: string) => t('From the lesson “{title}”', { title }),
+  about: () => t('Three questions about your lessons so far, then a task on a cluster.'),
+  source: (title: string) => t('About the lesson “{title}”', { title }),
   goalHeading: () => t('Now try it on a cluster'),
   goal: (title: string, { id, heart }: Milestone) =>
     heart

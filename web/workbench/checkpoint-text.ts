@@ -47,9 +47,19 @@ function typesetQuestions(milestone: Milestone, course: Course): CheckpointTexts
     reviewed.some(({ kind, id }) => kind === 'lesson' && id === lesson.id),
   );
   return listReviewQuestions(lessons).map((question, index) => {
-    const { lesson, id, choices } = question;
-    const caption = checkpointWords.source(lessons.find((each) => each.id === lesson)!.title);
+    const caption = checkpointWords.source(
+      lessons.find((each) => each.id === question.lesson)!.title,
+    );
     const html = typesetQuestion({ ...question, id: String(index) }, caption, context).text;
-    return { lesson, id, choices: choices.map(({ correct }) => ({ correct })), html };
+    return { ...withoutTexts(question), html };
   });
+}
+
+function withoutTexts({ lesson, id, choices, quiz }: CheckpointQuestion): CheckpointQuestion {
+  return {
+    lesson,
+    id,
+    choices: choices.map(({ correct }) => ({ correct })),
+    quiz: quiz?.map(withoutTexts),
+  };
 }
