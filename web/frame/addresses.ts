@@ -33,6 +33,10 @@ export function checkpointAddress(milestone: string): string {
   return `${workbenchPath}#checkpoint/${milestone}`;
 }
 
+export function sceneAddress(exercise: string): string {
+  return `${workbenchPath}#scene/${exercise}`;
+}
+
 export function simulationAddress(simulation: string): string {
   return `${workbenchPath}#simulation/${simulation}`;
 }

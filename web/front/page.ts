@@ -38,7 +38,7 @@ export async function createFrontPage(course: Course): Promise<Page> {
     body: (link, assets) => markup`<main id="main">
 <div class="opening">
 <div><h1>${t('Learn how Kubernetes works by building it')}</h1><p>${t('Write the scheduler, the controllers, the kubelet, the apiserver and etcd in TypeScript, one small step at a time. Then watch your code run a cluster.')}</p></div>
-<p class="start"><a class="button primary" id="start" href="${link(exerciseAddress('start/warm-up'))}">${t('Start')}</a><small id="start-note">${t('In your browser. No sign-up.')}</small></p>
+<p class="start"><a class="button primary" id="start" href="${link(exerciseAddress('start/warm-up'))}">${t('Start')}</a><small id="start-note">${t('In your browser. No sign-up.')}<br>${t('Only the cluster tasks need an install.')}</small></p>
 </div>
 ${playgroundMarkup(playground.now, link)}
 <ol class="how">

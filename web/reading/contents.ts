@@ -34,7 +34,7 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
   const render = (each: Milestone) => milestoneMarkup(each, words, link);
   return markup`<div class="contents">
 <h3>${t('The core path')}</h3>
-<p>${t('Start here. It follows one Pod through the cluster in about {time}, and the first milestone fits in an evening.', { time: formatDuration(minutes) })}</p>
+<p>${t('Start here. It follows one Pod through the cluster in about {time}, and the first milestone fits in an evening.', { time: formatDuration(minutes) })} ${t('Each checkpoint ends with an optional task on a cluster, which needs the installed course.')}</p>
 <ol class="short-way">${listCoreMilestones(outline).map(render)}</ol>
 <h3 id="milestones">${t('Choose a milestone')}</h3>
 <p>${t('Each of these needs only the core path.')} ${t('Take them in any order. The most useful come first.')}</p>

@@ -1,6 +1,9 @@
 import {
+  getEpilogue,
   getFullPath,
+  itemsOf,
   minutesOf,
+  type Outline,
   type OutlineComponent,
   type OutlineItem,
 } from '../../learner/index.ts';
@@ -37,17 +40,34 @@ export function sidebarMarkup(
   link: Link,
   current?: CurrentLesson,
 ): Markup {
+  const groups = groupByMilestone(outline);
   return markup`<a class="skip button" href="#main">${t('Skip to content')}</a>
 <button type="button" class="opens-side" popovertarget="side_list">${t('Lessons and sections')}</button>
-<nav class="side" id="side_list" aria-label="${t('Lessons and sections')}" data-milestones="${serializeMilestones(outline)}" popover>
+<nav class="side" id="side_list" aria-label="${t('Lessons and sections')}" data-milestones="${serializeMilestones(outline, groups)}" popover>
 <button type="button" popovertarget="side_list">${t('Close')}</button>
-${outline.components.map((part) => partList(part, words, link, current))}
+${groups.map((group) => groupList(group, words, link, current))}
 <a href="${link(glossaryAddress)}">${t('Glossary')}</a>
 </nav>`;
 }
 
-function partList(
-  { title, items }: OutlineComponent,
+type Group = Pick<OutlineComponent, 'title' | 'items'>;
+
+/** Groups every item in the order of the path. The primer isn't on it, so it comes last. */
+function groupByMilestone(outline: Outline): Group[] {
+  const groups = [
+    ...outline.milestones.map(({ number, title, items }) => ({
+      title: `${number}. ${title}`,
+      items,
+    })),
+    { title: t('Epilogue'), items: getEpilogue(outline) },
+  ];
+  const placed = new Set(groups.flatMap(({ items }) => items));
+  const others = itemsOf(outline).filter((item) => !placed.has(item));
+  return [...groups, { title: t('sidebar::Optional'), items: others }];
+}
+
+function groupList(
+  { title, items }: Group,
   words: SiteMessages,
   link: Link,
   current?: CurrentLesson,

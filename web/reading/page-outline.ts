@@ -1,13 +1,7 @@
 /// <reference lib="dom" />
 // A reading page doesn't load the course. It works out what comes next from its list of links to
 // every item, which has the milestones in its `data-milestones` attribute.
-import {
-  itemsOf,
-  type Milestone,
-  type Outline,
-  type OutlineItem,
-  type PathStep,
-} from '../../learner/index.ts';
+import type { Milestone, Outline, OutlineItem, PathStep } from '../../learner/index.ts';
 import { checkpointAddress, milestonesAddress } from '../frame/addresses.ts';
 import { itemAddress } from './item-address.ts';
 
@@ -16,8 +10,12 @@ type SerializedMilestone = Omit<Milestone, 'items' | 'summary'> & {
   readonly items: readonly number[];
 };
 
-export function serializeMilestones(outline: Outline): string {
-  const all = itemsOf(outline);
+/** `groups` has the items in the order of the page's links. */
+export function serializeMilestones(
+  outline: Outline,
+  groups: readonly Pick<Milestone, 'items'>[] = outline.components,
+): string {
+  const all = groups.flatMap(({ items }) => items);
   return JSON.stringify(
     outline.milestones.map(
       ({ summary: _, ...each }): SerializedMilestone => ({

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listQuestions } from '../../content/lesson.ts';
 import { unescapeEntities } from '../../content/markdown/prose.ts';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
+import { getFullPath } from '../../learner/index.ts';
 import { searchDocuments } from '../../presenter/search/search-documents.ts';
 import { markup } from '../../text/markup.ts';
 import { lessonAddress } from '../frame/addresses.ts';
@@ -29,6 +30,7 @@ const stripSyntax = (text: string) => text.replace(/[\s`*_|\\[\]"'-]/g, '');
  */
 function listLines(body: string): string[] {
   return body
+    .replace(/^- id: .*\n {2}checkpoint: true(\n .*)+/gm, '')
     .replace(/^(setup|tasks):.*|^ {4,}(predict|options|answer|do):.*/gm, '')
     .replace(/^ *(- instruction|result): /gm, '')
     .replace(/^```simulation\n.*|^ *```.*|^ *(- id|choices|correct):.*|^[|: -]+$/gm, '')
@@ -36,6 +38,18 @@ function listLines(body: string): string[] {
     .replace(/\]\(http\S*\)/g, '')
     .split(/\n|(?<=\|)/);
 }
+
+it('lists every item in the sidebar once, by milestone', () => {
+  const [sidebar] = capture(pageOf('etcd/watch'), /<nav class="side"(.*?)<\/nav>/gs);
+  const ids = capture(sidebar!, / data-id="([^"]*)"/g);
+  const path = getFullPath(course.outline).map(({ id }) => id);
+  expect(ids).toEqual([...path, 'course/typescript']);
+  const [json] = capture(sidebar!, /data-milestones="([^"]*)"/g);
+  const milestones: { items: number[] }[] = JSON.parse(unescapeEntities(json!));
+  expect(milestones.map(({ items }) => items.map((index) => ids[index]))).toEqual(
+    course.outline.milestones.map(({ items }) => items.map(({ id }) => id)),
+  );
+});
 
 describe.each(course.lessons)('the page for $id', (lesson) => {
   const html = pageOf(lesson.id);

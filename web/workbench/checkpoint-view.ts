@@ -1,8 +1,12 @@
-import { listCheckpointLessons, pickRemainingQuestions } from '../../learner/index.ts';
+import {
+  listCheckpointLessons,
+  type Milestone,
+  pickRemainingQuestions,
+} from '../../learner/index.ts';
 import { checkpointWords, initialQuiz, submitFinalAnswer } from '../../presenter/index.ts';
 import { Markup, markup } from '../../text/index.ts';
 import { joinWithAnd, t } from '../../text/messages.ts';
-import { installAddress } from '../frame/addresses.ts';
+import { installAddress, sceneAddress, simulationAddress } from '../frame/addresses.ts';
 import { element } from '../frame/element.ts';
 import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
 import { Quiz } from '../reading/quiz.ts';
@@ -30,13 +34,14 @@ export async function mountCheckpoint(
   const picked = pickRemainingQuestions(candidates, before, milestone);
   const command = `npx course cluster goal ${milestone.goal}`;
   host.innerHTML = markup`<p><strong>${titles.milestone}</strong></p>
-<p class="muted">${picked.length > 0 ? checkpointWords.about() : t('You’ve answered this checkpoint’s questions.')}</p>
+<p class="muted">${picked.length > 0 ? checkpointWords.about() : t('You’ve answered this checkpoint’s questions.')} ${t('The task needs the installed course, and you can skip it.')}</p>
 ${picked.map(({ html }) => new Markup(html))}
 <p class="score" hidden></p>
 <h2>${checkpointWords.goalHeading()}</h2>
 <p>${inlineCodeMarkup(checkpointWords.goal(titles.goal, milestone))} ${needs ? t('It also needs {tools}.', { tools: joinWithAnd(needs) }) : null}</p>
 <p>${inlineCodeMarkup(t('Goals need a cluster on your computer, so download your work, install the course and run `{command}`.', { command }))} ${t('That finishes the checkpoint. You can also choose Next now, and do the task later.')}</p>
-<p class="actions"><button type="button" data-download>${t('Download your work')}</button> <a class="button" href="${installAddress}">${t('Install the course')}</a></p>`.text;
+<p class="actions"><button type="button" data-download>${t('Download your work')}</button> <a class="button" href="${installAddress}">${t('Install the course')}</a></p>
+${sceneOffer(milestone)}`.text;
 
   let state = initialQuiz;
   const quiz = new Quiz((index, choice) => {
@@ -46,4 +51,15 @@ ${picked.map(({ html }) => new Markup(html))}
     quiz.show(state);
   }, host);
   element('next').addEventListener('click', () => progress.saveCheckpointSkipped(id), { signal });
+}
+
+/** Offers the closest thing to the task that runs in a browser: a scene, or else a simulation. */
+function sceneOffer({ items }: Milestone): Markup | undefined {
+  const exercises = items.flatMap((item) => (item.kind === 'exercise' ? [item.exercise] : []));
+  const scene = exercises.findLast(({ hasScene }) => hasScene)?.id;
+  const simulation = exercises.findLast(({ id, simulation }) => simulation === id)?.id;
+  const address = scene ? sceneAddress(scene) : simulation && simulationAddress(simulation);
+  if (!address) return undefined;
+  return markup`<p>${t('You can also see this milestone’s code at work here, without installing anything.')}</p>
+<p class="actions"><a class="button" href="${address}">${t('Watch it in your browser')}</a></p>`;
 }

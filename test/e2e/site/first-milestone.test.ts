@@ -139,6 +139,7 @@ describeInBrowsers((context) => {
     await inspect('7-scene');
     await visitor.click('#next');
     await visitor.expectText('#page h1').toBe(texts.checkpoint);
+    await visitor.expectText('#page a[href$="#scene/scheduler/node-resources-fit"]').toMatch(/\S/);
     await visitor.click('#page .choice.wrong summary');
     await visitor.expectText('#page .score').toMatch(/0.*3|3.*0/);
     await visitor.expectText('#page .choice.right[data-taken=true] p').toMatch(/\S/);

@@ -53,6 +53,7 @@ describeInBrowsers((context) => {
       await visitor.click('.more h2');
       await visitor.waitFor("is its key's modRevision");
       await visitor.click('.opens-side');
+      await visitor.click('.side summary', '7. Watch every change');
       await visitor.click('.side a', 'Watch: every change');
       await waitUntil(visitor, "document.title.startsWith('Watch: every change')");
     },
