@@ -62,7 +62,7 @@ it.each(['en', 'zh-CN'])("fits the closing outage's briefing on one screen in %s
   const briefing = renderMarkdown(
     `# ${goal.title}\n\n${addGoalNotice(goal, getGoalStage(goal, 0).task)}`,
   );
-  expect(briefing).toMatch(/readiness.*liveness.*Job.*kubectl -n \S+ edit/s);
+  expect(briefing).toMatch(/readiness.*liveness.*Job.*kubectl -n bookshop edit/s);
   expect(briefing.trimEnd().split('\n').length).toBeLessThanOrEqual(19);
 });
 
