@@ -54,12 +54,12 @@ ${sceneOffer(milestone)}`.text;
 }
 
 /** Offers the closest thing to the task that runs in a browser: a scene, or else a simulation. */
-function sceneOffer({ items }: Milestone): Markup | undefined {
+function sceneOffer({ items }: Milestone): Markup | null {
   const exercises = items.flatMap((item) => (item.kind === 'exercise' ? [item.exercise] : []));
   const scene = exercises.findLast(({ hasScene }) => hasScene)?.id;
   const simulation = exercises.findLast(({ id, simulation }) => simulation === id)?.id;
   const address = scene ? sceneAddress(scene) : simulation && simulationAddress(simulation);
-  if (!address) return undefined;
+  if (!address) return null;
   return markup`<p>${t('You can also see this milestone’s code at work here, without installing anything.')}</p>
 <p class="actions"><a class="button" href="${address}">${t('Watch it in your browser')}</a></p>`;
 }
