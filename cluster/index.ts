@@ -60,16 +60,20 @@ import { requireUnix } from './daemon/require-unix.ts';
 export { listDecisions, readDecisions } from './goals/engine/decisions.ts';
 export type { Goal, GoalNeed, GoalRules, GoalStage } from './goals/engine/goal.ts';
 export type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
-export { isGoalSetUp, loadRules, runsLearnerFiles } from './goals/engine/load-rules.ts';
+export { hasGoalLabel } from './goals/engine/goal-label.ts';
+export { isGoalSetUp, loadRules } from './goals/engine/load-rules.ts';
 export { SetupFailedWithOwnParts } from './goals/engine/outage/learner-code.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
 export type { DecidedCall } from './goals/engine/stages/stage-store.ts';
+export { countFinishedStages } from './goals/engine/stages/stage-store.ts';
 export type { StageStatus, Stages } from './goals/engine/stages/stages.ts';
 export { isImageName } from './kubernetes/node/images/is-image-name.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
 export { getStoryOwner } from './story/story-owner.ts';
+export { readJson } from './supervisor/store/read-json.ts';
+export { replaceFile } from './supervisor/store/replace-file.ts';
 export type {
   AreaReport,
   DiagnosisReport,

@@ -28,7 +28,14 @@ export {
   type Task,
   type TryStep,
 } from './lesson.ts';
-export { addGoalNotice, getGoalStage, getModelSolution, labelMissing } from './lesson-goals.ts';
+export {
+  addGoalNotice,
+  getGoalLifetime,
+  getGoalStage,
+  getModelSolution,
+  hasStages,
+  labelMissing,
+} from './lesson-goals.ts';
 export { readLessonHeads } from './lesson-heads.ts';
 export { checkLessonSize } from './lesson-size.ts';
 export { readLesson, readLessons } from './lessons.ts';

@@ -12,12 +12,32 @@ export interface ShownStage extends Pick<GoalStage, 'task' | 'hints'> {
   readonly hintOffset: number;
 }
 
-/** Returns one of a goal's stages, counting from 0. If there are several, its task says which. */
-export function getGoalStage(goal: Goal, index: number): ShownStage {
+/**
+ * Where a goal runs, and what's left when the learner quits: everything on their `own-cluster`, a
+ * stopped throwaway cluster if it's `saved`, and nothing if it lasts for `one-sitting`.
+ */
+export type GoalLifetime = 'own-cluster' | 'saved' | 'one-sitting';
+
+export function getGoalLifetime(goal: Goal): GoalLifetime {
+  if (!goal.throwaway) return 'own-cluster';
+  return goal.checkpoint || hasStages(goal) ? 'saved' : 'one-sitting';
+}
+
+/** Returns whether the goal has more than one stage. */
+export function hasStages({ laterStages }: Goal): boolean {
+  return laterStages !== undefined;
+}
+
+/**
+ * Returns one of a goal's stages, counting from 0. If there are several, its task says which, and
+ * that the previous one is complete, unless that `isAnnounced` already.
+ */
+export function getGoalStage(goal: Goal, index: number, isAnnounced = false): ShownStage {
   const stages = [goal, ...(goal.laterStages ?? [])];
   const { task, hints } = stages[index] ?? goal;
   const label = t('Stage {number} of {total}.', { number: index + 1, total: stages.length });
-  const previous = index > 0 ? `✓ ${t('Stage {number} complete.', { number: index })} ` : '';
+  const previous =
+    index > 0 && !isAnnounced ? `✓ ${t('Stage {number} complete.', { number: index })} ` : '';
   return {
     task: stages.length > 1 ? `${previous}**${label}** ${task}` : task,
     hints,

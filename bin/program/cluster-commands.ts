@@ -219,6 +219,19 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     .option('--solution', 'show the model solution')
     .option('--check', "check whether you've reached the goal (exit code 0 if so, 1 if not)")
     .option('--no-wait', 'set up the goal and exit without waiting for you to reach it')
+    .addOption(
+      new Option('--restart', 'start over from the first stage').conflicts([
+        'check',
+        'leave',
+        'restartStage',
+      ]),
+    )
+    .addOption(
+      new Option(
+        '--restart-stage',
+        'begin the current stage again, on a throwaway cluster',
+      ).conflicts(['check', 'leave']),
+    )
     .option('--references', 'use only the reference solutions on a throwaway cluster')
     .option('--leave', 'remove the goal from your cluster, keeping your own objects')
     .option('--domain <name>', 'list only one CKA or CKAD domain, such as storage')

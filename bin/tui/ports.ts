@@ -108,7 +108,13 @@ export interface GoalPort {
   /** Sets up the goal from scratch, starting its cluster if necessary. */
   setUp(goal: Goal, onProgress?: (progress: string) => void): Promise<void>;
   /** Starts the goal's cluster if it was only stopped, and resolves to whether it has the goal. */
-  resume(goal: Goal): Promise<boolean>;
+  resume(goal: Goal, onProgress?: (progress: string) => void): Promise<boolean>;
+  /** Begins the current stage again on the goal's throwaway cluster. */
+  restartStage(goal: Goal): Promise<void>;
+  /** Says which finished stages of other goals `setUp` would discard, or resolves to ''. */
+  describeLosses(goal: Goal): Promise<string>;
+  /** Resolves to the debrief from when the goal was last reached, as Markdown. */
+  findDebrief(goal: Goal): Promise<string | undefined>;
   /** Resolves to undefined if the goal isn't set up. */
   open(goal: Goal): Promise<GoalChecker | undefined>;
   /** Resolves to the stage that the learner is in, if any, without starting the goal's cluster. */

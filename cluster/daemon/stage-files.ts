@@ -39,6 +39,12 @@ export function openStageFiles(root: string): StageStore {
   };
 }
 
+/** Takes the lock away from its holder, whose trial or setup then ends without a result. */
+export function seizeStageLock(root: string): StageLock | undefined {
+  rmSync(join(new ClusterFolder(root).stages, 'lock'), { force: true });
+  return openStageFiles(root).lock();
+}
+
 /** Returns when the last stage was passed, in epoch milliseconds, or undefined if it wasn't. */
 export function readPassTime(root: string): number | undefined {
   if (openStageFiles(root).read('stage')?.state !== 'over') return undefined;

@@ -8,7 +8,8 @@ import { findRunningRecord } from './find-running-record.ts';
 import { isResumable } from './is-abandoned.ts';
 import { isAlive } from './is-alive.ts';
 import { findCluster } from './running-cluster.ts';
-import { readPassTime } from './stage-files.ts';
+import { hasStageCopy, restoreStageCopy, saveStageCopy } from './stage-copy.ts';
+import { openStageFiles, readPassTime, seizeStageLock } from './stage-files.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
 import {
@@ -52,6 +53,21 @@ export class ThrowawayCluster {
     return readPassTime(this.root) !== undefined;
   }
 
+  /** Whether it runs the learner's files. */
+  get usesWorkspace(): boolean {
+    return readThrowawayInfo(this.root)?.usesWorkspace === true;
+  }
+
+  /** Whether its goal can be continued after a stop. */
+  get isResumable(): boolean {
+    return isResumable(this.root);
+  }
+
+  /** Whether `release` has stopped it. */
+  get isReleased(): boolean {
+    return readThrowawayInfo(this.root)?.isReleased === true;
+  }
+
   async isRunning(): Promise<boolean> {
     return (
       this.goal !== undefined &&
@@ -88,6 +104,41 @@ export class ThrowawayCluster {
     writeFileSync(join(this.root, 'backups', name), await saveSnapshot(request));
   }
 
+  /** Copies the cluster for `rollBack`. If the disk is full, the goal goes on without a copy. */
+  saveStage(index: number): void {
+    try {
+      saveStageCopy(this.root, index);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    }
+  }
+
+  canRollBack(index: number): boolean {
+    return hasStageCopy(this.root, index);
+  }
+
+  /** Restarts the cluster as it was just before stage `index` was set up. */
+  async rollBack(index: number, own: readonly string[]): Promise<void> {
+    // The lock keeps a watcher in another terminal from setting the stage up too early.
+    const lock = seizeStageLock(this.root);
+    try {
+      this.#update({ rollsBackTo: index });
+      await this.resume(own);
+    } finally {
+      lock?.release();
+    }
+  }
+
+  /** From its next start on, the cluster only runs the reference solutions. */
+  switchToReferences(): void {
+    this.#update({ usesWorkspace: false });
+  }
+
+  /** Makes the cluster stop when this process exits. */
+  attach(): void {
+    this.#update({ owner: process.pid });
+  }
+
   /** Lets the cluster outlive this process. */
   detach(): void {
     this.#update({ owner: undefined });
@@ -99,20 +150,31 @@ export class ThrowawayCluster {
 
   /** Stops the cluster if its goal can be continued later, and deletes it otherwise. */
   async release(): Promise<void> {
-    if (isResumable(this.root)) await stopCluster(this.root);
-    else await this.remove();
+    if (!this.isResumable) return this.remove();
+    this.#update({ isReleased: true, owner: undefined });
+    await stopCluster(this.root);
   }
 
   /** Returns whether `release` has stopped the cluster of this goal. */
   async isSuspended(goal: string): Promise<boolean> {
-    return this.goal === goal && isResumable(this.root) && !(await this.isRunning());
+    return this.goal === goal && this.isResumable && !(await this.isRunning());
   }
 
   /** Starts a suspended cluster. One that began with the reference solutions keeps them. */
   async resume(own: readonly string[]): Promise<void> {
-    this.#update({ owner: process.pid });
-    const { usesWorkspace } = readThrowawayInfo(this.root)!;
-    await startInBackground({ root: this.root, own: usesWorkspace ? own : [] });
+    const { goal, rollsBackTo } = readThrowawayInfo(this.root)!;
+    // After a reboot, the previous owner's PID may belong to any process.
+    if (!this.isWatchedElsewhere || !(await this.isRunning())) this.attach();
+    this.#update({ isReleased: false });
+    // A cluster whose owner was killed may still be shutting down.
+    await stopCluster(this.root);
+    if (rollsBackTo !== undefined) {
+      const record = { goal: goal!, index: rollsBackTo - 1, state: 'passed' } as const;
+      openStageFiles(this.root).write('stage', record);
+      restoreStageCopy(this.root, rollsBackTo);
+      this.#update({ rollsBackTo: undefined });
+    }
+    await startInBackground({ root: this.root, own: this.usesWorkspace ? own : [] });
   }
 
   #update(changes: ThrowawayInfo): void {

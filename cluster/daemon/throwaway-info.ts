@@ -20,6 +20,10 @@ export interface ThrowawayInfo {
   readonly usesWorkspace?: boolean;
   /** Whether it's only stopped when its owner exits, so that the learner can continue the goal. */
   readonly isResumable?: boolean;
+  /** Whether it was stopped until the learner comes back, rather than for a restart. */
+  readonly isReleased?: boolean;
+  /** The stage whose copy has to be restored before the cluster starts again. */
+  readonly rollsBackTo?: number | undefined;
 }
 
 /** Returns the directory that acts as the workspace of the throwaway cluster. */

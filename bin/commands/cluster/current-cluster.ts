@@ -50,6 +50,12 @@ export async function findThrowaway(
     return throwaway;
   }
   if (!isThrowawayShell) return undefined;
+  const { goal } = throwaway;
+  if (goal && (await throwaway.isSuspended(goal)))
+    throw new UsageError(
+      t('The throwaway cluster for the "{goal}" goal has stopped.', { goal }),
+      t('To connect to your own cluster, run: KUBECONFIG= npx course cluster shell'),
+    );
   throw new UsageError(
     t("This shell was connected to a goal's throwaway cluster, which no longer exists."),
     t('To connect to your own cluster, run: KUBECONFIG= npx course cluster shell'),

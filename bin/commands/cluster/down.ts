@@ -1,8 +1,16 @@
-import { deleteCluster, stopCluster } from '../../../cluster/index.ts';
+import {
+  deleteCluster,
+  readGoals,
+  stopCluster,
+  type ThrowawayCluster,
+} from '../../../cluster/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { t } from '../../../text/messages.ts';
 import { printText } from '../../terminal.ts';
 import { addWorkspaceFlag } from '../workspace-flag.ts';
 import { type ClusterOptions, findThrowaway, findWorkspaceRoot } from './current-cluster.ts';
+import { findKeptStages } from './goal/kept-goal.ts';
+import { describeStoppedGoal } from './goal/wording.ts';
 
 interface DownOptions extends ClusterOptions {
   readonly delete?: boolean;
@@ -10,21 +18,25 @@ interface DownOptions extends ClusterOptions {
 
 /**
  * Stops the cluster, keeping its data on disk unless `--delete` is set. If a throwaway cluster is
- * running, deletes that one instead.
+ * running, stops that one instead, which deletes it unless its goal can be continued.
  */
 export async function down(options: DownOptions): Promise<void> {
   const throwaway = await findThrowaway(options);
   if (throwaway) {
-    await throwaway.remove();
-    return void printText(
-      `${t('Deleted the throwaway cluster. Your own cluster is unchanged.')}\n`,
-    );
+    await (options.delete ? throwaway.remove() : throwaway.release());
+    return void printText(`${addWorkspaceFlag(await describeThrowaway(throwaway), options)}\n`);
   }
   const root = findWorkspaceRoot(options);
   const wasRunning = await stopCluster(root);
   if (options.delete) await deleteCluster(root);
   const text = formatResult(wasRunning, options.delete === true);
   printText(`${addWorkspaceFlag(text, options)}\n`);
+}
+
+async function describeThrowaway({ goal: name, root }: ThrowawayCluster): Promise<string> {
+  const goal = readGoals(courseRoot).find((each) => each.name === name);
+  if (!goal) return t('Deleted the throwaway cluster. Your own cluster is unchanged.');
+  return describeStoppedGoal(goal, (await findKeptStages([root])).length > 0);
 }
 
 function formatResult(wasRunning: boolean, isDeleted: boolean): string {

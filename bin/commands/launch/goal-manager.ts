@@ -1,48 +1,33 @@
 import {
-  clearGoals,
   findCluster,
   type Goal,
-  getThrowawayCluster,
-  isGoalSetUp,
-  loadRules,
-  openGoalCluster,
   requireUnix,
   SetupFailedWithOwnParts,
-  setUpGoal,
 } from '../../../cluster/index.ts';
 import { getGoalStage } from '../../../content/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
-import { connectGoal } from '../cluster/goal/connect-goal.ts';
-import { readDebrief } from '../cluster/goal/debrief.ts';
-import { withGoalErrors } from '../cluster/goal/goal.ts';
-import { chooseGoalParts, findStage, resumeThrowaway } from '../cluster/goal/goal-cluster.ts';
-import { GoalJudge } from '../cluster/goal/goal-judge.ts';
-import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
+import { reopenDebrief } from '../cluster/goal/debrief-file.ts';
+import type { GoalJudge } from '../cluster/goal/goal-judge.ts';
+import { GoalRun } from '../cluster/goal/goal-run.ts';
+import { describeLosses } from '../cluster/goal/kept-goal.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';
 import { GoalNotices } from '../cluster/shell/goal-notices.ts';
 import { runGoalShell } from '../cluster/shell/goal-shell.ts';
 
-/**
- * Manages the goals (hands-on cluster tasks) of one UI session, and tracks what's left running when
- * it ends. `setUp` creates a goal's starting state, `open` attaches to a goal that's already set
- * up, and `leave` removes it. A goal runs on the learner's own cluster, or on a temporary one if
- * `goal.throwaway` is set.
- */
+type OnProgress = (progress: string) => void;
+
+/** Runs the goals (hands-on cluster tasks) of one UI session, and quits them when it ends. */
 export class GoalManager {
   private readonly closing = new AbortController();
   private readonly notices = new GoalNotices();
   private pendingOperation: Promise<unknown> = Promise.resolve();
-  /** Each may be running a trial or a stage's setup in the background. */
-  private readonly judges = new Set<GoalJudge>();
-  /**
-   * The goal last seen on the learner's own cluster. It's unset while a setup replaces
-   * that goal, in case the setup fails.
-   */
-  private activeGoal: Goal | undefined;
-  private hasStartedThrowaway = false;
-  private hasReachedThrowaway = false;
+  private readonly runs = new Map<string, Promise<GoalRun>>();
+  /** The runs that this session started or finished. It has only looked at the others. */
+  private readonly played = new Set<GoalRun>();
+  /** The runs that this session has seen set up. */
+  private readonly seen = new Set<GoalRun>();
   /** The goal whose setup just failed with the learner's files, so that a retry leaves them out. */
   private retryWithReferences: string | undefined;
 
@@ -51,97 +36,65 @@ export class GoalManager {
     private readonly startCluster: () => Promise<void>,
   ) {}
 
-  async setUp(goal: Goal, onProgress: (progress: string) => void = () => {}): Promise<void> {
-    requireUnix();
-    return this.run(async () => {
-      requirePrerequisites(goal);
-      await this.stopJudges();
-      this.hasReachedThrowaway = false;
-      if (goal.throwaway) this.hasStartedThrowaway = true;
-      else await this.startOwnCluster();
-      const rules = await loadRules(goal.name);
-      if (!goal.throwaway) this.activeGoal = undefined;
-      const references = this.retryWithReferences === goal.name;
-      const own = await chooseGoalParts(goal, { workspace: this.workspace, references });
-      this.retryWithReferences = undefined;
-      const options = { signal: this.closing.signal, own, onProgress };
-      await setUpGoal(goal, rules, await this.connect(), options).catch((error: Error) =>
-        this.offerReferences(goal, error),
-      );
-      if (!goal.throwaway) this.activeGoal = goal;
-    });
+  setUp(goal: Goal, onProgress: OnProgress = () => {}): Promise<void> {
+    const references = this.retryWithReferences === goal.name;
+    this.retryWithReferences = undefined;
+    return this.play(goal, (run) =>
+      run
+        .setUp({ signal: this.closing.signal, onProgress }, { references })
+        .catch((error: Error) => this.offerReferences(goal, error)),
+    );
   }
 
   /** Starts the goal's cluster if it's stopped, and returns whether the goal is still set up there. */
-  async resume(goal: Goal): Promise<boolean> {
-    requireUnix();
-    await this.run(async () => {
-      requirePrerequisites(goal);
-      if (goal.throwaway) {
-        if (await resumeThrowaway(goal, { workspace: this.workspace }))
-          this.hasStartedThrowaway = true;
-        return;
-      }
-      await this.startOwnCluster();
-      await (await getThrowawayCluster(this.workspace)).remove();
-    });
-    return (await this.open(goal)) !== undefined;
+  resume(goal: Goal, onProgress: OnProgress = () => {}): Promise<boolean> {
+    const controls = { signal: this.closing.signal, onProgress };
+    return this.play(goal, (run) => run.resume(controls));
+  }
+
+  restartStage(goal: Goal): Promise<void> {
+    return this.play(goal, (run) => run.restartStage({ signal: this.closing.signal }));
   }
 
   /** Stops a goal's throwaway cluster, so that commands reach the learner's own cluster again. */
   release(goal: Goal): Promise<void> {
-    return this.run(async () => {
-      if (goal.name !== (await getThrowawayCluster(this.workspace)).goal) return;
-      await this.stopJudges();
-      await this.releaseThrowaway();
-    });
+    return this.change(goal, (run) => run.quit());
   }
 
-  findStage(goal: Goal): Promise<number | undefined> {
-    return findStage(goal, this.workspace);
+  leave(goal: Goal): Promise<void> {
+    return this.change(goal, (run) => run.remove());
+  }
+
+  async findStage(goal: Goal): Promise<number | undefined> {
+    return (await this.getRun(goal)).findStage();
+  }
+
+  findDebrief(goal: Goal): Promise<string | undefined> {
+    return reopenDebrief(goal, this.workspace);
+  }
+
+  async describeLosses(goal: Goal): Promise<string> {
+    return describeLosses(await (await this.getRun(goal)).findLosses());
   }
 
   runShell(goal: Goal, briefing: string): Promise<void> {
     return runGoalShell(goal, briefing, this.workspace, this.notices);
   }
 
-  leave(goal: Goal): Promise<void> {
-    return this.run(async () => {
-      await this.stopJudges();
-      if (goal.throwaway) return (await getThrowawayCluster(this.workspace)).remove();
-      await clearGoals(await this.connect());
-      this.activeGoal = undefined;
-    });
-  }
-
-  /**
-   * Returns the goal's checker, or undefined if the goal isn't set up. While a throwaway cluster
-   * runs, the learner's shells connect to it instead of their own cluster, so only its goal is
-   * available. Otherwise, the goal must be one for the learner's own cluster, which must be
-   * running.
-   */
+  /** Returns the goal's checker, or undefined unless it's set up on a running cluster. */
   async open(goal: Goal): Promise<GoalChecker | undefined> {
-    const { name, throwaway: usesThrowaway } = goal;
-    const throwawayCluster = await getThrowawayCluster(this.workspace);
-    const isAvailable = (await throwawayCluster.isRunning())
-      ? throwawayCluster.goal === name
-      : !usesThrowaway && (await findCluster(this.workspace)) !== undefined;
-    if (!isAvailable) return undefined;
-    const cluster = await openGoalCluster(name, await this.connect());
-    if (!usesThrowaway) {
-      if (!(await withGoalErrors(isGoalSetUp(cluster)))) return undefined;
-      this.activeGoal = goal;
-    }
-    const prompt = () =>
-      this.notices.isAttached ? t('run `exit` and press Enter') : t('press Enter');
-    const judge = await GoalJudge.open(cluster, goal, await loadRules(name), prompt);
-    this.judges.add(judge);
+    const run = await this.getRun(goal);
+    if (!(await findCluster(run.root)) || !(await run.isReady())) return undefined;
+    this.seen.add(run);
+    const judge = await run.openJudge(() =>
+      this.notices.isAttached ? t('run `exit` and press Enter') : t('press Enter'),
+    );
     return {
-      check: () => this.checkAndNotify(goal, judge),
+      check: () => this.checkAndNotify(goal, run, judge),
       // If the cluster is deleted meanwhile, `check` reports it.
       proceed: () => judge.proceed().catch(() => true),
       getStage: () => ({ index: judge.stage, canProceed: judge.canProceed, isBusy: judge.isBusy }),
-      getDebrief: () => readDebrief(goal, judge, this.workspace),
+      getDebrief: () => run.readDebrief(judge),
     };
   }
 
@@ -152,36 +105,30 @@ export class GoalManager {
   async close(): Promise<string[]> {
     this.closing.abort();
     await this.pendingOperation;
-    await this.stopJudges();
-    if (this.hasStartedThrowaway || this.hasReachedThrowaway) await this.releaseThrowaway();
-    // A checkpoint's goal needs no advice: the course returns to it, and the next one replaces it.
-    return this.activeGoal && !this.activeGoal.checkpoint
-      ? [t('The goal "{name}" is still set up.', { name: this.activeGoal.name }), t(removeAdvice)]
-      : [];
+    const lines: string[] = [];
+    for (const run of this.seen) {
+      await (this.played.has(run) ? run.quit() : run.stopJudges());
+      // A checkpoint's goal needs no advice: the course returns to it, and the next one replaces it.
+      if (run.goal.checkpoint || !(await run.isReady().catch(() => false))) continue;
+      lines.push(t('The goal "{name}" is still set up.', { name: run.goal.name }), t(removeAdvice));
+    }
+    return lines;
   }
 
-  private async checkAndNotify(goal: Goal, judge: GoalJudge): Promise<string | undefined> {
+  private async checkAndNotify(
+    goal: Goal,
+    run: GoalRun,
+    judge: GoalJudge,
+  ): Promise<string | undefined> {
     const { stage } = judge;
     const missing = await judge.check().catch((error: Error) => {
       this.notices.announce(`${error.message}\n\n${t('Run `exit` to return to the goal screen.')}`);
       throw error;
     });
-    if (missing === undefined && goal.throwaway) this.hasReachedThrowaway = true;
-    if (judge.stage !== stage) this.notices.announceStage(getGoalStage(goal, judge.stage).task);
+    if (missing === undefined) this.played.add(run);
+    if (judge.stage > stage) this.notices.announceStage(getGoalStage(goal, judge.stage).task);
     this.notices.report(missing);
     return missing;
-  }
-
-  private async stopJudges(): Promise<void> {
-    await Promise.all([...this.judges].map((judge) => judge.stop()));
-    this.judges.clear();
-  }
-
-  private async releaseThrowaway(): Promise<void> {
-    const throwaway = await getThrowawayCluster(this.workspace);
-    await (this.hasReachedThrowaway ? throwaway.remove() : throwaway.release());
-    this.hasStartedThrowaway = false;
-    this.hasReachedThrowaway = false;
   }
 
   private offerReferences(goal: Goal, error: Error): never {
@@ -191,17 +138,26 @@ export class GoalManager {
     throw new UsageError(error.message, fix, { cause: error });
   }
 
-  private run(operation: () => Promise<void>): Promise<void> {
-    const done = withGoalErrors(operation());
+  private play<T>(goal: Goal, operation: (run: GoalRun) => Promise<T>): Promise<T> {
+    return this.change(goal, async (run) => {
+      requireUnix();
+      this.played.add(run);
+      this.seen.add(run);
+      for (const other of this.seen) await other.stopJudges();
+      return operation(run);
+    });
+  }
+
+  private change<T>(goal: Goal, operation: (run: GoalRun) => Promise<T>): Promise<T> {
+    const done = this.getRun(goal).then(operation);
     this.pendingOperation = done.catch(() => {});
     return done;
   }
 
-  private async startOwnCluster(): Promise<void> {
-    if (!(await findCluster(this.workspace))) await this.startCluster();
-  }
-
-  private connect() {
-    return connectGoal({ workspace: this.workspace });
+  private getRun(goal: Goal): Promise<GoalRun> {
+    const { workspace, startCluster } = this;
+    const run = this.runs.get(goal.name) ?? GoalRun.open(goal, { workspace, startCluster });
+    this.runs.set(goal.name, run);
+    return run;
   }
 }

@@ -31,7 +31,11 @@ export function createGoalPort(
       (await getManager()).setUp(goal, onProgress).catch(rethrowWithFix),
     findStage: async (goal) => (await getManager()).findStage(goal),
     release: async (goal) => (await getManager()).release(goal).catch(rethrowWithFix),
-    resume: async (goal) => (await getManager()).resume(goal).catch(rethrowWithFix),
+    resume: async (goal, onProgress) =>
+      (await getManager()).resume(goal, onProgress).catch(rethrowWithFix),
+    restartStage: async (goal) => (await getManager()).restartStage(goal).catch(rethrowWithFix),
+    describeLosses: async (goal) => (await getManager()).describeLosses(goal),
+    findDebrief: async (goal) => (await getManager()).findDebrief(goal),
     leave: async (goal) => (await getManager()).leave(goal).catch(rethrowWithFix),
     async open(goal) {
       const checker = await (await getManager()).open(goal).catch(rethrowWithFix);

@@ -74,6 +74,9 @@ export type Action =
       readonly type: 'goal-updated';
       readonly goal: string;
       readonly status: GoalStatus;
+      /** What the setup would discard, if it's waiting for the learner to agree. */
+      readonly losses?: string | undefined;
+      readonly pastDebrief?: string | undefined;
       readonly detail: string | null;
       readonly stage?: StageProgress | undefined;
     }

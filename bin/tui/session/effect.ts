@@ -3,6 +3,7 @@ import type { ProgressPort, ResetTarget, SimulationEffect } from '../../../prese
 import type { Goal, MachineAction } from '../ports.ts';
 import type { EditTarget } from '../screens/exercise/edit-target.ts';
 import type { ResetRequest } from '../screens/exercise/exercise-state.ts';
+import type { GoalStart } from '../screens/goal/goal-state.ts';
 
 /** Saves one change to the learner's progress. */
 export type ProgressWrite = (progress: ProgressPort) => void;
@@ -63,7 +64,7 @@ export type Effect =
       readonly goal: Goal | null;
       readonly setsUp?: boolean | undefined;
     }
-  | { readonly effect: 'set-up-goal'; readonly goal: Goal; readonly restarts: boolean }
+  | { readonly effect: 'set-up-goal'; readonly goal: Goal; readonly start: GoalStart }
   | { readonly effect: 'leave-goal'; readonly goal: Goal }
   /** Says which goal's screen is anywhere on the stack. */
   | { readonly effect: 'hold-goal'; readonly goal: Goal | null; readonly isCheckpoint?: boolean }

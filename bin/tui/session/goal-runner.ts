@@ -1,7 +1,8 @@
+import { hasStages } from '../../../content/index.ts';
 import { catchDiskErrors, logAndDescribeError } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { Goal, GoalChecker, Ports, StageProgress } from '../ports.ts';
-import type { GoalStatus } from '../screens/goal/goal-state.ts';
+import type { GoalStart, GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
 import type { ProgressWrite } from './effect.ts';
@@ -24,6 +25,7 @@ export class GoalRunner {
   private held: { readonly goal: Goal; isReleased: boolean } | undefined;
   /** The stage to show while the followed goal's cluster is stopped or starting. */
   private savedStage: StageProgress | undefined;
+  private pastDebrief: string | undefined;
   private checker: GoalChecker | undefined;
   private cancelTimer: () => void = () => {};
 
@@ -58,13 +60,18 @@ export class GoalRunner {
       .catch((error: Error) => logAndDescribeError(error, this.ports.log));
   }
 
-  /** Unless `restarts` is set, this keeps any work on the goal that a stopped cluster still has. */
-  setUp(goal: Goal, restarts = false): Promise<void> {
+  /** Asks the learner instead, if the setup would discard another goal's finished stages. */
+  setUp(goal: Goal, start: GoalStart = 'continue'): Promise<void> {
+    const { goals } = this.ports;
+    const onProgress = (text: string) => this.reportStatus(goal, 'setting-up', text);
     return this.enqueueChange(goal, async () => {
-      if (!restarts && (await this.ports.goals.resume(goal))) return;
+      if (start === 'restart-stage') return goals.restartStage(goal);
+      if (start === 'continue' && (await goals.resume(goal, onProgress))) return;
+      const losses = start === 'replace' ? '' : await goals.describeLosses(goal);
+      if (losses) return this.reportStatus(goal, 'absent', null, losses);
       this.savedStage = undefined;
       this.reportStatus(goal, 'setting-up');
-      await this.ports.goals.setUp(goal, (text) => this.reportStatus(goal, 'setting-up', text));
+      await goals.setUp(goal, onProgress);
       this.save((progress) => progress.saveGoalHint(goal.name, 0));
     });
   }
@@ -105,7 +112,8 @@ export class GoalRunner {
 
   private async open(goal: Goal): Promise<GoalChecker | undefined> {
     await this.pendingChanges;
-    const index = goal.laterStages && (await this.ports.goals.findStage(goal));
+    const index = await this.ports.goals.findStage(goal);
+    this.pastDebrief = await this.ports.goals.findDebrief(goal);
     this.savedStage = index === undefined ? undefined : { index, canProceed: false, isBusy: false };
     return this.ports.goals.open(goal);
   }
@@ -155,8 +163,22 @@ export class GoalRunner {
     catchDiskErrors(() => this.saver.save(write), this.dispatch);
   }
 
-  private reportStatus(goal: Goal, status: GoalStatus, detail: string | null = null): void {
-    const stage = goal.laterStages && (this.checker?.getStage() ?? this.savedStage);
-    this.dispatch({ type: 'goal-updated', goal: goal.name, status, detail, stage });
+  private reportStatus(
+    goal: Goal,
+    status: GoalStatus,
+    detail: string | null = null,
+    losses?: string,
+  ): void {
+    const stage = hasStages(goal) ? (this.checker?.getStage() ?? this.savedStage) : undefined;
+    const { pastDebrief } = this;
+    this.dispatch({
+      type: 'goal-updated',
+      goal: goal.name,
+      status,
+      detail,
+      stage,
+      losses,
+      pastDebrief,
+    });
   }
 }

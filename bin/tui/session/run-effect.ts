@@ -108,7 +108,7 @@ const effectHandlers: EffectHandlers = {
   'apply-machine-action': ({ action, note }, { clusterWatcher }) =>
     clusterWatcher.applyMachineAction(action, note),
   'follow-goal': ({ goal, setsUp }, { goals }) => goals.follow(goal, setsUp),
-  'set-up-goal': ({ goal, restarts }, { goals }) => goals.setUp(goal, restarts),
+  'set-up-goal': ({ goal, start }, { goals }) => goals.setUp(goal, start),
   'leave-goal': ({ goal }, { goals }) => goals.leave(goal),
   'hold-goal': ({ goal, isCheckpoint }, { goals }) => goals.hold(goal, isCheckpoint),
   'proceed-with-stage': (_, { goals }) => goals.proceed(),

@@ -29,7 +29,7 @@ export async function sendControlRequest<R extends ControlRequest>(
 
 const timeoutError = new MachineFault(
   "Your cluster isn't responding.",
-  'To restart it, run `npx course cluster down`, then `npx course cluster up`. Your own cluster keeps its objects, but a throwaway cluster is deleted.',
+  'To restart it, run `npx course cluster down`, then `npx course cluster up`. Your own cluster keeps its objects, and a goal keeps its finished stages.',
 );
 
 /**

@@ -80,8 +80,8 @@ export interface ThrowawayManager {
   remove(): Promise<boolean>;
   /** Saves an etcd snapshot for the learner under this file name. */
   backUp(name: string): Promise<void>;
-  /** Keeps the cluster's files when the learner quits, so that they can continue later. */
-  makeResumable(): void;
+  /** Copies the cluster, if it's connected, so that stage `index` can begin again from here. */
+  saveStage(index: number): void;
 }
 
 /** The transport between a goal and its cluster. */

@@ -40,7 +40,7 @@ function wrapCheck(
     if (missing !== undefined)
       return rules.hidesBackOffs ? missing : explainBackOffs(cluster, missing);
     if (await isSetupComplete(cluster)) return undefined;
-    return t("This goal isn't set up. Start it again: `npx course cluster goal {name}`", {
+    return t("This goal isn't set up. Start it again: `npx course cluster goal {name} --restart`", {
       name: cluster.namespace,
     });
   };
@@ -53,12 +53,4 @@ export async function isGoalSetUp(cluster: GoalCluster): Promise<boolean> {
   if (laterStages && cluster.connection.stageStore?.read('stage')?.goal !== cluster.namespace)
     return false;
   return (await isSetupComplete(cluster)) && !(await isLostInRestart?.(cluster));
-}
-
-/**
- * Returns whether it's a checkpoint's goal or an outage. Their throwaway clusters run the learner's
- * files, and are only stopped when the learner quits.
- */
-export function runsLearnerFiles({ laterStages, decisions }: GoalRules): boolean {
-  return laterStages !== undefined || decisions !== undefined;
 }

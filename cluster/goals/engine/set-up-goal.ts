@@ -5,7 +5,6 @@ import { recordCalls } from './decisions.ts';
 import type { Goal, GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { createGoalObjects, findNameConflict } from './goal-objects.ts';
-import { runsLearnerFiles } from './load-rules.ts';
 import { collectEvidence } from './outage/evidence.ts';
 import { explainFailedSetup, NeedsReferences, requireOwnParts } from './outage/learner-code.ts';
 import { withInProgressMarker } from './setup-marker.ts';
@@ -68,7 +67,6 @@ async function buildOnThrowaway(
     await build();
     await requireOwnParts(cluster.connection, own);
     signal?.throwIfAborted();
-    if (runsLearnerFiles(rules)) throwaway.makeResumable();
   } catch (error) {
     if (error instanceof NeedsReferences && own.length > 0)
       return buildOnThrowaway(cluster, build, rules, [], signal);

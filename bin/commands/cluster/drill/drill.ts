@@ -1,12 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
-import {
-  clearGoals,
-  type Goal,
-  loadRules,
-  readGoals,
-  setUpGoal,
-} from '../../../../cluster/index.ts';
+import { type Goal, readGoals } from '../../../../cluster/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import {
   findWorkspace,
@@ -20,8 +14,8 @@ import { withInterrupt } from '../../../interrupt.ts';
 import { printColored } from '../../../terminal.ts';
 import { addWorkspaceFlag } from '../../workspace-flag.ts';
 import { type ClusterOptions, requireUpToDateCluster } from '../current-cluster.ts';
-import { connectGoal } from '../goal/connect-goal.ts';
-import { withGoalErrors } from '../goal/goal.ts';
+import { GoalRun } from '../goal/goal-run.ts';
+import { confirmLosses } from '../goal/kept-goal.ts';
 import { findMissingPrerequisites } from '../goal/prerequisites.ts';
 import type { DrillRequest, Round } from './drill-state.ts';
 import { planDrill } from './plan-drill.ts';
@@ -45,6 +39,7 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);
   await requireUpToDateCluster(options);
+  if (!(await confirmLosses(await findLosses(plan.goals, options)))) return exitCode.notPassed;
   printColored(formatDrillIntro(plan, formatCd(workspace.dir)));
   const record = ({ goal, outcome }: Round) => {
     if (outcome === 'reached')
@@ -68,11 +63,13 @@ async function setUp(
   options: ClusterOptions,
   signal: AbortSignal,
 ): Promise<ActiveGoal> {
-  const rules = await loadRules(goal.name);
-  const connection = await connectGoal(options);
-  const cluster = await withGoalErrors(setUpGoal(goal, rules, connection, { signal }));
-  return {
-    check: () => rules.check(cluster),
-    cleanUp: () => withGoalErrors(clearGoals(connection)),
-  };
+  const run = await GoalRun.open(goal, options);
+  await run.setUp({ signal });
+  return { check: (await run.openJudge()).check, cleanUp: () => run.remove() };
+}
+
+async function findLosses(goals: readonly Goal[], options: ClusterOptions) {
+  const runs = await Promise.all(goals.map((goal) => GoalRun.open(goal, options)));
+  const losses = (await Promise.all(runs.map((run) => run.findLosses()))).flat();
+  return [...new Map(losses.map((loss) => [loss.goal, loss])).values()];
 }

@@ -153,7 +153,12 @@ async function watchRound(
   player.print(formatRoundStart(goal, position));
   for (let number = 1; number <= hints; number++) player.print(formatGoalHint(goal, number));
   try {
-    await watchGoal(check, { onMissing: player.showMissing }, runClock(), pace);
+    await watchGoal(
+      check,
+      { onMissing: player.showMissing, redraws: player.canRedraw ?? false },
+      runClock(),
+      pace,
+    );
   } finally {
     ending ??= { outcome: 'reached' };
     player.showMissing('');

@@ -12,6 +12,7 @@ export interface Player {
    * If the terminal can't redraw, prints only what changed.
    */
   showMissing(missing: string, before?: string): void;
+  readonly canRedraw?: boolean;
   /** Shows the clock as the input prompt. An empty string clears it. */
   showClock(text: string): void;
   /** Removes and returns the oldest unread input line. */
@@ -59,6 +60,7 @@ export function openPlayer(signal: AbortSignal): Player & { close(): void } {
   };
   return {
     print,
+    canRedraw,
     showMissing(missing, before) {
       if (canRedraw) status = missing && formatColored(formatMissing(missing));
       else if (missing) print(formatMissing(missing, before));

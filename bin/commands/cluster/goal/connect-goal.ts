@@ -27,7 +27,10 @@ type WithCluster = <T>(send: (cluster: RunningCluster) => Promise<T>) => Promise
  * Setting up a goal switches the connection to the right one. A throwaway cluster stops when
  * this process exits. Requests throw UsageError if the cluster isn't running or stops.
  */
-export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
+export async function connectGoal(
+  options: ClusterOptions,
+  followsThrowaway = true,
+): Promise<GoalConnection> {
   const workspace = findWorkspaceRoot(options);
   const throwaway = await getThrowawayCluster(workspace);
   const ownStore = await openStageFiles(workspace);
@@ -38,7 +41,7 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
     isOnThrowaway = toThrowaway;
     withCluster = toThrowaway ? withThrowawayCluster(throwaway) : withOwnCluster(options);
   };
-  switchCluster(await throwaway.isRunning());
+  switchCluster(followsThrowaway && (await throwaway.isRunning()));
   return {
     request: (request) => withCluster((cluster) => cluster.request(request)),
     accessContainer: (request) => withCluster((cluster) => cluster.accessContainer(request)),
@@ -61,7 +64,9 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
       },
       view: () => withThrowawayCluster(throwaway)((cluster) => cluster.view()),
       backUp: (name) => throwaway.backUp(name),
-      makeResumable: () => throwaway.makeResumable(),
+      saveStage: (index) => {
+        if (isOnThrowaway) throwaway.saveStage(index);
+      },
     },
     get stageStore() {
       return isOnThrowaway ? throwawayStore : ownStore;
@@ -92,6 +97,11 @@ function withThrowawayCluster(throwaway: ThrowawayCluster): WithCluster {
     if (cluster?.isOutdated) throw outdatedClusterError(cluster);
     const response = cluster && (await send(cluster).catch(() => undefined));
     if (response !== undefined) return response;
+    if (throwaway.goal === goal && throwaway.isReleased)
+      throw new UsageError(
+        t('The throwaway cluster for the "{goal}" goal has stopped.', { goal: goal! }),
+        t('To continue later: npx course cluster goal {name}', { name: goal! }),
+      );
     if (throwaway.goal === goal) throw new Error(t("it isn't running right now"));
     throw new UsageError(
       t('The throwaway cluster for the "{goal}" goal no longer exists.', { goal: goal! }),

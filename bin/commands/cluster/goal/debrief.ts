@@ -3,7 +3,7 @@ import {
   type DecidedCall,
   findCluster,
   type Goal,
-  getThrowawayCluster,
+  type GoalRules,
   listDecisions,
   readDecisions,
 } from '../../../../cluster/index.ts';
@@ -14,47 +14,64 @@ import { joinItems, t } from '../../../../text/messages.ts';
 import type { GoalJudge } from './goal-judge.ts';
 import { formatCauses } from './stage-wording.ts';
 
-/**
- * Returns Markdown about a goal that was just reached: an outage's chain of causes, then what the
- * learner's code decided. Returns undefined if it has neither. The cluster must still be running.
- */
-export async function readDebrief(
-  goal: Goal,
-  judge: GoalJudge,
-  workspace: string,
-): Promise<string | undefined> {
-  const calls = await creditLearner(goal, judge, workspace);
-  if (!judge.rules.causes) return calls;
-  const store = judge.cluster.connection.stageStore;
-  const evidence = store?.read('evidence') ?? [];
-  const observed = judge.rules.causes.map((cause, index) => ({
-    ...cause,
-    evidence: evidence[index],
-  }));
-  const progress = openProgress(findWorkspace({ from: workspace, flag: workspace, courseVersion }));
-  const causes = formatCauses(observed, store?.read('own') ?? [], progress.read());
-  return calls ? `${causes}\n\n${calls}` : causes;
+/** What a cluster reported about a goal that was reached. */
+export interface Debrief {
+  readonly calls: readonly DecidedCall[];
+  readonly evidence: readonly (string | null)[];
+  /** The exercises for which the learner's file ran throughout an outage. */
+  readonly credited: readonly string[];
+  /** The exercises for which it was running at the end. */
+  readonly running: readonly string[];
 }
 
-async function creditLearner(
-  { throwaway }: Goal,
+/** Reads the debrief of a goal that was just reached from its cluster, whose directory is `root`. */
+export async function collectDebrief(
   { cluster, rules }: GoalJudge,
-  workspace: string,
-): Promise<string | undefined> {
-  const decisions = [rules, ...(rules.laterStages ?? [])].flatMap((stage) => listDecisions(stage));
-  const exercises = [...new Set(decisions.map(({ exercise }) => exercise))];
-  if (exercises.length === 0) return undefined;
-  const root = throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
-  // Another terminal that's watching the goal may be deleting its throwaway cluster right now.
+  root: string,
+): Promise<Debrief> {
+  const store = cluster.connection.stageStore;
   const view = await findCluster(root)
     .then((running) => running?.view())
     .catch(() => undefined);
-  if (!view) return undefined;
-  const calls: readonly DecidedCall[] = rules.laterStages
-    ? (cluster.connection.stageStore?.read('calls') ?? [])
-    : await readDecisions(cluster, decisions).catch(() => []);
+  return {
+    calls: store?.read('calls') ?? (await readDecisions(cluster, rules.decisions).catch(() => [])),
+    evidence: store?.read('evidence') ?? [],
+    credited: store?.read('own') ?? [],
+    running: (view?.parts ?? []).filter(({ own }) => own).map(({ exercise }) => exercise),
+  };
+}
+
+/**
+ * Returns Markdown: an outage's chain of causes, then what the learner's code decided. Returns
+ * undefined if the goal has neither.
+ */
+export function formatDebrief(
+  goal: Goal,
+  rules: GoalRules,
+  debrief: Debrief,
+  workspace: string,
+): string | undefined {
+  const calls = creditLearner(goal, rules, debrief);
+  if (!rules.causes) return calls;
+  const observed = rules.causes.map((cause, index) => ({
+    ...cause,
+    evidence: debrief.evidence[index],
+  }));
+  const progress = openProgress(findWorkspace({ from: workspace, flag: workspace, courseVersion }));
+  const causes = formatCauses(observed, debrief.credited, progress.read());
+  return calls ? `${causes}\n\n${calls}` : causes;
+}
+
+function creditLearner(
+  { throwaway }: Goal,
+  rules: GoalRules,
+  { calls, running }: Debrief,
+): string | undefined {
+  const decisions = [rules, ...(rules.laterStages ?? [])].flatMap((stage) => listDecisions(stage));
+  const exercises = [...new Set(decisions.map(({ exercise }) => exercise))];
+  if (exercises.length === 0) return undefined;
   const callsTo = (id: string) => calls.filter(({ exercise }) => exercise === id);
-  const isOwn = (id: string) => view.parts.some(({ exercise, own }) => own && exercise === id);
+  const isOwn = (id: string) => running.includes(id);
   const silent = exercises.filter((id) => callsTo(id).length === 0);
   return [
     ...exercises.flatMap((id) => formatCalls(id, callsTo(id))),

@@ -30,6 +30,8 @@ const defaultClock: PollClock = { now: () => Date.now(), pause: () => setTimeout
 const settleTimeMs = 4000;
 /** A status can change forever, for example in a crash loop. No new check starts after this long. */
 const maxSettleTimeMs = 20_000;
+/** A status in which only numbers changed is reported once it has been stable for this long. */
+const countSettleTimeMs = 20_000;
 /** The slowest check watches a Pod for just over a minute. */
 const checkTimeoutMs = 120_000;
 
@@ -52,14 +54,20 @@ export async function followGoal(
   }
 }
 
-/** Polls until the goal is reached (true) or `end` resolves (false). Doesn't read any input. */
+/**
+ * Polls until the goal is reached (true) or `end` resolves (false). Doesn't read any input. Unless
+ * the listener redraws the status in place, numbers that keep changing aren't reported, because
+ * they would scroll the task away.
+ */
 export async function watchGoal(
   check: GoalCheck,
-  listener: Pick<GoalListener, 'onMissing'>,
+  listener: Pick<GoalListener, 'onMissing'> & { readonly redraws?: boolean },
   end: Promise<unknown>,
-  { pause } = defaultClock,
+  { now, pause } = defaultClock,
 ): Promise<boolean> {
   let hasLeft = false;
+  let reported = '';
+  let changedAt = now();
   const ended = end.then(() => {
     hasLeft = true;
   });
@@ -67,10 +75,19 @@ export async function watchGoal(
     const missing = await Promise.race([ended, checkOnce(check)]);
     if (hasLeft) break;
     if (missing === undefined) return true;
-    if (missing !== lastMissing) listener.onMissing(missing, lastMissing);
+    if (missing !== lastMissing) changedAt = now();
     lastMissing = missing;
+    const isNews = listener.redraws || withoutCounts(missing) !== withoutCounts(reported);
+    if (missing === reported || !(isNews || now() - changedAt >= countSettleTimeMs)) continue;
+    listener.onMissing(missing, reported);
+    reported = missing;
   }
   return false;
+}
+
+/** Keeps the digits in names such as `web-1` and `web:2`. */
+function withoutCounts(text: string): string {
+  return text.replace(/(?<![\w:-])\d+(\.\d+)?/g, '');
 }
 
 /**

@@ -10,18 +10,29 @@ import { t } from '../../../../text/messages.ts';
 import { checkOnce, checkUntilSettled, watchGoal } from './follow-goal.ts';
 import { describeStage } from './stage-wording.ts';
 
+interface JudgeOptions {
+  /** Tells the learner how to start a trial, or how to retry a stage's setup. */
+  readonly prompt?: (() => string) | undefined;
+  /** Whether another terminal has seen the goal reached, and has deleted its cluster. */
+  readonly wasReachedElsewhere?: () => boolean;
+}
+
 /** Decides whether a goal is reached. If it has several stages, that includes all of them. */
 export class GoalJudge {
   #status: StageStatus | undefined;
+  #isReached = false;
 
-  /** `prompt` tells the learner how to start a trial, or how to retry a stage's setup. */
   static async open(
     cluster: GoalCluster,
     goal: Goal,
     rules: GoalRules,
-    prompt = () => t('run `npx course cluster goal {name} --check`', { name: goal.name }),
+    {
+      prompt = () => t('run `npx course cluster goal {name} --check`', { name: goal.name }),
+      wasReachedElsewhere = () => false,
+    }: JudgeOptions = {},
   ): Promise<GoalJudge> {
-    return new GoalJudge(cluster, rules, await openStages(cluster, goal, rules), prompt);
+    const stages = await openStages(cluster, goal, rules);
+    return new GoalJudge(cluster, rules, stages, prompt, wasReachedElsewhere);
   }
 
   private constructor(
@@ -29,6 +40,7 @@ export class GoalJudge {
     readonly rules: GoalRules,
     private readonly stages: Stages | undefined,
     private readonly prompt: () => string,
+    private readonly wasReachedElsewhere: () => boolean,
   ) {
     // Nothing can start before the first check.
     this.#status = stages && { ...stages.read(), missing: '' };
@@ -37,6 +49,16 @@ export class GoalJudge {
   /** The stage that the last check found, counting from 0. */
   get stage(): number {
     return this.#status?.index ?? 0;
+  }
+
+  /** Whether the last check found the goal reached. */
+  get isReached(): boolean {
+    return this.#isReached;
+  }
+
+  /** Whether the last check found a stage complete, and the next one not set up yet. */
+  get isBetweenStages(): boolean {
+    return this.#status?.state === 'passed' || this.#status?.state === 'preparing';
   }
 
   /** Whether the last check found a trial or a stage's setup in progress. */
@@ -52,15 +74,23 @@ export class GoalJudge {
   }
 
   /** Returns what's still missing, or undefined if the goal is reached. Never starts a trial. */
-  readonly check = (): Promise<string | undefined> =>
-    checkOnce(async () => {
-      if (!this.stages) return this.rules.check(this.cluster);
-      this.#status = await this.stages.getStatus().catch((error) => {
-        this.#status &&= { ...this.#status, missing: '' };
-        throw error;
-      });
-      return describeStage(this.#status, this.prompt());
+  readonly check = async (): Promise<string | undefined> => {
+    const missing = await checkOnce(() => this.#checkStage()).catch((error) => {
+      if (!this.wasReachedElsewhere()) throw error;
+      return undefined;
     });
+    this.#isReached = missing === undefined || this.wasReachedElsewhere();
+    return this.#isReached ? undefined : missing;
+  };
+
+  async #checkStage(): Promise<string | undefined> {
+    if (!this.stages) return this.rules.check(this.cluster);
+    this.#status = await this.stages.getStatus().catch((error) => {
+      this.#status &&= { ...this.#status, missing: '' };
+      throw error;
+    });
+    return describeStage(this.#status, this.prompt());
+  }
 
   /** Starts whatever is waiting for the learner, in the background. Returns false if nothing is. */
   async proceed(): Promise<boolean> {

@@ -2,8 +2,10 @@ import type { Goal } from '../../../../cluster/index.ts';
 import {
   addGoalNotice,
   createPrintOptions,
+  getGoalLifetime,
   getGoalStage,
   getModelSolution,
+  hasStages,
   labelMissing,
   parseMarkdown,
   typesetAll,
@@ -18,27 +20,38 @@ import { getPageStyle } from '../../../terminal.ts';
  * the goal. `cd` is the command that changes to the workspace.
  */
 export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string, stage = 0): string {
-  const { name, title, throwaway } = goal;
+  const { name, title } = goal;
+  const task = `# ${title}\n\n${addGoalNotice(goal, getGoalStage(goal, stage).task)}`;
   const closing = isWatching
-    ? t(
-        'This terminal will tell you when you reach the goal. Press Enter for a hint, or Ctrl+C to quit.',
-      )
-    : `${t("Then check whether you've reached the goal:")}\n\n${formatShellBlock(`npx course cluster goal ${name} --check`)}`;
-  const instructions = `${throwaway ? t(throwawayAdvice) : t('Work in a second terminal:')}\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}${formatNamespaceNote(goal)}\n\n${closing}`;
-  return `${renderMarkdown(`# ${title}\n\n${addGoalNotice(goal, getGoalStage(goal, stage).task)}\n\n${instructions}`)}\n${formatStartOver(name)}\n`;
+    ? renderMarkdown(t('This terminal tracks the goal. Press Enter for a hint, or Ctrl+C to quit.'))
+    : `${t('To check your work: npx course cluster goal {name} --check', { name })}\n${formatStartOver(goal, stage)}`;
+  const shell = renderMarkdown(formatShellBlock(`${cd} && npx course cluster shell`));
+  return `${renderMarkdown(task)}\n${renderMarkdown(describeWhereToWork(goal))}${shell}${closing}`;
 }
 
-export function formatStage(goal: Goal, stage: number): string {
-  return `\n${renderMarkdown(getGoalStage(goal, stage).task)}\n`;
+function describeWhereToWork({ name, objects, throwaway }: Goal): string {
+  if (!throwaway)
+    return objects
+      ? t('Work in a second terminal, and add `-n {name}` to your commands:', { name })
+      : t('Work in a second terminal:');
+  return objects
+    ? t('Open a new shell for its throwaway cluster, and use `-n {name}`:', { name })
+    : t('Open a new shell for its throwaway cluster:');
 }
 
-export function formatStartOver(name: string): string {
-  return renderMarkdown(t('To start over, run `npx course cluster goal {name}`.', { name }));
+/** `isAnnounced` means that the learner has just read that the previous stage is complete. */
+export function formatStage(goal: Goal, stage: number, isAnnounced: boolean): string {
+  return `\n${renderMarkdown(getGoalStage(goal, stage, isAnnounced).task)}\n`;
 }
 
-const throwawayAdvice = msg(
-  "This goal runs on a throwaway cluster, so your own cluster isn't affected. Only a new shell can connect to it, so open one in a second terminal:",
-);
+export function formatStartOver(goal: Goal, stage: number): string {
+  const { name } = goal;
+  return renderMarkdown(
+    stage > 0 && getGoalLifetime(goal) === 'saved'
+      ? t('To redo this stage, run `npx course cluster goal {name} --restart-stage`.', { name })
+      : t('To start over, run `npx course cluster goal {name} --restart`.', { name }),
+  );
+}
 
 /** Formats what's still missing, omitting the lines that `before` already had. */
 export function formatMissing(missing: string, before = ''): string {
@@ -69,12 +82,27 @@ export function formatWrongTerminal(cd: string): string {
 }
 
 /** Formats the message shown when the player quits before reaching the goal. */
-export function formatQuitMessage({ name, throwaway }: Goal, isResumable: boolean): string {
-  if (isResumable)
-    return `\n${t('Quitting stops the throwaway cluster. To continue later: npx course cluster goal {name} --check', { name })}\n`;
-  if (throwaway)
+export function formatQuitMessage(goal: Goal, hasFinishedStage: boolean): string {
+  const { name } = goal;
+  const lifetime = getGoalLifetime(goal);
+  if (lifetime === 'one-sitting')
     return `\n${t('Quitting deletes the throwaway cluster. To try again: npx course cluster goal {name}', { name })}\n`;
-  return `\n${t('The goal is still set up. To check it later: npx course cluster goal {name} --check', { name })}\n${t(removeAdvice)}\n`;
+  if (lifetime === 'saved') return `\n${describeStoppedGoal(goal, hasFinishedStage)}\n`;
+  const advice = hasStages(goal)
+    ? t('To continue later: npx course cluster goal {name}', { name })
+    : t('To check your work: npx course cluster goal {name} --check', { name });
+  return `\n${t('The goal "{name}" is still set up.', { name })}\n${advice}\n${t(removeAdvice)}\n`;
+}
+
+/** Says what's left of a goal whose throwaway cluster has stopped, and how to get back to it. */
+export function describeStoppedGoal(goal: Goal, hasFinishedStage: boolean): string {
+  const { name } = goal;
+  if (goal.kind === 'outage' && !hasFinishedStage)
+    return t('Stopping the cluster ends the outage. To try again: npx course cluster goal {name}', {
+      name,
+    });
+  const command = hasStages(goal) ? name : `${name} --check`;
+  return `${t('The throwaway cluster stops, and your work is saved.')}\n${t('To continue later: npx course cluster goal {name}', { name: command })}`;
 }
 
 export const removeAdvice = msg('To remove it from your cluster: npx course cluster goal --leave');
@@ -125,7 +153,9 @@ export function formatGoalReached(
     ...(source && !explanation.includes(source)
       ? [t('This goal is based on a real outage: {source}', { source })]
       : []),
-    suggestModelSolution(name),
+    debrief
+      ? `${t('To read this again, along with the model solution:')}\n\n${formatShellBlock(`npx course cluster goal ${name} --solution`)}`
+      : suggestModelSolution(name),
     briefCommands.length > 0
       ? t('To learn more, read the lesson or build these components yourself:')
       : t('To learn more, read the lesson:'),

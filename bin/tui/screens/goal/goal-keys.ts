@@ -15,6 +15,7 @@ import { goalPage, shellBriefing } from './goal-page.ts';
 import {
   createGoalState,
   currentStage,
+  type GoalStart,
   type GoalState,
   type GoalStatus,
   goalAfter,
@@ -35,6 +36,7 @@ export interface GoalKeyContext extends MoveKeyContext {
   readonly stage: StageProgress | undefined;
   /** Whether its cluster is stopped in the middle of a stage. */
   readonly isResumable: boolean;
+  readonly canRestartStage: boolean;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly isCheckpoint: boolean;
@@ -63,7 +65,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     },
     press: (state, context) => {
       if (state.status === 'playing') return { state, effects: [{ effect: 'proceed-with-stage' }] };
-      return (state.status === 'reached' ? openNext : setUp)(state, context);
+      return state.status === 'reached' ? openNext(state, context) : setUp(state, 'continue');
     },
   },
   {
@@ -116,6 +118,16 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     press: (state) => ({ state: { ...state, confirming: 'restart' } }),
   },
   {
+    keys: ['B'],
+    description: msg('Begin the current stage again'),
+    disabledReason: ({ status, canRestartStage }) => {
+      if (status === 'reached') return messages.alreadyReached;
+      if (!canRestartStage) return messages.noStageToRestart;
+      return status !== 'playing' && status !== 'absent' && messages.busy;
+    },
+    press: (state) => ({ state: { ...state, confirming: 'restart-stage' } }),
+  },
+  {
     keys: ['x'],
     description: msg('Leave the goal and delete its objects'),
     footer: ({ isCheckpoint }) => (isCheckpoint ? null : { rank: 3, label: msg('key::remove') }),
@@ -146,7 +158,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
 
 /** The bindings for confirming that the goal's objects should be deleted. */
 export const confirmDeletionKeymap = confirmKeymap<GoalState>(
-  (state) => (state.confirming === 'restart' ? setUp(state) : leave(state)),
+  (state) => (state.confirming === 'leave' ? leave(state) : setUp(state, state.confirming!)),
   (state) => ({ ...state, confirming: null }),
 );
 
@@ -168,12 +180,11 @@ function ifNotSetUp(keyContext: GoalKeyContext): DisabledReason {
   return keyContext.status === 'absent' ? messages.notSetUp : !isSetUp(keyContext) && messages.busy;
 }
 
-function setUp(state: GoalState): Outcome<GoalState> {
-  const restarts = isSetUp(state);
-  const stage = restarts ? undefined : state.stage;
+function setUp(state: GoalState, start: GoalStart): Outcome<GoalState> {
+  const stage = start === 'continue' || start === 'restart-stage' ? state.stage : undefined;
   return {
     state: { ...state, status: 'setting-up', detail: null, hints: null, stage, top: 0 },
-    effects: [{ effect: 'set-up-goal', goal: state.goal, restarts }],
+    effects: [{ effect: 'set-up-goal', goal: state.goal, start }],
   };
 }
 

@@ -1,5 +1,7 @@
 import {
   addGoalNotice,
+  getGoalLifetime,
+  hasStages,
   labelMissing,
   parseMarkdown,
   typesetAll,
@@ -74,11 +76,12 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   if (status === 'reached')
     return [...(detail ? [detail] : []), messages.explanation(goal), messages.solution(goal)];
   // The stage isn't known yet.
-  if (status === 'connecting' && goal.laterStages) return [];
+  if (status === 'connecting' && hasStages(goal)) return [];
   const task = addGoalNotice(goal, currentStage(state).task);
   const obstacle = status === 'absent' && context.goalObstacle(goal);
-  if (status !== 'playing') return obstacle ? [`**${obstacle}**`, task] : [task];
-  const isDeletedOnQuit = goal.throwaway && !goal.checkpoint && !goal.laterStages;
+  const debrief = status === 'absent' && state.pastDebrief ? [state.pastDebrief] : [];
+  if (status !== 'playing') return [...(obstacle ? [`**${obstacle}**`] : []), task, ...debrief];
+  const isDeletedOnQuit = getGoalLifetime(goal) === 'one-sitting';
   return [
     task,
     ...(isDeletedOnQuit ? [t(messages.temporaryCluster)] : []),
@@ -103,7 +106,7 @@ export function shellBriefing(state: GoalState, context: ScreenContext): string 
 function describeStatus({ goal, status, stage }: GoalState): string {
   if (status === 'absent' && stage) return messages.resumable;
   if (status === 'setting-up' && stage) return messages.resuming;
-  if (status === 'setting-up' && goal.laterStages) return messages.settingUpSlowly;
+  if (status === 'setting-up' && hasStages(goal)) return messages.settingUpSlowly;
   return messages.statuses[status];
 }
 

@@ -1,3 +1,4 @@
+import { getGoalLifetime } from '../../../../content/index.ts';
 import { formatCheckpointTitle } from '../../../../learner/index.ts';
 import { span } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
@@ -9,6 +10,7 @@ import {
   currentStage,
   formatGoalSummary,
   type GoalState,
+  type GoalStatus,
   goalAfter,
   isSetUp,
   leadsToCourse,
@@ -29,6 +31,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     status: state.status,
     stage: state.status === 'playing' ? state.stage : undefined,
     isResumable: state.status === 'absent' && state.stage !== undefined,
+    canRestartStage: canRestartStage(state),
     hasHint: revealedHints(state, context.progress).length < currentStage(state).hints.length,
     isCheckpoint: state.isCheckpoint === true,
     leadsToCourse: leadsToCourse(state, context),
@@ -36,12 +39,14 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-updated' || action.goal === goal.name,
   reducers: {
-    'goal-updated': (state, { status, detail, stage }) => ({
+    'goal-updated': (state, { status, detail, stage, losses, pastDebrief }) => ({
       ...state,
       status,
       detail,
       stage,
-      confirming: isSetUp({ status }) ? state.confirming : null,
+      pastDebrief,
+      losses: losses ?? state.losses,
+      confirming: losses ? 'replace' : keepQuestion(state, status),
       top: status === state.status && stage?.index === state.stage?.index ? state.top : 0,
     }),
     // The learner can switch languages in a lesson that's open on top of this screen.
@@ -68,18 +73,31 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
       ];
     },
     status: (state, context) => {
-      if (state.confirming) return [span(t(getConfirmation(state)), 'warning')];
+      if (state.confirming) return [span(getConfirmation(state), 'warning')];
       const { atEnd } = scrollEdges(goalPage(state, context), state.top);
       return [
         ...(atEnd ? [] : [span(`${t(messages.moreBelow)}  `, 'muted')]),
-        ...(state.status === 'playing' ? [span(t(messages.shell))] : []),
+        ...(state.status === 'playing'
+          ? [span(t(canRestartStage(state) ? messages.shellInLaterStage : messages.shell))]
+          : []),
       ];
     },
     body: drawGoal,
   },
 };
 
-function getConfirmation({ confirming, stage }: GoalState): string {
-  if (confirming === 'leave') return messages.confirm.leave;
-  return stage?.index ? messages.confirm.restartStages : messages.confirm.restart;
+function canRestartStage({ goal, stage }: GoalState): boolean {
+  return getGoalLifetime(goal) === 'saved' && Boolean(stage?.index);
+}
+
+/** The other questions are about the goal's objects, so they end when those are gone. */
+function keepQuestion({ confirming }: GoalState, status: GoalStatus): GoalState['confirming'] {
+  return confirming === 'replace' || isSetUp({ status }) ? confirming : null;
+}
+
+function getConfirmation({ confirming, stage, losses }: GoalState): string {
+  if (confirming === 'replace') return `${losses} ${t('Go ahead?')}`;
+  if (confirming === 'leave') return t(messages.confirm.leave);
+  if (confirming === 'restart-stage') return t(messages.confirm.restartStage);
+  return t(stage?.index ? messages.confirm.restartStages : messages.confirm.restart);
 }

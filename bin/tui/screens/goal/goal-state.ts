@@ -9,6 +9,9 @@ import type { Search } from '../../text/search.ts';
 /** A goal's status on the cluster. `absent` means that it isn't set up. */
 export type GoalStatus = 'connecting' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
 
+/** How to get into a goal. `replace` is a restart that may discard another goal's stages. */
+export type GoalStart = 'continue' | 'restart' | 'restart-stage' | 'replace';
+
 /** The state of the goal screen. */
 export interface GoalState {
   readonly kind: 'goal';
@@ -28,7 +31,11 @@ export interface GoalState {
   readonly hints: number | null;
   readonly view: ClusterView | null;
   /** The action that the learner is being asked to confirm. */
-  readonly confirming: 'restart' | 'leave' | null;
+  readonly confirming: Exclude<GoalStart, 'continue'> | 'leave' | null;
+  /** What confirming `replace` would discard. */
+  readonly losses?: string | undefined;
+  /** The debrief from when the goal was last reached. */
+  readonly pastDebrief?: string | undefined;
   /** The first visible line. */
   readonly top: number;
 }

@@ -25,6 +25,10 @@ export const messages = {
   ),
   temporaryCluster: msg('This goal uses a temporary cluster that is deleted when you quit.'),
   shell: msg('Press s for a shell, or R to start over.'),
+  shellInLaterStage: msg('Press s for a shell, B to begin this stage again, or R to start over.'),
+  noStageToRestart: msg(
+    'Only a later stage on a throwaway cluster can begin again. R starts over.',
+  ),
   shellHelp: ({ name }: Goal) =>
     t('Namespace: `{name}`. Run `exit`, then `h` for a hint or `R` to start over.', { name }),
   leaveShell: msg('Run `exit` to return to the goal screen.'),
@@ -36,6 +40,7 @@ export const messages = {
   confirm: {
     restart: msg('Restart this goal and lose your changes to its objects?'),
     restartStages: msg('Start again from stage 1, and lose your changes?'),
+    restartStage: msg('Begin this stage again, and lose the changes that you made in it?'),
     leave: msg('Leave this goal and delete its objects?'),
   },
   lesson: (title: string) => t('Press `L` to open the lesson “{title}”.', { title }),

@@ -15,7 +15,7 @@ function createFakeCluster() {
     start: vi.fn(async () => {}),
     remove: vi.fn(async () => true),
     backUp: async () => {},
-    makeResumable: () => {},
+    saveStage: () => {},
     view: async () => ({
       parts: own.map((exercise) => ({ exercise, title: '', own: running.has(exercise) })),
       happenings: [{ kind: 'fault', at: 0, component: 'etcd', message: 'oops in etcd/watch.ts' }],

@@ -21,6 +21,10 @@ export type StageState =
   | { readonly state: 'preparing'; readonly progress: string }
   | { readonly state: 'over' };
 
+export function countFinishedStages({ index, state }: StageRecord): number {
+  return state === 'open' || state === 'trial' ? index : index + 1;
+}
+
 /** What a goal with stages remembers between commands. */
 export interface StageRecords {
   /** Once the goal is set up, only the holder of the lock may write it. */

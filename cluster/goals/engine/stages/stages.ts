@@ -144,6 +144,7 @@ export class Stages {
     this.#store.write('calls', [...(this.#store.read('calls') ?? []), ...calls]);
     if (finished.length === all.length)
       await cluster.connection.request({ goalTap: 'clear' }).catch(() => {});
+    if (next && stage.isHeld()) cluster.connection.throwaway?.saveStage(index + 1);
     stage.save({ state: next ? 'passed' : 'over' });
   }
 

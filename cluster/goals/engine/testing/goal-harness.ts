@@ -65,7 +65,7 @@ export class GoalHarness implements GoalConnection {
       parts: this.learnerExercises.map((exercise) => ({ exercise, title: exercise, own: true })),
       happenings: [],
     }),
-    makeResumable: () => {},
+    saveStage: () => {},
     remove: async () => false,
     backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.request)),
   };

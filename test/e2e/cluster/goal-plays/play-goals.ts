@@ -8,8 +8,8 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getClusterEnvironment } from '../../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../../bin/commands/cluster/goal/connect-goal.ts';
-import { readDebrief } from '../../../../bin/commands/cluster/goal/debrief.ts';
-import { chooseGoalParts } from '../../../../bin/commands/cluster/goal/goal-cluster.ts';
+import { collectDebrief, formatDebrief } from '../../../../bin/commands/cluster/goal/debrief.ts';
+import { chooseGoalParts } from '../../../../bin/commands/cluster/goal/goal-home.ts';
 import { GoalJudge } from '../../../../bin/commands/cluster/goal/goal-judge.ts';
 import { findMissingPrerequisites } from '../../../../bin/commands/cluster/goal/prerequisites.ts';
 import { clusterTarget } from '../../../../bin/commands/own-parts.ts';
@@ -169,7 +169,8 @@ async function stopClusters(): Promise<void> {
 /** Expects a reached goal's debrief to show that the learner's files did the work. */
 async function expectCredit(goal: Goal, judge: GoalJudge): Promise<void> {
   if (!usesAccepted(goal)) return;
-  const debrief = await readDebrief(goal, judge, workspace);
+  const root = goal.throwaway ? (await getThrowawayCluster(workspace)).root : workspace;
+  const debrief = formatDebrief(goal, judge.rules, await collectDebrief(judge, root), workspace);
   if (goal.kind === 'outage') expect(debrief).toContain(`ran on ${parts.length} files`);
   if (goal.laterStages && goal.checkpoint) {
     const credited = [...debrief!.matchAll(/^## What your `(.*)\.ts` decided/gm)];

@@ -1,0 +1,201 @@
+import { setTimeout } from 'node:timers/promises';
+import {
+  countFinishedStages,
+  findCluster,
+  type Goal,
+  getThrowawayCluster,
+  loadRules,
+  openGoalCluster,
+  openStageFiles,
+  setUpGoal,
+  type ThrowawayCluster,
+} from '../../../../cluster/index.ts';
+import { t } from '../../../../text/messages.ts';
+import { findWorkspaceRoot } from '../current-cluster.ts';
+import { forgetDebrief, hasDebrief, keepDebrief } from './debrief-file.ts';
+import { withGoalErrors } from './goal-errors.ts';
+import { type GoalHome, type HomeOptions, openGoalHome } from './goal-home.ts';
+import { GoalJudge } from './goal-judge.ts';
+import { findKeptStages, type KeptStages } from './kept-goal.ts';
+import { requirePrerequisites } from './prerequisites.ts';
+
+/** How a caller follows and interrupts a setup. */
+export interface SetUpControls {
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (progress: string) => void;
+}
+
+const pauseMs = 250;
+
+/** Runs one goal, from its setup to its removal, for the command, the UI and drills. */
+export class GoalRun {
+  /** Each may be running a trial or a stage's setup in the background. */
+  readonly #judges = new Set<GoalJudge>();
+
+  static async open(goal: Goal, options: HomeOptions): Promise<GoalRun> {
+    const workspace = findWorkspaceRoot(options);
+    const home = await openGoalHome(goal, options);
+    return new GoalRun(goal, options, workspace, home, await getThrowawayCluster(workspace));
+  }
+
+  private constructor(
+    readonly goal: Goal,
+    private readonly options: HomeOptions,
+    readonly workspace: string,
+    private readonly home: GoalHome,
+    private readonly throwaway: ThrowawayCluster,
+  ) {}
+
+  /** The directory of the goal's cluster. */
+  get root(): string {
+    return this.home.root;
+  }
+
+  /** Whether another terminal is watching the goal, and decides when its cluster stops. */
+  get isWatchedElsewhere(): boolean {
+    return this.#hasThrowaway && this.throwaway.isWatchedElsewhere;
+  }
+
+  get #hasThrowaway(): boolean {
+    return this.throwaway.goal === this.goal.name;
+  }
+
+  /** Returns the stage that the learner would continue in, without starting a cluster. */
+  async findStage(): Promise<number | undefined> {
+    return (await this.#isOutageLost()) ? undefined : (await this.#readRecord())?.index;
+  }
+
+  /** Returns the other goals' finished stages that `setUp` would discard. */
+  async findLosses(): Promise<KeptStages[]> {
+    const kept = await findKeptStages(this.home.replacedRoots);
+    return kept.filter(({ goal }) => goal !== this.goal.name);
+  }
+
+  /** Sets the goal up from scratch. Callers ask about `findLosses` first. */
+  async setUp(controls: SetUpControls = {}, { references = false } = {}): Promise<void> {
+    const { goal, home } = this;
+    requirePrerequisites(goal);
+    await this.stopJudges();
+    const rules = await loadRules(goal.name);
+    await withGoalErrors(
+      home.setUp(async (own) => {
+        const connection = await home.connect();
+        await setUpGoal(goal, rules, connection, { ...controls, own: references ? [] : own });
+      }),
+    );
+    forgetDebrief(this.workspace, goal.name);
+  }
+
+  /** Gets back to the goal, and returns false if it wasn't kept. */
+  async resume(controls: SetUpControls = {}): Promise<boolean> {
+    requirePrerequisites(this.goal);
+    await this.stopIfUnusable();
+    if (await this.#isOutageLost()) {
+      controls.onProgress?.(t('Stopping the cluster ended the outage, so it starts again.'));
+      await this.setUp(controls, { references: !this.throwaway.usesWorkspace });
+    }
+    await withGoalErrors(this.home.resume());
+    return this.isReady();
+  }
+
+  /** Begins the current stage again, and keeps the finished ones. */
+  async restartStage(controls: SetUpControls = {}): Promise<void> {
+    requirePrerequisites(this.goal);
+    await this.stopJudges();
+    const record = await this.#readRecord();
+    if (!record || countFinishedStages(record) === 0) {
+      const references = this.#hasThrowaway && !this.throwaway.usesWorkspace;
+      return this.setUp(controls, { references });
+    }
+    const index = record.state === 'over' ? record.index : countFinishedStages(record);
+    await this.stopIfUnusable();
+    await withGoalErrors(this.home.rollBack(index));
+    forgetDebrief(this.workspace, this.goal.name);
+  }
+
+  isReady(): Promise<boolean> {
+    return withGoalErrors(this.home.isReady());
+  }
+
+  isSuspended(): Promise<boolean> {
+    return this.home.isSuspended();
+  }
+
+  /** Starts to judge a goal that's ready. `prompt` tells the learner how to start a trial. */
+  async openJudge(prompt?: () => string): Promise<GoalJudge> {
+    const { goal, workspace } = this;
+    const cluster = await openGoalCluster(goal.name, await this.home.connect());
+    const hadThrowaway = this.#hasThrowaway;
+    const wasReachedElsewhere = () =>
+      hadThrowaway && !this.#hasThrowaway && hasDebrief(workspace, goal.name);
+    const rules = await loadRules(goal.name);
+    const judge = await GoalJudge.open(cluster, goal, rules, { prompt, wasReachedElsewhere });
+    this.#judges.add(judge);
+    return judge;
+  }
+
+  /** Waits for the next stage's setup, if the learner is between two stages. */
+  async enterStage(judge: GoalJudge, signal: AbortSignal): Promise<void> {
+    while (judge.isBetweenStages && !signal.aborted) {
+      await judge.check();
+      if (!judge.isBusy) return;
+      await setTimeout(pauseMs);
+    }
+  }
+
+  /** Returns a reached goal's debrief as Markdown, if it has one, and saves it for later. */
+  readDebrief(judge: GoalJudge): Promise<string | undefined> {
+    return keepDebrief(this.goal, judge, this.workspace, this.home.root);
+  }
+
+  /** Makes the goal's throwaway cluster stop when this process exits. */
+  attach(): void {
+    if (this.#hasThrowaway) this.throwaway.attach();
+  }
+
+  /** Leaves the goal running after this process exits. */
+  async detach(): Promise<void> {
+    await this.stopJudges();
+    if (this.#hasThrowaway && !this.isWatchedElsewhere) this.throwaway.detach();
+  }
+
+  /** Ends a sitting. The goal's lifetime decides what's kept. */
+  async quit(): Promise<void> {
+    const isFinished = [...this.#judges].some((judge) => judge.isReached);
+    await this.stopJudges();
+    await this.home.release(isFinished);
+  }
+
+  /** Deletes everything that the goal created, including its stages. */
+  async remove(): Promise<void> {
+    await this.stopJudges();
+    await withGoalErrors(this.home.remove());
+  }
+
+  async #readRecord() {
+    const record = (await openStageFiles(this.home.root)).read('stage');
+    return record?.goal === this.goal.name ? record : undefined;
+  }
+
+  /** An outage's trigger is partly in memory, so a restart would restore service by itself. */
+  async #isOutageLost(): Promise<boolean> {
+    if (this.goal.kind !== 'outage' || !(await this.isSuspended())) return false;
+    const record = await this.#readRecord();
+    return !record || countFinishedStages(record) === 0;
+  }
+
+  /** Stops a throwaway cluster that another build started, or that runs the wrong files. */
+  async stopIfUnusable(): Promise<void> {
+    const { throwaway, options } = this;
+    if (!this.#hasThrowaway || !throwaway.isResumable) return;
+    const switchesFiles = options.references && throwaway.usesWorkspace;
+    if (switchesFiles) throwaway.switchToReferences();
+    if (switchesFiles || (await findCluster(throwaway.root))?.isOutdated) await throwaway.release();
+  }
+
+  /** Interrupts any trial or stage setup that this process is running. */
+  async stopJudges(): Promise<void> {
+    await Promise.all([...this.#judges].map((judge) => judge.stop()));
+    this.#judges.clear();
+  }
+}
