@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { checkUntilSettled, followGoal, handleInputLine } from './follow-goal.ts';
+import { checkUntilSettled, followGoal, handleInputLine, watchGoal } from './follow-goal.ts';
 
 let ms = 0;
 const clock = {
@@ -28,6 +28,21 @@ it("reports each change in what's missing once, until the goal is reached", asyn
   const check = fakeCheck('0 of 2', '0 of 2', new Error('no leader'), '1 of 2', undefined);
   expect(await followGoal(check, listener, new AbortController().signal, clock)).toBe(true);
   expect(reported).toEqual(['0 of 2', 'The cluster returned an error: no leader', '1 of 2']);
+});
+
+it('reports a number that keeps changing only once it has settled', async () => {
+  const reported: string[] = [];
+  const counts = Array.from({ length: 30 }, (_, count) => `${count} orders are waiting.`);
+  const stable = Array.from({ length: 60 }, () => '7 orders are waiting.');
+  const check = fakeCheck(...counts, ...stable, '`web-1` is down.', '`web-2` is down.', undefined);
+  const listener = { onMissing: (text: string) => reported.push(text) };
+  await watchGoal(check, listener, new Promise(() => {}), clock);
+  expect(reported).toEqual([
+    '0 orders are waiting.',
+    '7 orders are waiting.',
+    '`web-1` is down.',
+    '`web-2` is down.',
+  ]);
 });
 
 it('checkUntilSettled waits for a recent fix to take effect', async () => {

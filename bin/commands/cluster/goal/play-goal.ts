@@ -49,7 +49,8 @@ export async function beginGoal(
     if (await withControls((controls) => run.resume(controls))) return true;
   }
   if (!(await confirmLosses(await run.findLosses()))) return false;
-  if (hasStages(run.goal)) print(`${t('Setting up the goal. This can take a minute …')}\n\n`);
+  if (hasStages(run.goal) && !restartStage)
+    print(`${t('Setting up the goal. This can take a minute …')}\n\n`);
   await withControls((controls) =>
     restartStage ? run.restartStage(controls) : run.setUp(controls),
   );

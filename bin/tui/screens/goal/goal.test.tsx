@@ -67,6 +67,34 @@ it('shows the saved stage while the cluster is stopped, and warns that R goes ba
   expect(await app.pressSlowly('enter', 'R')).toContain('Start again from stage 1');
 });
 
+it('B begins a later stage again on a throwaway cluster, after asking', async () => {
+  await openGoal(
+    withGoals(content.goals().map((goal) => ({ ...goal, laterStages, throwaway: true }))),
+  );
+  expect(await app.pressSlowly('enter', 'B')).toContain('Only a later stage');
+  app.ports.goals.stage = secondStage;
+  await runCheck(app.ports.goals.missing);
+  expect(await app.pressSlowly('B')).toContain('Begin this stage again');
+  expect(await app.pressSlowly('y')).toContain('Stage 2 of 2');
+  expect(app.ports.calls).toContain('restart stage mill');
+});
+
+it("asks before it discards another goal's finished stages", async () => {
+  await openGoal();
+  app.ports.goals.describeLosses = async () => 'This discards 1 finished stage of "mall".';
+  expect(await app.pressSlowly('enter')).toContain('stage of "mall". Go ahead?');
+  await app.pressSlowly('n');
+  expect(app.ports.goals.current).not.toBe('mill');
+  await app.pressSlowly('enter', 'y');
+  expect(app.ports.goals.current).toBe('mill');
+});
+
+it("shows a finished goal's debrief again", async () => {
+  app = renderApp({ progress: partialProgress });
+  app.ports.goals.findDebrief = async () => 'Your file chose node-2.';
+  expect(await app.pressSlowly('r', 'enter')).toContain('Your file chose node-2.');
+});
+
 it("stops a reached goal's throwaway cluster when its screen closes, but not before", async () => {
   await openGoal(withGoals(content.goals().map((goal) => ({ ...goal, throwaway: true }))));
   await app.pressSlowly('enter', 'esc', 'enter');

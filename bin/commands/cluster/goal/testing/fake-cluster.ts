@@ -1,0 +1,128 @@
+// Stands in for the daemon and for goals' checks. Everything else, including the files in which a
+// goal is kept, is the real thing.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ClusterFolder } from '../../../../../cluster/daemon/cluster-folder.ts';
+import type { Goal, GoalRules, StageRules } from '../../../../../cluster/goals/engine/goal.ts';
+import type { GoalCluster } from '../../../../../cluster/goals/engine/goal-cluster.ts';
+import { goalLabel } from '../../../../../cluster/goals/engine/goal-label.ts';
+
+/** One goal of every kind, with the number of its stages. */
+const kinds: Record<string, Partial<Goal> & { stages: number }> = {
+  plain: { stages: 1 },
+  'own-stages': { stages: 3 },
+  'control-plane': { stages: 1, throwaway: true },
+  checkpoint: { stages: 1, throwaway: true, checkpoint: true },
+  ending: { stages: 3, throwaway: true, checkpoint: true },
+  outage: { stages: 2, throwaway: true, kind: 'outage' },
+};
+
+export const fakeGoals = Object.entries(kinds).map(([name, { stages, ...kind }], order): Goal => {
+  const [first, ...laterStages] = Array.from({ length: stages }, (_, index) => ({
+    task: `Fix part ${index + 1}.`,
+    hints: [`Look at part ${index + 1}.`],
+    objects: '',
+  }));
+  return {
+    name,
+    title: `The ${name} goal`,
+    kind: 'repair',
+    order,
+    level: 'easy',
+    explanation: 'It was broken.',
+    exercises: [],
+    lesson: 'etcd/01-watch',
+    ...first!,
+    ...(stages > 1 && { laterStages }),
+    ...kind,
+  };
+});
+
+/** A cluster whose objects are the files on its disk, and whose memory is lost when it stops. */
+export class FakeCluster {
+  readonly #folder: ClusterFolder;
+
+  constructor(root: string) {
+    this.#folder = new ClusterFolder(root);
+  }
+
+  get isRunning(): boolean {
+    return existsSync(this.#folder.running);
+  }
+
+  start(): void {
+    if (this.isRunning) return;
+    for (const dir of [this.#folder.state, this.#folder.disk]) mkdirSync(dir, { recursive: true });
+    writeFileSync(this.#folder.running, '');
+  }
+
+  stop(): boolean {
+    const { isRunning } = this;
+    rmSync(this.#folder.running, { force: true });
+    return isRunning;
+  }
+
+  /** Only lasts until the cluster stops. */
+  get memory(): string {
+    return readFileSync(this.#folder.running, 'utf8');
+  }
+
+  set memory(text: string) {
+    writeFileSync(this.#folder.running, text);
+  }
+
+  has(name: string): boolean {
+    return existsSync(join(this.#folder.disk, name));
+  }
+
+  write(name: string): void {
+    writeFileSync(join(this.#folder.disk, name), '');
+  }
+
+  clear(): void {
+    rmSync(this.#folder.disk, { recursive: true });
+    mkdirSync(this.#folder.disk);
+  }
+
+  /** Responds to a namespace list with the goal that's set up, and to anything else with itself. */
+  readonly request = async (request: object) => {
+    if (!('web' in request)) return { told: [], cluster: this };
+    const items = fakeGoals
+      .filter(({ name }) => this.has(name))
+      .map(({ name }) => ({ metadata: { name, labels: { [goalLabel]: name } } }));
+    return { web: { status: 200, body: JSON.stringify({ items }) } };
+  };
+
+  readonly view = async () => ({ parts: [], happenings: [], addons: [] });
+}
+
+export async function findFakeCluster({ connection }: Pick<GoalCluster, 'connection'>) {
+  const response = await connection.request({ goalTap: 'clear' });
+  return (response as unknown as { cluster: FakeCluster }).cluster;
+}
+
+/** A stage passes once the learner has fixed it, unless they've damaged the disk. */
+export function createFakeRules(name: string): GoalRules {
+  const { kind, laterStages } = fakeGoals.find((goal) => goal.name === name)!;
+  const createStage = (index: number): StageRules => ({
+    async prepare(cluster) {
+      const fake = await findFakeCluster(cluster);
+      fake.write(name);
+      fake.memory = 'trigger';
+    },
+    async check(cluster) {
+      const fake = await findFakeCluster(cluster);
+      if (fake.has('damage')) return 'The data is damaged.';
+      // As in the real outages, the first trigger doesn't survive a restart.
+      if (kind === 'outage' && index === 0 && fake.memory === '') return undefined;
+      return fake.has(`fix-${index}`) ? undefined : `Part ${index + 1} is broken.`;
+    },
+  });
+  return {
+    ...createStage(0),
+    ...(laterStages && { laterStages: laterStages.map((_, index) => createStage(index + 1)) }),
+    ...(kind === 'outage' && {
+      causes: [{ summary: 'A trigger fired.', findEvidence: async () => 'trigger' }],
+    }),
+  };
+}
