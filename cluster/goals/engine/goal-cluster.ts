@@ -82,6 +82,8 @@ export interface ThrowawayManager {
   backUp(name: string): Promise<void>;
   /** Copies the cluster, if it's connected, so that stage `index` can begin again from here. */
   saveStage(index: number): void;
+  /** Returns whether the cluster is connected and has that copy. */
+  canRollBack(index: number): boolean;
 }
 
 /** The transport between a goal and its cluster. */

@@ -64,6 +64,7 @@ export async function connectGoal(
       },
       view: () => withThrowawayCluster(throwaway)((cluster) => cluster.view()),
       backUp: (name) => throwaway.backUp(name),
+      canRollBack: (index) => isOnThrowaway && throwaway.canRollBack(index),
       saveStage: (index) => {
         if (isOnThrowaway) throwaway.saveStage(index);
       },

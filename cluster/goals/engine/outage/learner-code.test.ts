@@ -16,6 +16,7 @@ function createFakeCluster() {
     remove: vi.fn(async () => true),
     backUp: async () => {},
     saveStage: () => {},
+    canRollBack: () => false,
     view: async () => ({
       parts: own.map((exercise) => ({ exercise, title: '', own: running.has(exercise) })),
       happenings: [{ kind: 'fault', at: 0, component: 'etcd', message: 'oops in etcd/watch.ts' }],

@@ -66,6 +66,7 @@ export class GoalHarness implements GoalConnection {
       happenings: [],
     }),
     saveStage: () => {},
+    canRollBack: () => false,
     remove: async () => false,
     backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.request)),
   };

@@ -45,6 +45,10 @@ export class FakeLearner {
   readonly #actions: Record<string, (args: string[]) => Promise<unknown>> = {
     goal: (args) => this.#runGoal(args, true),
     'piped-goal': (args) => this.#runGoal(args, false),
+    'fix-and-check': (args) => {
+      this.#write((index) => `fix-${index}`);
+      return this.#runGoal([...args, '--check'], true);
+    },
     screen: (args) => this.#openScreen(args),
     up: async () => this.#own.start(),
     down: () => down({ workspace: this.workspace }),
