@@ -168,7 +168,7 @@ export class ThrowawayCluster {
     this.#update({ isReleased: false });
     // A cluster whose owner was killed may still be shutting down.
     await stopCluster(this.root);
-    if (rollsBackTo !== undefined) {
+    if (rollsBackTo !== undefined && this.canRollBack(rollsBackTo)) {
       const record = { goal: goal!, index: rollsBackTo - 1, state: 'passed' } as const;
       openStageFiles(this.root).write('stage', record);
       restoreStageCopy(this.root, rollsBackTo);

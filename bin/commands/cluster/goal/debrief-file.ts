@@ -1,11 +1,12 @@
-// A reached goal's debrief outlives its cluster, until the goal is set up again.
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+// A reached goal's debrief outlives its cluster, until the goal is reached again.
+import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Goal, loadRules, readJson, replaceFile } from '../../../../cluster/index.ts';
 import { collectDebrief, type Debrief, formatDebrief } from './debrief.ts';
 import type { GoalJudge } from './goal-judge.ts';
 
+const earlierSuffix = '.earlier';
 const pauseMs = 100;
 const maxLockAttempts = 300;
 
@@ -32,16 +33,20 @@ export async function keepDebrief(
 
 /** Returns the debrief from when the goal was last reached, as Markdown. */
 export async function reopenDebrief(goal: Goal, workspace: string): Promise<string | undefined> {
-  const debrief = readDebriefFile(getPath(workspace, goal.name));
+  const path = getPath(workspace, goal.name);
+  const debrief = readDebriefFile(path) ?? readDebriefFile(path + earlierSuffix);
   return debrief && formatDebrief(goal, await loadRules(goal.name), debrief, workspace);
 }
 
+/** Returns whether the goal has been reached since it was last set up. */
 export function hasDebrief(workspace: string, name: string): boolean {
   return existsSync(getPath(workspace, name));
 }
 
-export function forgetDebrief(workspace: string, name: string): void {
-  rmSync(getPath(workspace, name), { force: true });
+/** Makes room for a new attempt's debrief. The old one can be reopened until then. */
+export function archiveDebrief(workspace: string, name: string): void {
+  const path = getPath(workspace, name);
+  if (existsSync(path)) renameSync(path, path + earlierSuffix);
 }
 
 async function waitForLock({ cluster }: GoalJudge, isNeedless: () => boolean) {

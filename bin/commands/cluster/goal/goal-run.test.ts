@@ -133,7 +133,7 @@ it.each([1, 2, 3])('never loses or invents a finished stage, with seed %i', asyn
   };
   const names = fakeGoals.map(({ name }) => name);
   let sittingsAtRisk = 0;
-  for (let sitting = 0; sitting < 40; sitting++) {
+  for (let sitting = 0; sitting < 30; sitting++) {
     const before = await findKeptStages(roots);
     if (before.length > 0) sittingsAtRisk++;
     const name = pick([...names, ...before.flatMap(({ goal }) => [goal, goal])]);

@@ -12,7 +12,7 @@ import {
 } from '../../../../cluster/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { findWorkspaceRoot } from '../current-cluster.ts';
-import { forgetDebrief, hasDebrief, keepDebrief } from './debrief-file.ts';
+import { archiveDebrief, hasDebrief, keepDebrief } from './debrief-file.ts';
 import { withGoalErrors } from './goal-errors.ts';
 import { type GoalHome, type HomeOptions, openGoalHome } from './goal-home.ts';
 import { GoalJudge } from './goal-judge.ts';
@@ -83,7 +83,7 @@ export class GoalRun {
         await setUpGoal(goal, rules, connection, { ...controls, own: references ? [] : own });
       }),
     );
-    forgetDebrief(this.workspace, goal.name);
+    archiveDebrief(this.workspace, goal.name);
   }
 
   /** Gets back to the goal, and returns false if it wasn't kept. */
@@ -110,7 +110,7 @@ export class GoalRun {
     const index = record.state === 'over' ? record.index : countFinishedStages(record);
     await this.stopIfUnusable();
     await withGoalErrors(this.home.rollBack(index));
-    forgetDebrief(this.workspace, this.goal.name);
+    archiveDebrief(this.workspace, this.goal.name);
   }
 
   isReady(): Promise<boolean> {

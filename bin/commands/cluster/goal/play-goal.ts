@@ -13,7 +13,6 @@ import { waitForAbort, withInterrupt } from '../../../interrupt.ts';
 import { printColored as print } from '../../../terminal.ts';
 import { reopenDebrief } from './debrief-file.ts';
 import { followGoal } from './follow-goal.ts';
-import { withGoalErrors } from './goal-errors.ts';
 import type { GoalJudge } from './goal-judge.ts';
 import type { GoalRun, SetUpControls } from './goal-run.ts';
 import { confirmLosses, isInTerminal } from './kept-goal.ts';
@@ -61,7 +60,11 @@ export async function beginGoal(
 /** Prints the current stage's task, once that stage is set up. */
 export async function showTask(run: GoalRun, isWatching: boolean): Promise<GoalJudge> {
   const judge = await run.openJudge();
-  await withInterrupt((signal) => run.enterStage(judge, signal));
+  await withInterrupt(async (signal) => {
+    await run.enterStage(judge, signal);
+    if (signal.aborted) await judge.stop();
+    signal.throwIfAborted();
+  });
   print(formatGoalTask(run.goal, isWatching, formatCd(run.workspace), judge.stage));
   return judge;
 }
@@ -148,7 +151,12 @@ function createStatusPrinter({ goal }: GoalRun, judge: GoalJudge) {
 
 function withControls<T>(operation: (controls: SetUpControls) => Promise<T>): Promise<T> {
   const onProgress = (text: string) => print(renderMarkdown(text));
-  return withGoalErrors(withInterrupt((signal) => operation({ signal, onProgress })));
+  return withInterrupt(async (signal) => {
+    const result = await operation({ signal, onProgress });
+    // Starting a cluster can't be aborted, but it stops again when this process exits.
+    signal.throwIfAborted();
+    return result;
+  });
 }
 
 async function createNotSetUpError({ goal, workspace }: GoalRun): Promise<UsageError> {
