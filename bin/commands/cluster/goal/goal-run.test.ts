@@ -2,7 +2,7 @@
 // write its commands and run this file with RECORD=1. testing/fake-learner.ts lists the commands.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { getThrowawayRoot } from '../../../../cluster/daemon/throwaway-info.ts';
 import type { GoalCluster, GoalConnection } from '../../../../cluster/goals/engine/goal-cluster.ts';
 import { courseVersion } from '../../../../grader/index.ts';
@@ -79,7 +79,11 @@ vi.mock('node:timers/promises', async (original) => {
 
 const { isTTY: wasInputTty } = process.stdin;
 const { isTTY: wasOutputTty } = process.stdout;
-process.stdout.getColorDepth ??= () => 1;
+process.stdout.getColorDepth = () => 1;
+beforeEach(() => {
+  vi.stubEnv('NO_COLOR', '1');
+  vi.stubEnv('FORCE_COLOR', undefined);
+});
 afterAll(() => {
   process.stdin.isTTY = wasInputTty;
   process.stdout.isTTY = wasOutputTty;

@@ -84,9 +84,17 @@ export class FakeCluster {
     mkdirSync(this.#folder.disk);
   }
 
-  /** Responds to a namespace list with the goal that's set up, and to anything else with itself. */
+  /** Like a real cluster, it only reports its recorded calls once. */
+  #takeCalls(): string[] {
+    if (!this.has('checkpoint') || this.memory === '') return [];
+    this.memory = '';
+    return [JSON.stringify({ exercise: 'scheduler/fit', wrote: [] })];
+  }
+
+  /** Lists the goal that's set up as its namespace. Unknown requests get the fake itself. */
   readonly request = async (request: object) => {
-    if (!('web' in request)) return { told: [], cluster: this };
+    if ('goalTap' in request && request.goalTap === 'stop') return { told: this.#takeCalls() };
+    if (!('web' in request)) return { cluster: this };
     const items = fakeGoals
       .filter(({ name }) => this.has(name))
       .map(({ name }) => ({ metadata: { name, labels: { [goalLabel]: name } } }));
@@ -121,6 +129,14 @@ export function createFakeRules(name: string): GoalRules {
   return {
     ...createStage(0),
     ...(laterStages && { laterStages: laterStages.map((_, index) => createStage(index + 1)) }),
+    ...(name === 'checkpoint' && {
+      decisions: {
+        exercise: 'scheduler/fit',
+        listens: ['fit'],
+        summarize: async (calls) =>
+          calls.map(() => ({ asked: 'fit(web)', answered: 'true', meaning: 'It fits.' })),
+      },
+    }),
     ...(kind === 'outage' && {
       causes: [{ summary: 'A trigger fired.', findEvidence: async () => 'trigger' }],
     }),
