@@ -80,8 +80,10 @@ export interface ThrowawayManager {
   remove(): Promise<boolean>;
   /** Saves an etcd snapshot for the learner under this file name. */
   backUp(name: string): Promise<void>;
-  /** Keeps the cluster's files when the learner quits, so that they can continue later. */
-  makeResumable(): void;
+  /** Copies the cluster, if it's connected, so that stage `index` can begin again from here. */
+  saveStage(index: number): void;
+  /** Returns whether the cluster is connected and has that copy. */
+  canRollBack(index: number): boolean;
 }
 
 /** The transport between a goal and its cluster. */
