@@ -6,10 +6,11 @@ import {
 } from '../../../cluster/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { t } from '../../../text/messages.ts';
+import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { addWorkspaceFlag } from '../workspace-flag.ts';
 import { type ClusterOptions, findThrowaway, findWorkspaceRoot } from './current-cluster.ts';
-import { findKeptStages } from './goal/kept-goal.ts';
+import { confirmLosses, findKeptStages } from './goal/kept-goal.ts';
 import { describeStoppedGoal } from './goal/wording.ts';
 
 interface DownOptions extends ClusterOptions {
@@ -20,17 +21,21 @@ interface DownOptions extends ClusterOptions {
  * Stops the cluster, keeping its data on disk unless `--delete` is set. If a throwaway cluster is
  * running, stops that one instead, which deletes it unless its goal can be continued.
  */
-export async function down(options: DownOptions): Promise<void> {
+export async function down(options: DownOptions): Promise<ExitCode> {
   const throwaway = await findThrowaway(options);
+  const root = findWorkspaceRoot(options);
+  const losses = options.delete ? await findKeptStages([throwaway?.root ?? root]) : [];
+  if (!(await confirmLosses(losses))) return exitCode.notPassed;
   if (throwaway) {
     await (options.delete ? throwaway.remove() : throwaway.release());
-    return void printText(`${addWorkspaceFlag(await describeThrowaway(throwaway), options)}\n`);
+    printText(`${addWorkspaceFlag(await describeThrowaway(throwaway), options)}\n`);
+    return exitCode.success;
   }
-  const root = findWorkspaceRoot(options);
   const wasRunning = await stopCluster(root);
   if (options.delete) await deleteCluster(root);
   const text = formatResult(wasRunning, options.delete === true);
   printText(`${addWorkspaceFlag(text, options)}\n`);
+  return exitCode.success;
 }
 
 async function describeThrowaway({ goal: name, root }: ThrowawayCluster): Promise<string> {

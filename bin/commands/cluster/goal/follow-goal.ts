@@ -86,7 +86,7 @@ export async function watchGoal(
 }
 
 /** Keeps the digits in names such as `web-1` and `web:2`. */
-function withoutCounts(text: string): string {
+export function withoutCounts(text: string): string {
   return text.replace(/(?<![\w:-])\d+(\.\d+)?/g, '');
 }
 

@@ -2,6 +2,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '../../../../text/messages.ts';
 import { formatColored } from '../../../terminal.ts';
+import { withoutCounts } from '../goal/follow-goal.ts';
 import { formatMissing, renderMarkdown } from '../goal/wording.ts';
 import type { NoticeFile } from './notice-hook.ts';
 
@@ -94,9 +95,4 @@ export class GoalNotices {
     rmSync(path, { force: true });
     return exists;
   }
-}
-
-/** Keeps the digits in names such as `web-1` and `web:2`. */
-function withoutCounts(text: string): string {
-  return text.replace(/(?<![\w:-])\d+/g, '');
 }

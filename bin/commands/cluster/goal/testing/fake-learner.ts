@@ -51,7 +51,10 @@ export class FakeLearner {
     },
     screen: (args) => this.#openScreen(args),
     up: async () => this.#own.start(),
-    down: () => down({ workspace: this.workspace }),
+    down: (args) => {
+      terminal.open(true, args.at(-1) === 'y');
+      return down({ workspace: this.workspace, delete: args.includes('--delete') });
+    },
     fix: async () => this.#write((index) => `fix-${index}`),
     damage: async () => this.#write(() => 'damage'),
     'ctrl-c': () => this.#interrupt(),
