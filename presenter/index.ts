@@ -81,6 +81,13 @@ export { createProgressPort } from './ports/progress-port.ts';
 export { createRegradePort } from './ports/regrade-port.ts';
 export { createSimulatorPort } from './ports/simulator-port.ts';
 export { createWorkspacePort } from './ports/workspace-port.ts';
+export {
+  findRecapLessons,
+  formatRecap,
+  isBackFromBreak,
+  pickRecapQuestions,
+  recapWords,
+} from './recap.ts';
 export type { RunnerAction } from './runner-action.ts';
 export { findSceneFailures } from './scene/find-scene-failures.ts';
 export { sanitizeSceneEvent } from './scene/sanitize-scene-event.ts';
@@ -103,6 +110,16 @@ export { findMatchRanges } from './search/find-match-ranges.ts';
 export { highlightLines, highlightMatches, highlightWords } from './search/highlight.ts';
 export { listSearchDocuments } from './search/list-documents.ts';
 export { type SearchResult, searchDocuments } from './search/search-documents.ts';
+export {
+  atChallenge,
+  type Challenge,
+  challengeWords,
+  exerciseWithChallenges,
+  findOptionalGoal,
+  getWinName,
+  hasWon,
+  listChallenges,
+} from './simulation/challenges.ts';
 export {
   continueExperiment,
   createExperimentRun,

@@ -12,7 +12,7 @@ import type { ScreenState } from './screens/screen-state.ts';
 import { tooSmallState } from './screens/too-small/too-small-screen.ts';
 import { getScreen } from './screens.ts';
 import type { Effect } from './session/effect.ts';
-import { navigate, restoreScreens } from './session/navigation.ts';
+import { navigate, openFirstScreens } from './session/navigation.ts';
 import type { Outcome } from './session/outcome.ts';
 import type { ScreenContext } from './session/screen-context.ts';
 
@@ -47,7 +47,7 @@ export interface Transition {
  */
 export function createInitialState(context: ScreenContext, hasWorkspace: boolean): Transition {
   const restored = hasWorkspace
-    ? restoreScreens(context)
+    ? openFirstScreens(context)
     : { screens: [{ ...initialFirstRunState, ...context.earlierWork }], effects: [] };
   const state = {
     context,

@@ -8,6 +8,7 @@ import { goalScreen } from './screens/goal/goal-screen.ts';
 import { helpScreen } from './screens/help/help-screen.ts';
 import { homeScreen } from './screens/home/home-screen.ts';
 import { lessonScreen } from './screens/lesson/lesson-screen.ts';
+import { recapScreen } from './screens/recap/recap-screen.ts';
 import { sceneScreen } from './screens/scene/scene-screen.ts';
 import type { Screen } from './screens/screen.ts';
 import type { ScreenState } from './screens/screen-state.ts';
@@ -30,6 +31,7 @@ export const screens = [
   findScreen,
   goalListScreen,
   goalScreen,
+  recapScreen,
   helpScreen,
   firstRunScreen,
   tooSmallScreen,

@@ -73,6 +73,7 @@ const ProgressSchema = v.looseObject({
   language: v.exactOptional(v.string()),
   seenEnd: v.exactOptional(v.string()),
   changedAt: v.exactOptional(v.record(v.string(), v.number())),
+  visitedAt: v.exactOptional(v.number()),
   sharedFiles: v.exactOptional(v.array(v.string())),
 });
 

@@ -101,7 +101,7 @@ export interface Progress {
   readonly current: { readonly kind: 'lesson' | 'exercise'; readonly id: string } | null;
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
-  /** Absent until the learner starts a goal. */
+  /** Absent until the learner starts a goal or wins a challenge, which is kept as `challenge/<id>`. */
   readonly goals?: Readonly<Record<string, GoalProgress>>;
   /** Whether the learner chose to see the whole course on the map. Absent until they choose. */
   readonly showsAll?: boolean;
@@ -113,6 +113,8 @@ export interface Progress {
   readonly language?: string;
   /** When `current`, `language` and the learner's other choices last changed, by field name. */
   readonly changedAt?: Readonly<Record<string, number>>;
+  /** When the learner last opened or left a screen on this computer. */
+  readonly visitedAt?: number;
   /** The files in `.course-progress/` that this progress has been synchronized with. */
   readonly sharedFiles?: readonly string[];
 }
@@ -161,7 +163,7 @@ export function answerQuestion(
   return withAnswer(progress, lesson, question, { last: choice });
 }
 
-/** Records the first try at a question in a checkpoint. */
+/** Records the first try at a question in a checkpoint or a recap. */
 export function reviewQuestion(
   progress: Progress,
   lesson: string,
@@ -205,6 +207,11 @@ export function setCurrent(progress: Progress, current: Progress['current']): Pr
  */
 export function setPlace(progress: Progress, place: Place): Progress {
   return { ...progress, place };
+}
+
+/** Records a visit, so that a week of work without a pass isn't mistaken for a break. */
+export function markVisited(progress: Progress, now: number): Progress {
+  return { ...progress, visitedAt: now };
 }
 
 /** Saves whether the map shows the whole course or only the core path. */

@@ -1,13 +1,11 @@
 import { type Exercise, storyId } from '../../exercises/index.ts';
+import { exerciseWithChallenges } from '../simulation/challenges.ts';
 
 /**
  * What shows an exercise's file at work. `challenges` is a simulation that has some, and `commands`
  * are the `try` blocks of its lesson.
  */
 export type Demo = 'scene' | 'simulation' | 'challenges' | 'commands' | 'none';
-
-/** The election exercise shares this simulation, but the challenges need both lessons. */
-const exerciseWithChallenges = 'etcd/raft-log-replication';
 
 /**
  * Picks what to offer after a pass. `partsOf` returns the exercises that a simulation runs. A custom

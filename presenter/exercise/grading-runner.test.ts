@@ -21,7 +21,7 @@ function startRunner(untouched: boolean, saveVerdict = () => {}) {
     },
     progress: { saveVerdict, read: () => ({}) },
     workspace: { isUntouched: () => file.untouched },
-    clock: { after: () => () => {} },
+    clock: { now: () => 0, after: () => () => {} },
     log: { write: () => {} },
   } as unknown as SharedPorts;
   new GradingRunner(ports, (action) => actions.push(action)).watch('etcd/watch');

@@ -1,7 +1,8 @@
 import type { ClockPort } from './ports.ts';
 
-/** Real timers. */
+/** The real time and timers. */
 export const systemClock: ClockPort = {
+  now: () => Date.now(),
   after(ms, callback) {
     const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);

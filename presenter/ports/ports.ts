@@ -62,6 +62,8 @@ export interface ProgressPort {
   saveLessonRead(lesson: string): void;
   saveAnswer(lesson: string, question: string, choice: number): void;
   saveCheckpointAnswer(milestone: string, question: CheckpointQuestion, choice: number): void;
+  /** Saves the answer to a question that was asked again outside a checkpoint. */
+  saveReview(question: CheckpointQuestion, choice: number): void;
   saveCheckpointSkipped(milestone: string): void;
   /** Saves the reading position in an exercise's brief. */
   saveBriefPosition(exercise: string, position: Position): void;
@@ -240,8 +242,10 @@ export interface EditorPosition {
   readonly column?: number;
 }
 
-/** Provides timers. */
+/** Provides the time and timers. */
 export interface ClockPort {
+  /** Returns the time in milliseconds since the epoch. */
+  now(): number;
   /** Calls `callback` once after `ms` milliseconds. Returns a function that cancels the timer. */
   after(ms: number, callback: () => void): () => void;
 }

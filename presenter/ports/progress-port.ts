@@ -5,11 +5,13 @@ import {
   markGoalReached,
   markLessonRead,
   markSolutionSeen,
+  markVisited,
   noProgress,
   type Progress,
   readVerdict,
   revealGoalHint,
   revealHint,
+  reviewQuestion,
   saveGrading,
   setBriefPosition,
   setCurrent,
@@ -31,7 +33,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
   const update = (change: Change) => void context.session?.progress.update(change);
   return {
     read: () => context.session?.progress.read() ?? noProgress,
-    savePlace: (place) => update((before) => setPlace(before, place)),
+    savePlace: (place) => update((before) => markVisited(setPlace(before, place), Date.now())),
     saveCurrent: ({ kind, id }) => update((before) => setCurrent(before, { kind, id })),
     saveShowsAll: (all) => update((before) => setShowsAll(before, all)),
     saveEndingSeen: (ending) => update((before) => markEndSeen(before, ending)),
@@ -42,6 +44,8 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
       update((before) => answerQuestion(before, lesson, question, choice)),
     saveCheckpointAnswer: (id, question, choice) =>
       update((before) => answerCheckpoint(before, id, question, choice, Date.now())),
+    saveReview: ({ lesson, id }, choice) =>
+      update((before) => reviewQuestion(before, lesson, id, choice, Date.now())),
     saveCheckpointSkipped: (id) => update((before) => skipCheckpoint(before, id)),
     saveBriefPosition: (exercise, position) =>
       update((before) => setBriefPosition(before, exercise, position)),

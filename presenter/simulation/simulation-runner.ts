@@ -1,4 +1,4 @@
-import type { SimulationInput } from '../../grader/index.ts';
+import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
 import { logAndDescribeError } from '../error-reporting.ts';
 import type { SharedPorts, SimulationPlayer } from '../ports/ports.ts';
 import type { RunnerAction } from '../runner-action.ts';
@@ -23,6 +23,8 @@ export class SimulationRunner {
     private readonly ports: Pick<SharedPorts, 'simulator' | 'clock' | 'log'>,
     private readonly dispatch: (action: RunnerAction) => void,
     private readonly tick: () => void,
+    /** Called with the id of a challenge that is won, possibly more than once. */
+    private readonly onWin: (challenge: string) => void,
   ) {}
 
   /** Starts a run with the given inputs. */
@@ -39,6 +41,7 @@ export class SimulationRunner {
       });
       const moments = await player.begin(seed, inputs);
       this.dispatchIfCurrent(opened, runId, { type: 'simulation-started', runId, moments });
+      this.reportWins(moments);
     });
   }
 
@@ -49,6 +52,7 @@ export class SimulationRunner {
     await this.withErrorHandling(opened, runId, async () => {
       const moments = await (await opened.player).applyInputs(inputs);
       this.dispatchIfCurrent(opened, runId, { type: 'simulation-advanced', runId, moments });
+      this.reportWins(moments);
     });
   }
 
@@ -89,6 +93,11 @@ export class SimulationRunner {
     };
     this.opened = opened;
     return opened;
+  }
+
+  private reportWins(moments: readonly SimulationFrame[]): void {
+    const won = moments.flatMap(({ challenge }) => (challenge?.isWon ? [challenge.id] : []));
+    for (const id of new Set(won)) this.onWin(id);
   }
 
   private closePlayer(): void {

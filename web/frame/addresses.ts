@@ -8,6 +8,7 @@ export const installAddress = './#install';
 export const glossaryAddress = 'glossary/';
 export const searchAddress = 'search/';
 export const workbenchPath = 'workbench.html';
+export const recapAddress = `${workbenchPath}#recap`;
 
 /** This query parameter marks a URL that the visitor reached by choosing its language. */
 export const languageParameter = 'language';
@@ -31,6 +32,10 @@ export function exerciseAddress(exercise: string): string {
 
 export function checkpointAddress(milestone: string): string {
   return `${workbenchPath}#checkpoint/${milestone}`;
+}
+
+export function challengeAddress(challenge: string): string {
+  return `${workbenchPath}#challenge/${challenge}`;
 }
 
 export function simulationAddress(simulation: string): string {

@@ -5,9 +5,11 @@ import { pageUrl } from '../frame/site-url.ts';
 import { connectInstall } from '../install/connect-install.ts';
 import { showProgress } from '../reading/show-progress.ts';
 import { connectPlayground } from './connect-playground.ts';
+import { showRecap } from './show-recap.ts';
 
 connectPlayground();
 connectInstall();
+showRecap();
 showProgress((title, address) => {
   const start = document.querySelector<HTMLAnchorElement>('#start')!;
   Object.assign(start, { textContent: t('Continue'), href: pageUrl(address) });

@@ -1,6 +1,11 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
-import { exerciseAddress, frontAddress, lessonAddress } from '../frame/addresses.ts';
+import {
+  challengeAddress,
+  exerciseAddress,
+  frontAddress,
+  lessonAddress,
+} from '../frame/addresses.ts';
 import { interpolateHtml } from '../frame/format-text.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import { installMarkup } from '../install/install-markup.ts';
@@ -40,11 +45,12 @@ export async function createFrontPage(course: Course): Promise<Page> {
 <div><h1>${t('Learn how Kubernetes works by building it')}</h1><p>${t('Write the scheduler, the controllers, the kubelet, the apiserver and etcd in TypeScript, one small step at a time. Then watch your code run a cluster.')}</p></div>
 <p class="start"><a class="button primary" id="start" href="${link(exerciseAddress('start/warm-up'))}">${t('Start')}</a><small id="start-note">${t('In your browser. No sign-up.')}</small></p>
 </div>
+<section id="recap" hidden></section>
 ${playgroundMarkup(playground.now, link)}
 <ol class="how">
 <li><h2>${t('Read')}</h2><p>${interpolateHtml(t('Each short lesson explains one idea behind Kubernetes. <a href="{first}">Read the first one</a>.'), { first: link(lessonAddress('course/the-whole')) })}</p></li>
 <li><h2>${t('Write')}</h2><p>${t('Fill in one file, a step at a time. The tests check off each step and show you the first thing to fix.')}</p></li>
-<li><h2>${t('Watch')}</h2><p>${t('Your code runs in a cluster from the very first step, so you can see what it decides and what a bug does.')}</p></li>
+<li><h2>${t('Watch')}</h2><p>${t('Your code runs in a cluster from the very first step, so you can see what it decides and what a bug does.')} ${interpolateHtml(t('Later, <a href="{first}">break Raft in three challenges</a>.'), { first: link(challengeAddress('blind')) })}</p></li>
 </ol>
 <section id="contents"><h2>${t('Contents')}</h2>${contentsMarkup(course, link)}</section>
 <section id="install"><h2>${t('Install the course')}</h2>${installMarkup(link, assets)}</section>

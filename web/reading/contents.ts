@@ -14,9 +14,10 @@ import {
   type OutlineItem,
   titleOf,
 } from '../../learner/index.ts';
+import { type Challenge, challengeWords, listChallenges } from '../../presenter/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
-import { checkpointAddress } from '../frame/addresses.ts';
+import { challengeAddress, checkpointAddress } from '../frame/addresses.ts';
 import { formatDuration } from '../frame/format-text.ts';
 import type { Link } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
@@ -52,7 +53,7 @@ function milestoneMarkup(milestone: Milestone, words: SiteMessages, link: Link):
   const { number, title, summary, heart, items } = milestone;
   const time = formatDuration(milestoneMinutesLeft(milestone, noProgress));
   const heading = markup`<h4>${title}</h4><small>${t('about {time}', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span>${summary !== undefined && markup`<span class="milestone-summary">${summary}</span>`}`;
-  const steps = markup`<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}</div>`;
+  const steps = markup`<div>${items.map((item) => stepLink(item, words, link))}${checkpointLink(milestone, link)}${listChallenges(items).map((each) => challengeLink(each, link))}</div>`;
   return heart
     ? markup`<li value="${number}"><div class="milestone">${heading}</div>${steps}</li>`
     : markup`<li value="${number}"><details><summary class="milestone">${heading}</summary>${steps}</details></li>`;
@@ -60,6 +61,10 @@ function milestoneMarkup(milestone: Milestone, words: SiteMessages, link: Link):
 
 function checkpointLink(milestone: Milestone, link: Link): Markup {
   return markup`<a href="${link(checkpointAddress(milestone.id))}" data-checkpoint="${milestone.id}" data-goal="${milestone.goal}"><small>${t('contents::Apply')}</small> <span class="item-title">${formatCheckpointTitle(milestone)}</span> <small>${formatDuration(getCheckpointMinutes(milestone))}</small></a>`;
+}
+
+function challengeLink({ id, title }: Challenge, link: Link): Markup {
+  return markup`<a href="${link(challengeAddress(id))}" data-challenge="${id}"><small>${t('contents::Play')}</small> <span class="item-title">${title}</span> <small>${challengeWords.status(false)}</small></a>`;
 }
 
 function stepLink(item: OutlineItem, words: SiteMessages, link: Link): Markup {

@@ -2,6 +2,7 @@
 
 import type { Milestone, Progress } from '../../learner/index.ts';
 import { getCheckpointStatus, isDone } from '../../learner/index.ts';
+import { challengeWords, hasWon } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { readItem } from './page-outline.ts';
 
@@ -16,6 +17,9 @@ export function markCompletedItems(progress: Progress): void {
     const status = getCheckpointStatus(readMilestone(link), progress);
     if (status === 'finished') addMark(link, t('progress::finished'));
     if (status === 'skipped') link.lastElementChild!.textContent = t('task skipped');
+  }
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-challenge]')) {
+    if (hasWon(link.dataset.challenge!, progress)) addMark(link, challengeWords.status(true));
   }
 }
 

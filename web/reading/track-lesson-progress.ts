@@ -4,7 +4,7 @@ import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
 import { resumeQuiz } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { watchProgress } from '../storage/page-progress.ts';
-import { applyReadingEvents, queueEvent, type ReadingEvent } from '../storage/reading-events.ts';
+import { applyReadingEvents, type LessonEvent, queueEvent } from '../storage/reading-events.ts';
 import { markCompletedItems } from './mark-completed-items.ts';
 import { Quiz } from './quiz.ts';
 import { showNext } from './show-next.ts';
@@ -15,14 +15,14 @@ import { showNext } from './show-next.ts';
  */
 export function trackLessonProgress(lesson: string): void {
   /** Events that couldn't be stored still count while the page is open. */
-  const unsaved: ReadingEvent[] = [];
+  const unsaved: LessonEvent[] = [];
   let progress = noProgress;
   let lastAt = 0;
   const quiz = new Quiz((question, choice) => record({ question, choice }));
   watchProgress((stored) => show(applyReadingEvents(stored, unsaved)));
   watchEnd(() => isRead(progress, lesson) || record());
 
-  function record(answer?: ReadingEvent['answer']): void {
+  function record(answer?: LessonEvent['answer']): void {
     lastAt = Math.max(Date.now(), lastAt + 1);
     const event = { at: lastAt, lesson, answer };
     if (!queueEvent(event) && unsaved.push(event) === 1) showNotSavedWarning();

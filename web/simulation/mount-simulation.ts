@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 import type { Experiment } from '../../content/index.ts';
 import {
+  atChallenge,
   changePace,
   createExperimentRun,
   createSimulationState,
@@ -18,6 +19,9 @@ interface MountOptions {
   /** The exercises for which the player runs the learner's file. */
   readonly learnerParts?: readonly string[];
   readonly experiment?: Experiment | undefined;
+  /** The id of a challenge to start with. */
+  readonly challenge?: string | undefined;
+  readonly onWin: (challenge: string) => void;
   /** Stops the simulation and closes its player. */
   readonly signal?: AbortSignal;
 }
@@ -25,13 +29,17 @@ interface MountOptions {
 /** Plays a simulation in `host`, which is either empty or holds its prerendered first frame. */
 export function mountSimulation(
   host: HTMLElement,
-  { open, learnerParts = [], experiment, signal }: MountOptions,
+  { open, learnerParts = [], experiment, challenge, onWin, signal }: MountOptions,
 ): void {
   if (signal?.aborted) return;
   const view = new SimulationView(host, signal);
   const run = experiment && createExperimentRun(experiment);
-  const initialState = { ...createSimulationState('', run), experiment };
-  const playback = new Playback(initialState, open, (state) => view.render(state));
+  const initialState = {
+    ...createSimulationState('', run),
+    ...(challenge && atChallenge(challenge)),
+    experiment,
+  };
+  const playback = new Playback(initialState, open, (state) => view.render(state), onWin);
   connectControls(view, playback, signal);
   pauseOffScreen(view.root, playback, signal);
   signal?.addEventListener('abort', () => playback.close());

@@ -1,4 +1,7 @@
 /// <reference lib="dom" />
+
+import { getWinName } from '../../presenter/index.ts';
+import { queueEvent } from '../storage/reading-events.ts';
 import { mountSimulation } from './mount-simulation.ts';
 import { openReferencePlayer } from './reference-player.ts';
 
@@ -10,9 +13,13 @@ export function mountWhenNear(host: HTMLElement): void {
       observer.disconnect();
       const id = host.dataset.simulation!;
       const experiment = JSON.parse(host.dataset.experiment ?? 'null') ?? undefined;
-      mountSimulation(host, { open: () => openReferencePlayer(id), experiment });
+      mountSimulation(host, { open: () => openReferencePlayer(id), experiment, onWin: queueWin });
     },
     { rootMargin: '25% 0px' },
   );
   observer.observe(host);
+}
+
+function queueWin(challenge: string): void {
+  queueEvent({ at: Date.now(), reached: getWinName(challenge) });
 }

@@ -21,6 +21,7 @@ export class Playback {
     initialState: SimulationState,
     open: () => Promise<SimulationPlayer>,
     private readonly onChange: (state: SimulationState) => void,
+    onWin: (challenge: string) => void,
   ) {
     this.#state = initialState;
     this.#runner = new SimulationRunner(
@@ -31,6 +32,7 @@ export class Playback {
       },
       (action) => this.run((state) => ({ state: reduce(state, action) })),
       () => this.run(tickSimulation),
+      onWin,
     );
   }
 

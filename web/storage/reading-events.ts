@@ -2,10 +2,15 @@
 // localStorage for the workbench to apply.
 /// <reference lib="dom" />
 import * as v from 'valibot';
-import { answerQuestion, markLessonRead, type Progress } from '../../learner/index.ts';
+import {
+  answerQuestion,
+  markGoalReached,
+  markLessonRead,
+  type Progress,
+} from '../../learner/index.ts';
 import { storageName } from './database.ts';
 
-const ReadingEventSchema = v.object({
+const LessonEventSchema = v.object({
   at: v.number(),
   lesson: v.string(),
   /** If absent, the event means that the lesson was read to the end. */
@@ -14,8 +19,15 @@ const ReadingEventSchema = v.object({
   ),
 });
 
-/** A quiz answer or a finished lesson. `at` is its time in milliseconds since the epoch. */
+/** A won challenge. It names no lesson, because earlier versions would mark that as read. */
+const WinEventSchema = v.object({ at: v.number(), reached: v.string() });
+
+const ReadingEventSchema = v.union([LessonEventSchema, WinEventSchema]);
+
+/** A quiz answer, a finished lesson or a win. `at` is its time in milliseconds since the epoch. */
 export type ReadingEvent = v.InferOutput<typeof ReadingEventSchema>;
+
+export type LessonEvent = v.InferOutput<typeof LessonEventSchema>;
 
 /**
  * An event with its localStorage key. Keys are unique, so tabs never overwrite each other's events.
@@ -66,7 +78,9 @@ export function applyReadingEvents(progress: Progress, events: readonly ReadingE
   return events.toSorted((a, b) => a.at - b.at).reduce(applyReadingEvent, progress);
 }
 
-function applyReadingEvent(progress: Progress, { at, lesson, answer }: ReadingEvent): Progress {
+function applyReadingEvent(progress: Progress, event: ReadingEvent): Progress {
+  if ('reached' in event) return markGoalReached(progress, event.reached, event.at);
+  const { at, lesson, answer } = event;
   return answer
     ? answerQuestion(progress, lesson, answer.question, answer.choice)
     : markLessonRead(progress, lesson, at);

@@ -1,3 +1,4 @@
+import { exerciseWithChallenges } from '../../presenter/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { element } from '../frame/element.ts';
@@ -9,6 +10,7 @@ import { showMessage } from './dom.ts';
 import { ExerciseView } from './exercise/exercise-view.ts';
 import { readRoute, routeTitle, routeUrl, updateNextLink } from './navigation.ts';
 import { connectPanes } from './panes.ts';
+import { mountRecap } from './recap-view.ts';
 import type { Route } from './routes.ts';
 import { mountScene } from './scene-view.ts';
 import { mountLearnerSimulation } from './simulation-view.ts';
@@ -76,6 +78,9 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
   host.replaceChildren();
   if (kind === 'summary') mountSummary(host, workbench, signal);
   else if (kind === 'checkpoint') await mountCheckpoint(host, id, workbench, signal);
+  else if (kind === 'recap') await mountRecap(host, workbench, signal);
+  else if (kind === 'challenge')
+    mountLearnerSimulation(host, exerciseWithChallenges, workbench, signal, { challenge: id });
   else if (kind === 'finale') mountScene(host, id, workbench, signal).run({ autoplay: true });
   else mountLearnerSimulation(host, id, workbench, signal);
 }

@@ -1,4 +1,5 @@
 import { isPassing } from '../../learner/index.ts';
+import { isBackFromBreak } from '../../presenter/index.ts';
 import { closestId, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { element } from '../frame/element.ts';
@@ -14,6 +15,7 @@ const routeTitles = {
   finale: msg('A Pod’s journey through your components'),
   summary: msg('What you’ve built'),
   milestones: msg('Choose a milestone'),
+  recap: msg('Welcome back'),
   map: msg('Contents'),
 };
 
@@ -21,9 +23,11 @@ const routeTitles = {
 const maxHashLength = 100;
 
 /** Returns the route in the URL. For an unknown one, suggests the closest and resumes instead. */
-export function readRoute({ outline, progress }: Workbench): Route {
+export function readRoute({ outline, progress, clock }: Workbench): Route {
   const requested = decode(location.hash.slice(1)).slice(0, maxHashLength);
   const routes = new Map(listRoutes(outline).map((route) => [route.hash, route]));
+  if (requested === '' && isBackFromBreak(outline, progress.read(), clock.now()))
+    return routes.get('recap')!;
   if (requested !== '' && !routes.has(requested)) {
     const closest = routes.get(closestId(requested, [...routes.keys()])!)!;
     showMessage(
@@ -49,7 +53,7 @@ export function updateNextLink(from: Route, workbench: Workbench): void {
 }
 
 export function routeTitle({ kind, title = '' }: Route): string {
-  return kind === 'lesson' || kind === 'exercise' || kind === 'checkpoint'
+  return kind === 'lesson' || kind === 'exercise' || kind === 'checkpoint' || kind === 'challenge'
     ? title
     : t(routeTitles[kind], { title });
 }

@@ -18,7 +18,7 @@ import {
   stepAfterCheckpoint,
   titleOf,
 } from '../../learner/index.ts';
-import { isEndingDue } from '../../presenter/index.ts';
+import { type Challenge, isEndingDue, listChallenges } from '../../presenter/index.ts';
 import { contentsAddress, lessonAddress, milestonesAddress } from '../frame/addresses.ts';
 
 /** Something that `workbench.html#<hash>` opens. People bookmark these, so they must not change. */
@@ -28,7 +28,9 @@ export interface Route {
     | 'exercise'
     | 'scene'
     | 'simulation'
+    | 'challenge'
     | 'checkpoint'
+    | 'recap'
     | 'story'
     | 'finale'
     | 'summary'
@@ -57,6 +59,8 @@ export function listRoutes(outline: Outline): Route[] {
     ...itemsOf(outline).flatMap((item) => [toRoute(item), ...listDemoRoutes(item)]),
     ...listLessonSimulationRoutes(outline),
     ...outline.milestones.map(toCheckpointRoute),
+    ...listChallenges(itemsOf(outline)).map(toChallengeRoute),
+    { hash: 'recap', kind: 'recap', id: '' },
     { hash: `simulation/${storyId}`, kind: 'story', id: storyId },
     { hash: 'map', kind: 'map', id: '', redirect: contentsAddress },
     milestones,
@@ -126,6 +130,10 @@ function toCheckpointRoute(milestone: Milestone): Route {
     id,
     title: formatCheckpointTitle(milestone),
   };
+}
+
+function toChallengeRoute({ id, title }: Challenge): Route {
+  return { hash: `challenge/${id}`, kind: 'challenge', id, title };
 }
 
 function listLessonSimulationRoutes(outline: Outline): Route[] {

@@ -1,21 +1,28 @@
 import { canSimulate } from '../../learner/index.ts';
+import { getWinName } from '../../presenter/index.ts';
 import { markup } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { mountSimulation } from '../simulation/mount-simulation.ts';
 import { render } from './dom.ts';
 import type { Workbench } from './workbench.ts';
 
+interface LearnerSimulationOptions {
+  /** Is told whose files each run uses. */
+  readonly onRun?: (learnerParts: readonly string[]) => void;
+  /** The id of a challenge to start with. */
+  readonly challenge?: string;
+}
+
 /**
  * Plays a simulation with the learner's passing files, and lets them switch to the reference
- * solutions. Returns a function that restarts it with the current files. `onRun` is told whose
- * files each run uses.
+ * solutions. Returns a function that restarts it with the current files.
  */
 export function mountLearnerSimulation(
   host: HTMLElement,
   id: string,
   { simulator, progress }: Workbench,
   signal: AbortSignal,
-  onRun?: (learnerParts: readonly string[]) => void,
+  { onRun, challenge }: LearnerSimulationOptions = {},
 ): () => void {
   host.innerHTML = '<p class="whose-code"></p><div></div>';
   const choice = host.querySelector('p')!;
@@ -41,6 +48,8 @@ export function mountLearnerSimulation(
           .catch((error) => rethrowWithoutCommand(error, learnerParts));
       },
       learnerParts,
+      challenge,
+      onWin: (won) => progress.saveGoalReached(getWinName(won)),
       signal: run.signal,
     });
   };

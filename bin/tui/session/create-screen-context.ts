@@ -13,6 +13,7 @@ export function createScreenContext(ports: Ports, settings: SessionSettings): Sc
     // Goals load after the first frame, unless it may have to show one.
     goals: initialProgress.place.inCheckpoint ? content.goals() : [],
     progress: initialProgress,
+    startedAt: ports.clock.now(),
     verdictOf: ({ id }) => progress.lastVerdict(id),
     savedRuns: {},
     completed: isEndingDue(outline, initialProgress) ? { component: null } : null,

@@ -2,6 +2,7 @@
 // or an exercise, and a place is the saved screen that the next launch resumes. The functions are
 // pure: they return the new stack, and effects that start the top screen's background work and stop
 // the rest.
+
 import {
   findDueCheckpoint,
   findInterruptedCheckpoint,
@@ -9,7 +10,7 @@ import {
   isNewLearner,
   nextStep,
 } from '../../../learner/index.ts';
-import { findItem, type ItemRef } from '../../../presenter/index.ts';
+import { findItem, type ItemRef, isBackFromBreak } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
 import {
   findShownCheckpoint,
@@ -19,6 +20,7 @@ import {
 import type { GoalState } from '../screens/goal/goal-state.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
+import { createRecapState } from '../screens/recap/recap-state.ts';
 import type { ForegroundOptions } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { createSummaryState } from '../screens/summary/summary-state.ts';
@@ -33,11 +35,19 @@ export interface NavigationResult {
   readonly effects: readonly Effect[];
 }
 
+/** Opens the recap after a long break, unless an exercise was asked for, and else the saved place. */
+export function openFirstScreens(context: ScreenContext): NavigationResult {
+  const { outline, progress, firstExercise, startedAt } = context;
+  if (firstExercise || !isBackFromBreak(outline, progress, startedAt))
+    return restoreScreens(context);
+  return openScreen([createHomeState(null)], createRecapState(context), context);
+}
+
 /**
  * Restores the screens of the previous session, or opens the next item if the last one was
  * finished. The first launch opens the first exercise directly.
  */
-export function restoreScreens(context: ScreenContext): NavigationResult {
+function restoreScreens(context: ScreenContext): NavigationResult {
   if (context.firstExercise) {
     const item = findItem(context.outline, { kind: 'exercise', id: context.firstExercise })!;
     return openItem([createHomeState(item)], item, context);
@@ -80,6 +90,7 @@ export function navigate(
   context: ScreenContext,
 ): NavigationResult {
   if (navigation.to === 'back') return activateTopScreen(screens.slice(0, -1), context);
+  if (navigation.to === 'saved-place') return restoreScreens(context);
   if (navigation.to === 'map')
     return activateTopScreen(
       navigation.item ? [createHomeState(navigation.item)] : screens.slice(0, 1),

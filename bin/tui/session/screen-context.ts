@@ -57,6 +57,8 @@ export interface ScreenContext extends SessionSettings {
   /** Empty until after the first frame. */
   readonly goals: readonly Goal[];
   readonly progress: Progress;
+  /** When the session started, in milliseconds since the epoch. */
+  readonly startedAt: number;
   readonly verdictOf: VerdictLookup;
   /** The simulation runs that the learner left in this session, by simulation id. */
   readonly savedRuns: Readonly<Record<string, SavedRun>>;

@@ -1,6 +1,8 @@
 import {
   catchDiskErrors,
   GradingRunner,
+  getWinName,
+  hasWon,
   PreviewRenderer,
   ScenePlayer,
   SimulationRunner,
@@ -19,7 +21,7 @@ import type { Action } from './action.ts';
 import { applyAction } from './apply-action.ts';
 import { ClusterWatcher } from './cluster-watcher.ts';
 import { createScreenContext } from './create-screen-context.ts';
-import type { Effect } from './effect.ts';
+import { type Effect, save } from './effect.ts';
 import { followStatus } from './follow-status.ts';
 import { GoalRunner } from './goal-runner.ts';
 import { navigate, savePlaceEffects } from './navigation.ts';
@@ -63,8 +65,11 @@ export class Session {
       gradings: new GradingRunner(ports, dispatchGradingAction),
       saver,
       goals: new GoalRunner(ports, saver, dispatch),
-      simulations: new SimulationRunner(ports, dispatch, () =>
-        this.applyStep(tickClock(this.current())),
+      simulations: new SimulationRunner(
+        ports,
+        dispatch,
+        () => this.applyStep(tickClock(this.current())),
+        (challenge) => this.saveWin(challenge),
       ),
       scenes: new ScenePlayer(ports, dispatch),
       clusterWatcher: new ClusterWatcher(ports, dispatch),
@@ -139,6 +144,14 @@ export class Session {
       for (const effect of transition.effects)
         catchDiskErrors(() => runEffect(effect, this.services), this.services.dispatch);
     });
+  }
+
+  private saveWin(challenge: string): void {
+    if (hasWon(challenge, this.current().context.progress)) return;
+    runEffect(
+      save((progress) => progress.saveGoalReached(getWinName(challenge))),
+      this.services,
+    );
   }
 
   /** Returns to the previous screen when the top one can't be shown. */

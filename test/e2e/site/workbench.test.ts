@@ -1,4 +1,5 @@
 // Checks that the workbench behaves like a normal web page.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,6 +8,7 @@ import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { storeFiles } from './browser-storage.ts';
 import { describeInBrowsers } from './in-browsers.ts';
+import { setClock } from './set-clock.ts';
 import { type Visitor, warmUpSolution } from './visitor.ts';
 
 const poll = ({ tab }: Visitor, expression: string) =>
@@ -149,7 +151,8 @@ describeInBrowsers((context) => {
     await earlier.waitFor('An empty page');
     await storeFiles(earlier, JSON.parse(files));
     await earlier.close();
-    context.host.transform = (content) => content;
+    // On the day that the data was stored, the workbench opens without a recap.
+    setClock(context.host, Date.UTC(2026, 11, 28));
     const visitor = await visit('stored', '');
     await poll(visitor, 'location.hash').toBe('#scheduler/node-resources-fit');
     await visitor.tab.evaluate("location.hash = 'start/warm-up'");

@@ -6,6 +6,7 @@ import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
 const cluster = createFixtureCluster();
 const clock = {
+  now: () => 0,
   after: (ms: number, callback: () => void) => {
     const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);

@@ -98,7 +98,7 @@ export function mountClusterPane(
     let restart: (() => void) | undefined;
     return ({ status }) => {
       if (status === 'passed') restart?.();
-      restart ??= mountLearnerSimulation(host, simulation, workbench, signal, onRun);
+      restart ??= mountLearnerSimulation(host, simulation, workbench, signal, { onRun });
     };
   }
 }

@@ -14,7 +14,14 @@ import {
   nextStep,
   titleOf,
 } from '../../../../learner/index.ts';
-import { builtWords, checkpointWords, findEnding, findItem } from '../../../../presenter/index.ts';
+import {
+  builtWords,
+  challengeWords,
+  checkpointWords,
+  findEnding,
+  findItem,
+  hasWon,
+} from '../../../../presenter/index.ts';
 import {
   fitLine,
   indentLines,
@@ -53,6 +60,8 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
+  if (item.kind === 'challenge')
+    return [...head, ...wrapLine([span(challengeWords.about())], width)];
   if (item.kind === 'checkpoint' || item.kind === 'milestone') {
     const exercises = item.kind === 'milestone' ? item.milestone.items.filter(isExercise) : [];
     return [
@@ -104,6 +113,7 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
 
 function summaryOf(item: Entry, context: ScreenContext): string {
   if (item.kind === 'goal') return t(goalMessages.onMap);
+  if (item.kind === 'challenge') return challengeWords.about();
   if (item.kind === 'checkpoint') return checkpointWords.about();
   if (item.kind === 'milestone') return item.milestone.summary ?? '';
   return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
@@ -135,6 +145,7 @@ export function pendingCompletionTitle({
 
 function formatMetadata(item: Entry, { progress }: ScreenContext): string {
   if (item.kind === 'goal') return formatGoalSummary(item.goal, progress);
+  if (item.kind === 'challenge') return challengeWords.status(hasWon(item.id, progress));
   if (item.kind === 'checkpoint')
     return t('optional, about {minutes} minutes', {
       minutes: getCheckpointMinutes(item.milestone),

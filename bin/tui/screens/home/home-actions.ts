@@ -61,7 +61,8 @@ export function revealSelection(state: HomeState, context: ScreenContext): HomeS
 
 function findHeadingLine(state: HomeState, context: ScreenContext): number | undefined {
   const entry = selectedEntry(state, context);
-  if (!entry || entry.kind === 'goal' || entry.kind === 'milestone') return undefined;
+  if (!entry || entry.kind === 'goal' || entry.kind === 'challenge' || entry.kind === 'milestone')
+    return undefined;
   if (getListing(state, context) !== 'milestones') return undefined;
   const milestone =
     entry.kind === 'checkpoint' ? entry.milestone : findMilestoneOf(context.outline, entry);

@@ -16,6 +16,7 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { openDueCheckpoint, resumeCheckpoint } from '../checkpoint/checkpoint-navigation.ts';
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
+import { openChallenge } from '../simulation/open-simulation.ts';
 import { openCompletionSummary } from '../summary/completion.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
 import {
@@ -179,6 +180,7 @@ function openSelected(state: HomeState, context: ScreenContext): Outcome<HomeSta
       state,
       navigation: { to: 'screen', screen: resumeCheckpoint(item.milestone, context) },
     };
+  if (item?.kind === 'challenge') return { state, ...openChallenge(item.id, context) };
   if (item?.kind === 'goal')
     return { state, navigation: { to: 'screen', screen: createGoalState(item.goal) } };
   return item ? { state, navigation: { to: 'item', item } } : { state };

@@ -13,7 +13,13 @@ import {
   minutesOf,
   nextMilestone,
 } from '../../../../learner/index.ts';
-import { checkpointWords, highlightMatches, memoizeLast } from '../../../../presenter/index.ts';
+import {
+  challengeWords,
+  checkpointWords,
+  hasWon,
+  highlightMatches,
+  memoizeLast,
+} from '../../../../presenter/index.ts';
 import {
   foldForSearch,
   justifyLine,
@@ -134,7 +140,7 @@ function sectionLine(
 ): Line {
   if (milestone && isMilestoneReached(milestone, context.progress))
     return justifyLine([span(title, 'heading')], [span(t('milestone::✓ reached'), 'pass')], width);
-  const tasks = entries.filter(({ kind }) => kind !== 'lesson');
+  const tasks = entries.filter(({ kind }) => kind !== 'lesson' && kind !== 'challenge');
   const done = tasks.filter((task) => entryStatus(task, context) === 'done').length;
   const goals = context.goals.filter(({ kind }) => (kind === 'outage') === tasks.some(isOutage));
   const count =
@@ -166,7 +172,7 @@ const wideListWidth = 56;
 function entryPrefix(entry: Entry, { context, showsAll }: RowOptions): Line {
   const status = entryStatus(entry, context);
   // The title or the heading already says what these are.
-  if (entry.kind === 'checkpoint' || entry.kind === 'milestone')
+  if (entry.kind === 'checkpoint' || entry.kind === 'milestone' || entry.kind === 'challenge')
     return [
       context.screenReader ? span(`${statusLabel(status)}:`) : statusSymbol(status),
       span(' '),
@@ -201,6 +207,7 @@ function componentSuffix(entry: Entry, { showsAll, width }: RowOptions): Line {
 
 function noteOf(entry: Entry, { context, width }: RowOptions): string {
   if (entry.kind === 'goal') return difficultyLabel(entry.goal.level);
+  if (entry.kind === 'challenge') return challengeWords.status(hasWon(entry.id, context.progress));
   if (entry.kind === 'checkpoint') {
     const status = getCheckpointStatus(entry.milestone, context.progress);
     if (status === 'skipped') return checkpointWords.skipped();

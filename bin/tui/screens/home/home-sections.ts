@@ -6,6 +6,7 @@ import {
   getCorePath,
   getEpilogue,
   isMilestoneReached,
+  itemsOf,
   listAssignedSteps,
   listCoreMilestones,
   listLaterMilestones,
@@ -14,7 +15,14 @@ import {
   showsAll,
   toStep,
 } from '../../../../learner/index.ts';
-import { memoizeLast } from '../../../../presenter/index.ts';
+import {
+  type Challenge,
+  challengeWords,
+  findOptionalGoal,
+  hasWon,
+  listChallenges,
+  memoizeLast,
+} from '../../../../presenter/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import type { Goal } from '../../ports.ts';
@@ -30,6 +38,7 @@ import type { HomeState } from './home-state.ts';
 /** A row in the home list. `heart` is whether it's on the core path. */
 export type Entry =
   | PathStep
+  | ({ readonly kind: 'challenge'; readonly heart: false } & Challenge)
   | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal };
 
 /** A group of rows under a heading. */
@@ -79,7 +88,7 @@ export function getSections(
 ): Section[] {
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
   const { assignment } = outline;
-  if (listing === 'milestones') return wholePathSections(outline);
+  if (listing === 'milestones') return wholePathSections(outline, entries);
   if (listing === 'core-path' && assignment?.isActive)
     return [
       {
@@ -95,6 +104,7 @@ export function getSections(
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
     ...[
+      { title: challengeWords.heading(), entries: challengeEntries(itemsOf(outline)) },
       {
         title: t('Hands-on goals with kubectl'),
         entries: entries.filter((each) => !isOutage(each)),
@@ -109,11 +119,11 @@ export function isOutage(entry: Entry): boolean {
 }
 
 /** Starts with a row for each later milestone, so that they all fit on one screen. */
-function wholePathSections(outline: ScreenContext['outline']): Section[] {
+function wholePathSections(outline: ScreenContext['outline'], goals: readonly Entry[]): Section[] {
   const choices = listLaterMilestones(outline).map((each) => toStep('milestone', each));
   return [
     { title: t('Choose a milestone'), entries: choices },
-    ...outline.milestones.map(milestoneSection),
+    ...outline.milestones.map((each) => addOptionalRows(milestoneSection(each), each, goals)),
     { title: t('Epilogue'), entries: getEpilogue(outline) },
   ];
 }
@@ -121,6 +131,16 @@ function wholePathSections(outline: ScreenContext['outline']): Section[] {
 function milestoneSection(milestone: Milestone): Section {
   const entries = [...milestone.items, toStep('checkpoint', milestone)];
   return { title: formatMilestoneTitle(milestone), entries, milestone };
+}
+
+function addOptionalRows(section: Section, { items }: Milestone, goals: readonly Entry[]): Section {
+  const name = findOptionalGoal(items);
+  const optional = [...goals.filter(({ id }) => id === name), ...challengeEntries(items)];
+  return { ...section, entries: [...section.entries, ...optional] };
+}
+
+function challengeEntries(items: Milestone['items']): Entry[] {
+  return listChallenges(items).map((each) => ({ ...each, kind: 'challenge', heart: false }));
 }
 
 function corePathSections(outline: ScreenContext['outline']): Section[] {
@@ -149,16 +169,18 @@ export function entryComponent(
   { kind, id }: Entry,
   outline: ScreenContext['outline'],
 ): string | undefined {
-  if (kind === 'goal' || kind === 'milestone') return undefined;
+  if (kind === 'goal' || kind === 'challenge' || kind === 'milestone') return undefined;
   return componentOf(outline, { kind: kind === 'checkpoint' ? 'exercise' : kind, id })?.id;
 }
 
 export function entryTitle(entry: Entry): string {
   if (entry.kind === 'milestone') return entry.milestone.title;
+  if (entry.kind === 'challenge') return entry.title;
   return entry.kind === 'goal' ? entry.goal.title : formatStepTitle(entry);
 }
 
 export function entryStatus(entry: Entry, { progress }: ScreenContext): ItemStatus {
+  if (entry.kind === 'challenge') return hasWon(entry.id, progress) ? 'done' : 'open';
   if (entry.kind === 'milestone') {
     if (isMilestoneReached(entry.milestone, progress)) return 'done';
     const isStarted = entry.milestone.items.some(

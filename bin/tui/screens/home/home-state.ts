@@ -11,10 +11,10 @@ import {
   type Search,
 } from '../../text/search.ts';
 
-/** Identifies a lesson, exercise, goal, checkpoint or milestone. */
+/** Identifies a lesson, exercise, goal, challenge, checkpoint or milestone. */
 type EntryRef =
   | ItemRef
-  | { readonly kind: 'goal' | 'checkpoint' | 'milestone'; readonly id: string };
+  | { readonly kind: 'goal' | 'challenge' | 'checkpoint' | 'milestone'; readonly id: string };
 
 /**
  * The state of the home screen, which shows the cluster map and lists the course, either by

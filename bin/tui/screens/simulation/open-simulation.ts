@@ -1,6 +1,11 @@
 import { type Experiment, listExperimentInputs } from '../../../../content/index.ts';
 import { canSimulate } from '../../../../learner/index.ts';
-import { createExperimentRun, createSimulationState } from '../../../../presenter/index.ts';
+import {
+  atChallenge,
+  createExperimentRun,
+  createSimulationState,
+  exerciseWithChallenges,
+} from '../../../../presenter/index.ts';
 import type { Navigation } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { messages } from './wording.ts';
@@ -28,6 +33,16 @@ export function openSimulation(
     ...(!canResume &&
       run.learnerParts.length > 0 && { message: messages.usesLearnerFiles(passed) }),
   };
+}
+
+/** Opens the Raft simulation at the start of a challenge. */
+export function openChallenge(
+  id: string,
+  context: ScreenContext,
+): ReturnType<typeof openSimulation> {
+  const opened = openSimulation(exerciseWithChallenges, { ...context, savedRuns: {} });
+  const screen = { ...opened.navigation.screen, ...atChallenge(id) };
+  return { ...opened, navigation: { to: 'screen', screen } };
 }
 
 /** Lessons can share a simulation, so a run is saved under its experiment's script too. */

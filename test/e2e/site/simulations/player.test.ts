@@ -51,6 +51,11 @@ describeInBrowsers((context) => {
     expect(await read(visitor, 'now')).toContain('This is where the safeguard stops your attack.');
     await click(visitor, 'challenge 3: forget votes');
     expect(await read(visitor, 'challenge')).toMatch(/^Challenge 3: /);
+    await visitor.tab.evaluate("void (location.href = '../../../')");
+    await poll(
+      visitor,
+      "document.querySelector('[data-challenge][data-done]')?.dataset.challenge",
+    ).toBe('longest');
   });
 
   it('says why a choice is unavailable, in Chinese too, and passes axe', async () => {

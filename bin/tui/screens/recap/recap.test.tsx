@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { courseRoot } from '../../../../grader/index.ts';
+import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
+import { noProgress } from '../../../../learner/progress/progress-state.ts';
+import { createInitialState, frontScreen } from '../../app-state.ts';
+import { partialProgress } from '../../fixture/ports.ts';
+import { expectGolden } from '../../testing/golden.ts';
+import { renderApp, type TestApp } from '../../testing/render-app.tsx';
+
+const { outline } = await readCourseOutline(courseRoot);
+const now = Date.UTC(2026, 5, 1);
+const progress = { ...partialProgress, place: { screen: 'exercise', id: 'etcd/watch' } } as const;
+const front = (app: TestApp) => frontScreen(app.session.current());
+
+it('recaps after a long break, and one key continues where the learner was', async () => {
+  const app = renderApp({ progress, now });
+  expectGolden(import.meta.dirname, 'recap-80x24', await app.lastFrame());
+  app.press(']');
+  expect(front(app)).toMatchObject({ kind: 'exercise', id: 'etcd/watch' });
+});
+
+it('asks two questions, saves the answers, and then continues', async () => {
+  const app = renderApp({ outline, progress, now });
+  expect(await app.lastFrame()).toContain('two questions');
+  expect(await app.pressSlowly('enter')).toContain('Question 1 of 2');
+  expect(await app.pressSlowly('down', 'enter', 'enter')).toContain('Question 2 of 2');
+  app.press('1', 'enter');
+  expect(app.ports.calls.filter((call) => call.startsWith('save review'))).toEqual([
+    expect.stringMatching(/ 1$/),
+    expect.stringMatching(/ 0$/),
+  ]);
+  expect(front(app)).toMatchObject({ kind: 'exercise', id: 'etcd/watch' });
+});
+
+it('offers no questions if no lesson was read', async () => {
+  const app = renderApp({ progress: { ...progress, lessons: noProgress.lessons }, now });
+  expect(await app.lastFrame()).not.toContain('two questions');
+  app.press('enter');
+  expect(front(app).kind).toBe('exercise');
+});
+
+it('keeps the saved place if the learner quits at the recap', () => {
+  const app = renderApp({ progress, now });
+  app.session.close();
+  expect(app.ports.progress.read().place).toEqual(progress.place);
+});
+
+it('goes straight to an exercise that was asked for', () => {
+  const { context } = renderApp({ progress, now }).session.current();
+  const { state } = createInitialState({ ...context, firstExercise: 'etcd/mvcc-store' }, true);
+  expect(frontScreen(state)).toMatchObject({ kind: 'exercise', id: 'etcd/mvcc-store' });
+});

@@ -1,0 +1,126 @@
+// What a learner sees first after a long break: a recap, and two questions on what they've read.
+import {
+  type CheckpointQuestion,
+  findInterruptedCheckpoint,
+  findMilestoneOf,
+  formatCheckpointTitle,
+  formatStepTitle,
+  getDoneAt,
+  isDone,
+  isExercise,
+  isMilestoneReached,
+  itemsOf,
+  type Milestone,
+  nextStep,
+  type Outline,
+  type OutlineItem,
+  type Progress,
+  pickQuestions,
+  titleOf,
+} from '../learner/index.ts';
+import { joinSentences, plural, t } from '../text/messages.ts';
+import { findItem } from './find-item.ts';
+
+const longBreakMs = 7 * 24 * 60 * 60 * 1000;
+const recapQuestionCount = 2;
+
+/** The wording that every front end's recap shares. */
+export const recapWords = {
+  title: () => t('Welcome back'),
+  offer: () => t("Warm up with two questions on what you've read"),
+};
+
+/** Returns whether the learner has done something, but nothing in the week before `now`. */
+export function isBackFromBreak(outline: Outline, progress: Progress, now: number): boolean {
+  return listFinished(outline, progress).length > 0 && now - getActiveAt(progress) >= longBreakMs;
+}
+
+/** `visitedAt` isn't enough: earlier versions, other computers and plain commands don't set it. */
+function getActiveAt({ visitedAt, changedAt, lessons, exercises, goals }: Progress): number {
+  const answers = Object.values(lessons).flatMap((lesson) => Object.values(lesson.answers));
+  const times = [
+    visitedAt,
+    ...Object.values(changedAt ?? {}),
+    ...Object.values(lessons).map(({ readAt }) => readAt),
+    ...answers.flatMap(({ lastAt, reviewedAt }) => [lastAt, reviewedAt]),
+    ...Object.values(exercises).map(({ firstPassedAt }) => firstPassedAt),
+    ...Object.values(goals ?? {}).map(({ reachedAt }) => reachedAt),
+  ];
+  return Math.max(...times.map((time) => time ?? 0));
+}
+
+/** Lists the items that are done, in the order in which the learner finished them. */
+function listFinished(outline: Outline, progress: Progress): OutlineItem[] {
+  const doneAt = (item: OutlineItem): number => getDoneAt(item, progress) ?? 0;
+  return itemsOf(outline)
+    .filter((item) => isDone(item, progress))
+    .sort((a, b) => doneAt(a) - doneAt(b));
+}
+
+/** Says what the learner has built, where they stopped and what's next, in a line each. */
+export function formatRecap(outline: Outline, progress: Progress): string[] {
+  return [
+    describeBuilt(outline, progress),
+    describeStop(outline, progress),
+    describeNext(outline, progress),
+  ].filter((text) => text !== undefined);
+}
+
+function describeBuilt(outline: Outline, progress: Progress): string | undefined {
+  const passed = listFinished(outline, progress).filter(isExercise);
+  const latest = passed.at(-1);
+  if (!latest) return undefined;
+  const milestone = passed
+    .map((item) => findMilestoneOf(outline, item))
+    .findLast((each) => each && isMilestoneReached(each, progress));
+  return joinSentences([
+    milestone ? t("You've built everything for “{title}”.", { title: milestone.title }) : '',
+    plural(
+      'Your code passes {count} exercise, “{title}”.',
+      'Your code passes {count} exercises, most recently “{title}”.',
+      passed.length,
+      { title: titleOf(latest) },
+    ),
+  ]);
+}
+
+function describeStop(outline: Outline, progress: Progress): string | undefined {
+  const checkpoint = findInterruptedCheckpoint(outline, progress);
+  if (checkpoint)
+    return t('You stopped partway through “{title}”.', {
+      title: formatCheckpointTitle(checkpoint),
+    });
+  const { screen, id } = progress.place;
+  const open = screen !== 'home' && id !== null ? { kind: screen, id } : progress.current;
+  const item = open && findItem(outline, open);
+  if (!item) return undefined;
+  const title = titleOf(item);
+  return isDone(item, progress)
+    ? t('You stopped after “{title}”.', { title })
+    : t('You stopped partway through “{title}”.', { title });
+}
+
+function describeNext(outline: Outline, progress: Progress): string | undefined {
+  const next = nextStep(outline, progress);
+  return next && t('Next: {title}', { title: formatStepTitle(next) });
+}
+
+/** Returns the milestone that the learner last read a lesson of, and the lessons they've read in it. */
+export function findRecapLessons(
+  outline: Outline,
+  progress: Progress,
+): { readonly milestone: Milestone; readonly lessons: readonly string[] } | undefined {
+  const read = listFinished(outline, progress).filter((item) => !isExercise(item));
+  const milestone = read.map((item) => findMilestoneOf(outline, item)).findLast(Boolean);
+  if (!milestone) return undefined;
+  const lessons = read.filter((item) => milestone.items.includes(item)).map(({ id }) => id);
+  return { milestone, lessons };
+}
+
+/** Picks the questions that most need a review, as a checkpoint does. */
+export function pickRecapQuestions<Question extends CheckpointQuestion>(
+  questions: readonly Question[],
+  progress: Progress,
+): Question[] {
+  return pickQuestions(questions, progress).slice(0, recapQuestionCount);
+}

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { readStoredFile, storeFiles } from './browser-storage.ts';
+import { describeInBrowsers } from './in-browsers.ts';
+import { setClock } from './set-clock.ts';
+import { pollOptions } from './visitor.ts';
+
+const readAt = Date.UTC(2026, 4, 1);
+const progress = JSON.stringify({
+  format: 'course/progress/v1',
+  current: { kind: 'lesson', id: 'scheduler/resources' },
+  lessons: { 'scheduler/resources': { readAt } },
+});
+
+describeInBrowsers((context) => {
+  async function storeProgress(path: string): Promise<void> {
+    const earlier = await context.visit(path, 'search/');
+    await earlier.waitFor('Search');
+    await storeFiles(earlier, { '.course/progress.json': progress });
+    await earlier.close();
+    setClock(context.host, Date.UTC(2026, 4, 9));
+  }
+
+  it('the front page recaps after a week, and links to two questions', async () => {
+    await storeProgress('recap');
+    const visitor = await context.visit('recap');
+    await visitor.expectText('#recap').toMatch(/Welcome back.*You stopped after.*Next: /);
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await visitor.click('#recap a');
+    await visitor.click('.question summary');
+    expect(await visitor.tab.evaluate("document.querySelectorAll('.question').length")).toBe(2);
+    await expect
+      .poll(() => readStoredFile(visitor, '.course/progress.json'), pollOptions)
+      .toContain('reviewedAt');
+  });
+
+  it('the workbench opens with the recap only once', async () => {
+    await storeProgress('once');
+    const visitor = await context.visit('once', 'workbench.html');
+    await visitor.waitFor(/Welcome back.*two questions/s);
+    await visitor.waitUntilSaved();
+    await visitor.reload();
+    await visitor.waitFor('Run tests');
+  });
+
+  it('the front page links to a Raft challenge, and marks its win', async () => {
+    const visitor = await context.visit('win');
+    await visitor.click('.later-milestones summary', 'Coordinate through etcd');
+    await visitor.click('[data-challenge=forgetful]');
+    await visitor.waitFor('Challenge 3: A node now forgets');
+    for (const id of ['hold-3', 'wait', 'cut-1', 'stop-2', 'start-2', 'wait']) {
+      const button = `document.querySelector('[name=choose][value=${id}][aria-disabled=false]')`;
+      const before = await visitor.readText();
+      await expect.poll(() => visitor.tab.evaluate(`!!${button}`), pollOptions).toBe(true);
+      await visitor.tab.evaluate(`${button}.click()`);
+      await expect.poll(() => visitor.readText(), pollOptions).not.toBe(before);
+    }
+    await visitor.waitFor('You broke Raft!');
+    await visitor.waitUntilSaved();
+    await visitor.reload();
+    await visitor.expectText('[data-challenge][data-done]').toMatch(/Forget votes✓/);
+  });
+});
