@@ -65,8 +65,8 @@ export {
   type CheckpointQuestion,
   countQuestionsLeft,
   findDueCheckpoint,
-  findInterruptedCheckpoint,
   formatCheckpointTitle,
+  formatReachedLabel,
   getCheckpointMinutes,
   getCheckpointStatus,
   isCheckpointPending,
@@ -87,9 +87,10 @@ export {
   findMilestoneReachedBy,
   formatMilestoneTitle,
   isMilestoneReached,
+  isPastCorePath,
   recommendMilestone,
 } from './outline/milestones.ts';
-export { currentExercise, nextItem, nextMilestone } from './outline/next-item.ts';
+export { currentExercise, isOnCorePath, nextItem, nextMilestone } from './outline/next-item.ts';
 export {
   clusterItems,
   type ExerciseItem,
@@ -119,7 +120,6 @@ export {
 export {
   formatStepTitle,
   listAssignedSteps,
-  nextFromLastScreen,
   nextStep,
   type PathStep,
   stepAfter,
@@ -184,6 +184,7 @@ export {
   reviewQuestion,
   setCurrent,
   setLanguage,
+  setLeftCorePath,
   setPlace,
   setPosition,
   setShowsAll,

@@ -15,6 +15,7 @@ import {
   saveGrading,
   setBriefPosition,
   setCurrent,
+  setLeftCorePath,
   setPlace,
   setPosition,
   setShowsAll,
@@ -35,6 +36,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
     read: () => context.session?.progress.read() ?? noProgress,
     savePlace: (place) => update((before) => markVisited(setPlace(before, place), Date.now())),
     saveCurrent: ({ kind, id }) => update((before) => setCurrent(before, { kind, id })),
+    saveLeftCorePath: (hasLeft) => update((before) => setLeftCorePath(before, hasLeft)),
     saveShowsAll: (all) => update((before) => setShowsAll(before, all)),
     saveEndingSeen: (ending) => update((before) => markEndSeen(before, ending)),
     saveLessonPosition: (lesson, position) =>

@@ -13,6 +13,8 @@ import { storageName } from './database.ts';
 const LessonEventSchema = v.object({
   at: v.number(),
   lesson: v.string(),
+  /** See `LessonProgress`. */
+  keepsPath: v.optional(v.boolean()),
   /** If absent, the event means that the lesson was read to the end. */
   answer: v.optional(
     v.object({ question: v.string(), choice: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
@@ -39,7 +41,10 @@ const prefix = () => `${storageName()} note `;
 /** Queues an event. Returns false if storage is full or blocked. */
 export function queueEvent(event: ReadingEvent): boolean {
   try {
-    localStorage.setItem(`${prefix()}${event.at} ${Math.random()}`, JSON.stringify(event));
+    localStorage.setItem(
+      `${prefix()}${event.at} ${Math.random()}`,
+      JSON.stringify({ ...event, keepsPath: true }),
+    );
     return true;
   } catch {
     return false;
@@ -80,8 +85,8 @@ export function applyReadingEvents(progress: Progress, events: readonly ReadingE
 
 function applyReadingEvent(progress: Progress, event: ReadingEvent): Progress {
   if ('reached' in event) return markGoalReached(progress, event.reached, event.at);
-  const { at, lesson, answer } = event;
+  const { at, lesson, answer, keepsPath = false } = event;
   return answer
     ? answerQuestion(progress, lesson, answer.question, answer.choice)
-    : markLessonRead(progress, lesson, at);
+    : markLessonRead(progress, lesson, at, keepsPath);
 }
