@@ -7,6 +7,7 @@ import type { Plugin } from 'esbuild';
 const fileReplacements: Readonly<Record<string, string>> = {
   'learner/disk/lock.ts': 'web/node/lock.ts',
   'cluster/goals/engine/load-rules.ts': 'web/node/absent.cjs',
+  'cluster/runtime/image-store/requirements.ts': 'web/node/absent.cjs',
   'cluster/runtime/isolation/find-isolation.ts': 'web/node/absent.cjs',
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',
   'cluster/supervisor/core-process.ts': 'web/scenes/core-process.ts',
