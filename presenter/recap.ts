@@ -1,9 +1,7 @@
 // What a learner sees first after a long break: a recap, and two questions on what they've read.
 import {
   type CheckpointQuestion,
-  findInterruptedCheckpoint,
   findMilestoneOf,
-  formatCheckpointTitle,
   formatStepTitle,
   getDoneAt,
   isDone,
@@ -14,6 +12,7 @@ import {
   nextStep,
   type Outline,
   type OutlineItem,
+  type PathStep,
   type Progress,
   pickQuestions,
   titleOf,
@@ -59,10 +58,11 @@ function listFinished(outline: Outline, progress: Progress): OutlineItem[] {
 
 /** Says what the learner has built, where they stopped and what's next, in a line each. */
 export function formatRecap(outline: Outline, progress: Progress): string[] {
+  const next = nextStep(outline, progress);
   return [
     describeBuilt(outline, progress),
-    describeStop(outline, progress),
-    describeNext(outline, progress),
+    describeStop(outline, progress, next),
+    next && t('Next: {title}', { title: formatStepTitle(next) }),
   ].filter((text) => text !== undefined);
 }
 
@@ -84,12 +84,13 @@ function describeBuilt(outline: Outline, progress: Progress): string | undefined
   ]);
 }
 
-function describeStop(outline: Outline, progress: Progress): string | undefined {
-  const checkpoint = findInterruptedCheckpoint(outline, progress);
-  if (checkpoint)
-    return t('You stopped partway through “{title}”.', {
-      title: formatCheckpointTitle(checkpoint),
-    });
+function describeStop(
+  outline: Outline,
+  progress: Progress,
+  next: PathStep | undefined,
+): string | undefined {
+  if (progress.place.inCheckpoint && next?.kind === 'checkpoint')
+    return t('You stopped partway through “{title}”.', { title: formatStepTitle(next) });
   const { screen, id } = progress.place;
   const open = screen !== 'home' && id !== null ? { kind: screen, id } : progress.current;
   const item = open && findItem(outline, open);
@@ -98,11 +99,6 @@ function describeStop(outline: Outline, progress: Progress): string | undefined 
   return isDone(item, progress)
     ? t('You stopped after “{title}”.', { title })
     : t('You stopped partway through “{title}”.', { title });
-}
-
-function describeNext(outline: Outline, progress: Progress): string | undefined {
-  const next = nextStep(outline, progress);
-  return next && t('Next: {title}', { title: formatStepTitle(next) });
 }
 
 /** Returns the milestone that the learner last read a lesson of, and the lessons they've read in it. */
