@@ -4,12 +4,14 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, inject, it } from 'vitest';
 import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
 import { listLessonSimulations, readCatalog } from '../../../exercises/catalog.ts';
+import { challenges } from '../../../exercises/etcd/raft-log-replication/simulation/challenges.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
 const site = inject('site');
 const ids = [
   ...readCatalog(courseRoot),
   ...listLessonSimulations(courseRoot),
+  ...challenges,
   getStoryOwner(courseRoot),
 ].map(({ id }) => id);
 
@@ -21,7 +23,7 @@ function isValidLink(address: URL): boolean {
   if (!anchor || readFileSync(path, 'utf8').includes(` id="${anchor}"`)) return true;
   return (
     path.endsWith('workbench.html') &&
-    ids.includes(anchor.replace(/^(simulation|checkpoint)\//, ''))
+    ids.includes(anchor.replace(/^(simulation|checkpoint|challenge)\//, ''))
   );
 }
 

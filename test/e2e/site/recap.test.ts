@@ -1,23 +1,21 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readStoredFile, storeFiles } from './browser-storage.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import { setClock } from './set-clock.ts';
 import { pollOptions } from './visitor.ts';
 
-const readAt = Date.UTC(2026, 4, 1);
-const progress = JSON.stringify({
-  format: 'course/progress/v1',
-  current: { kind: 'lesson', id: 'scheduler/resources' },
-  lessons: { 'scheduler/resources': { readAt } },
-});
+/** The warm-up was passed and one lesson was read, on December 27, 2026. */
+const files = readFileSync(join(import.meta.dirname, 'stored-by-fab300bd.json'), 'utf8');
 
 describeInBrowsers((context) => {
   async function storeProgress(path: string): Promise<void> {
     const earlier = await context.visit(path, 'search/');
     await earlier.waitFor('Search');
-    await storeFiles(earlier, { '.course/progress.json': progress });
+    await storeFiles(earlier, JSON.parse(files));
     await earlier.close();
-    setClock(context.host, Date.UTC(2026, 4, 9));
+    setClock(context.host, Date.UTC(2027, 0, 10));
   }
 
   it('the front page recaps after a week, and links to two questions', async () => {
