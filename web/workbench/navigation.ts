@@ -4,6 +4,7 @@ import { closestId, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { element } from '../frame/element.ts';
 import { pageUrl } from '../frame/site-url.ts';
+import { wasWorkspaceReplaced } from '../storage/index.ts';
 import { showMessage } from './dom.ts';
 import { findNextRoute, findStartRoute, listRoutes, type Route } from './routes.ts';
 import type { Workbench } from './workbench.ts';
@@ -26,7 +27,9 @@ const maxHashLength = 100;
 export function readRoute({ outline, progress, clock }: Workbench): Route {
   const requested = decode(location.hash.slice(1)).slice(0, maxHashLength);
   const routes = new Map(listRoutes(outline).map((route) => [route.hash, route]));
-  if (requested === '' && isBackFromBreak(outline, progress.read(), clock.now()))
+  // A workspace that was just loaded opens where it left off, as its message says.
+  const isStart = requested === '' && !wasWorkspaceReplaced();
+  if (isStart && isBackFromBreak(outline, progress.read(), clock.now()))
     return routes.get('recap')!;
   if (requested !== '' && !routes.has(requested)) {
     const closest = routes.get(closestId(requested, [...routes.keys()])!)!;

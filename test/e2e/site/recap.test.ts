@@ -21,7 +21,7 @@ describeInBrowsers((context) => {
   it('the front page recaps after a week, and links to two questions', async () => {
     await storeProgress('recap');
     const visitor = await context.visit('recap');
-    await visitor.expectText('#recap').toMatch(/Welcome back.*You stopped after.*Next: /);
+    await visitor.expectText('#recap').toMatch(/Welcome back.*You stopped partway.*Next: /);
     expect(await visitor.listA11yViolations()).toEqual([]);
     await visitor.click('#recap a');
     await visitor.click('.question summary');
