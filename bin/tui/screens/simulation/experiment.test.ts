@@ -37,7 +37,7 @@ import {
 import { createFixturePorts } from '../../fixture/ports.ts';
 import { fixtureSettings } from '../../fixture/session.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
-import { navigate, restoreScreens } from '../../session/navigation.ts';
+import { navigate, openFirstScreens } from '../../session/navigation.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { openSimulation } from './open-simulation.ts';
 
@@ -72,7 +72,7 @@ class Player {
 
   constructor(screenReader = false) {
     const context = createScreenContext(createFixturePorts(), { ...fixtureSettings, screenReader });
-    const { screens } = restoreScreens(context);
+    const { screens } = openFirstScreens(context);
     const idle = { help: null, message: null, resetMessage: null, disabledKey: null };
     this.app = { ...idle, context, screens, lastVerdict: null };
   }
