@@ -38,7 +38,12 @@ export { verdictSymbol } from './exercise/verdict-symbol.ts';
 export { findItem, lookUpExercise } from './find-item.ts';
 export { type KitType, type KitTypes, listKitImports, searchKit } from './kit-types/kit-type.ts';
 export { readKitTypes } from './kit-types/read-kit-types.ts';
-export { checkpointWords, listReviewQuestions, type ReviewQuestion } from './lesson/checkpoint.ts';
+export {
+  checkpointWords,
+  listQuizQuestions,
+  listReviewQuestions,
+  type ReviewQuestion,
+} from './lesson/checkpoint.ts';
 export {
   type AnswerKey,
   countCorrectAnswers,

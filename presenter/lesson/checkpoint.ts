@@ -10,6 +10,13 @@ import { t } from '../../text/messages.ts';
 /** A question that is asked outside its lesson. */
 export type ReviewQuestion = Question & CheckpointQuestion;
 
+/** Lists the questions that these lessons ask themselves. A recap repeats those. */
+export function listQuizQuestions(lessons: readonly Lesson[]): ReviewQuestion[] {
+  return lessons.flatMap((lesson) =>
+    listQuestions(lesson).map((question) => ({ ...question, lesson: lesson.id })),
+  );
+}
+
 /**
  * Lists the questions that these lessons reserve for checkpoints. If there are too few, as in an
  * author's own lessons, it adds the ones from their quizzes.
@@ -17,7 +24,7 @@ export type ReviewQuestion = Question & CheckpointQuestion;
 export function listReviewQuestions(lessons: readonly Lesson[]): ReviewQuestion[] {
   const hasEnough = lessons.flatMap(listCheckpointQuestions).length >= questionCount;
   return lessons.flatMap((lesson) => {
-    const quiz = listQuestions(lesson).map((question) => ({ ...question, lesson: lesson.id }));
+    const quiz = listQuizQuestions([lesson]);
     const reserved = listCheckpointQuestions(lesson).map((question) => ({
       ...question,
       lesson: lesson.id,

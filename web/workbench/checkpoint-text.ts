@@ -6,7 +6,12 @@ import {
   listReviewedMilestones,
   type Milestone,
 } from '../../learner/index.ts';
-import { checkpointWords, listReviewQuestions } from '../../presenter/index.ts';
+import {
+  checkpointWords,
+  listQuizQuestions,
+  listReviewQuestions,
+  type ReviewQuestion,
+} from '../../presenter/index.ts';
 import type { Course } from '../reading/course.ts';
 import type { RenderContext } from '../reading/typeset-line.ts';
 import { typesetQuestion } from '../reading/typeset-question.ts';
@@ -15,6 +20,8 @@ import { typesetQuestion } from '../reading/typeset-question.ts';
 export interface CheckpointTexts {
   /** The questions that it can ask. In `html`, a question's id is its index in this list. */
   readonly questions: readonly (CheckpointQuestion & { readonly html: string })[];
+  /** The quiz questions of the milestone's own lessons, in the same form, for the recap. */
+  readonly recapQuestions: CheckpointTexts['questions'];
   /** The titles of the milestone and its goal. */
   readonly titles: { readonly milestone: string; readonly goal: string };
   readonly needs: Goal['needs'];
@@ -27,13 +34,29 @@ export function typesetCheckpoints(course: Course): [name: string, texts: Checkp
   return course.outline.milestones.map((milestone) => {
     const { title, needs } = goals.find(({ name }) => name === milestone.goal)!;
     const titles = { milestone: milestone.title, goal: title };
-    const questions = typesetQuestions(milestone, course);
-    return [`checkpoints/${milestone.number}.${language}.json`, { questions, titles, needs }];
+    const reviewed = findLessons(listReviewedMilestones(course.outline, milestone), course);
+    const questions = typesetQuestions(listReviewQuestions(reviewed), course);
+    const recapQuestions = typesetQuestions(
+      listQuizQuestions(findLessons([milestone], course)),
+      course,
+    );
+    const texts = { questions, recapQuestions, titles, needs };
+    return [`checkpoints/${milestone.number}.${language}.json`, texts];
   });
 }
 
-function typesetQuestions(milestone: Milestone, course: Course): CheckpointTexts['questions'] {
-  const { outline, words } = course;
+function findLessons(milestones: readonly Milestone[], { lessons }: Course): Course['lessons'] {
+  const items = milestones.flatMap(({ items }) => items);
+  return lessons.filter((lesson) =>
+    items.some(({ kind, id }) => kind === 'lesson' && id === lesson.id),
+  );
+}
+
+function typesetQuestions(
+  questions: readonly ReviewQuestion[],
+  course: Course,
+): CheckpointTexts['questions'] {
+  const { lessons, words } = course;
   // `isControl` leaves out glossary terms, whose popovers are on the lesson pages.
   const context: RenderContext = {
     course,
@@ -42,11 +65,7 @@ function typesetQuestions(milestone: Milestone, course: Course): CheckpointTexts
     terms: new Set(),
     isControl: true,
   };
-  const reviewed = listReviewedMilestones(outline, milestone).flatMap(({ items }) => items);
-  const lessons = course.lessons.filter((lesson) =>
-    reviewed.some(({ kind, id }) => kind === 'lesson' && id === lesson.id),
-  );
-  return listReviewQuestions(lessons).map((question, index) => {
+  return questions.map((question, index) => {
     const caption = checkpointWords.source(
       lessons.find((each) => each.id === question.lesson)!.title,
     );

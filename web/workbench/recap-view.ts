@@ -26,7 +26,7 @@ export async function mountRecap(
 
   const read = findRecapLessons(outline, before);
   if (!read) return;
-  const { questions } = await fetchJsonAsset<CheckpointTexts>(
+  const { recapQuestions: questions } = await fetchJsonAsset<CheckpointTexts>(
     `checkpoints/${read.milestone.number}.${document.documentElement.lang}.json`,
   );
   const candidates = read.lessons.flatMap((id) => questions.filter(({ lesson }) => lesson === id));

@@ -2,7 +2,7 @@ import {
   findRecapLessons,
   getAnswer,
   initialQuiz,
-  listReviewQuestions,
+  listQuizQuestions,
   pickRecapQuestions,
   type QuizState,
   type ReviewQuestion,
@@ -46,7 +46,7 @@ export function receiveLesson(
   const lessons = { ...state.lessons, [lesson.id]: lesson };
   const loaded = Object.values(lessons);
   if (!loaded.every((each) => each !== null)) return { ...state, lessons };
-  const questions = pickRecapQuestions(listReviewQuestions(loaded), progress);
+  const questions = pickRecapQuestions(listQuizQuestions(loaded), progress);
   return { ...state, lessons, questions };
 }
 

@@ -6,6 +6,7 @@ import { createInitialState, frontScreen } from '../../app-state.ts';
 import { partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { renderApp, type TestApp } from '../../testing/render-app.tsx';
+import type { RecapState } from './recap-state.ts';
 
 const { outline } = await readCourseOutline(courseRoot);
 const now = Date.UTC(2026, 5, 1);
@@ -30,6 +31,13 @@ it('asks two questions, saves the answers, and then continues', async () => {
     expect.stringMatching(/ 0$/),
   ]);
   expect(front(app)).toMatchObject({ kind: 'exercise', id: 'etcd/watch' });
+});
+
+it("doesn't use up the questions that a checkpoint will ask", async () => {
+  const app = renderApp({ outline, progress, now });
+  await app.lastFrame();
+  const { questions } = front(app) as RecapState;
+  expect(questions!.map(({ checkpoint }) => checkpoint)).toEqual([undefined, undefined]);
 });
 
 it('offers no questions if no lesson was read', async () => {
