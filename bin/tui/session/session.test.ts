@@ -90,8 +90,15 @@ it('continues with the remaining items in course order after the core path', () 
   const { press, topScreen } = open(resumeAt('exercise', 'proxy/service-proxy'));
   press(']');
   expect(topScreen()).toBe('lesson etcd/what-etcd-is-for');
-  press(']', ']');
-  expect(topScreen()).toBe('exercise etcd/transactions');
+  // That lesson has been read, so it leads back to what's left of the core path.
+  press(']');
+  expect(topScreen()).toBe('lesson etcd/watching');
+});
+
+it('moves on in course order from an unfinished exercise off the core path', () => {
+  const { press, topScreen } = open(resumeAt('exercise', 'etcd/transactions'));
+  press(']');
+  expect(topScreen()).toBe('lesson etcd/leases');
 });
 
 it('opens the warm-up on the first launch, and goes through the map to the first lesson after it passes', () => {
