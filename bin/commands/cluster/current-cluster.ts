@@ -127,8 +127,20 @@ async function requireRunningCluster(
     throw addWorkspaceFlagToError(error, options);
   });
   if (cluster) return cluster;
+  const advice = [
+    t('To start it, run: npx course cluster up'),
+    ...(await suggestSavedGoal(options)),
+  ];
   throw new UsageError(
     t("Your cluster isn't running."),
-    addWorkspaceFlag(t('To start it, run: npx course cluster up'), options),
+    addWorkspaceFlag(advice.join('\n'), options),
   );
+}
+
+/** Someone who is back after `cluster down` may be looking for a goal's cluster, not their own. */
+async function suggestSavedGoal(options: ClusterOptions): Promise<string[]> {
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
+  const { goal: name } = throwaway;
+  if (!name || throwaway.isOver || !(await throwaway.isSuspended(name))) return [];
+  return [t('To continue the goal that you left, run: npx course cluster goal {name}', { name })];
 }

@@ -133,7 +133,8 @@ async function finishGoal(
 async function showSolution(selected: Goal, options: ClusterOptions): Promise<ExitCode> {
   const workspace = tryFindWorkspace({ from: process.cwd(), flag: options.workspace });
   const debrief = workspace && (await reopenDebrief(selected, workspace.dir));
-  if (debrief) print(`\n${renderMarkdown(debrief)}`);
+  const paragraphs = [debrief, `## ${t('What happened')}`, selected.explanation];
+  if (debrief) print(`\n${renderMarkdown(paragraphs.join('\n\n'))}`);
   print(formatModelSolution(selected));
   return exitCode.success;
 }

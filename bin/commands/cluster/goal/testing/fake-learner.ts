@@ -11,6 +11,7 @@ import {
 } from '../../../../../cluster/daemon/throwaway-info.ts';
 import { UsageError } from '../../../../../platform/index.ts';
 import { GoalManager } from '../../../launch/goal-manager.ts';
+import { requireCluster } from '../../current-cluster.ts';
 import { down } from '../../down.ts';
 import { goal } from '../goal.ts';
 import { FakeCluster, fakeGoals } from './fake-cluster.ts';
@@ -55,6 +56,7 @@ export class FakeLearner {
       terminal.open(true, args.at(-1) === 'y');
       return down({ workspace: this.workspace, delete: args.includes('--delete') });
     },
+    status: () => requireCluster({ workspace: this.workspace }),
     fix: async () => this.#write((index) => `fix-${index}`),
     damage: async () => this.#write(() => 'damage'),
     'ctrl-c': () => this.#interrupt(),
