@@ -11,6 +11,7 @@ const patterns: readonly RegExp[] = [
   /^grader\/answer-keys\/[^/]+\/[^/]+\/(reference\.ts|interview\.yaml)$/,
   /^cluster\/charts\/[^/]+\/.+\.(yaml|tpl|txt)$/,
   /^cluster\/goals\/[^/]+\/(goal\.json|goal(\.[\w-]+)?\.md|(objects(-\d)?|values)\.yaml)$/,
+  /^cluster\/goals\/[^/]+\/app\/[^/]+\.js$/,
   /^(grader\/)?classroom\/pipelines\/(github-workflow\.yml|(gradescope|workers)\/[^/]+(?<!\.ts))$/,
   /^dist\/(THIRD-PARTY-LICENSES\.txt|[^/]+\.json|(chunks\/)?[^/]+\.[cm]?js|.+\.json\.gz|kit-types\/.+\.\w+)$/,
 ];
