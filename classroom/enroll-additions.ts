@@ -18,6 +18,7 @@ import { formatNameList } from './pages/format-name-list.ts';
 import { restoreCells } from './setup/saved-roster.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
+import { keepWithWork, readActiveOverrides } from './teams/read-teams.ts';
 import { isLate } from './unparsed/grade-issues.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */
@@ -68,21 +69,23 @@ export async function enrollAdditions(
   const rows = await keepResults(await createRows(changed, assignment), changed, options);
   await store.queue.put(rows.jobs);
   await data.transaction(async (data) => {
-    await data.enroll(
-      learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
-      [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
-    );
+    await keepWithWork(data, async () => {
+      await data.enroll(
+        learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
+        [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
+      );
+      await saveUploadHistory(data, changed, stored.uploads);
+    });
     const evidence = new Map(await data.facts.get('evidence'));
     for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
     await data.facts.set('evidence', [...evidence]);
-    await saveUploadHistory(data, changed, stored.uploads);
     const asked = (await data.facts.get('questions')) ?? [];
     await saveQuestions(data, replaceQuestions(asked, findings.questions, isReplaced));
   });
   const notes = [
     ...changed.flatMap(describeOlderAddition),
     ...(await describeMissingRemarks(data, inputs, changed)),
-    ...describeOutdatedOverrides(await data.adjustments.list('overrides'), works, rows.works),
+    ...describeOutdatedOverrides(await readActiveOverrides(data), works, rows.works),
   ];
   return { ids, notes };
 }

@@ -25,6 +25,7 @@ import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
+import { keepWithWork, readActiveOverrides } from './teams/read-teams.ts';
 import { isMarkedLate } from './times/time-evidence.ts';
 import type { UploadTime } from './times/upload-time.ts';
 
@@ -68,18 +69,21 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   const saveInput = await input.accept?.({ learners, works, findings, previousWorks });
   await store.queue.put(jobs);
   return store.data.transaction(async (data) => {
-    await saveInput?.(data);
-    await change.save(data);
-    await data.enroll(learners, works);
+    const save = async (): Promise<void> => {
+      await saveInput?.(data);
+      await change.save(data);
+      await data.enroll(learners, works);
+      await saveUploadHistory(data, submitted.learners, history);
+    };
+    await keepWithWork(data, save, (id) => change.getCurrentId(id));
     const evidence = submitted.learners.map(
       (learner) => [learner.person.id, collectEvidence(learner, assignment)] as const,
     );
     await data.facts.set('evidence', evidence);
     await data.facts.set('entries', submitted.learners.map(listEntries));
-    await saveUploadHistory(data, submitted.learners, history);
     await saveQuestions(data, findings.questions);
     await data.facts.set('not matched', findings.notMatched);
-    const overrides = await data.adjustments.list('overrides');
+    const overrides = await readActiveOverrides(data);
     const notes = [
       ...findings.notes,
       ...describeOutdatedOverrides(overrides, previousWorks, works),

@@ -30,7 +30,7 @@ import type { Override } from './store/adjustments.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { fileExists, tolerate } from './store/file-errors.ts';
 import type { StoredWork } from './store/parse-rows.ts';
-import { Teams } from './teams/teams.ts';
+import { readSharedLog, readTeams } from './teams/read-teams.ts';
 import { readCorrectedUploads } from './times/corrections.ts';
 
 /**
@@ -59,22 +59,21 @@ export class OpenedClass {
     // during marking.
     this.cachedRules = (await data.facts.get('rules')) ?? this.cachedRules;
     const works = await data.works();
-    const overrides = await data.adjustments.list('overrides');
+    const teams = await readTeams(data);
+    const overrides = await readSharedLog(data, 'overrides', teams);
     const records = await this.loadRecordsForScoring(works, overrides);
     const { count } = this.rules();
-    const learners = await data.learners();
-    const uploads = await readCorrectedUploads(data);
     const grades = computeGradebook(this.rules(), {
       works,
       overrides,
-      learners,
-      uploads,
+      learners: await data.learners(),
+      uploads: await readCorrectedUploads(data),
       unsureTimes: await data.facts.get('unsure times'),
       questions: (await data.facts.get('questions')) ?? [],
       evidence: new Map(await data.facts.get('evidence')),
       jobs: await data.jobs(),
       decisions: await data.adjustments.list('decisions'),
-      extensions: await data.adjustments.list('extensions'),
+      extensions: await readSharedLog(data, 'extensions', teams),
       getShare: (id, job, groupOverrides) => {
         const record = (job?.done && records.get(job.id)) || null;
         const usesJobPoints = groupOverrides.length === 0 && (count === 'tests' || !record);
@@ -83,7 +82,7 @@ export class OpenedClass {
           : scoreFraction(count, this.exercise(id), record, groupOverrides);
       },
     });
-    return addMarking(grades, data.adjustments, Teams.fromStored(learners, uploads));
+    return addMarking(grades, data, teams);
   }
 
   /** Checks whether the input files have changed since the class was graded. */

@@ -1,6 +1,8 @@
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
-import type { AdjustmentLog } from '../store/adjustment-log.ts';
+import type { ClassData } from '../store/class-data.ts';
+import { readSharedLog } from '../teams/read-teams.ts';
+import { settleOverallComments } from '../teams/settle-adjustments.ts';
 import type { Teams } from '../teams/teams.ts';
 
 /**
@@ -16,22 +18,15 @@ export function needsMarking({ excused }: GradebookRow, { status }: GradebookCel
   return !excused && status !== 'not-submitted';
 }
 
-/**
- * Adds the overall comments and the "marked" flags to a gradebook. Neither affects any grade. A
- * student doesn't see the comment for a team that they've left.
- */
+/** Adds the overall comments and the "marked" flags to a gradebook. Neither affects any grade. */
 export async function addMarking(
   grades: Gradebook,
-  adjustments: AdjustmentLog,
+  data: ClassData,
   teams: Teams,
 ): Promise<Gradebook> {
-  const comments = new Map(
-    (await adjustments.listOverallComments())
-      .filter((comment) => !teams.hasLeft(comment))
-      .map(({ learner, text }) => [learner, text]),
-  );
+  const comments = settleOverallComments(await readSharedLog(data, 'overall_comments', teams));
   const marks = new Map(
-    (await adjustments.list('marks')).map((entry) => [
+    (await data.adjustments.list('marks')).map((entry) => [
       `${entry.learner}\n${entry.exercise}\n${entry.upload}`,
       entry.marked,
     ]),

@@ -5,8 +5,15 @@ import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { OpenedClass } from '../opened-class.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
-import type { AdjustmentTable } from '../store/adjustments.ts';
-import { findRecipients, type Recipients, saveExtension } from '../teams/recipients.ts';
+import type { Override } from '../store/adjustments.ts';
+import { readActiveOverrides } from '../teams/read-teams.ts';
+import {
+  findRecipients,
+  type Recipients,
+  saveChange,
+  saveExtension,
+  type TeamChange,
+} from '../teams/recipients.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
 import { CommentedFiles } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
@@ -35,8 +42,13 @@ export class AdjustableClass extends OpenedClass {
   /** Sets or removes a manual override of points, and returns what was stored. */
   async override(request: TeamRequest<SetPointsOptions>): Promise<NewAdjustment<'overrides'>> {
     const override = await createOverride(this, request);
-    await this.#append('overrides', override, request);
+    await this.#save({ ...override, table: 'overrides' }, request);
     return override;
+  }
+
+  /** Lists the manual points that count. A team's are listed for each member. */
+  listOverrides(): Promise<readonly Override[]> {
+    return readActiveOverrides(this.store.data);
   }
 
   /**
@@ -47,7 +59,7 @@ export class AdjustableClass extends OpenedClass {
     const { excused, reason } = request;
     const learner = await this.#findId(request.learner);
     const decision = { learner, about: 'excused', value: Number(excused), reason } as const;
-    await this.#append('decisions', decision, request);
+    await this.store.data.adjustments.append('decisions', decision, request.since);
     return learner;
   }
 
@@ -82,7 +94,7 @@ export class AdjustableClass extends OpenedClass {
           : `The attempts are ${attempts.join(', ')}, oldest first.`,
       );
     const decision = { learner, about: 'attempt', value: attempt, reason } as const;
-    await this.#append('decisions', decision, request);
+    await this.store.data.adjustments.append('decisions', decision, request.since);
     return learner;
   }
 
@@ -108,7 +120,7 @@ export class AdjustableClass extends OpenedClass {
         `The file has no line ${line}: it ends at line ${lines.length}.`,
         'Line numbers start at 1, as in an editor.',
       );
-    await this.#append('comments', { learner: id, exercise, job, line, text }, request);
+    await this.#save({ table: 'comments', learner: id, exercise, job, line, text }, request);
     return code;
   }
 
@@ -129,7 +141,7 @@ export class AdjustableClass extends OpenedClass {
     // Normalize the text as a browser's text field does, so that merely viewing it doesn't count as
     // a change.
     const text = request.text?.replace(/\r\n?/g, '\n').trim() || null;
-    await this.#append('overall_comments', { learner, text }, request);
+    await this.#save({ table: 'overall_comments', learner, text }, request);
     return learner;
   }
 
@@ -158,17 +170,16 @@ export class AdjustableClass extends OpenedClass {
     );
   }
 
-  #append<Table extends AdjustmentTable>(
-    table: Table,
-    fields: NewAdjustment<Table>,
+  async #save(
+    change: TeamChange & { readonly learner: string },
     { recipients, since }: TeamRequest<object>,
   ): Promise<void> {
-    const copies = recipients?.rows.map(({ learner }) => ({
-      ...fields,
-      learner: learner.id,
-      team: recipients.team,
-    }));
-    return this.store.data.adjustments.append(table, copies ?? fields, since);
+    await saveChange(
+      this,
+      recipients ?? (await findRecipients(this, change.learner)),
+      change,
+      since,
+    );
   }
 
   async #findId(name: string): Promise<string> {

@@ -3,7 +3,8 @@ import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { LineComment } from '../store/adjustments.ts';
-import { readTeams } from '../teams/read-teams.ts';
+import { readSharedLog } from '../teams/read-teams.ts';
+import { isHeld } from '../teams/settle-adjustments.ts';
 import { type PlacedComment, type PlacedComments, placeComments } from './place-comments.ts';
 
 /**
@@ -23,11 +24,8 @@ export class CommentedFiles {
   ) {}
 
   static async read(course: OpenedClass): Promise<CommentedFiles> {
-    const { data } = course.store;
-    const log = await data.adjustments.list('comments');
-    const teams = log.some(({ team }) => team) ? await readTeams(data) : null;
     // A former team's comment is about other code, even if that has the same line.
-    const all = log.filter((one) => !teams?.hasLeft(one));
+    const all = (await readSharedLog(course.store.data, 'comments')).filter(isHeld);
     const comments = groupBy(all, ({ learner, exercise }) => `${learner}\n${exercise}`);
     return new CommentedFiles(course, comments);
   }

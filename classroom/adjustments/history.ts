@@ -3,7 +3,9 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Adjustment } from '../store/adjustments.ts';
+import type { Adjustment, AdjustmentTable } from '../store/adjustments.ts';
+import type { Shared } from '../teams/follow-work.ts';
+import { readSharedLog } from '../teams/read-teams.ts';
 
 /** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {
@@ -22,9 +24,7 @@ export interface HistoryEntry {
  */
 const typingWindowMs = 60_000;
 
-const tables = ['overrides', 'decisions', 'extensions', 'additions', 'time_corrections'] as const;
-
-type Change = Adjustment<(typeof tables)[number]>;
+type Change = Shared<Adjustment<Exclude<AdjustmentTable, `${string}comments` | 'marks'>>>;
 
 /**
  * Lists manual grade changes with their author and time, oldest first. Pass students' ids as
@@ -35,7 +35,7 @@ export async function readHistory(
   learners?: readonly string[],
 ): Promise<HistoryEntry[]> {
   const rules = course.rules();
-  const log = await course.store.data.adjustments.listAll(tables);
+  const log = await readChanges(course);
   const changes = sortByTime(log.filter(({ learner }) => learners?.includes(learner) ?? true));
   const previousByTarget = new Map<string, Change>();
   const drafts = new Set(
@@ -48,7 +48,8 @@ export async function readHistory(
     .map((change) => {
       const previous = previousByTarget.get(getTargetKey(change));
       previousByTarget.set(getTargetKey(change), change);
-      const description = describeChange(change, previous, rules);
+      const scope = change.share?.status === 'left' ? ', for their former team' : '';
+      const description = describeChange(change, previous, rules) + scope;
       return {
         learner: change.learner,
         exercise: 'exercise' in change ? change.exercise : null,
@@ -57,6 +58,17 @@ export async function readHistory(
         text: change.reason ? `${description}: ${change.reason}` : description,
       };
     });
+}
+
+async function readChanges({ store: { data } }: OpenedClass): Promise<Change[]> {
+  const overrides = await readSharedLog(data, 'overrides');
+  const extensions = await readSharedLog(data, 'extensions');
+  return [
+    ...overrides.map((row) => ({ ...row, table: 'overrides' }) as const),
+    ...(await data.adjustments.listAll(['decisions'])),
+    ...extensions.map((row) => ({ ...row, table: 'extensions' }) as const),
+    ...(await data.adjustments.listAll(['additions', 'time_corrections'])),
+  ];
 }
 
 /** Changes to the same thing keep their order in the log, which a merge may have decided. */

@@ -5,6 +5,7 @@ import { formatTarget, getWorth, rescale } from '../gradebook/overrides.ts';
 import { applyPercent, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Attribution, Override } from '../store/adjustments.ts';
+import { readActiveOverrides } from '../teams/read-teams.ts';
 import { findLearnerCell } from './find-learner-row.ts';
 
 /** A teacher's request to set points manually. */
@@ -74,7 +75,7 @@ async function findPercent(
   next: Omit<Override, keyof Attribution>,
 ): Promise<number | null> {
   if (unit !== 'assignment') return unit ? points : null;
-  const last = (await course.store.data.adjustments.list('overrides')).findLast(
+  const last = (await readActiveOverrides(course.store.data)).findLast(
     ({ learner, exercise, group }) =>
       learner === next.learner && exercise === next.exercise && group === next.group,
   );

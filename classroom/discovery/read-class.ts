@@ -1,10 +1,14 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { applyManualExtensions, getActiveExtensions } from '../gradebook/extensions.ts';
+import { applyManualExtensions } from '../gradebook/extensions.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { Owner } from '../people/identity.ts';
 import { RosterChange, readStoredPeople, type StoredPeople } from '../people/roster-change.ts';
-import type { ManualExtension } from '../store/adjustments.ts';
+import { type TeamAttribution, teamTables } from '../store/adjustments.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { createTranslator, shareWithTeams } from '../teams/follow-work.ts';
+import { readTeamLogs, readTeams, type TeamLogs } from '../teams/read-teams.ts';
+import { settleExtensions } from '../teams/settle-adjustments.ts';
+import { Teams } from '../teams/teams.ts';
 import type { ClassSubmissions, KnownUploads } from './class-submissions.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import type { DownloadRelation } from './earlier-uploads.ts';
@@ -16,15 +20,18 @@ import { listActiveAdditions, loadUploadHistory, type UploadHistory } from './up
 export interface StoredClass {
   readonly people: StoredPeople;
   readonly uploads: UploadHistory;
-  readonly extensions: readonly ManualExtension[];
+  readonly teams: Teams;
+  readonly logs: TeamLogs;
   readonly questions: readonly Question[];
 }
 
 export async function loadStoredClass(store: ClassStore, trees: string): Promise<StoredClass> {
+  const teams = await readTeams(store.data);
   return {
     people: await readStoredPeople(store.data),
     uploads: await loadUploadHistory(store, trees),
-    extensions: await store.data.adjustments.list('extensions'),
+    teams,
+    logs: await readTeamLogs(store.data, teams),
     questions: (await store.data.facts.get('questions')) ?? [],
   };
 }
@@ -34,12 +41,14 @@ export interface ReadClassOptions extends DiscoveryOptions {
   readonly relation?: DownloadRelation | undefined;
 }
 
-interface ReadClassResult {
+export interface ReadClassResult {
   readonly submitted: ClassSubmissions;
   readonly findings: Findings;
   readonly change: RosterChange;
   /** The stored uploads, under this run's ids. */
   readonly history: UploadHistory;
+  /** The stored adjustments, as they apply to this run's teams. */
+  readonly logs: TeamLogs;
 }
 
 /** Reads the submissions and combines them with what the class has stored. Stores nothing. */
@@ -64,7 +73,10 @@ export async function readClass(
     { ...options, history },
     getStoredTime,
   );
-  const extensions = getActiveExtensions(change.follow('extensions', stored?.extensions ?? []));
+  const logs = shareLogs(stored, change, new Teams(submitted.learners));
+  const people = submitted.learners.map(({ person }) => person);
+  const { active } = settleExtensions(logs.extensions, people, assignment);
+  const extensions = new Map(active.map((one) => [one.learner, one]));
   const asked = (options.relation === 'replacement' ? [] : stored?.questions)?.map((question) => ({
     ...question,
     learners: question.learners.map((id) => change.getCurrentId(id)),
@@ -74,7 +86,18 @@ export async function readClass(
     assignment.exercises.map(({ exercise }) => exercise.id),
     listOwnersOfUnusedWork(history, submitted),
   );
-  return { submitted, findings, change, history };
+  return { submitted, findings, change, history, logs };
+}
+
+function shareLogs(stored: StoredClass | undefined, change: RosterChange, teams: Teams): TeamLogs {
+  const translate = createTranslator(stored?.teams ?? teams, teams, (id) =>
+    change.getCurrentId(id),
+  );
+  const logs = teamTables.map((table) => {
+    const log = change.follow<TeamAttribution>(table, stored?.logs[table] ?? []);
+    return [table, shareWithTeams(log.map(translate), teams)];
+  });
+  return Object.fromEntries(logs);
 }
 
 function listOwnersOfUnusedWork(history: UploadHistory, { learners }: ClassSubmissions): Owner[] {

@@ -5,15 +5,6 @@ import type { ManualExtension } from '../store/adjustments.ts';
 /** The active manual extensions by student id. They override those in the roster. */
 export type ManualExtensions = ReadonlyMap<string, ManualExtension>;
 
-/**
- * Returns each student's latest manual extension, unless it was removed. `history` must be ordered
- * oldest first.
- */
-export function getActiveExtensions(history: readonly ManualExtension[]): ManualExtensions {
-  const latest = new Map(history.map((entry) => [entry.learner, entry]));
-  return new Map([...latest].filter(([, { extension }]) => extension !== null));
-}
-
 /** Applies a student's manual extension, if they have one. */
 export function withExtension<Learner extends { id: string; extension: Extension | null }>(
   learner: Learner,

@@ -2,8 +2,9 @@ import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Decision, ManualExtension, Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import { askAboutTeamExtension, askAboutTeamPoints } from '../teams/former-teams.ts';
-import { Teams } from '../teams/teams.ts';
+import { askAboutRivalExtensions, askAboutRivalPoints } from '../teams/ask-about-rivals.ts';
+import type { Shared } from '../teams/follow-work.ts';
+import { settleExtensions, settleOverrides } from '../teams/settle-adjustments.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { getAttemptLateness, getDeadline } from '../times/upload-time.ts';
@@ -16,9 +17,9 @@ import {
 } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
 import type { Evidence } from './evidence.ts';
-import { getActiveExtensions, withExtension } from './extensions.ts';
+import { withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
-import { askAboutScale, listActiveOverrides, rescale } from './overrides.ts';
+import { askAboutScale, rescale } from './overrides.ts';
 import { sumPoints } from './points.ts';
 import {
   filterUnanswered,
@@ -80,9 +81,9 @@ export interface GradebookInput {
   readonly works: readonly StoredWork[];
   readonly jobs: readonly JobSummary[];
   /** Overrides, decisions and extensions must be ordered oldest first. */
-  readonly overrides: readonly Override[];
+  readonly overrides: readonly Shared<Override>[];
   readonly decisions?: readonly Decision[];
-  readonly extensions?: readonly ManualExtension[];
+  readonly extensions?: readonly Shared<ManualExtension>[];
   readonly questions?: readonly StoredQuestion[];
   /** By student id. */
   readonly uploads?: ReadonlyMap<string, readonly CorrectedUpload[]>;
@@ -103,14 +104,13 @@ export interface GradebookInput {
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
   const works = groupBy(input.works, cellKey);
-  const teams = Teams.fromStored(input.learners, input.uploads);
+  const points = settleOverrides(input.overrides);
   const overrides = groupBy(
-    input.overrides.map((one) =>
-      teams.hasLeft(one) ? { ...one, points: null } : rescale(one, rules),
-    ),
+    points.active.map((one) => rescale(one, rules)),
     cellKey,
   );
-  const extensions = getActiveExtensions(input.extensions ?? []);
+  const deadlines = settleExtensions(input.extensions ?? [], input.learners, rules);
+  const extensions = new Map(deadlines.active.map((one) => [one.learner, one]));
   // The last decision on each topic wins.
   const decisions = new Map(
     (input.decisions ?? []).map((decision) => [`${decision.learner}\n${decision.about}`, decision]),
@@ -122,7 +122,9 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   );
   const unanswered = [
     ...filterUnanswered(input.questions ?? [], input.decisions ?? [], uploads),
-    ...askAboutAdjustments(input, teams, rules),
+    ...askAboutScales(points.active, input.learners, rules),
+    ...askAboutRivalPoints(points.rivals, input.learners, rules),
+    ...askAboutRivalExtensions(deadlines.rivals, input.learners, rules),
   ];
   const rows = learners.map((learner) => {
     const { id } = learner;
@@ -170,28 +172,18 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   return { rules, rows, of, questions, unsureTimes };
 }
 
-/** Asks about the adjustments that have outlived their scale or their team. */
-function askAboutAdjustments(
-  { learners, overrides, extensions = [] }: GradebookInput,
-  teams: Teams,
+/** Asks about the manual points that have outlived their scale. */
+function askAboutScales(
+  overrides: readonly Override[],
+  learners: readonly StoredLearner[],
   rules: GradingRules,
 ): Question[] {
-  const points = groupBy(listActiveOverrides(overrides), ({ learner }) => learner);
-  const activeExtensions = getActiveExtensions(extensions);
-  const questions: Question[] = [];
-  for (const learner of learners) {
-    for (const override of points.get(learner.id) ?? []) {
-      if (teams.hasLeft(override)) questions.push(askAboutTeamPoints(learner, override, rules));
-      else if (rescale(override, rules).points === null)
-        questions.push(askAboutScale(learner, override, rules));
-    }
-    const extension = activeExtensions.get(learner.id);
-    if (extension && rules.late && teams.hasLeft(extension)) {
-      const own = extensions.findLast((one) => one.learner === learner.id && !one.team);
-      questions.push(askAboutTeamExtension(learner, extension, own, rules));
-    }
-  }
-  return questions;
+  const outdated = overrides.filter((one) => rescale(one, rules).points === null);
+  return learners.flatMap((learner) =>
+    outdated
+      .filter((one) => one.learner === learner.id)
+      .map((one) => askAboutScale(learner, one, rules)),
+  );
 }
 
 function formatAuthor({ author }: Pick<Decision, 'author'>): string {

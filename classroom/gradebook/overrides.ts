@@ -1,6 +1,6 @@
 // Manual points belong to the scale that they were set on. If that changes, a percentage follows
 // it. A number of points could mean either the number or the share, so the teacher is asked.
-import { groupBy, quoteShellArg } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
@@ -46,14 +46,6 @@ export function formatShownPoints(override: Override, rules: GradingRules): stri
   if (hasOtherScale(override, rules)) return formatOriginalPoints(override);
   const of = getWorth({ exercise }, rules);
   return String(group && of !== undefined ? scalePoints(points, of) : points);
-}
-
-/** Returns the last entry of the log for each exercise or test group, unless that's a removal. */
-export function listActiveOverrides(log: readonly Override[]): Override[] {
-  const latest = groupBy(log, ({ learner, exercise, group }) =>
-    [learner, exercise, group].join('\n'),
-  );
-  return [...latest.values()].map((rows) => rows.at(-1)!).filter(({ points }) => points !== null);
 }
 
 /** Asks about manual points that can't be rescaled. */

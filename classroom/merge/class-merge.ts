@@ -4,12 +4,13 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { adjustmentTables, ConcurrentChangeError } from '../store/adjustment-log.ts';
+import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
+import { createAddresser } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
 import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
@@ -71,15 +72,12 @@ export class ClassMerge {
   /** Works out what's new in the copy, without changing anything. Throws ClassInputError. */
   async plan(): Promise<{ readonly isEmpty: boolean; readonly needsEnrollment: boolean }> {
     const { data } = this.course.store;
-    const myRows = await data.adjustments.listAll(adjustmentTables);
     const pair = await pairClasses(this.course, this.copy);
-    const translated = translateRows(
-      pair,
-      myRows,
-      await this.copy.store.data.adjustments.listAll(adjustmentTables),
-    );
-    const mine = await readEntries(myRows, pair.mine, this.copy);
-    const theirs = await readEntries(translated.rows, pair.mine, this.copy);
+    const myRows = pair.mine.log;
+    const translated = translateRows(pair);
+    const address = createAddresser(pair.mine.teams, [...myRows, ...translated.rows]);
+    const mine = await readEntries(address(myRows), pair.mine, this.copy);
+    const theirs = await readEntries(address(translated.rows), pair.mine, this.copy);
     const merge = mergeLogs(
       mine,
       theirs,

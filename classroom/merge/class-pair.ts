@@ -3,6 +3,8 @@ import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
+import { createTranslator } from '../teams/follow-work.ts';
+import { hasHolders } from './address-rows.ts';
 import {
   type ClassSnapshot,
   formatStudent,
@@ -40,39 +42,33 @@ export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promi
 }
 
 /** Gives their rows my student ids and attempt numbers, and explains the new ones that have none. */
-export function translateRows(
-  pair: ClassPair,
-  myRows: readonly Adjustment[],
-  theirRows: readonly Adjustment[],
-): { readonly rows: Adjustment[]; readonly skipped: string[] } {
-  const known = new Set(myRows.map(hashRow));
-  const lastChoices = new Map(theirRows.filter(isChoice).map((row) => [row.learner, row]));
+export function translateRows(pair: ClassPair): {
+  readonly rows: Adjustment[];
+  readonly skipped: string[];
+} {
+  const { mine, theirs, ids } = pair;
+  const known = new Set(mine.log.map(hashRow));
+  const lastChoices = new Map(theirs.log.filter(isChoice).map((row) => [row.learner, row]));
+  const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
+  const translate = createTranslator(theirs.teams, mine.teams, getId);
   const skipped = new Set<string>();
-  const rows = theirRows
-    .map((row) => translateTeam(pair, row))
-    .flatMap((row): Adjustment[] => {
-      const skip = (reason: string) => {
-        if (!known.has(hashRow(row)))
-          skipped.add(`${formatStudent(pair.theirs, row.learner)}: ${reason}`);
-        return [];
-      };
-      const learner = pair.ids.get(row.learner);
-      if (learner === undefined) return skip("this student isn't in both classes");
-      if (row.table === 'overrides')
-        return [{ ...row, learner, worth: getOriginalWorth(row, pair.theirs.course.rules()) }];
-      if (!isChoice(row)) return [{ ...row, learner }];
-      // Without the last choice, an earlier one would count.
-      if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)
-        return skip("the chosen attempt is an upload that you don't have");
-      return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
-    });
+  const rows = theirs.log.map(translate).flatMap((row): Adjustment[] => {
+    const skip = (reason: string) => {
+      if (!known.has(hashRow(row))) skipped.add(`${formatStudent(theirs, row.learner)}: ${reason}`);
+      return [];
+    };
+    const learner = getId(row.learner);
+    if (!ids.has(row.learner) && !hasHolders(row, mine.teams))
+      return skip("this student isn't in both classes");
+    if (row.table === 'overrides')
+      return [{ ...row, learner, worth: getOriginalWorth(row, theirs.course.rules()) }];
+    if (!isChoice(row)) return [{ ...row, learner }];
+    // Without the last choice, an earlier one would count.
+    if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)
+      return skip("the chosen attempt is an upload that you don't have");
+    return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
+  });
   return { rows, skipped: [...skipped] };
-}
-
-function translateTeam({ ids }: ClassPair, row: Adjustment): Adjustment {
-  if (!('team' in row) || !row.team) return row;
-  const members = row.team.members.map((id) => ids.get(id) ?? id);
-  return { ...row, team: { ...row.team, members } };
 }
 
 function translateAttempt(

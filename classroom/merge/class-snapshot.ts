@@ -6,6 +6,10 @@ import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity, type Owner } from '../people/identity.ts';
 import { readStoredPeople } from '../people/roster-change.ts';
 import { type RosterHistory, readRosterHistory } from '../people/roster-history.ts';
+import { adjustmentTables } from '../store/adjustment-log.ts';
+import type { Adjustment, AdjustmentTable } from '../store/adjustments.ts';
+import { readTeamLogs, readTeams } from '../teams/read-teams.ts';
+import type { Teams } from '../teams/teams.ts';
 import { readCorrectedUploads } from '../times/corrections.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 
@@ -16,6 +20,9 @@ export interface ClassSnapshot {
   readonly uploads: ReadonlyMap<string, readonly CorrectedUpload[]>;
   readonly owners: ReadonlyMap<string, Owner>;
   readonly history: RosterHistory;
+  readonly teams: Teams;
+  /** Every adjustment, oldest first within its table. */
+  readonly log: readonly Adjustment[];
 }
 
 export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> {
@@ -23,8 +30,20 @@ export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> 
   const { previous } = await readStoredPeople(store.data);
   // This restores the files of added work, which comments may refer to.
   await loadUploadHistory(store, join(out, 'submissions'));
+  const teams = await readTeams(store.data);
+  const teamLogs: Partial<Record<AdjustmentTable, readonly object[]>> = await readTeamLogs(
+    store.data,
+    teams,
+  );
+  const log: Adjustment[] = [];
+  for (const table of adjustmentTables) {
+    const rows = teamLogs[table] ?? (await store.data.adjustments.list(table));
+    log.push(...rows.map((row) => ({ ...row, table }) as Adjustment));
+  }
   return {
     course,
+    teams,
+    log,
     rows: new Map((await course.gradebook()).rows.map((row) => [row.learner.id, row])),
     uploads: await readCorrectedUploads(store.data),
     owners: previous,

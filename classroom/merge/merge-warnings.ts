@@ -2,7 +2,7 @@ import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { getSubject } from '../people/roster-history.ts';
 import { describeDoubt, listChoices } from '../people/wording.ts';
-import type { Adjustment } from '../store/adjustments.ts';
+import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
 import type { ClassPair } from './class-pair.ts';
 import { type ClassSnapshot, findCell, formatStudent } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
@@ -14,7 +14,11 @@ import { type Entry, isChoice } from './read-entries.ts';
  */
 export async function listCaveats(pair: ClassPair, { row, value }: Entry): Promise<string[]> {
   const { mine, theirs, ids } = pair;
-  const theirId = [...ids].find(([, id]) => id === row.learner)?.[0] ?? '';
+  // A team's adjustment is about its work, which the student may not have had in their class.
+  const { team, entries = [] }: TeamAttribution = row;
+  const holders = team ? entries.flatMap((entry) => theirs.teams.listHolders(entry)) : [];
+  const sameId = [...ids].find(([, id]) => id === row.learner)?.[0] ?? '';
+  const theirId = holders.includes(sameId) ? sameId : (holders[0] ?? sameId);
   const my = mine.rows.get(row.learner);
   const their = theirs.rows.get(theirId);
   if (value === null || !my || !their) return [];

@@ -118,7 +118,7 @@ function getValue(row: Adjustment, rules: GradingRules): LogEntry['value'] {
 export function hashRow(row: Adjustment): string {
   const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
   // Each copy fills these in for an older release's rows by itself.
-  const migrated = { worth: undefined, team: undefined, members: undefined };
+  const migrated = { worth: undefined, team: undefined, members: undefined, entries: undefined };
   const content = { ...toAdjustmentRow(row), table: row.table, ...varying, ...migrated };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }

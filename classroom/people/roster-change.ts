@@ -140,7 +140,6 @@ export class RosterChange {
           owners[table].map((owner) => this.#getId(owner)),
         );
       }
-      await data.adjustments.reassignMembers((id) => this.getCurrentId(id));
       await data.facts.set('owners', owners);
       await data.facts.set('rosters', this.history.rosters);
       await data.facts.set('rosters version', 2);

@@ -1,14 +1,14 @@
 import { groupBy } from '../../platform/index.ts';
-import { parseAdjustmentRow, toAdjustmentRow } from './adjustment-rows.ts';
+import { parseAdjustmentRow, toAdjustmentRow, toTeamColumns } from './adjustment-rows.ts';
 import type {
   Adjustment,
   AdjustmentsByTable,
   AdjustmentTable,
   Attribution,
-  OverallComment,
   Override,
+  TeamAttribution,
+  TeamTable,
 } from './adjustments.ts';
-import { teamTables } from './adjustments.ts';
 import { getAuthorName } from './author.ts';
 import { type Database, insertRows } from './database.ts';
 
@@ -101,12 +101,12 @@ export class AdjustmentLog {
     return adjustments as never;
   }
 
-  /** Returns only each student's latest overall comment, because the marking page autosaves many. */
-  async listOverallComments(): Promise<OverallComment[]> {
-    const rows = await this.database.all(
-      'select * from overall_comments where rowid in (select max(rowid) from overall_comments group by learner)',
-    );
-    return rows.map((row) => parseAdjustmentRow('overall_comments', row)) as never;
+  /** Like `list`, but without the drafts of overall comments, which the marking page autosaves. */
+  async listRecent<Table extends TeamTable>(table: Table): Promise<AdjustmentsByTable[Table][]> {
+    if (table !== 'overall_comments') return this.list(table);
+    const latest = `select max(rowid) from ${table} group by learner, members, entries`;
+    const sql = `select * from ${table} where rowid in (${latest}) order by rowid`;
+    return (await this.database.all(sql)).map((row) => parseAdjustmentRow(table, row)) as never;
   }
 
   /** Returns the student id of every adjustment, by table and oldest first. */
@@ -131,16 +131,17 @@ export class AdjustmentLog {
     }
   }
 
-  /** Replaces the student ids in the teams that adjustments were given to. */
-  async reassignMembers(getId: (id: string) => string): Promise<void> {
-    for (const table of teamTables) {
-      const sql = `select rowid, members from ${table} where members is not null`;
-      for (const { rowid, members } of await this.database.all(sql)) {
-        const before: string[] = JSON.parse(members as string);
-        if (before.every((id) => getId(id) === id)) continue;
-        const after = JSON.stringify(before.map(getId));
-        await this.database.run(`update ${table} set members = ? where rowid = ?`, after, rowid);
-      }
+  /** Replaces the teams and entries in a table, in the order of `list`. */
+  async updateTeams(table: TeamTable, adjustments: readonly TeamAttribution[]): Promise<void> {
+    const rows = await this.database.all(
+      `select rowid, team, members, entries from ${table} order by rowid`,
+    );
+    const sql = `update ${table} set team = ?, members = ?, entries = ? where rowid = ?`;
+    for (const [index, adjustment] of adjustments.entries()) {
+      const { rowid, ...stored } = rows[index]!;
+      const { team, members, entries } = toTeamColumns(adjustment);
+      if (team !== stored.team || members !== stored.members || entries !== stored.entries)
+        await this.database.run(sql, team, members, entries, rowid);
     }
   }
 

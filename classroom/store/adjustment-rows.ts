@@ -2,12 +2,12 @@
 import * as v from 'valibot';
 import { resolveGroup } from '../../exercises/index.ts';
 import { ExtensionSchema } from '../assignment/late-policy.ts';
-import type { Team } from '../teams/teams.ts';
 import { UploadIdSchema } from '../times/upload-record.ts';
 import {
   AddedWorkSchema,
   type Adjustment,
   type AdjustmentTable,
+  type TeamAttribution,
   teamTables,
 } from './adjustments.ts';
 import type { Row } from './database.ts';
@@ -19,12 +19,21 @@ import { listOf, parseStored } from './stored-json.ts';
  */
 const wholeBeforeLateness = '';
 
+const strings = listOf(v.string());
+
 export function toAdjustmentRow(adjustment: Adjustment): Row {
-  const { table: _table, atMs, author = null, team, ...columns } = toColumns(adjustment);
+  const { table: _table, atMs, author = null, ...columns } = toColumns(adjustment);
   const row = { ...columns, at_ms: atMs, author };
-  if (!teamTables.some((table) => table === adjustment.table)) return row;
-  const { name = null, members } = (team as Team | null) ?? {};
-  return { ...row, team: name, members: members ? JSON.stringify(members) : null };
+  const isTeamTable = teamTables.some((table) => table === adjustment.table);
+  return isTeamTable ? { ...row, ...toTeamColumns(adjustment) } : row;
+}
+
+export function toTeamColumns({ team, entries }: TeamAttribution): Row {
+  return {
+    team: team?.name ?? null,
+    members: team ? JSON.stringify(team.members) : null,
+    entries: entries ? JSON.stringify(entries) : null,
+  };
 }
 
 function toColumns(adjustment: Adjustment): Row {
@@ -56,9 +65,10 @@ function toColumns(adjustment: Adjustment): Row {
 
 /** Returns the fields of the adjustment in a row. Throws ClassInputError if its JSON is invalid. */
 export function parseAdjustmentRow(table: AdjustmentTable, stored: Row): Row {
-  const { rowid: _rowid, at_ms: atMs, team: name, members, ...columns } = stored;
-  const team = members && { name, members: parseStored(listOf(v.string()), members, 'teams') };
-  const row: Row = { ...columns, atMs, ...(team ? { team } : {}) };
+  const { rowid: _rowid, at_ms: atMs, team: name, members, entries, ...columns } = stored;
+  const row: Row = { ...columns, atMs };
+  if (members) row.team = { name, members: parseStored(strings, members, 'teams') };
+  if (entries) row.entries = parseStored(strings, entries, 'teams');
   switch (table) {
     case 'overrides': {
       const { part, ...rest } = row;

@@ -16,14 +16,19 @@ export interface Attribution {
 /** The tables whose adjustments can be given to a team. */
 export const teamTables = ['overrides', 'comments', 'overall_comments', 'extensions'] as const;
 
-interface TeamAttribution extends Attribution {
+export type TeamTable = (typeof teamTables)[number];
+
+/** A change for a team is stored once for each member who got it. */
+export interface TeamAttribution extends Attribution {
+  readonly learner: string;
   /** The team that the student got this with, as it was then. Null if it's their own. */
   readonly team?: Team | null;
+  /** What the student's team held (see `Teams`), starting with the upload that counted. */
+  readonly entries?: readonly string[];
 }
 
 /** Points that a teacher awarded manually. Null `points` removes an earlier override. */
 export interface Override extends TeamAttribution {
-  readonly learner: string;
   readonly exercise: string;
   /**
    * The test group to override, with points on the exercise's own scale. Null means the whole
@@ -62,7 +67,6 @@ export interface Decision extends Attribution {
  * A deadline extension that a teacher granted. The latest one wins, and null reverts to the roster.
  */
 export interface ManualExtension extends TeamAttribution {
-  readonly learner: string;
   readonly extension: Extension | null;
   /** The extension as the teacher typed it. */
   readonly text: string | null;
@@ -108,7 +112,6 @@ export interface TimeCorrection extends Attribution {
 
 /** A teacher's comment on a line of a student's file. Null `text` deletes it. */
 export interface LineComment extends TeamAttribution {
-  readonly learner: string;
   readonly exercise: string;
   /**
    * The job whose file was commented on. Together with the one-based `line`, it's used to find the
@@ -124,7 +127,6 @@ export interface LineComment extends TeamAttribution {
  * it.
  */
 export interface OverallComment extends TeamAttribution {
-  readonly learner: string;
   readonly text: string | null;
 }
 

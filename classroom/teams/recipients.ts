@@ -1,14 +1,21 @@
-// Decides who a change goes to, for commands, the marking page and early requests alike. A change
-// for a team is stored once per member, together with that team, so grades and merges only deal
-// with students.
-import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
+// Decides who a change goes to, for commands, the marking page and early requests alike.
+import { isDeepStrictEqual } from 'node:util';
+import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { resolveLearnerOrTeam } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { createNameLookup } from '../people/known-names.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
-import { readTeams } from './read-teams.ts';
+import type { TeamTable } from '../store/adjustments.ts';
+import { describeWork } from './follow-work.ts';
+import { readActiveOverrides, readSharedLog, readTeams } from './read-teams.ts';
+import { getStanding } from './settle-adjustments.ts';
 import type { Team } from './teams.ts';
+
+/** A change that can be made for a student or a team, without its recipient. */
+export type TeamChange = {
+  [Table in TeamTable]: Omit<NewAdjustment<Table>, 'learner'> & { readonly table: Table };
+}[TeamTable];
 
 /** Whom a change is for. */
 export interface Recipients {
@@ -49,40 +56,53 @@ export async function listRecipients(
     : { rows: [row], others: teammates, team: null };
 }
 
-/**
- * Stores an extension, and returns the recipients who get it. A team's never cuts short a longer
- * one of a member's own, such as for an illness, and gives that back if it had replaced it.
- */
-export async function saveExtension(
+/** Stores a change for each recipient, together with the work that it's about. */
+export async function saveChange(
   course: OpenedClass,
   { rows, team }: Recipients,
+  change: TeamChange,
+  since?: number,
+): Promise<void> {
+  const { data } = course.store;
+  const [first] = rows as [GradebookRow];
+  const { id } = first.learner;
+  const attempt = 'exercise' in change ? getCell(first, change.exercise).attempt : null;
+  const work = describeWork(await readTeams(data), id, { isForTeam: team !== null, attempt });
+  // Removing a student's own value gives them their team's again. Without one, it makes an exception.
+  const entries = !team && (await removesOwnValue(course, id, change)) ? [] : work.entries;
+  const copies = rows.map(({ learner }) => ({ ...change, ...work, entries, learner: learner.id }));
+  await data.adjustments.append(change.table, copies, since);
+}
+
+async function removesOwnValue(
+  { store: { data } }: OpenedClass,
+  id: string,
+  change: TeamChange,
+): Promise<boolean> {
+  if (change.table === 'extensions' && change.extension === null) {
+    const log = await readSharedLog(data, 'extensions');
+    return Boolean(getStanding(log.filter(({ learner }) => learner === id)).own?.extension);
+  }
+  if (change.table !== 'overrides' || change.points !== null) return false;
+  return (await readActiveOverrides(data)).some(
+    ({ learner, exercise, group, team }) =>
+      !team && learner === id && exercise === change.exercise && group === change.group,
+  );
+}
+
+/** Stores an extension, and returns the recipients who don't have a longer one of their own. */
+export async function saveExtension(
+  course: OpenedClass,
+  recipients: Recipients,
   fields: Omit<NewAdjustment<'extensions'>, 'learner'>,
   since?: number,
 ): Promise<GradebookRow[]> {
-  const { data } = course.store;
-  const { dueMs, timeZone } = course.rules();
-  const getDueMs = (extension: Extension | null): number =>
-    getExtendedDueMs(dueMs, extension, timeZone) ?? 0;
-  const log = await data.adjustments.list('extensions');
-  const roster = new Map((await data.learners()).map(({ id, extension }) => [id, extension]));
-  const extended: GradebookRow[] = [];
-  const changes: NewAdjustment<'extensions'>[] = [];
-  for (const row of rows) {
-    const learner = row.learner.id;
-    const history = log.filter((one) => one.learner === learner);
-    const {
-      extension = null,
-      text = null,
-      reason = '',
-    } = history.findLast((one) => !one.team) ?? {};
-    const ownDueMs = getDueMs(extension ?? roster.get(learner)!);
-    if (rows.length === 1 || ownDueMs <= Math.max(getDueMs(fields.extension), getDueMs(null))) {
-      extended.push(row);
-      changes.push({ ...fields, learner, team });
-    } else if (history.at(-1)?.team) {
-      changes.push({ learner, extension, text, reason });
-    }
-  }
-  await data.adjustments.append('extensions', changes, since);
-  return extended;
+  await saveChange(course, recipients, { ...fields, table: 'extensions' }, since);
+  if (!recipients.team) return [...recipients.rows];
+  const extensions = new Map(
+    (await course.gradebook()).rows.map(({ learner }) => [learner.id, learner.extension]),
+  );
+  return recipients.rows.filter(({ learner }) =>
+    isDeepStrictEqual(extensions.get(learner.id), fields.extension),
+  );
 }

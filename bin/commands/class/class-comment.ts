@@ -3,6 +3,7 @@ import {
   findLearnerCell,
   findRecipients,
   formatLearners,
+  type GradebookRow,
   getCell,
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
@@ -57,7 +58,7 @@ async function commentOverall(
     const oldTexts = rows.map(({ comment }) => comment);
     return [
       `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${formatLearners(rows)}.\n`,
-      describeReplaced(rows, oldTexts, text),
+      describeReplacedComments(rows, oldTexts, text),
       describeUnaffected(recipients),
     ];
   });
@@ -91,9 +92,18 @@ async function commentLine(
     const code = await course.comment({ learner: id, recipients, exercise, line: number, text });
     return [
       `${text === null ? 'No comment' : 'Your comment'} for ${formatLearners(rows)} appears next to line ${number}: ${code.trim()}\n`,
-      describeReplaced(rows, oldTexts, text),
+      describeReplacedComments(rows, oldTexts, text),
       describeUnaffected(recipients),
     ];
   });
   printText(lines.join(''));
+}
+
+/** A comment that every member had was the team's, and isn't worth mentioning. */
+function describeReplacedComments(
+  rows: readonly GradebookRow[],
+  oldTexts: readonly (string | undefined)[],
+  text: string | null,
+): string {
+  return new Set(oldTexts).size > 1 ? describeReplaced(rows, oldTexts, text) : '';
 }

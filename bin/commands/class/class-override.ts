@@ -52,6 +52,7 @@ export async function classOverride(
   const lines = await changeClass(out, async (course) => {
     const recipients = await findRecipients(course, learner, team);
     const { rows } = recipients;
+    const before = await course.listOverrides();
     const saved = await course.override({
       learner: rows[0]!.learner.id,
       recipients,
@@ -65,9 +66,18 @@ export async function classOverride(
     });
     const outcomes: string[] = [];
     for (const row of rows)
-      outcomes.push(await describeOutcome(course, row.learner.id, exerciseName, points, options));
-    const oldPoints = rows.map((row) => formatPoints(findOverride(row, saved)));
-    const replaced = describeReplaced(rows, oldPoints, formatPoints(saved));
+      outcomes.push(
+        await describeOutcome(course, { ...saved, learner: row.learner.id }, points, options),
+      );
+    const own = before.filter(
+      (one) => !one.team && one.exercise === saved.exercise && one.group === saved.group,
+    );
+    const oldPoints = rows.map((row) =>
+      own.some((one) => one.learner === row.learner.id)
+        ? formatPoints(findOverride(row, saved))
+        : undefined,
+    );
+    const replaced = recipients.team ? describeReplaced(rows, oldPoints, formatPoints(saved)) : '';
     return [...outcomes, replaced, describeUnaffected(recipients)];
   });
   printText(lines.join(''));
@@ -76,13 +86,12 @@ export async function classOverride(
 /** Teammates' outcomes can differ, because each has their own deadline. */
 async function describeOutcome(
   course: CourseClass,
-  id: string,
-  exerciseName: string,
+  saved: { readonly learner: string; readonly exercise: string; readonly group?: string | null },
   points: string,
   { reason, group, latePenalty }: ClassOverrideOptions,
 ): Promise<string> {
   const { points: number = null, unit } = parsePoints(points) ?? {};
-  const { row, cell } = await findLearnerCell(course, id, exerciseName);
+  const { row, cell, id } = await findLearnerCell(course, saved.learner, saved.exercise);
   const name = formatLearnerName(row.learner);
   const total = await describeTotal(course, id);
   const { exercise, percentOff, of } = cell;
@@ -97,8 +106,11 @@ async function describeOutcome(
     cell.override && cell.ignoredGroups
       ? "Points for test groups don't count while the whole exercise has manual points.\n"
       : '';
+  const remains = (await course.listOverrides()).some(
+    (one) => one.learner === id && one.exercise === exercise && one.group === saved.group,
+  );
   return number === null
-    ? `${name} is back to the automatic score for ${target}. Total: ${total}.\n`
+    ? `${name} is back to ${remains ? "their team's points" : 'the automatic score'} for ${target}. Total: ${total}.\n`
     : `${name} has ${unit ? `${points} of the` : number} points for ${target}: ${reason}\n${scaleNote}${ignoredNote}${penalty}Total: ${total}.\n`;
 }
 

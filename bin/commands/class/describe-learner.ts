@@ -21,13 +21,12 @@ export function describeUnaffected(
   return `The rest of the team isn't affected: ${formatLearners(others)}.\n${advice && `${advice}\n`}`;
 }
 
-/** Quotes the values that a change for a team replaces, unless all members had the same one. */
+/** Quotes the values that a change for a team replaces. */
 export function describeReplaced(
   recipients: readonly GradebookRow[],
   oldValues: readonly (string | undefined)[],
   newValue: string | null | undefined,
 ): string {
-  if (new Set(oldValues).size === 1) return '';
   const lines = recipients.map(({ learner }, index) =>
     oldValues[index] && oldValues[index] !== newValue
       ? `For ${formatLearnerName(learner)}, this replaces: ${oldValues[index]}\n`

@@ -118,4 +118,10 @@ create table time_corrections (
 alter table overrides add column worth real;
 alter table overrides add column percent real;
 ${addTeams('json_group_array(mate.id)')}`,
+  `
+alter table overrides add column entries text;
+alter table comments add column entries text;
+alter table overall_comments add column entries text;
+alter table extensions add column entries text;
+`,
 ];

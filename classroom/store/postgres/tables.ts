@@ -140,6 +140,12 @@ create table time_corrections (
 alter table overrides add column worth double precision;
 alter table overrides add column percent double precision;
 ${addTeams('json_agg(mate.id)::text')}`,
+  `
+alter table overrides add column entries text;
+alter table comments add column entries text;
+alter table overall_comments add column entries text;
+alter table extensions add column entries text;
+`,
 ];
 
 /** A class with a higher version was created by a newer release of the course. */
