@@ -36,6 +36,7 @@ export interface ClassInput extends ReadClassOptions {
 
 /** Everything that an enrollment has read. */
 export interface EnrollmentData {
+  readonly submitted: readonly LearnerSubmissions[];
   readonly learners: readonly StoredLearner[];
   readonly works: readonly StoredWork[];
   readonly findings: Findings;
@@ -65,7 +66,13 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       ...work,
       learner: change.getCurrentId(work.learner),
     }));
-  const saveInput = await input.accept?.({ learners, works, findings, previousWorks });
+  const saveInput = await input.accept?.({
+    submitted: submitted.learners,
+    learners,
+    works,
+    findings,
+    previousWorks,
+  });
   await store.queue.put(jobs);
   return store.data.transaction(async (data) => {
     await saveInput?.(data);

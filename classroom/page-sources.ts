@@ -60,6 +60,9 @@ export async function readPageSources(openedClass: OpenedClass): Promise<PageSou
   const facts = [];
   for (const name of ['uploads', 'not matched', 'notes'] as const)
     facts.push(await data.facts.get(name));
+  // Moving the class only outdates a page whose commands name the folder.
+  if (grades.questions.length + openedClass.listTimeWarnings(grades).length > 0)
+    facts.push(openedClass.out);
   const classPageHash = hash([assignmentHash, grades, jobs, facts, movedComments]);
   const revision = hash([classPageHash, [...feedbackHashes]]);
   return { grades, comments, names, feedbackHashes, classPageHash, revision };

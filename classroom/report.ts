@@ -4,6 +4,7 @@
 
 import { isInProgress } from '../grader/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
+import { fillOutOptionInPage } from './assignment/out-option.ts';
 import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 import { readReportedGoals } from './gradebook/reported-goals.ts';
@@ -22,7 +23,7 @@ export async function buildClassPage(
   generatedAtMs: number,
 ): Promise<string> {
   const { exercises, inProgressJobs } = await summarizeExercises(course, grades);
-  return renderClassPage({
+  const page = renderClassPage({
     gradebook: grades,
     exercises,
     inProgressJobs,
@@ -38,6 +39,7 @@ export async function buildClassPage(
     ),
     generatedAtMs,
   });
+  return fillOutOptionInPage(page, course.out);
 }
 
 /** Renders a learner's feedback as Markdown and as HTML. */

@@ -112,7 +112,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     .addOption(sandboxOption())
     .addHelpText(
       'after',
-      '\nExamples:\n  npx course class grade download.zip --out results --roster roster.csv\n  npx course class grade --out results',
+      '\nExamples:\n  npx course class grade download.zip --out results/week-01 \\\n    --roster roster.csv --assignment assignments/week-01.json\n  npx course class grade --out results/week-01    # again, with the same settings',
     )
     .action(run(async () => (await import('../commands/class/class-grade.ts')).classGrade));
   classCommand

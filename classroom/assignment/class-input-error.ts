@@ -1,3 +1,5 @@
+import { formatOutOption } from './out-option.ts';
+
 /**
  * An error in the teacher's input. `message` says which value is wrong and why, and `fix` says what
  * to do about it.
@@ -17,7 +19,7 @@ export class NoClassError extends ClassInputError {
   constructor(out: string) {
     super(
       `${out} doesn't contain a graded class yet.`,
-      `Grade one first: npx course class grade DIR --out ${out}`,
+      `Grade one first: npx course class grade DIR --assignment FILE ${formatOutOption(out)}`,
     );
   }
 }

@@ -66,7 +66,7 @@ export function askAboutGroups(
       exercises,
       text: sentences.filter(Boolean).join(' '),
       remedy:
-        'If the groups are teams, run `class grade` again with `--groups teams`. If each student works alone, as in a tutorial, use `--groups sections`. Your answer will be remembered.',
+        'If the groups are teams, run `class grade` again with `--groups teams`. If each student works alone, as in a tutorial, use `--groups sections`. New weeks reuse your answer, unless the groups or their way of working change.',
     },
   ];
 }

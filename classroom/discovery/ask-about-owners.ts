@@ -7,7 +7,11 @@ import { Teams } from '../teams/teams.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { getContentKey, hasOnlyStubs, listStartedExercises } from './find-exercise-files.ts';
 import { formatAttempt, formatLearner } from './format-learner.ts';
-import { createCopyOwnerFinder, createNameOwnerFinder } from './likely-owners.ts';
+import {
+  createCopyOwnerFinder,
+  createDocumentOwnerFinder,
+  createNameOwnerFinder,
+} from './likely-owners.ts';
 
 /** Asks whether an unmatched entry is from a student who already has another one. */
 export function askAboutOwners(
@@ -21,6 +25,9 @@ export function askAboutOwners(
   const withStubs = owners.filter(
     ({ inRoster, attempts }) => inRoster && hasOnlyStubs(attempts, exercises),
   );
+  const absent = learners.filter(
+    ({ inRoster, attempts, person }) => inRoster && attempts.length === 0 && !person.excused,
+  );
   return learners
     .filter(({ inRoster }) => !inRoster)
     .flatMap((stranger) =>
@@ -32,7 +39,7 @@ export function askAboutOwners(
           return [...members, ...named].flatMap((owner) =>
             owner ? askAboutUpload(unmatched, owner, owners, teams, exercises) : [],
           );
-        return isIdentified(stranger) ? [] : askAboutStubs(unmatched, withStubs, exercises);
+        return isIdentified(stranger) ? [] : askAboutStubs(unmatched, withStubs, absent, exercises);
       }),
     );
 }
@@ -70,25 +77,37 @@ function askAboutUpload(
 }
 
 /**
- * Asks about work that names no one. A student who changes their username gets a new repository of
- * stubs, and their work stays in the old one.
+ * Asks about work that matches no one. A student who changes their username gets a new repository of
+ * stubs, and their work stays in the old one. It may just as well be from an `absent` student.
  */
 function askAboutStubs(
   unmatched: LoadedAttempt,
   withStubs: readonly LearnerSubmissions[],
+  absent: readonly LearnerSubmissions[],
   exercises: readonly string[],
 ): Question[] {
   const affected = listStartedExercises(unmatched, exercises);
   if (affected.length === 0 || withStubs.length === 0) return [];
-  const ids = withStubs.map(({ person }) => person.id);
+  const candidates = [...withStubs, ...absent];
+  const named = createDocumentOwnerFinder(candidates)(unmatched.name, true);
+  const likely = named.length > 0 ? named : candidates;
+  const namedAbsent = absent.filter((one) => named.includes(one));
+  const hint =
+    namedAbsent.length > 0
+      ? ` Its name resembles ${formatNameList(namedAbsent.map(formatLearner))}, who submitted nothing.`
+      : '';
   return [
     {
       about: 'owner',
-      learners: ids,
+      learners: withStubs.map(({ person }) => person.id),
       exercises: affected,
       basis: formatAttempt(unmatched).split('/'),
-      text: `Whose work is "${formatAttempt(unmatched)}"? It isn't matched to anyone, and these students would be graded on unchanged stubs: ${formatNameList(withStubs.map(formatLearner))}.`,
-      remedy: formatRemedy(unmatched, ids.length > 1 ? 'STUDENT' : ids[0]!, 'it is their work'),
+      text: `Whose work is "${formatAttempt(unmatched)}"? It isn't matched to anyone, and these students would be graded on unchanged stubs: ${formatNameList(withStubs.map(formatLearner))}.${hint}`,
+      remedy: formatRemedy(
+        unmatched,
+        likely.length > 1 ? 'STUDENT' : likely[0]!.person.id,
+        'it is their work',
+      ),
     },
   ];
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../platform/index.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { getNameWords } from '../matching/name-words.ts';
 import { listNameVariants, normalizeId } from '../matching/normalize.ts';
@@ -24,8 +25,8 @@ export function createNameOwnerFinder(owners: readonly LearnerSubmissions[]): Ow
 }
 
 /**
- * Creates a finder for the students named in a document's file name. With `allowPartial`, a first
- * or last name from the roster is enough.
+ * Creates a finder for the students named in a file name. With `allowPartial`, a first or last name
+ * from the roster is enough.
  */
 export function createDocumentOwnerFinder(
   owners: readonly MatchedLearner[],
@@ -59,15 +60,34 @@ function listAliases({ person, submissions }: MatchedLearner): string[] {
 
 /**
  * Creates a finder for classes without a roster, where every entry is a student unless it has a
- * copy suffix such as `(1)`.
+ * copy suffix such as `(1)`. `hand-in` gives everyone's archive the same name, so there the signature
+ * says whose copy it is.
  */
 export function createCopyOwnerFinder(owners: readonly LearnerSubmissions[]): OwnerFinder {
-  const byId = new Map(owners.map((owner) => [owner.person.id, owner]));
-  return ({ name }) => {
-    const [, original = ''] =
-      /^(.+?)(?:\s*[([]\d+[)\]]|[\s_-]+(?:copy|late|v\d+))$/i.exec(stripExtension(name)) ?? [];
-    return byId.has(original) ? [byId.get(original)!] : [];
+  const sorted = owners.toSorted((a, b) => a.person.id.length - b.person.id.length);
+  const byOriginal = groupBy(sorted, ({ person }) => stripCopySuffix(person.id));
+  return (unmatched) => {
+    const name = stripExtension(unmatched.name);
+    const original = stripCopySuffix(name);
+    const copies = byOriginal.get(original) ?? [];
+    const owner =
+      original.startsWith('hand-in') && unmatched.contents.signatures.size > 0
+        ? copies.find(({ attempts }) => haveSameAuthor(attempts.at(-1)!, unmatched))
+        : copies.find(({ person }) => person.id === original);
+    return owner && name !== original && owner.person.id !== name ? [owner] : [];
   };
+}
+
+function stripCopySuffix(name: string): string {
+  return name.replace(/(?<=.)(?:\s*[([]\d+[)\]]|[\s_-]+(?:copy|late|v\d+))$/i, '');
+}
+
+/** "Ada Abel" and "Ada Abel, 1001" are the same author. */
+function haveSameAuthor(...attempts: [LoadedAttempt, LoadedAttempt]): boolean {
+  const [shorter, longer] = attempts
+    .map(({ contents }) => [...contents.signatures].flatMap(toWords))
+    .sort((a, b) => a.length - b.length);
+  return shorter!.length > 0 && shorter!.every((word) => longer!.includes(word));
 }
 
 function stripExtension(name: string): string {

@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import { defaultTitle } from '../assignment/assignment.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 /**
@@ -16,6 +17,10 @@ export function describeOtherAssignment(
   const notes = attempts.flatMap(({ contents: { titlesByFolder, scoresByFolder } }) =>
     Array.from(titlesByFolder, ([folder, name]) => ({ name, files: scoresByFolder.get(folder)! })),
   );
+  // A class without an assignment has no title, and includes every archive's exercises.
+  const isIncluded = ({ files }: (typeof notes)[number]): boolean =>
+    [...files.keys()].every((path) => exercises.some(({ file }) => file === path));
+  if (title === defaultTitle && notes.every(isIncluded)) return [];
   const isOther = ({ name, files }: (typeof notes)[number]): boolean =>
     name === title
       ? !exercises.some(({ file }) => files.has(file))

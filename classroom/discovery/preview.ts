@@ -14,6 +14,7 @@ export interface Preview extends Findings {
   /** One paragraph per student: their name, followed by indented details. */
   readonly learners: readonly string[];
   readonly skipped: readonly string[];
+  readonly submitted: readonly LearnerSubmissions[];
 }
 
 /** Reads the submissions directory as a grading run would, but doesn't store or grade anything. */
@@ -32,6 +33,7 @@ export async function previewClass(
         describeLearner(learner, exercises, assignment),
       ),
       skipped: submitted.skipped,
+      submitted: submitted.learners,
     };
   } finally {
     removeTempFolder(trees);

@@ -1,6 +1,7 @@
 import { formatJunitXml, type JunitSection } from '../../grader/index.ts';
 import { findLearnerRow } from '../adjustments/find-learner-row.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { fillOutOption } from '../assignment/out-option.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isQuestionOpen } from '../gradebook/questions.ts';
 import { readReportedGoals } from '../gradebook/reported-goals.ts';
@@ -13,6 +14,7 @@ import { words } from '../pages/wording.ts';
 import { createNameLookup } from '../people/known-names.ts';
 import { formatLearnerName } from '../people/learner-name.ts';
 import { gatherFeedback } from '../report.ts';
+import { shortenPath } from '../setup/input-files.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import { exportFeedbackArchive } from './feedback/export-feedback-archive.ts';
 import { archiveFormats, type ExportFormat } from './formats.ts';
@@ -70,7 +72,7 @@ export async function exportClass(
   ];
   return {
     ...exported,
-    remarks,
+    remarks: remarks.map((text) => fillOutOption(text, shortenPath(course.out))),
     complete: exported.complete && questions.length === 0 && !staleness.isStale,
   };
 }

@@ -7,6 +7,7 @@ import { formatList, pluralize } from '../../text/words.ts';
 import { findLearnerRow, resolveExercise } from '../adjustments/find-learner-row.ts';
 import { parseAnswerKeysDir } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatOutOption } from '../assignment/out-option.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -120,7 +121,7 @@ export class Interviews {
     if (!fileExists(join(root, file)))
       throw new ClassInputError(
         `The class's copy of a submitted file is missing: ${join(root, file)}`,
-        `Copy the whole folder, or grade it again: npx course class grade --out ${course.out}`,
+        `Copy the whole folder, or grade it again: npx course class grade ${formatOutOption(course.out)}`,
       );
     const text = await course.readSubmittedFile(job!);
     return [{ path: file, text }, ...(await course.readHelpers(job!))];

@@ -14,15 +14,18 @@ import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { formatOutOption } from '../assignment/out-option.ts';
 import { readRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { CourseClass } from '../class.ts';
+import { areMostGroupsDivided } from '../discovery/divided-groups.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
 import type { Findings } from '../discovery/findings.ts';
 import { type Preview, previewClass } from '../discovery/preview.ts';
 import { teamFolderSubject } from '../discovery/team-folders.ts';
 import type { Enrolled, EnrollmentData } from '../enroll.ts';
 import { requireLegacyInputs } from '../store/migration/unsaved-setup.ts';
+import { carryOverGroups } from './carry-over-groups.ts';
 import { type AssignmentFile, chooseAssignment, parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { applyTimeZone } from './download-times.ts';
@@ -35,6 +38,7 @@ import {
   toSavedFile,
 } from './input-files.ts';
 import { assertNoLostWork } from './lost-work.ts';
+import { assertNoAssignmentNamed, describeMissingAssignment } from './missing-assignment.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
 import {
@@ -71,6 +75,9 @@ export class ClassRun {
   #rosterCopies: readonly string[] = [];
   #omittedCount = 0;
   #tempFolder: string | undefined;
+  /** While it's true, downloads are unpacked in a temporary folder, because the run may be rejected. */
+  #mayLackAssignment: boolean;
+  #carriedNotes: string[] = [];
   readonly #rosterFile: RosterInput | undefined;
   readonly #answers: Answers;
   readonly #savedSetup: ClassSetup | undefined;
@@ -86,6 +93,7 @@ export class ClassRun {
     const run = new ClassRun(request, catalog, previous && { ...previous, inputs });
     try {
       await run.#read();
+      if (!previous) await run.#startNewClass();
       return run;
     } catch (error) {
       run.close();
@@ -94,11 +102,12 @@ export class ClassRun {
   }
 
   private constructor(
-    private readonly request: RunRequest,
+    private request: RunRequest,
     private readonly catalog: readonly Exercise[],
     private readonly previous: PreviousRun | null,
   ) {
     this.#savedSetup = previous?.inputs?.setup;
+    this.#mayLackAssignment = !previous && !request.assignment;
     this.#rosterFile = chooseRoster(request, this.#savedSetup);
     this.#answers = new Answers(this.#savedSetup?.answers).withChanges(
       omitFileAnswers(request),
@@ -141,6 +150,10 @@ export class ClassRun {
    * ClassInputError.
    */
   async preview(): Promise<Preview> {
+    return this.#checkOptions(await this.#preview());
+  }
+
+  #preview(): Promise<Preview> {
     const { assignment, catalog, previous } = this;
     const input = {
       dir: this.#submissions.dir,
@@ -152,7 +165,7 @@ export class ClassRun {
       relation: this.#relation,
       catalog,
     };
-    return this.#checkOptions(await previewClass(input, previous ?? undefined));
+    return previewClass(input, previous ?? undefined);
   }
 
   /**
@@ -239,6 +252,24 @@ export class ClassRun {
       });
   }
 
+  /** Catches a forgotten `--assignment`, and takes over another week's `--groups`. */
+  async #startNewClass(): Promise<void> {
+    const { request } = this;
+    if (!this.#assignmentFile) assertNoAssignmentNamed((await this.#preview()).submitted);
+    const carried = await carryOverGroups(request, this.#roster, async () =>
+      areMostGroupsDivided((await this.#preview()).submitted, this.#roster, this.assignment),
+    );
+    if (carried) {
+      this.request = { ...request, groups: carried.groups };
+      this.#carriedNotes = [carried.note];
+    }
+    this.#mayLackAssignment = false;
+    if (!this.#tempFolder || request.dryRun || request.preview) return;
+    this.close();
+    this.#tempFolder = undefined;
+    await this.#read();
+  }
+
   async #findSubmissions(): Promise<void> {
     const { submissions: requestedPath, out, log } = this.request;
     const path =
@@ -246,7 +277,7 @@ export class ClassRun {
     if (path === undefined)
       throw new ClassInputError(
         `${shortenPath(out)} has no saved location for the submissions yet.`,
-        `Pass their folder or the download: npx course class grade submissions --out ${shortenPath(out)}`,
+        `Pass their folder or the download: npx course class grade submissions --assignment FILE ${formatOutOption(shortenPath(out))}`,
       );
     const saved =
       path === this.#savedSetup?.submissions &&
@@ -259,7 +290,8 @@ export class ClassRun {
   }
 
   #getUnpackRoot(): string {
-    if (!this.request.dryRun && !this.request.preview) return this.request.out;
+    const { dryRun, preview, out } = this.request;
+    if (!dryRun && !preview && !this.#mayLackAssignment) return out;
     this.#tempFolder ??= createTempFolder('course-download-');
     return this.#tempFolder;
   }
@@ -276,6 +308,8 @@ export class ClassRun {
     this.#answers.rejectUnused(new Answers(this.#savedSetup?.answers));
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
+    if (!this.#assignmentFile) notes.push(describeMissingAssignment(this.assignment));
+    notes.push(...this.#carriedNotes);
     return addNotes(findings, [...notes, ...checkRosterPath(this.#rosterFile, this.request.out)]);
   }
 
@@ -320,6 +354,7 @@ export class ClassRun {
       roster: roster ? { ...toSavedFile(roster), sheet: roster.sheet } : null,
       assignment: assignment ? { ...toSavedFile(assignment), isNamed: assignment.isNamed } : null,
       answers: this.#answers.toStored(),
+      isDivided: areMostGroupsDivided(found.submitted, this.#roster, this.assignment),
     };
   }
 }

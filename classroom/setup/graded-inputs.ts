@@ -1,4 +1,5 @@
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { Decision } from '../store/adjustments.ts';
@@ -12,6 +13,7 @@ export interface WeekInputs {
   readonly rules: GradingRules;
   /** When the class was first graded, which is the same in every copy of it. */
   readonly createdMs: number;
+  readonly groups?: GroupMeaning | undefined;
 }
 
 /** Returns whether two folders hold the same week, such as the teacher's and an assistant's. */
@@ -56,6 +58,7 @@ export async function readWeekInputs(data: ClassData, out?: string): Promise<Wee
     setup: relocateSetup(setup, out ?? setup.out),
     rules: (await data.facts.get('rules'))!,
     createdMs: await data.raw.getCreatedMs(),
+    groups: await data.facts.get('groups'),
   };
 }
 

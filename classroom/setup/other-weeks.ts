@@ -1,6 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { listDirNames } from '../intake/entry.ts';
 import { hasClass, openStoreToRead, readLocation, type StoreOptions } from '../store/open-store.ts';
+import { redactPassword } from '../store/postgres/address.ts';
 import { isCopy, readWeekInputs, type WeekInputs } from './graded-inputs.ts';
 
 /**
@@ -12,28 +13,38 @@ function listNearbyFolders(out: string): string[] {
   return [...listChildren(dirname(out)), ...cousins].filter((folder) => folder !== out);
 }
 
-/**
- * Reads what the nearby weeks were graded with. A copy of this week isn't one of them. A class that
- * can't be read is skipped, which can only make this week look out of date.
- */
+/** Like `listNearbyWeeks` for a graded week, but without its copies. */
 export async function listOtherWeeks(
   week: WeekInputs,
+  options?: StoreOptions,
+  onUnreadable?: (folder: string, error: Error) => void,
+): Promise<WeekInputs[]> {
+  const nearby = await listNearbyWeeks(week.setup.out, options, onUnreadable);
+  return nearby.filter((other) => !isCopy(other, week));
+}
+
+/**
+ * Reads what the weeks near `out` were graded with. A class that can't be read is skipped, which can
+ * only make this week look out of date, or repeat a question.
+ */
+export async function listNearbyWeeks(
+  out: string,
   { database }: StoreOptions = {},
   onUnreadable?: (folder: string, error: Error) => void,
 ): Promise<WeekInputs[]> {
-  const { out } = week.setup;
   const weeks: WeekInputs[] = [];
   for (const folder of listNearbyFolders(out)) {
     const other = await readOtherWeek(folder, out, { database }).catch((error: Error) => {
       // Anything else may be a stranger's folder, which must not get in this week's way.
       if (isNamedAlike(folder, out)) onUnreadable?.(folder, error);
     });
-    if (other && !isCopy(other, week)) weeks.push(other);
+    if (other) weeks.push(other);
   }
   return weeks;
 }
 
-function isNamedAlike(a: string, b: string): boolean {
+/** Returns whether two paths only differ in their numbers. */
+export function isNamedAlike(a: string, b: string): boolean {
   return a.replace(/\d+/g, '') === b.replace(/\d+/g, '');
 }
 
@@ -44,7 +55,9 @@ async function readOtherWeek(
   options: StoreOptions,
 ): Promise<WeekInputs | null> {
   const address = readLocation(folder)?.database;
-  if (!hasClass(folder) || (address && address !== readLocation(out)?.database)) return null;
+  const ownAddress =
+    readLocation(out)?.database ?? (options.database && redactPassword(options.database));
+  if (!hasClass(folder) || (address && address !== ownAddress)) return null;
   const store = await openStoreToRead(folder, options);
   return readWeekInputs(store.data, folder).finally(store.close);
 }

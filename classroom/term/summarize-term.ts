@@ -2,6 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatOutOption } from '../assignment/out-option.ts';
 import { createExportResult, type ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/table-file.ts';
 import { checkTermStaleness } from '../setup/staleness.ts';
@@ -80,10 +81,10 @@ export async function summarizeTerm(
 
 function describeOutdatedPages(weeks: readonly Week[]): string[] {
   const folders = weeks.filter((week) => week.hasOutdatedPages).map(({ folder }) => folder);
-  if (folders.length === 0) return [];
-  return [
-    `It links to pages in ${folders.join(', ')} that may be out of date. To update them, run \`class report --out FOLDER\`.`,
-  ];
+  return folders.map(
+    (folder) =>
+      `It links to pages in ${folder} that may be out of date. To update them, run \`class report ${formatOutOption(folder)}\`.`,
+  );
 }
 
 function validateWeights(weeks: readonly Week[], drop: number): void {

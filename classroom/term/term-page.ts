@@ -1,4 +1,6 @@
-import { type Markup, markup } from '../../text/index.ts';
+import { resolve } from 'node:path';
+import { Markup, markup } from '../../text/index.ts';
+import { fillOutOptionInPage } from '../assignment/out-option.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { formatMean, renderPage, renderStats } from '../pages/page.ts';
 import { renderInlineCode, renderQuestionItem } from '../pages/question-item.ts';
@@ -59,7 +61,9 @@ ${renderCopies(term)}`;
 function renderQuestions({ linkTo }: TermPageData, week: Week): Markup | null {
   const questions = week.grades?.questions ?? [];
   if (questions.length === 0 || week.weight === 0) return null;
-  return markup`<h3>Questions for <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(renderQuestionItem)}</ol>`;
+  const { text } =
+    markup`<h3>Questions for <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(renderQuestionItem)}</ol>`;
+  return new Markup(fillOutOptionInPage(text, resolve(week.folder)));
 }
 
 function renderCopies({ weeks }: Term): Markup | null {

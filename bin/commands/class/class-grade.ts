@@ -58,7 +58,7 @@ export async function classGrade(
   try {
     printText(`${escapeControlChars(run.describe())}\n`);
     await printUnknownGoals(run.assignment.goals ?? []);
-    if (options.dryRun) return printDryRun(await run.preview());
+    if (options.dryRun) return printDryRun(await run.preview(), options.out);
     await requireGrader(options.sandbox);
     const course = await (options.preview ? previewClass : openOrCreateClass)(out, catalog, {
       database: options.database,
@@ -108,7 +108,7 @@ async function gradeClass(
   const noSubmission = enrolled.notInRoster.length > 0 ? enrolled.noSubmission : [];
   const notes = [...enrolled.notes, ...course.listTimeWarnings(grades)];
   const findings = { ...enrolled, notes, noSubmission, questions: grades.questions };
-  const needsAttention = printFindings(findings, listSettled(grades));
+  const needsAttention = printFindings(findings, options.out, listSettled(grades));
   return finished && !needsAttention && !hasUngraded(grades)
     ? exitCode.success
     : exitCode.notPassed;

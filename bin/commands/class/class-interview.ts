@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { ClassInputError, openInterviews } from '../../../classroom/index.ts';
+import { ClassInputError, formatOutOption, openInterviews } from '../../../classroom/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { readClass } from './change-class.ts';
@@ -24,7 +24,7 @@ export async function classInterview(
   if ((student === undefined) === (sample === undefined))
     throw new ClassInputError(
       'Name a student or use --sample, but not both.',
-      `For example: npx course class interview --sample 3 --out ${out}`,
+      `For example: npx course class interview --sample 3 ${formatOutOption(out)}`,
     );
   return readClass(out, async (course) => {
     const interviews = await openInterviews(course, seed, exercise);

@@ -30,7 +30,7 @@ export async function classMerge(path: string, options: ClassMergeOptions): Prom
     withCopy({ path, out }, readCatalog(courseRoot), (copy) => mergeCopy(course, copy, options)),
   );
   const args = [path, '--out', out, ...(sandbox === 'auto' ? ['--sandbox', sandbox] : [])];
-  printReport(report, `npx course class merge ${args.map(quoteShellArg).join(' ')}`);
+  printReport(report, out, `npx course class merge ${args.map(quoteShellArg).join(' ')}`);
   return report.conflicts.length + report.questions.length > 0 ? exitCode.notPassed : code;
 }
 
@@ -63,7 +63,7 @@ function validateKeep(keep: readonly string[]): void {
     throw new ClassInputError("--keep can't be both mine and theirs.", fix);
 }
 
-function printReport(report: MergeReport, command: string): void {
+function printReport(report: MergeReport, out: string, command: string): void {
   printText(`\n${formatSummary(report)} The feedback pages are up to date.\n`);
   printSection('Merged, but check these', report.warnings, 'To change them, use `class mark`.');
   printSection(
@@ -71,7 +71,7 @@ function printReport(report: MergeReport, command: string): void {
     report.skipped,
     'If these should count, grade with the roster or download that has them, and merge again.',
   );
-  printQuestions(report.questions);
+  printQuestions(report.questions, out);
   printSection(
     `${pluralize(report.conflicts.length, 'conflict')}, where your value counts until you choose`,
     report.conflicts.flatMap(({ subject, mine, theirs }) => [

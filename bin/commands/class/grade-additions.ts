@@ -2,7 +2,7 @@ import type { CourseClass } from '../../../classroom/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { type GradingOptions, gradeSubmissions, hasUngraded } from './grade-submissions.ts';
-import { printQuestions, printSection } from './print-findings.ts';
+import { printNotes, printQuestions } from './print-findings.ts';
 import { printGradeChanges } from './print-grade-changes.ts';
 import { printPenalties } from './print-penalties.ts';
 import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
@@ -31,12 +31,11 @@ export async function gradeAdditions(
   };
   if (ids.size > 0) printPenalties(await course.listPenalties(own), null);
   await printUnrunnableSubmissions(course, own);
-  printSection('Notes', [
-    ...notes,
-    ...(await course.listShortfalls(own)),
-    ...course.listTimeWarnings(own),
-  ]);
-  printQuestions(own.questions);
+  printNotes(
+    [...notes, ...(await course.listShortfalls(own)), ...course.listTimeWarnings(own)],
+    course.out,
+  );
+  printQuestions(own.questions, course.out);
   if (all.questions.length === 0 && !hasUngraded(all)) return exitCode.success;
   printText("\nSome of this week's grades still need your attention. See the class report.\n");
   return exitCode.notPassed;

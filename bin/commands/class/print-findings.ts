@@ -1,4 +1,4 @@
-import type { Findings } from '../../../classroom/index.ts';
+import { type Findings, fillOutOption } from '../../../classroom/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 
@@ -12,6 +12,7 @@ const manyQuestions = 4;
  */
 export function printFindings(
   findings: Findings,
+  out: string,
   settled: ReadonlySet<string> = new Set(),
 ): boolean {
   const { questions, notMatched, notInRoster, ignorable, noSubmission, notes } = findings;
@@ -45,20 +46,32 @@ export function printFindings(
       : '',
   );
   printSection('No submission', noSubmission);
-  printSection('Notes', notes);
-  printQuestions(questions);
+  printNotes(notes, out);
+  printQuestions(questions, out);
   return (
     questions.length + notGraded.length + notMatched.length > 0 ||
     (notInRoster.length > 0 && noSubmission.length > 0)
   );
 }
 
-export function printQuestions(questions: readonly { text: string; remedy: string }[]): void {
+export function printNotes(notes: readonly string[], out: string): void {
+  printSection(
+    'Notes',
+    notes.map((text) => fillOutOption(text, out)),
+  );
+}
+
+export function printQuestions(
+  questions: readonly { text: string; remedy: string }[],
+  out: string,
+): void {
   const ignorable = questions.filter(({ remedy }) => /--answer .*=ignore\b/.test(remedy));
   printSection(
     'Questions for you',
     questions.map(({ text, remedy }, index) =>
-      remedy === questions[index + 1]?.remedy ? text : `${text}\n${remedy.replace(/^/gm, '    ')}`,
+      remedy === questions[index + 1]?.remedy
+        ? text
+        : `${text}\n${fillOutOption(remedy, out).replace(/^/gm, '    ')}`,
     ),
     ignorable.length >= manyQuestions
       ? `To answer "ignore" to ${ignorable.length} questions at once, add --answer ${quoteShellArg('*=ignore')} to \`class grade\`. Other answers still apply, but this week won't ask such questions again.`

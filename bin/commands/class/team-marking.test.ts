@@ -174,7 +174,7 @@ describe('when teams change', () => {
     );
     expect(await readBen()).toMatchObject({ total: 0, undecided: 10 });
     expect((await run('export', '--format', 'csv')).code).toBe(1);
-    const [, command] = new RegExp(`class override (.*) --out FOLDER +${choice}`).exec(out)!;
+    const [, command] = new RegExp(`class override (.*) --out week +${choice}`).exec(out)!;
     await run('override', ...command!.split(' '));
     expect(await readTotals()).toEqual([7, total, 7, 0, 0, 0]);
     expect((await grade('week')).code).toBe(0);
