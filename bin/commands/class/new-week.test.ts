@@ -1,7 +1,11 @@
 import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { getStub } from '../../../classroom/intake/exercise-files/stubs.ts';
+import {
+  findPostgres,
+  TestPostgres,
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
@@ -45,23 +49,35 @@ const plainWork = {
   'in/cy/start/warm-up.ts': 'export const c = 1;',
 };
 
+async function startDatabase(): Promise<string> {
+  const server = await TestPostgres.start();
+  onTestFinished(() => server.destroy());
+  return `--database ${server.address}`;
+}
+
 describe('a class without --assignment', () => {
-  it.each([
-    'in',
-    'in --dry-run',
-    'in --preview',
-    'in --database postgres://teacher@127.0.0.1:1/school',
-    'download.zip',
-  ])('stops and stores nothing if most archives name one: %s', async (args) => {
+  it.each(['in', 'in --dry-run', 'in --preview', 'download.zip'])(
+    'stops and stores nothing if most archives name one: %s',
+    async (args) => {
+      writeFiles(folder, handIn('in/ada', 'Ada'));
+      await writeZip(join(folder, 'download.zip'), {
+        ...handIn('Ada Abel_1_assignsubmission_file_', 'Ada Abel'),
+        ...handIn('Ben Brandt_2_assignsubmission_file_', 'Ben Brandt'),
+      });
+      expect(await grade(args)).toEqual({
+        code: 2,
+        out: expect.stringMatching(/such as "Week 1".*Add --assignment FILE.*contains \{\}/),
+      });
+      expect(existsSync(join(folder, 'results'))).toBe(false);
+    },
+  );
+
+  it.skipIf(!findPostgres())('stores nothing in PostgreSQL', async () => {
+    const database = await startDatabase();
     writeFiles(folder, handIn('in/ada', 'Ada'));
-    await writeZip(join(folder, 'download.zip'), {
-      ...handIn('Ada Abel_1_assignsubmission_file_', 'Ada Abel'),
-      ...handIn('Ben Brandt_2_assignsubmission_file_', 'Ben Brandt'),
-    });
-    expect(await grade(args)).toEqual({
-      code: 2,
-      out: expect.stringMatching(/such as "Week 1".*Add --assignment FILE.*contains \{\}/),
-    });
+    const before = await run('status', ...database.split(' '));
+    expect((await grade(`in ${database}`)).code).toBe(2);
+    expect(await run('status', ...database.split(' '))).toEqual(before);
     expect(existsSync(join(folder, 'results'))).toBe(false);
   });
 
@@ -127,6 +143,12 @@ describe("last week's --groups", () => {
     expect(out).toContain(`count as ${meaning}, as they do in results/week-1`);
     expect(out).not.toContain(question);
     expect((await gradeWeek(2, uploaders)).out).toContain(`groups as ${meaning}`);
+  });
+
+  it.skipIf(!findPostgres())('is reused in PostgreSQL', async () => {
+    const database = await startDatabase();
+    await gradeWeek(1, 'ada cy', `--groups teams ${database}`);
+    expect((await gradeWeek(2, 'ada cy', database)).out).toContain('count as teams');
   });
 
   it('survives a student joining and another leaving', async () => {
