@@ -3,6 +3,11 @@ import { msg } from '../text/messages.ts';
 
 /** A few lessons and exercises that end with something working. */
 export interface MilestoneDefinition {
+  /**
+   * What teachers pass to `--milestones`, in lowercase. Never change it after a release. An author's
+   * own milestone can do without one, and then goes by its last exercise's id.
+   */
+  readonly name?: string;
   /** A few words in the imperative, as a message. */
   readonly title: string;
   /** One line that says what the learner can do by the end, as a message. The README repeats it. */
@@ -32,6 +37,7 @@ export interface CoursePath {
 export const coursePath: CoursePath = {
   core: [
     {
+      name: 'first-pod',
       title: msg('milestone::Schedule a Pod'),
       summary: msg('Decide which node has room for a new Pod.'),
       lessons: ['course/the-whole', 'scheduler/resources'],
@@ -39,6 +45,7 @@ export const coursePath: CoursePath = {
       goal: 'observatory',
     },
     {
+      name: 'replicas',
       title: msg('milestone::Keep the right number of Pods'),
       summary: msg('Replace the Pods that disappear, and remove the extra ones.'),
       lessons: ['controllers/replicasets'],
@@ -46,6 +53,7 @@ export const coursePath: CoursePath = {
       goal: 'ski-lift',
     },
     {
+      name: 'restarts',
       title: msg('milestone::Keep it running'),
       summary: msg("Start a Pod's containers, and restart the ones that crash."),
       lessons: ['kubelet/pod-sync'],
@@ -53,6 +61,7 @@ export const coursePath: CoursePath = {
       goal: 'glassworks',
     },
     {
+      name: 'services',
       title: msg('milestone::Send it traffic'),
       summary: msg("Spread a Service's requests over the Pods that are ready."),
       lessons: ['proxy/service-proxy'],
@@ -60,6 +69,7 @@ export const coursePath: CoursePath = {
       goal: 'ferry',
     },
     {
+      name: 'updates',
       title: msg('milestone::Update objects safely'),
       summary: msg('Let two clients edit one object without losing a change.'),
       lessons: ['apiserver/registry'],
@@ -67,6 +77,7 @@ export const coursePath: CoursePath = {
       goal: 'box-office',
     },
     {
+      name: 'revisions',
       title: msg("milestone::Store the cluster's state"),
       summary: msg('Keep every version of a key, and bring an old one back.'),
       lessons: ['etcd/revisions'],
@@ -74,6 +85,7 @@ export const coursePath: CoursePath = {
       goal: 'chocolatier',
     },
     {
+      name: 'watches',
       title: msg('milestone::Watch every change'),
       summary: msg('Deliver every change in order, even to a client that fell behind.'),
       lessons: ['etcd/watch'],
@@ -81,6 +93,7 @@ export const coursePath: CoursePath = {
       goal: 'hotel',
     },
     {
+      name: 'retries',
       title: msg('milestone::Retry until it works'),
       summary: msg('Turn events into work, and retry whatever fails.'),
       lessons: ['controllers/informers-and-queues'],
@@ -90,6 +103,7 @@ export const coursePath: CoursePath = {
   ],
   later: [
     {
+      name: 'rollouts',
       title: msg('milestone::Roll out without downtime'),
       summary: msg('Ship a good release and a broken one without losing a request.'),
       lessons: [
@@ -109,6 +123,7 @@ export const coursePath: CoursePath = {
       goal: 'tea-room',
     },
     {
+      name: 'networking',
       title: msg('milestone::Route and restrict traffic'),
       summary: msg('Get each URL to the right Pod, and keep everyone else out.'),
       lessons: [
@@ -127,6 +142,7 @@ export const coursePath: CoursePath = {
       goal: 'mall',
     },
     {
+      name: 'operators',
       title: msg('milestone::Write an operator'),
       summary: msg("Run a florist's websites with an operator that you wrote."),
       lessons: [
@@ -143,6 +159,7 @@ export const coursePath: CoursePath = {
       goal: 'florist',
     },
     {
+      name: 'databases',
       title: msg('milestone::Run a database'),
       summary: msg('Keep a ledger through lost claims, a stuck upgrade and a silent node.'),
       lessons: ['controllers/volumes', 'controllers/statefulsets', 'kubelet/mounts'],
@@ -150,6 +167,7 @@ export const coursePath: CoursePath = {
       goal: 'counting-house',
     },
     {
+      name: 'security',
       title: msg('milestone::Control who can do what'),
       summary: msg('Get a bot from 401 to 403 to 200, and no further.'),
       lessons: [
@@ -168,6 +186,7 @@ export const coursePath: CoursePath = {
       goal: 'cloakroom',
     },
     {
+      name: 'packaging',
       title: msg('milestone::Package and ship an app'),
       summary: msg("Ship version 2 with Helm, and prove that it's what is running."),
       lessons: [
@@ -181,6 +200,7 @@ export const coursePath: CoursePath = {
       goal: 'toy-shop',
     },
     {
+      name: 'scheduling',
       title: msg('milestone::Decide where Pods run'),
       summary: msg('Place Pods by their labels, taints and neighbors.'),
       lessons: [
@@ -200,6 +220,7 @@ export const coursePath: CoursePath = {
       checkpointMinutes: 20,
     },
     {
+      name: 'failover',
       title: msg('milestone::Survive losing a node'),
       summary: msg("Fail over in 90 seconds, to a node that's ready for you."),
       lessons: [
@@ -218,6 +239,7 @@ export const coursePath: CoursePath = {
       goal: 'lifeboat',
     },
     {
+      name: 'batch',
       title: msg('milestone::Run batch and GPU jobs'),
       summary: msg('Render a film on shared GPUs, and survive being preempted.'),
       lessons: [
@@ -230,6 +252,7 @@ export const coursePath: CoursePath = {
       goal: 'film-lab',
     },
     {
+      name: 'scaling',
       title: msg('milestone::Handle heavy load'),
       summary: msg('Scale up for a rush, without swamping the apiserver.'),
       lessons: [
@@ -249,6 +272,7 @@ export const coursePath: CoursePath = {
       goal: 'food-court',
     },
     {
+      name: 'etcd',
       title: msg('milestone::Coordinate through etcd'),
       summary: msg('Hold a lock while etcd loses its leader.'),
       lessons: [

@@ -140,12 +140,18 @@ export {
 } from './plan/assignment-status.ts';
 export { readComponentPlan } from './plan/component-plan.ts';
 export { listDueDays } from './plan/due-days.ts';
+export { listEarlierAssignments } from './plan/earlier-releases.ts';
 export { findAssignments } from './plan/find-assignment.ts';
 export { followAssignment } from './plan/follow-assignment.ts';
-export { formatTermPlan } from './plan/format-term-plan.ts';
+export {
+  formatDueDay,
+  formatRequiredTools,
+  formatTermPlan,
+  formatTopics,
+} from './plan/format-term-plan.ts';
 export { planMilestones } from './plan/milestone-plan.ts';
 export type { Period, Week } from './plan/week.ts';
-export { formatAssignment } from './plan/week-assignment.ts';
+export { formatAssignment, type WeekRules } from './plan/week-assignment.ts';
 export { assignmentMessages } from './plan/wording.ts';
 export {
   canSimulate,

@@ -8,7 +8,7 @@ import { addMarkingCommands } from './marking-commands.ts';
 import {
   collect,
   collectAnswer,
-  collectMilestones,
+  collectWords,
   parseNonNegativeInt,
   parsePercent,
   parsePositiveInt,
@@ -42,9 +42,9 @@ export function addClassCommands(program: Command, run: LazyAction): void {
         .conflicts('weeks'),
     )
     .option(
-      '--milestones <numbers...>',
-      'the milestones to teach first after the core path, in order, such as 11,19',
-      collectMilestones,
+      '--milestones <names...>',
+      'the milestones to teach first after the core path, in order, such as operators,etcd; --weeks 3 lists them all',
+      collectWords,
     )
     .option(
       '--start <date>',
@@ -62,6 +62,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     )
     .option('--out <dir>', 'output folder (default: assignments)')
     .option('--force', 'overwrite existing files whose content differs')
+    .option('--dry-run', 'show the plan with the dates from --start, without writing it')
     .addHelpText(
       'after',
       '\nExample:\n  npx course class plan --weeks 8 --start 2027-01-11 --skip 2027-02-15',

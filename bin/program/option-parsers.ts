@@ -17,13 +17,9 @@ export function collectAnswer(
   throw new InvalidArgumentError('Use the form shown in the question, such as "Status=ignore".');
 }
 
-/** Parses and collects milestones' numbers, which commas or spaces separate. */
-export function collectMilestones(text: string, previous: readonly number[] = []): number[] {
-  const numbers = text.split(/[,\s]+/).filter(Boolean);
-  if (numbers.every((each) => /^\d{1,3}$/.test(each))) return [...previous, ...numbers.map(Number)];
-  throw new InvalidArgumentError(
-    'Expected numbers, such as 11,19. To see them, run: npx course class plan --weeks 3',
-  );
+/** Collects words that commas or spaces separate. */
+export function collectWords(text: string, previous: readonly string[] = []): string[] {
+  return [...previous, ...text.split(/[,\s]+/).filter(Boolean)];
 }
 
 export function parseNodeCount(text: string): number {

@@ -27,6 +27,7 @@ export function buildOutline(
     definitions
       .map((definition) => ({
         id: definition.exercises.at(-1)!,
+        name: definition.name ?? definition.exercises.at(-1)!,
         title: t(definition.title),
         summary: t(definition.summary),
         goal: definition.goal,

@@ -36,7 +36,7 @@ function splitIntoSections(path: readonly OutlineItem[], core: readonly Section[
     const { id, milestone } = item.exercise;
     const section =
       typeof milestone === 'object'
-        ? { id, goal: milestone.goal, title: t(`milestone::${milestone.title}`) }
+        ? { id, name: id, goal: milestone.goal, title: t(`milestone::${milestone.title}`) }
         : core.find((each) => each.id === id);
     return section ? [{ section, end: index + 1 }] : [];
   });

@@ -39,8 +39,10 @@ export interface OutlineComponent {
 
 /** A section of the path that ends with something working, and a checkpoint that uses it. */
 export interface Milestone {
-  /** 1-based. */
+  /** Its 1-based position, which changes when a milestone is inserted before it. */
   readonly number: number;
+  /** What teachers call it in a plan, which never changes. */
+  readonly name: string;
   /** The id of its last exercise, which also identifies its checkpoint. */
   readonly id: string;
   readonly title: string;

@@ -76,7 +76,7 @@ it('mentions the plan by milestone only to those who asked for the other one', a
 });
 
 it('writes a plan by milestone that the course accepts', async () => {
-  await runAsTeacher(`${planCommand} --weeks 5 --milestones 19,11 --out five`);
+  await runAsTeacher(`${planCommand} --weeks 5 --milestones etcd,11 --out five`);
   const names = readdirSync(join(folder, 'five'));
   const copies = [];
   for (const name of names) copies.push((await runAsTeacher(`class assignment five/${name}`)).out);

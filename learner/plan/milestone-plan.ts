@@ -13,12 +13,38 @@ export interface PlanRequest {
   readonly period: Period;
   /** The number of weeks or days. Defaults to what the core path and the chosen milestones need. */
   readonly length?: number | undefined;
-  /** The numbers of the later milestones to teach first, in order. */
-  readonly chosen: readonly number[];
+  /** The later milestones to teach first, in order, by name or number. */
+  readonly chosen: readonly string[];
 }
 
 /** Three core milestones take about as long as a later one. */
 const coreMilestonesPerWeek = 3;
+
+/**
+ * The milestones' positions in 0.11.0, when `--milestones` took only numbers. Teachers repeat those
+ * commands, so this table never changes, even if a milestone is added or moved.
+ */
+const namesByNumber: Readonly<Record<number, string>> = {
+  1: 'first-pod',
+  2: 'replicas',
+  3: 'restarts',
+  4: 'services',
+  5: 'updates',
+  6: 'revisions',
+  7: 'watches',
+  8: 'retries',
+  9: 'rollouts',
+  10: 'networking',
+  11: 'operators',
+  12: 'databases',
+  13: 'security',
+  14: 'packaging',
+  15: 'scheduling',
+  16: 'failover',
+  17: 'batch',
+  18: 'scaling',
+  19: 'etcd',
+};
 
 /**
  * Plans the course that a learner gets: the core path, and then one later milestone per week. Weeks
@@ -27,7 +53,7 @@ const coreMilestonesPerWeek = 3;
 export function planMilestones(outline: Outline, request: PlanRequest): Week[] {
   const core = groupCoreMilestones(listCoreMilestones(outline));
   const later = listLaterMilestones(outline);
-  const chosen = resolveMilestones(later, request.chosen);
+  const chosen = resolveMilestones(outline, request.chosen);
   const groups = [...core, ...[...new Set([...chosen, ...later])].map((milestone) => [milestone])];
   const { period, length = core.length + chosen.length } = request;
   if (length > groups.length) {
@@ -45,11 +71,9 @@ export function planMilestones(outline: Outline, request: PlanRequest): Week[] {
   return groups.slice(0, length).map((milestones, index) => toWeek(milestones, index + 1));
 }
 
-/** Lists milestones one per line, with the numbers that `--milestones` takes. */
+/** Lists milestones one per line, with the names that `--milestones` takes. */
 export function formatMilestoneList(milestones: readonly Milestone[]): string {
-  return milestones
-    .map(({ number, title }) => `${String(number).padStart(4)}  ${title}`)
-    .join('\n');
+  return milestones.map(({ name, title }) => `  ${name.padEnd(10)} ${title}`).join('\n');
 }
 
 function groupCoreMilestones(core: readonly Milestone[]): Milestone[][] {
@@ -58,18 +82,27 @@ function groupCoreMilestones(core: readonly Milestone[]): Milestone[][] {
   );
 }
 
-function resolveMilestones(later: readonly Milestone[], numbers: readonly number[]): Milestone[] {
-  return numbers.map((number, index) => {
-    if (numbers.indexOf(number) < index) {
-      throw new UsageError(`--milestones lists ${number} twice.`, 'List each milestone once.');
-    }
-    const milestone = later.find((each) => each.number === number);
-    if (milestone) return milestone;
-    throw new UsageError(
-      `--milestones lists ${number}, which isn't a later milestone.`,
-      `The core path always comes first. Choose from these:\n${formatMilestoneList(later)}`,
-    );
-  });
+function resolveMilestones(outline: Outline, words: readonly string[]): Milestone[] {
+  const milestones = words.map((word) => resolveMilestone(outline, word));
+  const repeated = milestones.find((each, index) => milestones.indexOf(each) < index);
+  if (!repeated) return milestones;
+  const spellings = new Set(words.filter((_, index) => milestones[index] === repeated));
+  throw new UsageError(
+    `--milestones lists the same milestone twice: ${[...spellings].join(' and ')}.`,
+    'List each milestone once.',
+  );
+}
+
+function resolveMilestone(outline: Outline, word: string): Milestone {
+  const name = /^\d+$/.test(word) ? namesByNumber[Number(word)] : word.toLowerCase();
+  const milestone = outline.milestones.find((each) => each.name === name);
+  if (milestone && !milestone.heart) return milestone;
+  throw new UsageError(
+    milestone
+      ? `--milestones lists ${word}, which is on the core path and always comes first.`
+      : `--milestones lists "${word}", but there is no such milestone.`,
+    `Choose from these names:\n${formatMilestoneList(listLaterMilestones(outline))}`,
+  );
 }
 
 function toWeek(milestones: readonly Milestone[], number: number): Week {

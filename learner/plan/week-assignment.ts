@@ -11,6 +11,10 @@ export interface WeekRules {
   readonly percentPerDay?: number;
   /** Defaults to `tests`, because with `steps` one mistake often costs several steps. */
   readonly count?: ScoringMode | undefined;
+  /** By default, the last attempt counts. */
+  readonly attempts?: 'best';
+  /** Points by exercise, in place of those that follow from its estimated time. */
+  readonly points?: Readonly<Record<string, number>> | undefined;
 }
 
 const minutesPerPoint = 5;
@@ -20,10 +24,13 @@ const minutesPerPoint = 5;
  * learners as is.
  */
 export function formatAssignment(week: Week, rules: WeekRules): string {
-  const { period, dueDay, timeZone, percentPerDay, count = 'tests' } = rules;
+  const { period, dueDay, timeZone, percentPerDay, attempts, count = 'tests' } = rules;
   const points = week.items
     .filter((item) => item.kind === 'exercise')
-    .map(({ id, exercise }) => [id, Math.ceil(exercise.minutes / minutesPerPoint)]);
+    .map(({ id, exercise }) => [
+      id,
+      rules.points?.[id] ?? Math.ceil(exercise.minutes / minutesPerPoint),
+    ]);
   const assignment = {
     title: formatWeekTitle(week, period),
     lessons: week.lessons,
@@ -33,6 +40,7 @@ export function formatAssignment(week: Week, rules: WeekRules): string {
     due: `${dueDay}T23:59:59`,
     timeZone,
     ...(percentPerDay === undefined ? {} : { late: { percentPerDay } }),
+    attempts,
   };
   return `${JSON.stringify(assignment, null, 2)}\n`;
 }
