@@ -76,6 +76,25 @@ it("run_autograder measures lateness from the learner's individual deadline", ()
   expect(runAutograder(assignment).score).toBe(8);
 });
 
+it.each([
+  ['10.0', true],
+  [7, false],
+  [null, false],
+])('run_autograder says how to go back if an earlier score of %s is higher', (score, isHigher) => {
+  cpSync(join(exercise.answerKey, 'reference.ts'), join(root, 'submission/node-affinity.ts'));
+  writeFileSync(
+    join(root, 'submission_metadata.json'),
+    JSON.stringify({ created_at: '2018-07-03T12:00:00Z', previous_submissions: [{ score }] }),
+  );
+  const results = runAutograder({
+    exercises: { [exercise.id]: 10 },
+    due: '2018-07-01T00:00:00Z',
+    late: { percentPerDay: 10 },
+  });
+  expect(results.score).toBe(7);
+  expect(/scored 10, and this one scores 7.*activate/.test(results.output)).toBe(isHigher);
+});
+
 it('run_autograder scores 0 and explains why if no file was uploaded', () => {
   const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
   expect(score).toBe(0);
