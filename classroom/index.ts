@@ -4,6 +4,7 @@ export type { EarlyRequest } from './adjustments/early-requests.ts';
 export type { Assignment } from './assignment/assignment.ts';
 export { ClassInputError, NoClassError } from './assignment/class-input-error.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
+export { computeLateness } from './assignment/late-policy.ts';
 export type { CourseClass } from './class.ts';
 export type { Findings } from './discovery/findings.ts';
 export type { Preview } from './discovery/preview.ts';

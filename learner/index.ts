@@ -30,7 +30,7 @@ export { readVerdict } from './grading/verdicts.ts';
 export { watchFile } from './grading/watch-file.ts';
 export { watchGrading } from './grading/watch-grading.ts';
 export { watchWorkspace } from './grading/watch-workspace.ts';
-export { describeHandIn, type HandInPart } from './hand-in/describe-hand-in.ts';
+export { describeHandIn, type HandInPart, warnOfLatePenalty } from './hand-in/describe-hand-in.ts';
 export { keepBetterArchive } from './hand-in/keep-better-archive.ts';
 export { resolveSubmitterName } from './hand-in/submitter-name.ts';
 export { writeZip } from './hand-in/write-zip.ts';
@@ -133,6 +133,7 @@ export {
   formatDeadline,
   formatEarnedPoints,
   isReadyToHandIn,
+  listLateWork,
   type Scores,
   scoreAssignment,
   scoreRecord,

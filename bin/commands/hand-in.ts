@@ -31,6 +31,7 @@ import {
   keepBetterArchive,
   type LearnerSession,
   resolveSubmitterName,
+  warnOfLatePenalty,
   writeZip,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -113,7 +114,8 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
       ? t('To change the name on it: npx course hand-in --from "NAME, ID"\n')
       : t('To add your name: npx course hand-in --from "NAME, ID"\n'),
   );
-  for (const each of [warning, warnOfLostPasses(session, exercises, records)]) {
+  const lateWarning = assignment && warnOfLatePenalty(assignment, now);
+  for (const each of [warning, warnOfLostPasses(session, exercises, records), lateWarning]) {
     if (each) printText(`\n${each}\n`);
   }
   return exitCode.success;
@@ -159,8 +161,11 @@ async function findAssignment(
   { workspace, catalog, outline }: LearnerSession,
   explicitPath: string | undefined,
 ): Promise<Assignment | null> {
-  if (explicitPath !== undefined)
-    return readAssignment(await readAssignmentFile(explicitPath), catalog);
+  if (explicitPath !== undefined) {
+    // The map names the file in the workspace, which may not be the current directory.
+    const path = [explicitPath, join(workspace.dir, explicitPath)].find((one) => existsSync(one));
+    return readAssignment(await readAssignmentFile(path ?? explicitPath), catalog);
+  }
   const { chosen, invalid } = await findAssignments(workspace.dir, catalog, Date.now());
   // A file with another name may not be an assignment at all, so it only causes a warning.
   const damaged = invalid.find(({ name }) => name === 'assignment.json');

@@ -1,9 +1,11 @@
 import {
   type Assignment,
+  computeLateness,
   formatGoalReport,
   formatSignature,
   type GoalReport,
   type HandInScore,
+  roundPoints,
 } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
@@ -53,6 +55,22 @@ export function describeHandIn(details: HandInDetails): {
     translation: formatHandIn(details, scores),
     scores: parts.map((part) => scorePart(part, scores)),
   };
+}
+
+/**
+ * Returns a warning if work that's submitted now has a late penalty. Counting the best attempt doesn't
+ * make this safe, because many platforms only keep the last upload.
+ */
+export function warnOfLatePenalty(
+  { dueMs, late, timeZone }: Pick<Assignment, 'dueMs' | 'late' | 'timeZone'>,
+  now: Date,
+): string | null {
+  const { percentOff } = computeLateness(now.getTime(), dueMs, late, timeZone);
+  if (percentOff === 0) return null;
+  return t(
+    "Warning: unless you have an extension, work that you submit now loses {percent}%. If you've already uploaded this assignment, replacing that upload can lower your grade, even if your code is better.",
+    { percent: roundPoints(percentOff) },
+  );
 }
 
 function scorePart(

@@ -14,6 +14,8 @@ export interface Outline {
   readonly milestones: readonly Milestone[];
   /** The teacher's assignment. Absent if the workspace has no assignment.json. */
   readonly assignment?: ResolvedAssignment;
+  /** The other assignments that are past due but still open, by file name. */
+  readonly overdue?: readonly { readonly file: string; readonly assignment: ResolvedAssignment }[];
   /** Says which file is followed, if the workspace has several assignments. */
   readonly assignmentChoice?: string;
   /** Explains why assignment files are invalid. Another one may still be followed. */

@@ -1,10 +1,17 @@
 import { type Assignment, roundPoints } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { type ResultRecord, scoreFraction } from '../../grader/index.ts';
-import { sum } from '../../platform/index.ts';
-import { getMessages, joinSentences, plural, t } from '../../text/messages.ts';
+import { quoteShellArg, sum } from '../../platform/index.ts';
+import { getMessages, joinItems, joinSentences, plural, t } from '../../text/messages.ts';
 import { formatMinutes, minutesLeft } from '../outline/active-path.ts';
-import { listUnfinished, type Outline, type ResolvedAssignment } from '../outline/outline.ts';
+import {
+  isDone,
+  isExercise,
+  listUnfinished,
+  type Outline,
+  type OutlineItem,
+  type ResolvedAssignment,
+} from '../outline/outline.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { assignmentMessages } from './wording.ts';
 
@@ -99,6 +106,33 @@ export function isReadyToHandIn({ assignment }: Outline, progress: Progress): bo
   return listUnfinished(assignment, progress).every(({ kind }) => kind !== 'exercise');
 }
 
+/** What an overdue assignment still needs. */
+export interface LateWork {
+  readonly heading: string;
+  /** The command that packs it. */
+  readonly command: string;
+  readonly items: readonly OutlineItem[];
+}
+
+/**
+ * Lists the work that's left from the overdue assignments that the course no longer follows. An
+ * exercise that passed after its deadline stays listed, because it still has to be handed in.
+ */
+export function listLateWork(outline: Outline, progress: Progress): LateWork[] {
+  const current = outline.assignment?.items ?? [];
+  return (outline.overdue ?? []).flatMap(({ file, assignment: { title, required, dueMs } }) => {
+    const hasPassedLate = (item: OutlineItem): boolean =>
+      isExercise(item) && (progress.exercises[item.id]?.firstPassedAt ?? 0) > dueMs!;
+    const items = required.filter(
+      (item) => !current.includes(item) && (!isDone(item, progress) || hasPassedLate(item)),
+    );
+    const command = `npx course hand-in --assignment ${quoteShellArg(file)}`;
+    return items.some(isExercise)
+      ? [{ heading: t('Overdue: {title}', { title }), command, items }]
+      : [];
+  });
+}
+
 /** Returns a sentence that says how much work is left, or what to do next. */
 export function describeRemainingWork(assignment: ResolvedAssignment, progress: Progress): string {
   if (!assignment.isActive)
@@ -120,10 +154,11 @@ export function describeRemainingWork(assignment: ResolvedAssignment, progress: 
  * invalid. Returns none if there is no assignment.
  */
 export function formatAssignmentLines(
-  { assignment, assignmentChoice, assignmentError }: Outline,
+  outline: Outline,
   progress: Progress,
   getVerdict: VerdictLookup,
 ): string[] {
+  const { assignment, assignmentChoice, assignmentError } = outline;
   if (!assignment) return assignmentError ? [assignmentError] : [];
   const score = formatEarnedPoints(scoreAssignment(assignment, getVerdict));
   const { title, count } = assignment;
@@ -134,6 +169,11 @@ export function formatAssignmentLines(
       : t('Assignment "{title}"', { title }),
     joinSentences([t('You have {score}.', { score }), assignmentMessages.counts[count]]),
     describeRemainingWork(assignment, progress),
+    ...listLateWork(outline, progress).flatMap(({ heading, command, items }) => [
+      heading,
+      `  ${joinItems(items.filter(isExercise).map(({ id }) => id))}`,
+      `  ${command}`,
+    ]),
     ...(assignmentChoice
       ? [
           assignmentChoice,

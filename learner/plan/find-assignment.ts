@@ -16,6 +16,7 @@ interface AssignmentFile {
 /** The assignment files at the top of a workspace. */
 export interface FoundAssignments {
   readonly names: readonly string[];
+  readonly valid: readonly AssignmentFile[];
   /** The one to follow, unless none is valid. */
   readonly chosen: AssignmentFile | undefined;
   readonly invalid: readonly { readonly name: string; readonly error: ClassInputError }[];
@@ -54,7 +55,7 @@ export async function findAssignments(
       invalid.push({ name, error });
     }
   }
-  return { names, chosen: choose(valid, nowMs), invalid };
+  return { names, valid, chosen: choose(valid, nowMs), invalid };
 }
 
 function choose(files: readonly AssignmentFile[], nowMs: number): AssignmentFile | undefined {

@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { readAssignment } from '../../classroom/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
@@ -168,4 +168,27 @@ it("lists an assigned milestone's checkpoint, and suggests no goal outside the a
   writeAssignment({ exercises: ['etcd/watch'] });
   expect((await runAsLearner('list')).out).toContain('npx course quiz checkpoint-7');
   expect((await runAsLearner('cluster goal')).out).not.toContain('Next: npx course cluster goal');
+});
+
+it("lists last week's work while it's open, unless it passed in time", async () => {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const listOn = async (day: string) => {
+    vi.setSystemTime(new Date(day));
+    return (await runAsLearner('list')).out;
+  };
+  const writeLastWeek = (id: string, due: string) =>
+    writeFileSync(join(workspace, 'week-01.json'), JSON.stringify({ exercises: [id], due }));
+  const overdue = 'npx course hand-in --assignment week-01.json';
+  writeAssignment({ exercises: ['etcd/watch'], due: '2200-01-01T00:00Z' });
+  writeLastWeek('proxy/ipvs-balancer', '2100-01-10T00:00Z');
+  expect(await listOn('2100-01-09')).not.toContain(overdue);
+  expect(await listOn('2100-01-11')).toContain(`proxy/ipvs-balancer\n  ${overdue}`);
+  expect(await listOn('2100-01-18')).not.toContain(overdue);
+  writeLastWeek(taints.id, '2100-01-10T00:00Z');
+  expect(await listOn('2100-01-11')).not.toContain(overdue);
+  writeLastWeek(taints.id, '2001-01-10T00:00Z');
+  expect(await listOn('2001-01-11'), 'it passed after the deadline').toContain(overdue);
+  const handIn = await runAsTeacher('hand-in --assignment week-01.json --workspace my-cluster');
+  expect(handIn.out).toContain(taints.file);
 });

@@ -18,7 +18,7 @@ const dayMs = 24 * 3_600_000;
  */
 export async function followAssignment(course: CourseOutline, dir: string): Promise<CourseOutline> {
   const nowMs = Date.now();
-  const { names, chosen, invalid } = await findAssignments(dir, course.catalog, nowMs);
+  const { names, valid, chosen, invalid } = await findAssignments(dir, course.catalog, nowMs);
   mirrorAssignments(dir, names);
   if (names.length === 0) return course;
   const errors = invalid.map(({ name, error }) =>
@@ -28,8 +28,16 @@ export async function followAssignment(course: CourseOutline, dir: string): Prom
     }),
   );
   const others = joinItems(names.filter((name) => name !== chosen?.name));
+  const overdue = valid
+    .filter((file) => file !== chosen)
+    .map(({ name, assignment }) => ({
+      file: name,
+      assignment: withAssignment(course.outline, assignment, nowMs).assignment!,
+    }))
+    .filter(({ assignment }) => assignment.isPastDue && assignment.isActive);
   const outline: Outline = {
     ...(chosen ? withAssignment(course.outline, chosen.assignment, nowMs) : course.outline),
+    ...(overdue.length > 0 && { overdue }),
     ...(errors.length > 0 && { assignmentError: errors.join('\n') }),
     ...(chosen &&
       others && {

@@ -45,29 +45,17 @@ export function assignedMinutes({ outline: { assignment }, progress }: ScreenCon
  * used.
  */
 export function assignmentLine({ outline, progress }: ScreenContext): Line {
-  const { assignment, assignmentChoice, assignmentError } = outline;
+  const { assignment, assignmentError } = outline;
   if (!assignment)
     return assignmentError
       ? [span(t("Can't use your assignment. Run npx course list to see why."), 'note')]
       : [];
-  if (isReadyToHandIn(outline, progress))
-    return [
-      span(
-        assignmentChoice
-          ? joinSentences([t('Done: npx course hand-in.'), assignmentChoice])
-          : assignmentMessages.handIn,
-        'pass',
-      ),
-    ];
+  if (isReadyToHandIn(outline, progress)) return [span(assignmentMessages.handIn, 'pass')];
   const due = formatDeadline(assignment);
   const remaining = assignment.isActive ? describeRemainingWork(assignment, progress) : '';
   return [
     span(
-      joinSentences([
-        assignmentChoice ?? '',
-        due && t('Assignment {deadline}.', { deadline: due }),
-        remaining,
-      ]),
+      joinSentences([due && t('Assignment {deadline}.', { deadline: due }), remaining]),
       assignment.isActive ? 'note' : 'muted',
     ),
   ];

@@ -28,6 +28,23 @@ it('shows the assignment with its deadline and remaining work, and c continues i
   expect((await app.lastFrame()).split('\n')[0]).toContain('Optimistic concurrency');
 });
 
+it("keeps the deadline in view among many files, and lists last week's unfinished work", async () => {
+  const resolve = async (exercise: string, due: string) => {
+    const text = JSON.stringify({ exercises: [exercise], due });
+    const assignment = await readAssignment({ text, path: '' }, catalog);
+    return withAssignment(fixtureOutline, assignment, Date.parse('2027-01-10'));
+  };
+  const lastWeek = await resolve('apiserver/registry', '2027-01-08T12:00Z');
+  const outline = {
+    ...(await resolve('etcd/watch', '2027-01-15T12:00Z')),
+    assignmentChoice: 'Following week-04.json, not week-03.json, week-02.json, week-01.json.',
+    overdue: [{ file: 'week-03.json', assignment: lastWeek.assignment! }],
+  };
+  const map = await renderApp({ outline, progress: partialProgress }, small).lastFrame();
+  expect(map).toMatch(/Assignment due .* Jan.*1 exercise left/);
+  expect(map).toMatch(/Overdue: .*npx course hand-in --assignment week-03.json.*Optimistic/s);
+});
+
 it('suggests submitting once all exercises pass', async () => {
   const app = await renderWithAssignment('etcd/mvcc-store', '2027-01-10');
   expect(await app.lastFrame()).toContain('To submit it: npx course hand-in');

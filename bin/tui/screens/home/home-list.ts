@@ -80,8 +80,9 @@ const layOutList = memoizeLast(
   ): HomeList<Entry> => {
     const items: HomeList<Entry>['items'][number][] = [];
     let line = 0;
-    for (const { title, entries } of getSections({ outline, goals, progress }, listing)) {
+    for (const { title, entries, command } of getSections({ outline, goals, progress }, listing)) {
       line += line === 0 ? 1 : 2;
+      if (command) line += 1;
       for (const item of entries) {
         const searchText = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
         const component = entryComponent(item, outline) ?? title;
@@ -128,6 +129,7 @@ export function listLines(state: HomeState, context: ScreenContext, width: numbe
     .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
       sectionLine(section, options),
+      ...(section.command ? [truncateLine([span(section.command, 'note')], width)] : []),
       ...section.entries.map((entry) =>
         pickable(entryLine(entry, options), 'row', `${entry.kind} ${entry.id}`, 'enter'),
       ),

@@ -10,6 +10,7 @@ import {
   listAssignedSteps,
   listCoreMilestones,
   listLaterMilestones,
+  listLateWork,
   type Milestone,
   type PathStep,
   showsAll,
@@ -45,6 +46,8 @@ export type Entry =
 export interface Section {
   readonly title: string;
   readonly entries: readonly Entry[];
+  /** Shown on a line of its own, below the title. */
+  readonly command?: string;
   readonly milestone?: Milestone;
 }
 
@@ -91,6 +94,11 @@ export function getSections(
   if (listing === 'milestones') return wholePathSections(outline, entries);
   if (listing === 'core-path' && assignment?.isActive)
     return [
+      ...listLateWork(outline, progress).map((work) => ({
+        title: escapeControlChars(work.heading),
+        command: escapeControlChars(work.command),
+        entries: work.items,
+      })),
       {
         title: escapeControlChars(assignment.title),
         entries: listAssignedSteps(outline, progress),
