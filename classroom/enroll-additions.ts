@@ -11,7 +11,7 @@ import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/r
 import { listTakenFrom, rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
-import { collectEvidence } from './gradebook/evidence.ts';
+import { collectEvidence } from './gradebook/collect-evidence.ts';
 import { getQuestionKey, type Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
 import { formatNameList } from './pages/format-name-list.ts';
@@ -72,8 +72,10 @@ export async function enrollAdditions(
       learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
       [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
     );
-    const evidence = new Map(await data.facts.get('evidence'));
-    for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
+    const evidence = new Map([
+      ...(await data.facts.get('evidence')),
+      ...(await collectEvidence(data, changed, assignment, works)),
+    ]);
     await data.facts.set('evidence', [...evidence]);
     await saveUploadHistory(data, changed, stored.uploads);
     const asked = (await data.facts.get('questions')) ?? [];

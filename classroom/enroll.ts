@@ -17,7 +17,8 @@ import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/r
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
-import { collectEvidence, findSubmissionTime } from './gradebook/evidence.ts';
+import { collectEvidence } from './gradebook/collect-evidence.ts';
+import { findSubmissionTime } from './gradebook/evidence.ts';
 import { type Question, toStoredQuestions } from './gradebook/questions.ts';
 import { graderVersion } from './grading/grader-version.ts';
 import { hashBytes } from './intake/hash-tree.ts';
@@ -71,8 +72,12 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     await saveInput?.(data);
     await change.save(data);
     await data.enroll(learners, works);
-    const evidence = submitted.learners.map(
-      (learner) => [learner.person.id, collectEvidence(learner, assignment)] as const,
+    const evidence = await collectEvidence(
+      data,
+      submitted.learners,
+      assignment,
+      previousWorks,
+      (id) => change.getCurrentId(id),
     );
     await data.facts.set('evidence', evidence);
     await data.facts.set('entries', submitted.learners.map(listEntries));

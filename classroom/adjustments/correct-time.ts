@@ -1,6 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
+import { scoreAttempt } from '../gradebook/better-attempts.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts';
@@ -59,14 +60,13 @@ export async function correctTime(
     submittedMs,
     reason,
   });
-  return { id, description: (await describeAttempts(course, row))[uploads.indexOf(upload)]! };
+  const lines = await describeAttempts(course, await findLearnerRow(course, options.learner));
+  return { id, description: lines[uploads.indexOf(upload)]! };
 }
 
 /** Describes each of a student's attempts in one line, oldest first. */
-export async function describeAttempts(
-  course: OpenedClass,
-  { learner }: GradebookRow,
-): Promise<string[]> {
+export async function describeAttempts(course: OpenedClass, row: GradebookRow): Promise<string[]> {
+  const { learner } = row;
   const uploads = await listUploads(course, learner.id);
   const rules = course.rules();
   return decideTimes(uploads, getDeadline(learner, rules)).map((time, index) => {
@@ -74,8 +74,18 @@ export async function describeAttempts(
     const when = `${time.ms === null ? 'at' : 'on'} ${formatSubmissionTime(describeTime(time), rules)}`;
     const version = upload.recordedScores?.find(({ inputs }) => inputs)?.inputs?.version;
     const packed = version ? ` It was packed with course version ${toCourseVersion(version)}.` : '';
-    return `Attempt ${upload.number} is ${JSON.stringify(identifyUpload(upload).name)}, submitted ${when}.${packed}`;
+    return `Attempt ${upload.number} is ${JSON.stringify(identifyUpload(upload).name)}, submitted ${when}.${describeScore(row, upload.number)}${packed}`;
   });
+}
+
+function describeScore(row: GradebookRow, attempt: number): string {
+  if (row.excused) return '';
+  const score = scoreAttempt(row, attempt);
+  if (!score) return ' It has no grade yet.';
+  const { points, pointsIfOnTime } = score;
+  const isManual = row.cells.some(({ override, groups }) => override || groups.length > 0);
+  const penalty = pointsIfOnTime > points ? ` (${pointsIfOnTime} before the late penalty)` : '';
+  return ` ${isManual ? 'With your manual points, it' : 'It'}'s worth ${points} points${penalty}.`;
 }
 
 /** Parses the value of `--submitted` into epoch ms. Throws ClassInputError. */

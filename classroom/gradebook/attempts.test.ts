@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredWork } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
+import { describeBetterAttempt } from './better-attempts.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
@@ -26,7 +27,7 @@ const work = (exercise: string, attempt: number, points: number | null): StoredW
   job: points === null ? null : `${points}`,
   missing: points === null ? 'not-submitted' : null,
 });
-const cells = (works: StoredWork[], change: Partial<GradingRules> = {}, chosen?: number) => {
+const row = (works: StoredWork[], change: Partial<GradingRules> = {}, chosen?: number) => {
   const choice = { learner: 'ada', about: 'attempt' as const, reason: '', atMs: 1 };
   const input: GradebookInput = {
     learners: [ada],
@@ -35,8 +36,9 @@ const cells = (works: StoredWork[], change: Partial<GradingRules> = {}, chosen?:
     overrides: [],
     decisions: chosen === undefined ? [] : [{ ...choice, value: chosen }],
   };
-  return computeGradebook({ ...rules, ...change }, input).rows[0]!.cells;
+  return computeGradebook({ ...rules, ...change }, input).rows[0]!;
 };
+const cells = (...args: Parameters<typeof row>) => row(...args).cells;
 
 // Attempt 1 is on time. Attempts 2 and 3 are late and lose 50%.
 describe('with several attempts', () => {
@@ -87,6 +89,28 @@ describe('with several attempts', () => {
         { points: 2, attempt: 1 },
         { points: 4, attempt: 2 },
       ]);
+  });
+});
+
+describe('the note about a better attempt', () => {
+  const watch = [work('etcd/watch', 1, 6), work('etcd/watch', 2, 8)];
+
+  it('offers to choose that attempt if no exercise would lose points', () => {
+    const works = [...watch, work('etcd/lease', 1, null), work('etcd/lease', 2, 8)];
+    expect(describeBetterAttempt(row(works))).toMatch(/10 points instead of 8.*attempt ada 1 /s);
+  });
+
+  it('offers manual points if another exercise has improved', () => {
+    const works = [...watch, work('etcd/lease', 1, 2), work('etcd/lease', 2, 8)];
+    expect(describeBetterAttempt(row(works))).toContain(
+      'class override ada etcd/watch 6 --no-late-penalty',
+    );
+  });
+
+  it('is left out for a tie, under the best rule, and while the new work is ungraded', () => {
+    expect(describeBetterAttempt(row([work('etcd/watch', 1, 4), watch[1]!]))).toBeNull();
+    expect(describeBetterAttempt(row(watch, { attempts: 'best' }))).toBeNull();
+    expect(describeBetterAttempt(row([watch[0]!, work('etcd/watch', 2, 9)]))).toBeNull();
   });
 });
 

@@ -7,6 +7,7 @@ import { getAttemptNumber, type ScoredAttempt, selectAttempt } from './attempts.
 import { type DatedWork, dateWorks, type TimedUpload } from './date-works.ts';
 import type { Evidence } from './evidence.ts';
 import type { GradebookColumn, GradingRules } from './grading-rules.ts';
+import { listMarkedWorks } from './marked-work.ts';
 import { roundPoints } from './points.ts';
 
 /** A student's status for an exercise. `waiting` means not graded yet. */
@@ -17,6 +18,13 @@ export interface GroupOverride {
   readonly group: string;
   readonly points: number;
   readonly reason: string;
+}
+
+/** The points that a student would have if the teacher chose this attempt. */
+export interface AttemptScore {
+  readonly attempt: number;
+  readonly points: number;
+  readonly pointsIfOnTime: number;
 }
 
 /**
@@ -66,6 +74,10 @@ export interface GradebookCell {
   readonly unchangedSince?: number;
   /** Under the `best` rule, a higher-scoring attempt that lost out because of its late penalty. */
   readonly outscored?: Pick<GradebookCell, 'attempt' | 'time' | 'earned' | 'lateMs' | 'percentOff'>;
+  /** Only if there are several attempts. It leaves out those that have no grade. */
+  readonly attemptScores?: readonly AttemptScore[];
+  /** An earlier attempt that would earn more, unless the teacher has chosen one. */
+  readonly betterAttempt?: AttemptScore;
   /** The lateness of the attempt that counts. */
   readonly lateMs: number;
   readonly percentOff: number;
@@ -102,7 +114,8 @@ export type ShareCalculator = (
  * 3. Applies the late penalty.
  *
  * Manual points for the whole exercise replace the result, and are only penalized if
- * `beforeLateness` is set.
+ * `beforeLateness` is set. Under the `best` rule, the attempt that was marked keeps counting if a
+ * newer one would lower the grade.
  */
 export function computeCell(
   rules: GradingRules,
@@ -123,20 +136,31 @@ export function computeCell(
       };
     },
   );
-  const selected = selectAttempt(attempts, rules.attempts, chosen);
-  const job = selected?.job ?? null;
-  const { lateMs, percentOff } = selected ?? { lateMs: 0, percentOff: 0 };
   const groups = listGroupOverrides(input.overrides);
-  const earned = roundPoints(getShare(column.id, job, groups) * column.points);
   const lastOverride = input.overrides.findLast(({ group }) => !group);
   const manual = lastOverride && lastOverride.points !== null ? lastOverride : null;
+  const score = (attempt: ScoredAttempt | undefined) => {
+    const earned = roundPoints(getShare(column.id, attempt?.job ?? null, groups) * column.points);
+    const pointsIfOnTime = manual?.points ?? earned;
+    const penalized = roundPoints(pointsIfOnTime * (1 - (attempt?.percentOff ?? 0) / 100));
+    const points = manual && !manual.beforeLateness ? pointsIfOnTime : penalized;
+    return { earned, pointsIfOnTime, points };
+  };
+  const marked = findMarkedAttempt(attempts, rules, input);
+  const byRule = selectAttempt(attempts, rules.attempts, chosen);
+  const isBest = rules.attempts === 'best' && chosen === null;
+  const keepsMarked = isBest && marked && score(marked).points > score(byRule).points;
+  const isPending = !manual && byRule?.job?.done === false;
+  const selected = keepsMarked && !isPending ? marked : byRule;
+  const job = selected?.job ?? null;
+  const { lateMs, percentOff } = selected ?? { lateMs: 0, percentOff: 0 };
+  const { earned, points } = score(selected);
   const isScored = (group: GroupOverride) =>
     getShare(column.id, job, [{ ...group, points: 0 }]) <
     getShare(column.id, job, [{ ...group, points: 1 }]);
   const ignoredGroups = groups.filter((group) => manual || !isScored(group));
   const stubs = selected && evidence?.attempts[getAttemptNumber(selected.work) - 1]?.stubs;
-  const isAutomatic =
-    rules.attempts === 'best' && chosen === null && !manual && groups.length === 0;
+  const isAutomatic = isBest && !manual && groups.length === 0;
   const [outscored] = (isAutomatic ? attempts : [])
     .map((candidate) => ({
       attempt: getAttemptNumber(candidate.work),
@@ -147,12 +171,17 @@ export function computeCell(
     }))
     .filter((candidate) => candidate.earned > earned && candidate.percentOff > 0)
     .sort((a, b) => b.earned - a.earned);
-  const applyPenalty = (points: number) => roundPoints(points * (1 - percentOff / 100));
+  const attemptScores = works.length > 1 ? scoreChoices(attempts, score, manual !== null) : [];
+  // Points for the whole exercise say nothing about any other work.
+  const earlier = manual ? [marked] : attempts.slice(0, attempts.indexOf(selected!));
+  const rivals = earlier.flatMap((one) => (one?.job ? getAttemptNumber(one.work) : []));
+  const [betterAttempt] = (chosen === null && !isAutomatic ? attemptScores : [])
+    .filter((one) => rivals.includes(one.attempt) && one.points > points)
+    .sort((a, b) => b.points - a.points);
   return {
     exercise: column.id,
     status: getCellStatus(selected?.work, job),
-    points:
-      manual && !manual.beforeLateness ? manual.points! : applyPenalty(manual?.points ?? earned),
+    points,
     of: column.points,
     earned,
     override: manual && {
@@ -169,11 +198,39 @@ export function computeCell(
     attempts: works.filter(({ missing }) => missing !== 'not-submitted').length,
     ...(stubs?.includes(column.id) && { isStub: true }),
     ...(outscored && { outscored }),
+    ...(works.length > 1 && { attemptScores }),
+    ...(betterAttempt && { betterAttempt }),
     ...(selected && { time: selected.work.time }),
     ...(selected?.work.unchangedSince && { unchangedSince: selected.work.unchangedSince }),
     lateMs,
     percentOff,
   };
+}
+
+/** Returns the attempt that counted when the manual points were set, if that's known. */
+function findMarkedAttempt(
+  attempts: readonly ScoredAttempt<DatedWork>[],
+  rules: GradingRules,
+  { works, overrides, evidence }: CellInput,
+): ScoredAttempt<DatedWork> | undefined {
+  const numbers = listMarkedWorks(works, overrides, evidence?.marked).map(getAttemptNumber);
+  const known = attempts.filter(({ work }) => numbers.includes(getAttemptNumber(work)));
+  return selectAttempt(known, rules.attempts, null);
+}
+
+/** Scores each attempt as if the teacher had chosen it. */
+function scoreChoices(
+  attempts: readonly ScoredAttempt[],
+  score: (attempt: ScoredAttempt | undefined) => Omit<AttemptScore, 'attempt'>,
+  isManual: boolean,
+): AttemptScore[] {
+  return attempts.flatMap(({ work }) => {
+    const attempt = getAttemptNumber(work);
+    const choice = selectAttempt(attempts, 'last', attempt);
+    const { points, pointsIfOnTime } = score(choice);
+    const isGraded = isManual || hasVerdict(getCellStatus(choice?.work, choice?.job ?? null));
+    return isGraded ? [{ attempt, points, pointsIfOnTime }] : [];
+  });
 }
 
 /** Returns a cell's manual points for test groups, whether they count or not. */
@@ -191,7 +248,11 @@ export function getDatedAttempt({ unchangedSince, attempt }: GradebookCell): num
  * submission.
  */
 export function isDecided({ status, override, open, held }: GradebookCell): boolean {
-  return override !== null || !(open || held || status === 'waiting' || status === 'not-gradable');
+  return override !== null || (!open && !held && hasVerdict(status));
+}
+
+function hasVerdict(status: CellStatus): boolean {
+  return status !== 'waiting' && status !== 'not-gradable';
 }
 
 /** Returns whether the late penalty applies to a cell. Manual points can be exempt. */

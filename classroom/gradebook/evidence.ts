@@ -1,11 +1,9 @@
 import * as v from 'valibot';
-import type { Assignment } from '../assignment/assignment.ts';
-import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
-import { listUploadTimes } from '../discovery/class-submissions.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { listOf } from '../store/stored-json.ts';
-import { describeTime, type SubmissionTime, SubmissionTimeSchema } from '../times/wording.ts';
+import { type SubmissionTime, SubmissionTimeSchema } from '../times/wording.ts';
 import { getAttemptNumber } from './attempts.ts';
+import { MarkedWorkSchema } from './marked-work.ts';
 
 export const EvidenceSchema = v.object({
   /** Oldest first. */
@@ -13,27 +11,11 @@ export const EvidenceSchema = v.object({
   /** Descriptions of where the extension and the excuse came from. */
   extension: v.string(),
   excused: v.string(),
+  marked: v.optional(listOf(MarkedWorkSchema)),
 });
 
-/** The details that are stored to explain a student's grade. They never affect the grade itself. */
+/** The details that are stored to explain a student's grade. Only `marked` can affect it. */
 export type Evidence = Readonly<v.InferOutput<typeof EvidenceSchema>>;
-
-/** Collects the evidence for a student. Call it after resolving the submission times. */
-export function collectEvidence(
-  { person, attempts }: LearnerSubmissions,
-  assignment: Assignment,
-): Evidence {
-  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const times = listUploadTimes({ person, attempts }, assignment);
-  return {
-    attempts: attempts.map((attempt, index) => ({
-      time: describeTime(times[index]!),
-      stubs: exercises.filter((id) => attempt.matches.untouched.has(id)),
-    })),
-    extension: person.sources?.extension ?? 'the roster',
-    excused: person.sources?.excused ?? 'the roster',
-  };
-}
 
 /** Returns an attempt's stored submission time, with its source if that was recorded. */
 export function findSubmissionTime(

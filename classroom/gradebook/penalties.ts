@@ -4,6 +4,7 @@ import { formatDuration } from '../assignment/duration.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { SubmissionTime } from '../times/wording.ts';
+import { describeBetterAttempt } from './better-attempts.ts';
 import { type GradebookCell, isDecided, takesPenalty } from './cell.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
@@ -34,6 +35,8 @@ export interface LatePenalty extends Penalty {
 export interface Penalties {
   /** Largest loss first. */
   readonly late: readonly LatePenalty[];
+  /** Those whose earlier attempt was worth more. */
+  readonly lowered: readonly Penalty[];
   readonly zero: readonly Penalty[];
   readonly ungraded: readonly Penalty[];
 }
@@ -47,6 +50,10 @@ export function listPenalties(grades: Gradebook, failures: readonly RunFailure[]
   const failuresByLearner = groupBy(failures, ({ learner }) => learner.id);
   return {
     late: rows.flatMap((row) => listLatePenalties(row, rules)).sort((a, b) => b.lost - a.lost),
+    lowered: rows.flatMap((row) => {
+      const detail = describeBetterAttempt(row);
+      return detail ? [{ learner: row.learner, reason: attemptRules[rules.attempts], detail }] : [];
+    }),
     zero: rows
       .filter((row) => hasGrade(row) && row.total === 0 && of > 0)
       .map((row) => explainZero(row, rules, failuresByLearner.get(row.learner.id) ?? [])),
@@ -68,6 +75,11 @@ export function formatDeadline(row: GradebookRow, rules: GradingRules): string {
   if (dueMs === rules.dueMs) return formatted;
   return `${formatted} (extended${row.extendedBy ? ` by ${row.extendedBy}` : ''})`;
 }
+
+const attemptRules: Readonly<Record<GradingRules['attempts'], string>> = {
+  last: 'The assignment counts the last attempt',
+  best: 'The best attempt is chosen without your points for test groups',
+};
 
 const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string>> = {
   teacher: 'Based on a time that you supplied',

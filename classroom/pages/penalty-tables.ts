@@ -6,7 +6,7 @@ import { renderTable } from './table.ts';
 
 /** Renders tables of every student who lost points for lateness, scored zero or has no grade. */
 export function renderPenaltyTables(
-  { late, zero, ungraded }: Penalties,
+  { late, lowered, zero, ungraded }: Penalties,
   links: ReadonlyMap<string, string>,
 ): Markup {
   const nameCell = (penalty: Penalty) =>
@@ -24,10 +24,10 @@ export function renderPenaltyTables(
       );
   const section = (title: string, headers: readonly string[], rows: readonly Markup[]) =>
     rows.length > 0 && markup`<h3>${title}</h3>\n${renderTable(['Student', ...headers], rows)}`;
-  const isEmpty = late.length + zero.length + ungraded.length === 0;
+  const isEmpty = late.length + lowered.length + zero.length + ungraded.length === 0;
   return markup`<h2 id="penalties">Penalties</h2>
 ${isEmpty && markup`<p>There are no late penalties or zeros, and everyone has a grade.</p>`}
-${section('Late penalties', ['Lost', 'Submitted', 'Deadline'], lateRows)}
+${section('Late penalties', ['Lost', 'Submitted', 'Deadline'], lateRows)}${section('An earlier attempt was worth more', ['Reason', 'Details'], reasonRows(lowered))}
 ${section('Scored zero', ['Reason', 'Details'], reasonRows(zero))}
 ${section('No grade', ['Reason', 'Details'], reasonRows(ungraded))}`;
 }

@@ -142,7 +142,7 @@ describe('the class report', () => {
     const { learner } = createClass(texts).grades.rows[0]!;
     const detail = 'from `class attempt`';
     const late = [{ learner, detail, reason: '', lost: 1, cost: '', deadline: '' }];
-    const tables = renderPenaltyTables({ late, zero: [], ungraded: [] }, new Map());
+    const tables = renderPenaltyTables({ late, lowered: [], zero: [], ungraded: [] }, new Map());
     expect(tables.text).toContain('from <code>class attempt</code>');
   });
 

@@ -14,6 +14,7 @@ function makePenalties(count: number): Penalties {
   const cost = { lost: 2, cost: '2 of 10 points (20%)', deadline: 'on Monday' };
   return {
     late: make('Based on a commit time', 'On Wednesday').map((one) => ({ ...one, ...cost })),
+    lowered: [],
     zero: [...make('Nothing submitted'), ...make('Set manually', 'Two\nlines')],
     ungraded: [],
   };

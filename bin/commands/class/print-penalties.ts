@@ -25,9 +25,9 @@ export function printPenalties(penalties: Penalties, page: string | null): void 
 }
 
 /**
- * Formats the three lists, grouped by reason. The number of lines doesn't grow with the class size.
+ * Formats the lists, grouped by reason. The number of lines doesn't grow with the class size.
  */
-export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
+export function formatPenalties({ late, lowered, zero, ungraded }: Penalties): string[] {
   const lateness = late.map((penalty) => {
     return {
       ...penalty,
@@ -42,6 +42,7 @@ export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
   };
   return [
     ...formatList('Late penalties', lateness),
+    ...formatList('An earlier attempt was worth more', lowered),
     ...formatList('Scored zero', zero.map(shorten)),
     ...formatList('No grade', ungraded.map(shorten)),
   ];

@@ -122,6 +122,75 @@ describe('a repository', () => {
   });
 });
 
+/** Both return the path to grade. */
+const submitBy = {
+  commit(day: number, code: string): string {
+    commit(day, code);
+    return 'in';
+  },
+  upload: (day: number, code: string): string =>
+    download({ 'Ada Abel_77_assignsubmission_file/hand-in.zip': handIn(code, day) }, day + 1),
+};
+
+describe.each(Object.entries(submitBy))('a late %s', (_, hand) => {
+  let path: string;
+  const submit = (day: number, code: string) => {
+    path = hand(day, code);
+  };
+  const heading = 'An earlier attempt was worth more';
+  const command = 'class attempt ada 1';
+  const mark = (total: number, points: string, reason = 'close') =>
+    check([total], 'override', 'ada', 'start/warm-up', points, '--reason', reason);
+
+  it('that earns less is reported until the teacher chooses an attempt', async () => {
+    submit(9, good);
+    expect(await grade([10], path)).not.toContain(heading);
+    submit(13, `${good} let a;`);
+    expect(await grade([7], path)).toContain(command);
+    expect(await grade([7], path)).toContain('Attempt 1 would earn 10 points instead of 7.');
+    expect(readFileSync(join(root, out, 'index.html'), 'utf8')).toContain(`<code>${command}`);
+    expect((await exportCsv()).code).toBe(0);
+    expect(await check([7], 'attempt', 'ada')).toMatch(
+      /worth 10 points\..*worth 7 points \(10 before the late penalty\)/,
+    );
+    await check([7], 'attempt', 'ada', '2');
+    expect(await grade([7], path)).not.toContain(heading);
+  });
+
+  it("doesn't penalize the manual points for on-time work if the best attempt counts", async () => {
+    writeAssignment({ attempts: 'best' });
+    submit(9, bad);
+    await grade([0], path);
+    await mark(9, '9');
+    submit(12, good);
+    await grade([9], path);
+    await mark(9, '9', 'another reason');
+    await grade([9], path);
+    await mark(8, 'none');
+    await mark(7.2, '9');
+    expect(await grade([7.2], path)).not.toContain(heading);
+  });
+
+  it('that penalizes the manual points for on-time work is reported if the last attempt counts', async () => {
+    submit(9, bad);
+    await grade([0], path);
+    await mark(9, '9');
+    submit(12, good);
+    expect(await grade([7.2], path)).toContain('Attempt 1 would earn 9 points instead of 7.2.');
+  });
+});
+
+it('treats a late fix from `class add` like any other', async () => {
+  commit(9, bad);
+  await grade([0]);
+  await check([9], 'override', 'ada', 'start/warm-up', '9', '--reason', 'close');
+  expect(await check([7.2], 'add', 'ada', 'warm-up.ts', '--submitted', noon(12))).toContain(
+    'class attempt ada 1',
+  );
+  writeAssignment({ attempts: 'best' });
+  await grade([9]);
+});
+
 it("doesn't make an archive late when it's overwritten with new comments", async () => {
   for (const [day, code, total] of [
     [9, good, 10],
