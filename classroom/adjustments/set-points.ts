@@ -6,6 +6,7 @@ import { applyPercent, scalePoints, unscalePoints } from '../gradebook/points.ts
 import type { OpenedClass } from '../opened-class.ts';
 import type { Attribution, Override } from '../store/adjustments.ts';
 import { readActiveOverrides } from '../teams/read-teams.ts';
+import { identifyUpload, type UploadId } from '../times/upload-record.ts';
 import { findLearnerCell } from './find-learner-row.ts';
 
 /** A teacher's request to set points manually. */
@@ -64,23 +65,36 @@ export async function createOverride(
       'Remove --group and set the points for the whole exercise.',
     );
   const fields = { learner: id, exercise, group, points, reason, beforeLateness: latePenalty };
-  const percent = await findPercent(course, options, fields);
-  return { ...fields, worth: maxPoints, percent };
+  const resent = await findResent(course, fields);
+  const percent = options.unit === 'percent' ? options.points : null;
+  return {
+    ...fields,
+    worth: maxPoints,
+    percent: options.unit === 'assignment' ? (resent?.percent ?? null) : percent,
+    upload: resent?.upload ?? (await findCountedUpload(course, id, cell)),
+  };
 }
 
-/** The marking page resends the points if only their reason changes, and a percentage stays one. */
-async function findPercent(
+/** The marking page resends the points if only their reason changes, and they keep their meaning. */
+async function findResent(
   course: OpenedClass,
-  { points, unit }: SetPointsOptions,
   next: Omit<Override, keyof Attribution>,
-): Promise<number | null> {
-  if (unit !== 'assignment') return unit ? points : null;
+): Promise<Override | undefined> {
   const last = (await readActiveOverrides(course.store.data)).findLast(
     ({ learner, exercise, group }) =>
       learner === next.learner && exercise === next.exercise && group === next.group,
   );
-  const isSame = last && rescale(last, course.rules()).points === next.points;
-  return isSame ? (last.percent ?? null) : null;
+  return last && rescale(last, course.rules()).points === next.points ? last : undefined;
+}
+
+async function findCountedUpload(
+  { store }: OpenedClass,
+  id: string,
+  { attempt }: GradebookCell,
+): Promise<UploadId | undefined> {
+  const history = (await store.data.facts.get('uploads')).find((one) => one.id === id);
+  const upload = history?.uploads.find(({ number }) => number === attempt);
+  return upload && identifyUpload(upload);
 }
 
 function convertPoints(

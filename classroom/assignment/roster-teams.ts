@@ -1,4 +1,6 @@
+import { groupBy } from '../../platform/index.ts';
 import { NameSearch } from '../matching/name-search.ts';
+import { normalizeTeamName } from '../teams/team-names.ts';
 import type { Answers } from './answers.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
@@ -22,9 +24,22 @@ export function formTeams(learners: readonly RosterLearner[], answers: Answers):
     const team = [...new Set([learner.id, ...named].flatMap((id) => partners.get(id)!))].sort();
     for (const id of team) partners.set(id, team);
   }
-  return learners.map((learner) => {
+  const teamed = learners.map((learner): RosterLearner => {
     const ids = partners.get(learner.id)!;
     const group = ids.length > 1 ? ids.join(' + ') : getCellsMeaning(learner, 'team')[0];
     return group ? { ...learner, group, team: 'by-answer' } : learner;
   });
+  return unifySpellings(teamed);
+}
+
+/** "Team 1", "team 1" and "Team1" are one team, which goes by its most common spelling. */
+function unifySpellings(learners: readonly RosterLearner[]): RosterLearner[] {
+  const names = new Map<string, string>();
+  const groups = learners.map(({ group }) => group);
+  for (const spellings of groupBy(groups, normalizeTeamName).values()) {
+    const count = (name: string): number => spellings.filter((one) => one === name).length;
+    const [usual] = [...new Set(spellings)].sort((a, b) => count(b) - count(a));
+    for (const spelling of spellings) names.set(spelling, usual!);
+  }
+  return learners.map((learner) => ({ ...learner, group: names.get(learner.group)! }));
 }

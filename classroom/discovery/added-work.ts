@@ -15,7 +15,12 @@ export function insertAddedWork(
   options: HistoryOptions,
 ): LearnerSubmissions[] {
   const added = options.history.additions.flatMap(({ learner, work }) => {
-    const owner = learners.find(({ person }) => person.id === learner);
+    // If the student has dropped the class, their team keeps the work.
+    const owner =
+      learners.find(({ person }) => person.id === learner) ??
+      learners.find(({ history }) =>
+        history?.uploads.some(({ relativePath }) => relativePath === `${learner}/${work!.name}`),
+      );
     return owner ? { owner, work: work!, attempt: toAttempt(learner, work!, options) } : [];
   });
   const teams = new Teams(learners);

@@ -59,7 +59,10 @@ export interface LoadedAttempt extends UploadFiles, Pick<UploadRecord, 'unchange
 
 /** What the previous run stored about a student, and the upload that the teacher has chosen. */
 export interface KnownUploads extends LearnerHistory {
+  /** Undefined if they weren't in the class then. */
   readonly group?: string | undefined;
+  /** Whether any of the class's rosters has listed them. */
+  readonly isListed?: boolean;
   readonly chosen?: UploadRecord | undefined;
 }
 

@@ -14,7 +14,7 @@ import { findEntries } from '../intake/find-entries.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
-import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { applyLateMark } from './apply-late-mark.ts';
@@ -26,6 +26,7 @@ import type {
   LearnerSubmissions,
   LoadedAttempt,
 } from './class-submissions.ts';
+import { type FormerOwnerFinder, matchWithFormerOwners } from './former-owners.ts';
 import { type AttemptUploads, readUploads } from './read-uploads.ts';
 import { dropRedundantStubs } from './split-uploads.ts';
 import { attachDocuments, isIgnored, isTeacherFile, listStrayEntries } from './stray-entries.ts';
@@ -43,6 +44,7 @@ export interface DiscoveryOptions {
   readonly groups?: GroupMeaning | undefined;
   /** The teacher's answers to earlier questions. */
   readonly answers?: Answers;
+  readonly findFormerOwner?: FormerOwnerFinder | undefined;
   /** Every exercise in the course, because students often submit their whole workspace. */
   readonly catalog: readonly Exercise[];
   /** The directory where submitted files are stored, by content hash. */
@@ -97,12 +99,12 @@ export async function discoverSubmissions(
     });
   }
   const assignmentWords = [assignment.title, ...exercises].join(' ');
-  const groupedMatches = matchLearners(allSubmissions, roster, assignmentWords);
+  const match = (people: readonly RosterLearner[] | null): MatchedLearner[] =>
+    matchWithFormerOwners(allSubmissions, people, assignmentWords, options.findFormerOwner);
+  const groupedMatches = match(roster);
   const assumesSections = !groups && areSections(groupedMatches);
   const matchedLearners = attachDocuments(
-    assumesSections
-      ? matchLearners(allSubmissions, ungroupedRoster, assignmentWords)
-      : groupedMatches,
+    assumesSections ? match(ungroupedRoster) : groupedMatches,
   );
   const strays = roster
     ? listStrayEntries(matchedLearners, (attempt) => uploadsByAttempt.get(attempt)!.isNotes)

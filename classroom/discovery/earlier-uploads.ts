@@ -39,6 +39,9 @@ export async function mergeEarlierUploads(
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const merged: LearnerSubmissions[] = [];
   const known = learners.map((one) => ({ ...one, history: historyById.get(one.person.id) }));
+  const leavers = history.learners.filter(
+    ({ id, isListed }) => isListed && !known.some(({ person }) => person.id === id),
+  );
   for (const learner of known) {
     const { id, submittedMs } = learner.person;
     const own = learner.history;
@@ -52,7 +55,11 @@ export async function mergeEarlierUploads(
     // If all of a student's work is gone, the teacher decides (see `assertNoLostWork`).
     const hasWork = attempts.length > 0 || history.additions.some((one) => one.learner === id);
     const kept: LoadedAttempt[] = [];
-    for (const one of hasWork && relation !== 'replacement' ? earlier : []) {
+    for (const one of relation === 'replacement' ? [] : earlier) {
+      // A team keeps the work of a member who drops the class, although platforms leave it out.
+      const leaver = leavers.find(({ uploads }) => uploads.some((its) => isSameUpload(its, one)));
+      if (!hasWork && !leaver) continue;
+      const isLeftBehind = leaver?.group !== undefined && !present.has(one.key + one.name);
       if (one.files.length === 0 || attempts.some(({ key }) => key === one.key)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);
@@ -63,6 +70,7 @@ export async function mergeEarlierUploads(
         one.origin === 'kept' ||
         isHidden ||
         isReplaced ||
+        isLeftBehind ||
         (await isRepacked(one, attempts, exercises, options))
       )
         kept.push(restoreUpload({ ...one, origin: 'kept' }, history.trees, catalog));
@@ -70,6 +78,10 @@ export async function mergeEarlierUploads(
     merged.push({ ...learner, attempts: interleave(kept, attempts) });
   }
   return merged;
+}
+
+function isSameUpload(a: UploadRecord, b: UploadRecord): boolean {
+  return a.key === b.key && a.relativePath === b.relativePath;
 }
 
 function listDownloads({ learners }: UploadHistory): number[] {

@@ -1,6 +1,7 @@
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
+import type { TeamLogs } from '../teams/read-teams.ts';
 import type { UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { listUploadTimes } from './class-submissions.ts';
@@ -15,6 +16,7 @@ export interface Preview extends Findings {
   readonly learners: readonly string[];
   readonly skipped: readonly string[];
   readonly submitted: readonly LearnerSubmissions[];
+  readonly logs: TeamLogs;
 }
 
 /** Reads the submissions directory as a grading run would, but doesn't store or grade anything. */
@@ -25,7 +27,7 @@ export async function previewClass(
   const trees = createTempFolder('course-preview-');
   try {
     const { assignment } = options;
-    const { submitted, findings } = await readClass({ ...options, trees }, stored);
+    const { submitted, findings, logs } = await readClass({ ...options, trees }, stored);
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
     return {
       ...findings,
@@ -34,6 +36,7 @@ export async function previewClass(
       ),
       skipped: submitted.skipped,
       submitted: submitted.learners,
+      logs,
     };
   } finally {
     removeTempFolder(trees);

@@ -13,6 +13,7 @@ import type { ClassSubmissions, KnownUploads } from './class-submissions.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import type { DownloadRelation } from './earlier-uploads.ts';
 import { type Findings, listFindings } from './findings.ts';
+import { createFormerOwnerFinder } from './former-owners.ts';
 import { completeAttempts, type StoredTimeLookup } from './resolve-submission-times.ts';
 import { listActiveAdditions, loadUploadHistory, type UploadHistory } from './upload-history.ts';
 
@@ -41,7 +42,7 @@ export interface ReadClassOptions extends DiscoveryOptions {
   readonly relation?: DownloadRelation | undefined;
 }
 
-export interface ReadClassResult {
+interface ReadClassResult {
   readonly submitted: ClassSubmissions;
   readonly findings: Findings;
   readonly change: RosterChange;
@@ -61,7 +62,8 @@ export async function readClass(
   const { assignment, trees } = options;
   const change = new RosterChange(stored?.people, options.roster, options.answers);
   const roster = change.history.addFormer(options.roster);
-  const discovered = await discover({ ...options, roster }, assignment);
+  const findFormerOwner = stored && createFormerOwnerFinder(stored, change);
+  const discovered = await discover({ ...options, roster, findFormerOwner }, assignment);
   change.setLearners(discovered.learners);
   const history = reassignUploads(
     stored?.uploads ?? { learners: [], additionLog: [], trees },

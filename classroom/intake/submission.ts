@@ -17,6 +17,8 @@ export interface Submission {
   /** The student or the team that the teacher's answer assigns it to. */
   readonly assignedId?: string;
   readonly assignedTeam?: string;
+  /** True if it's assigned to them without an answer, because they had it in the last run. */
+  readonly isKept?: boolean;
   /** True if it only has documents or notes. Set after reading. */
   readonly isDocument?: boolean;
   /** The paths of its TypeScript files. Set after reading. */

@@ -119,7 +119,8 @@ export function hashRow(row: Adjustment): string {
   const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
   // Each copy fills these in for an older release's rows by itself.
   const migrated = { worth: undefined, team: undefined, members: undefined, entries: undefined };
-  const content = { ...toAdjustmentRow(row), table: row.table, ...varying, ...migrated };
+  const marked = row.table === 'overrides' && { upload: undefined };
+  const content = { ...toAdjustmentRow(row), table: row.table, ...varying, ...migrated, ...marked };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }
 

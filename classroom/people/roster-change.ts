@@ -78,7 +78,8 @@ export class RosterChange {
   /** Gives a student's stored uploads this run's id. */
   followUploads(uploads: KnownUploads): KnownUploads {
     const owner = uploads.owner ?? this.#getPrevious(uploads.id);
-    return { ...uploads, owner, id: this.#getId(owner) };
+    const isListed = this.history.find(owner.roster, owner.id) !== undefined;
+    return { ...uploads, owner, isListed, id: this.#getId(owner) };
   }
 
   /** Takes all rows of an adjustment table, oldest first, and gives them this run's student ids. */

@@ -42,7 +42,10 @@ import { assertNoAssignmentNamed, describeMissingAssignment } from './missing-as
 import { omitNewerExercises } from './newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
 import {
+  askAboutRoster,
   assertNotRefilled,
+  getAnswer,
+  omitDeclinedRoster,
   omitFileAnswers,
   rejectSavedAnswers,
   resolveReusedFiles,
@@ -51,6 +54,7 @@ import { emptyRosterCopies, findRosterCopies, isSavedWhole } from './roster-copi
 import { checkGroups, checkRosterPath } from './run-checks.ts';
 import type { RunRequest } from './run-request.ts';
 import { readSavedRoster } from './saved-roster.ts';
+import { describeMoves, findTeamChange, type TeamChange } from './saved-teams.ts';
 import {
   downloadFolder,
   findSavedDownload,
@@ -77,7 +81,8 @@ export class ClassRun {
   #tempFolder: string | undefined;
   /** While it's true, downloads are unpacked in a temporary folder, because the run may be rejected. */
   #mayLackAssignment: boolean;
-  #carriedNotes: string[] = [];
+  readonly #notes: string[] = [];
+  #teamChange: TeamChange | undefined;
   readonly #rosterFile: RosterInput | undefined;
   readonly #answers: Answers;
   readonly #savedSetup: ClassSetup | undefined;
@@ -87,14 +92,29 @@ export class ClassRun {
     rejectConflicts(new Answers(request.answer).list());
     const previous = await loadPreviousRun(request.out, request);
     if (!previous?.inputs) rejectSavedAnswers(request);
-    const inputs = previous?.inputs
+    const { inputs = null, doubt } = previous?.inputs
       ? await resolveReusedFiles(previous.inputs, request, catalog)
-      : null;
-    const run = new ClassRun(request, catalog, previous && { ...previous, inputs });
+      : {};
+    const run = new ClassRun(
+      omitDeclinedRoster(request),
+      catalog,
+      previous && { ...previous, inputs },
+    );
     try {
       await run.#read();
       if (!previous) await run.#startNewClass();
-      return run;
+      const moves = await run.#listMoves();
+      if (!doubt && moves.length === 0) return run;
+      if (moves.length > 0 || !doubt?.isAboutTeams || !run.#teamChange?.isOnlyChange)
+        throw askAboutRoster(doubt, moves);
+      // Another week's teams move no grade here today, but they could with the next upload.
+      request.log?.(
+        `${doubt.text} This week keeps its teams, unless you add --answer roster=current.`,
+      );
+      return await ClassRun.prepare(
+        { ...request, answer: { ...request.answer, roster: 'saved' } },
+        catalog,
+      );
     } catch (error) {
       run.close();
       throw error;
@@ -153,12 +173,12 @@ export class ClassRun {
     return this.#checkOptions(await this.#preview());
   }
 
-  #preview(): Promise<Preview> {
+  #preview(roster: readonly RosterLearner[] | null = this.#roster): Promise<Preview> {
     const { assignment, catalog, previous } = this;
     const input = {
       dir: this.#submissions.dir,
       excludedPaths: this.#excludedPaths,
-      roster: this.#roster,
+      roster,
       answers: this.#answers,
       groups: this.request.groups ?? previous?.groups,
       assignment,
@@ -252,6 +272,18 @@ export class ClassRun {
       });
   }
 
+  /** Says who would get other work or marks with the roster's teams, unless the teacher has decided. */
+  async #listMoves(): Promise<string[]> {
+    const { request, previous, assignment } = this;
+    if (!previous || !this.#roster || request.preview || request.dryRun) return [];
+    if (isDifferentAssignment(previous.rules, assignment)) return [];
+    const change = await findTeamChange(previous, this.#roster, this.#answers);
+    this.#teamChange = change;
+    if (!change || getAnswer(request, 'roster')) return [];
+    const before = await this.#preview(change.savedTeams);
+    return describeMoves(change, before, await this.#preview(), assignment);
+  }
+
   /** Catches a forgotten `--assignment`, and takes over another week's `--groups`. */
   async #startNewClass(): Promise<void> {
     const { request } = this;
@@ -261,7 +293,7 @@ export class ClassRun {
     );
     if (carried) {
       this.request = { ...request, groups: carried.groups };
-      this.#carriedNotes = [carried.note];
+      this.#notes.push(carried.note);
     }
     this.#mayLackAssignment = false;
     if (!this.#tempFolder || request.dryRun || request.preview) return;
@@ -309,8 +341,17 @@ export class ClassRun {
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
     if (!this.#assignmentFile) notes.push(describeMissingAssignment(this.assignment));
-    notes.push(...this.#carriedNotes);
+    notes.push(...this.#notes);
+    if (this.#previousRoster !== this.#savedSetup?.previousRoster)
+      notes.push(
+        "The roster's groups have changed. To go back, grade with `--answer roster=previous`.",
+      );
     return addNotes(findings, [...notes, ...checkRosterPath(this.#rosterFile, this.request.out)]);
+  }
+
+  get #previousRoster(): ClassSetup['previousRoster'] {
+    const { roster, previousRoster } = this.#savedSetup ?? {};
+    return this.#teamChange?.isRegrouped ? roster! : previousRoster;
   }
 
   #hasNewLocation(): boolean {
@@ -352,6 +393,7 @@ export class ClassRun {
       submissions: this.#submissions.path,
       download: this.#submissions.download,
       roster: roster ? { ...toSavedFile(roster), sheet: roster.sheet } : null,
+      previousRoster: this.#previousRoster,
       assignment: assignment ? { ...toSavedFile(assignment), isNamed: assignment.isNamed } : null,
       answers: this.#answers.toStored(),
       isDivided: areMostGroupsDivided(found.submitted, this.#roster, this.assignment),

@@ -18,6 +18,8 @@ const SavedFileSchema = v.object({
   trimmed: v.optional(TrimmedSchema),
 });
 
+const SavedRosterSchema = v.object({ ...SavedFileSchema.entries, sheet: v.optional(v.string()) });
+
 export const ClassSetupSchema = v.object({
   /** The output folder's location at the time. */
   out: v.string(),
@@ -25,7 +27,9 @@ export const ClassSetupSchema = v.object({
   submissions: v.string(),
   /** The archive that was unpacked. `hash` names its folder under `downloads`. */
   download: v.optional(v.object({ ...RememberedFileSchema.entries, hash: v.string() })),
-  roster: v.nullable(v.object({ ...SavedFileSchema.entries, sheet: v.optional(v.string()) })),
+  roster: v.nullable(SavedRosterSchema),
+  /** The roster from before the teams last changed. */
+  previousRoster: v.optional(SavedRosterSchema),
   /**
    * Null means the whole course. `isNamed` is true if the teacher passed the file, and false if it
    * was found next to the submissions.
@@ -54,13 +58,14 @@ export function relocateSetup(setup: ClassSetup, out: string): ClassSetup {
     const moved = resolve(out, relative(setup.out, path));
     return existsSync(moved) || isOutOfReach(path) ? moved : path;
   };
-  const { submissions, download, roster, assignment } = setup;
+  const { submissions, download, roster, previousRoster, assignment } = setup;
   return {
     ...setup,
     out,
     submissions: relocate(submissions),
     download: download && { ...download, path: relocate(download.path) },
     roster: roster && { ...roster, path: relocate(roster.path) },
+    previousRoster: previousRoster && { ...previousRoster, path: relocate(previousRoster.path) },
     assignment: assignment && { ...assignment, path: relocate(assignment.path) },
   };
 }

@@ -32,25 +32,46 @@ const choices = {
 const runAgain = 'No grades were changed. Run the command again with your answer.';
 const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
 
+/** A reason to think that the roster now describes another week. */
+export interface RosterDoubt {
+  readonly text: string;
+  readonly isAboutTeams: boolean;
+}
+
 /**
- * Returns the inputs to grade with. If a file now seems to describe another week, it throws a
- * ClassInputError that asks the teacher, unless the request has the answer.
+ * Returns the inputs to grade with, and any doubt about the roster. If the download now seems to be
+ * another week's, it throws a ClassInputError that asks the teacher, unless the request has the answer.
  */
 export async function resolveReusedFiles(
   graded: GradedInputs,
   request: RunRequest,
   catalog: readonly Exercise[],
-): Promise<GradedInputs> {
+): Promise<{ readonly inputs: GradedInputs; readonly doubt?: RosterDoubt | undefined }> {
   const inputs = { ...graded, setup: await applyAnswers(graded.setup, request) };
-  if (request.preview || request.dryRun) return inputs;
+  if (request.preview || request.dryRun) return { inputs };
   // `class grade` asks about that first, and offers `assignment=saved` too.
-  if (wouldReplaceAssignment(inputs, request, catalog)) return inputs;
-  const questions = [
-    formatQuestion('roster', await describeReusedRoster(inputs, request)),
-    formatQuestion('download', await describeReusedDownload(inputs, request)),
-  ].flat();
-  if (questions.length === 0) return inputs;
+  if (wouldReplaceAssignment(inputs, request, catalog)) return { inputs };
+  const doubt = await findRosterDoubt(inputs, request);
+  const download = formatQuestion('download', await describeReusedDownload(inputs, request));
+  if (download.length === 0) return { inputs, doubt };
+  const questions = [...formatQuestion('roster', doubt?.text), ...download];
   throw new ClassInputError(questions.join('\n'), runAgain);
+}
+
+/** Returns the one question about the roster. `moves` says what its teams would change. */
+export function askAboutRoster(
+  doubt: RosterDoubt | undefined,
+  moves: readonly string[],
+): ClassInputError {
+  const teams = ["The roster's teams differ from this week's saved teams:", ...moves].join('\n  ');
+  const text = [doubt?.text, moves.length > 0 && teams].filter(Boolean).join('\n');
+  return new ClassInputError(formatQuestion('roster', text).join('\n'), runAgain);
+}
+
+/** An answer that keeps the week's own roster overrules the file on the command line. */
+export function omitDeclinedRoster({ roster, ...request }: RunRequest): RunRequest {
+  const isDeclined = (getAnswer(request, 'roster') ?? 'current') !== 'current';
+  return roster === undefined || (roster && isDeclined) ? request : { ...request, roster };
 }
 
 /**
@@ -94,7 +115,7 @@ export function omitFileAnswers(request: RunRequest): StoredAnswers {
 
 /** Throws ClassInputError if a class that has saved no files is asked to keep one. */
 export function rejectSavedAnswers(request: RunRequest): void {
-  const name = inputNames.find((one) => getAnswer(request, one) === 'saved');
+  const name = inputNames.find((one) => (getAnswer(request, one) ?? 'current') !== 'current');
   if (name)
     throw new ClassInputError(
       `${shortenPath(request.out)} has no saved ${name} yet.`,
@@ -102,14 +123,15 @@ export function rejectSavedAnswers(request: RunRequest): void {
     );
 }
 
-function getAnswer({ answer }: RunRequest, name: InputName): string | undefined {
-  return [answer?.[name] ?? []].flat().findLast((meaning) => Object.hasOwn(choices, meaning));
+export function getAnswer({ answer }: RunRequest, name: InputName): string | undefined {
+  const meanings = [...Object.keys(choices), ...(name === 'roster' ? ['previous'] : [])];
+  return [answer?.[name] ?? []].flat().findLast((meaning) => meanings.includes(meaning));
 }
 
 async function applyAnswers(setup: ClassSetup, request: RunRequest): Promise<ClassSetup> {
   let result = setup;
   for (const name of inputNames) {
-    const file = setup[name];
+    const file = name === 'roster' ? chooseSavedRoster(setup, request) : setup[name];
     const answer = getAnswer(request, name);
     if (!file && answer === 'saved')
       throw new ClassInputError(
@@ -117,11 +139,30 @@ async function applyAnswers(setup: ClassSetup, request: RunRequest): Promise<Cla
         name === 'download' ? passOwnSubmissions : 'Remove this --answer.',
       );
     if (!file || !answer) continue;
-    const isDeclined = answer === 'saved' && fileExists(file.path);
+    const isDeclined = answer !== 'current' && fileExists(file.path);
     const declined = isDeclined ? await hashArchive(file.path) : undefined;
     result = { ...result, [name]: { ...file, declined } };
   }
   return result;
+}
+
+/** While the file is unchanged, `saved` can only mean that the teacher takes back `current`. */
+function chooseSavedRoster(
+  { out, roster, previousRoster }: ClassSetup,
+  request: RunRequest,
+): ClassSetup['roster'] {
+  const answer = getAnswer(request, 'roster');
+  if (answer === 'previous' && !previousRoster)
+    throw new ClassInputError(
+      `The teams in ${shortenPath(out)} haven't changed, so there are none to go back to.`,
+      "To keep this week's saved roster, use --answer roster=saved.",
+    );
+  const isUndo =
+    answer === 'saved' &&
+    roster !== null &&
+    isStillUsed(roster.path, request.roster) &&
+    !readSavedFile({ ...roster, declined: undefined }, 'roster').change;
+  return answer === 'previous' || isUndo ? (previousRoster ?? roster) : roster;
 }
 
 function formatQuestion(name: InputName, text: string | undefined): string[] {
@@ -149,10 +190,10 @@ function wouldReplaceAssignment(
   return file !== null && isDifferentAssignment(rules, parseAssignmentFile(file, catalog));
 }
 
-async function describeReusedRoster(
+async function findRosterDoubt(
   inputs: GradedInputs,
   request: RunRequest,
-): Promise<string | undefined> {
+): Promise<RosterDoubt | undefined> {
   const { roster: saved, assignment } = inputs.setup;
   if (!saved || getAnswer(request, 'roster') || !isStillUsed(saved.path, request.roster)) return;
   const { path, bytes, change } = readSavedFile(saved, 'roster');
@@ -166,7 +207,10 @@ async function describeReusedRoster(
   const week = edits.find((edit) => edit.week)?.week;
   const hasMovedOn = edits.length > 0 && (saved.declined || assignment?.declined);
   if (!week && !hasMovedOn) return;
-  return `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`;
+  return {
+    text: `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`,
+    isAboutTeams: edits.every(({ field }) => field === 'group'),
+  };
 }
 
 async function describeReusedDownload(

@@ -1,4 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
+import type { UploadId } from '../times/upload-record.ts';
 import { parseAdjustmentRow, toAdjustmentRow, toTeamColumns } from './adjustment-rows.ts';
 import type {
   Adjustment,
@@ -128,6 +129,16 @@ export class AdjustmentLog {
     for (const row of await this.database.all(sql)) {
       const worth = getWorth(parseAdjustmentRow('overrides', row) as never);
       await this.database.run('update overrides set worth = ? where rowid = ?', worth, row.rowid);
+    }
+  }
+
+  /** Fills in the `upload` that older releases didn't record. Call it before new uploads arrive. */
+  async recordUploads(getUpload: (learner: string) => UploadId | undefined): Promise<void> {
+    const sql = 'select distinct learner from overrides where upload is null';
+    for (const { learner } of await this.database.all(sql)) {
+      const upload = getUpload(learner as string);
+      const update = 'update overrides set upload = ? where learner = ? and upload is null';
+      if (upload) await this.database.run(update, JSON.stringify(upload), learner);
     }
   }
 

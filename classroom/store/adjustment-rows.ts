@@ -39,9 +39,9 @@ export function toTeamColumns({ team, entries }: TeamAttribution): Row {
 function toColumns(adjustment: Adjustment): Row {
   switch (adjustment.table) {
     case 'overrides': {
-      const { group, beforeLateness, worth = null, percent = null, ...rest } = adjustment;
+      const { group, beforeLateness, worth = null, percent = null, upload, ...rest } = adjustment;
       const part = group ?? (beforeLateness ? wholeBeforeLateness : null);
-      return { ...rest, part, worth, percent };
+      return { ...rest, part, worth, percent, upload: upload ? JSON.stringify(upload) : null };
     }
     case 'marks':
       return { ...adjustment, marked: Number(adjustment.marked) };
@@ -71,7 +71,8 @@ export function parseAdjustmentRow(table: AdjustmentTable, stored: Row): Row {
   if (entries) row.entries = parseStored(strings, entries, 'teams');
   switch (table) {
     case 'overrides': {
-      const { part, ...rest } = row;
+      const { part, upload, ...rest } = row;
+      if (upload) rest.upload = parseStored(UploadIdSchema, upload, 'manual points');
       if (part === wholeBeforeLateness) return { ...rest, group: null, beforeLateness: true };
       return { ...rest, group: part && resolveGroup(row.exercise as string, part as string) };
     }

@@ -48,6 +48,8 @@ export interface Override extends TeamAttribution {
    * they're final.
    */
   readonly beforeLateness?: boolean;
+  /** The upload that counted when the points were set. For older releases, it's the newest one. */
+  readonly upload?: UploadId | undefined;
   readonly reason: string;
 }
 

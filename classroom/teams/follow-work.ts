@@ -50,7 +50,7 @@ export function shareWithTeams<Row extends TeamAttribution>(
 
 /** Returns what the copies of one change for a team have in common. */
 export function identifyChange(row: TeamAttribution): string {
-  return JSON.stringify({ ...row, learner: null, team: null, share: null });
+  return JSON.stringify({ ...row, learner: null, team: null, share: null, upload: null });
 }
 
 /** Marks are about the upload that counted, but an extension covers all of them. */

@@ -7,6 +7,7 @@ import {
 } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
 import { addEntries } from '../store/migration/add-entries.ts';
+import { identifyUpload } from '../times/upload-record.ts';
 import { createTranslator, type Shared, shareWithTeams } from './follow-work.ts';
 import { settleOverrides } from './settle-adjustments.ts';
 import { Teams } from './teams.ts';
@@ -61,6 +62,10 @@ export async function keepWithWork(
 ): Promise<void> {
   const before = await readTeams(data);
   const logs = await readTeamLogs(data, before);
+  const newest = new Map(
+    (await data.facts.get('uploads')).map((one) => [one.id, one.uploads.at(-1)]),
+  );
+  await data.adjustments.recordUploads((id) => newest.get(id) && identifyUpload(newest.get(id)!));
   await enroll();
   const translate = createTranslator(before, await readTeams(data), getId);
   for (const table of teamTables)

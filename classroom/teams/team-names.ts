@@ -66,6 +66,18 @@ export function joinTeamName(name: string): string {
   return words.join(' ').replace(/(?<!\d) | (?!\d)/g, '');
 }
 
+/**
+ * Returns what all spellings of one team's name have in common. Unlike `joinTeamName`, it keeps the
+ * symbols that tell teams apart, as in "C++" and "C#".
+ */
+export function normalizeTeamName(name: string): string {
+  const spaced = name
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/(?<!\d)0+(?=\d)/g, '');
+  return spaced.replace(/(?<=\p{L})[\s_#-]+(?=[\p{L}\d])|(?<=\d)[\s_-]+(?=\p{L})/gu, '');
+}
+
 /** Names a team in questions and answers, so that it can't be taken for a student. */
 export function formatTeam(name: string): string {
   return formatIdentity({ id: 'team', name });

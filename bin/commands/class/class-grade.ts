@@ -98,7 +98,7 @@ async function gradeClass(
   const page = pages && (await pages.update());
   if (page) printText(`Class report: ${page}\n`);
   if (finished) await printGradeChanges(course, preview);
-  printPenalties(await course.listPenalties(grades), page);
+  printPenalties(await course.listPenalties(grades), options.out, page);
   await printUnrunnableSubmissions(course, grades);
   printShortfalls(await course.listShortfalls(grades));
   printScoringStubs(grades);

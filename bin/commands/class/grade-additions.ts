@@ -29,7 +29,7 @@ export async function gradeAdditions(
     rows: all.rows.filter(({ learner }) => ids.has(learner.id)),
     questions: all.questions.filter(({ learners }) => learners.some((id) => ids.has(id))),
   };
-  if (ids.size > 0) printPenalties(await course.listPenalties(own), null);
+  if (ids.size > 0) printPenalties(await course.listPenalties(own), course.out, null);
   await printUnrunnableSubmissions(course, own);
   printNotes(
     [...notes, ...(await course.listShortfalls(own)), ...course.listTimeWarnings(own)],

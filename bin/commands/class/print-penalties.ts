@@ -1,5 +1,10 @@
 import { pathToFileURL } from 'node:url';
-import { formatLearnerName, type Penalties, type Penalty } from '../../../classroom/index.ts';
+import {
+  fillOutOption,
+  formatLearnerName,
+  type Penalties,
+  type Penalty,
+} from '../../../classroom/index.ts';
 import { groupBy } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
@@ -17,17 +22,17 @@ const maxDetailLength = 240;
  * Prints who got a late penalty, a zero or no grade. `page` is the path of the class report, which
  * has the full lists.
  */
-export function printPenalties(penalties: Penalties, page: string | null): void {
+export function printPenalties(penalties: Penalties, out: string, page: string | null): void {
   const lines = formatPenalties(penalties);
   if (lines.length === 0) return;
   const link = page && `\nFull details: ${pathToFileURL(page)}#penalties\n`;
-  printWrapped(`${lines.join('\n')}\n${link ?? ''}`);
+  printWrapped(`${fillOutOption(lines.join('\n'), out)}\n${link ?? ''}`);
 }
 
 /**
- * Formats the three lists, grouped by reason. The number of lines doesn't grow with the class size.
+ * Formats the lists, grouped by reason. The number of lines doesn't grow with the class size.
  */
-export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
+export function formatPenalties({ late, lowered, zero, ungraded }: Penalties): string[] {
   const lateness = late.map((penalty) => {
     return {
       ...penalty,
@@ -42,6 +47,7 @@ export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
   };
   return [
     ...formatList('Late penalties', lateness),
+    ...formatList('An earlier attempt was worth more', lowered),
     ...formatList('Scored zero', zero.map(shorten)),
     ...formatList('No grade', ungraded.map(shorten)),
   ];

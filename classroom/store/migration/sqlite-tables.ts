@@ -119,6 +119,7 @@ alter table overrides add column worth real;
 alter table overrides add column percent real;
 ${addTeams('json_group_array(mate.id)')}`,
   `
+alter table overrides add column upload text;
 alter table overrides add column entries text;
 alter table comments add column entries text;
 alter table overall_comments add column entries text;

@@ -141,6 +141,7 @@ alter table overrides add column worth double precision;
 alter table overrides add column percent double precision;
 ${addTeams('json_agg(mate.id)::text')}`,
   `
+alter table overrides add column upload text;
 alter table overrides add column entries text;
 alter table comments add column entries text;
 alter table overall_comments add column entries text;

@@ -1,0 +1,284 @@
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
+import { withClass } from './change-class.ts';
+
+const exercise = 'start/warm-up';
+const code = (author: string) => `export function chooseNode() {\n  return "${author}";\n}\n`;
+const names = ['Ada Abel', 'Ben Brandt', 'Cy Cole', 'Di Dorn', 'Ed Ernst', 'Flo Fink'];
+/** Ada and Cy hand in for their teams. Green has no work, and Flo has no team. */
+const firstTeams = 'Red Red Blue Blue Green -';
+
+const root = mkdtempSync(join(tmpdir(), 'teams '));
+let folder = join(root, 'graded');
+
+function runIn(out: string, command: string, ...args: string[]) {
+  const sandbox = ['grade', 'add', 'merge'].includes(command) ? ['--sandbox', 'auto'] : [];
+  const env = { COURSE_MARKER: out };
+  return runCourseInProcess(folder, ['class', command, ...args, '--out', out, ...sandbox], env);
+}
+const run = (command: string, ...args: string[]) => runIn('week-1', command, ...args);
+const gradeFirst = (out: string) =>
+  runIn(out, 'grade', 'in', '--roster', 'roster.csv', '--assignment', 'week.json');
+const setPoints = (name: string, points: string, ...args: string[]) =>
+  run('override', name, exercise, points, '--reason', 'Read', '--no-late-penalty', ...args);
+const readRows = () =>
+  withClass(join(folder, 'week-1'), async (course) => (await course.gradebook()).rows);
+const readTotals = async () => (await readRows()).map((row) => (row.undecided ? '?' : row.total));
+const readDays = async () =>
+  (await readRows()).map(({ learner }) => (learner.extension as { days: number })?.days ?? 0);
+const readFeedback = (id: number) => readFileSync(join(folder, `week-1/feedback/${id}.md`), 'utf8');
+
+/** Takes each student's team in turn. An `x` drops the student from the class. */
+function writeTeams(teams: string, firstId = 1001) {
+  const rows = teams
+    .split(' ')
+    .flatMap((team, index) => (team === 'x' ? [] : `${firstId + index},${names[index]},${team}\n`));
+  writeFiles(folder, { 'roster.csv': `id,name,team\n${rows.join('')}` });
+}
+
+function regrade(teams: string, ...args: string[]) {
+  writeTeams(teams);
+  return run('grade', ...args);
+}
+const changeTeams = (teams: string) => regrade(teams, '--answer', 'roster=current');
+
+async function markBoth() {
+  await setPoints('red', '7');
+  await setPoints('blue', '4');
+}
+
+beforeAll(async () => {
+  writeTeams(firstTeams);
+  const late = { due: '2099-03-10T12:00:00Z', late: { percentPerDay: 10 } };
+  writeFiles(folder, {
+    [`in/Ada Abel/${exercise}.ts`]: code('Ada'),
+    [`in/Cy Cole/${exercise}.ts`]: code('Cy'),
+    'week.json': JSON.stringify({ exercises: { [exercise]: 10 }, ...late }),
+  });
+  expect(await gradeFirst('week-1')).toMatchObject({ code: 0 });
+});
+beforeEach(() => {
+  folder = mkdtempSync(join(root, 'test '));
+  cpSync(join(root, 'graded'), folder, { recursive: true });
+});
+afterEach(() => vi.unstubAllEnvs());
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+describe("a team's marks", () => {
+  it.each([
+    ['a student joins', 'Red Red Blue Blue Green Red', [7, 7, 4, 4, 0, 7]],
+    ['a student leaves', 'Red - Blue Blue Green -', [7, 0, 4, 4, 0, 0]],
+    ['two members swap', 'Red Blue Blue Red Green -', [7, 4, 4, 7, 0, 0]],
+    ['two uploaders swap', 'Blue Red Red Blue Green -', [7, 4, 4, 7, 0, 0]],
+    ['the uploader goes on alone', '- Red Blue Blue Green -', [7, 0, 4, 4, 0, 0]],
+    ['the teams swap names', 'Blue Blue Red Red Green -', [7, 7, 4, 4, 0, 0]],
+    ['the uploader drops the class', 'x Red Blue Blue Green Red', [7, 4, 4, 0, 7]],
+  ])('follow its work when %s, and come back', async (_, teams, totals) => {
+    await markBoth();
+    expect(await changeTeams(teams)).toMatchObject({ code: 0 });
+    expect(await readTotals()).toEqual(totals);
+    await changeTeams(firstTeams);
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+  });
+
+  it('include comments, which a leaver no longer sees', async () => {
+    await run('comment', 'red', 'Well done');
+    await run('comment', 'red', exercise, '2', 'Why?');
+    await changeTeams('Red Blue Blue Blue Green Red');
+    expect(readFeedback(1006)).toMatch(/Well done.*Why\?/s);
+    expect(readFeedback(1002)).not.toMatch(/Well done|Why\?/);
+  });
+
+  it('follow the upload that was marked when a team with two of them splits', async () => {
+    writeFiles(folder, { [`in/Ben Brandt/${exercise}.ts`]: code('Ben') });
+    await run('grade', '--groups', 'teams');
+    const [, ben] = /Attempt (\d) is "Ben/.exec((await run('attempt', 'ada')).out)!;
+    await run('attempt', 'ada', ben!);
+    await setPoints('ada', '7', '--team');
+    await run('attempt', 'ada', 'none');
+    await changeTeams('Red Gold Blue Blue Green Gold');
+    expect(await readTotals()).toEqual([0, 7, 0, 0, 0, 7]);
+  });
+
+  it('follow work whose folder is edited or renamed', async () => {
+    await markBoth();
+    writeFiles(folder, { [`in/Ada Abel/${exercise}.ts`]: code('Ada again') });
+    renameSync(join(folder, 'in/Cy Cole'), join(folder, 'in/1003'));
+    await changeTeams('Blue Red Red Blue Green -');
+    expect(await readTotals()).toEqual([7, 4, 4, 7, 0, 0]);
+  });
+
+  it('follow its name until there is work, and then the work', async () => {
+    await run('extend', 'green', '3d');
+    await changeTeams('Red Red Blue Blue Green Green');
+    await changeTeams('Red Red Blue Blue Lime Lime');
+    expect(await readDays()).toEqual([0, 0, 0, 0, 3, 3]);
+    writeFiles(folder, { [`in/Ed Ernst/${exercise}.ts`]: code('Ed') });
+    await run('grade');
+    await changeTeams('Red Red Blue Blue - Lime');
+    expect(await readDays()).toEqual([0, 0, 0, 0, 3, 0]);
+  });
+
+  it("don't replace a newcomer's own points or longer extension", async () => {
+    await setPoints('flo', '3');
+    await run('extend', 'flo', '5d');
+    await markBoth();
+    await run('extend', 'red', '2d');
+    await run('extend', 'di', '1d');
+    await changeTeams('Red Red Blue Red Green Red');
+    expect(await readTotals()).toEqual([7, 7, 4, 7, 0, 3]);
+    expect(await readDays()).toEqual([2, 2, 0, 2, 0, 5]);
+    expect((await setPoints('red', '8')).out).toMatch(/Flo Fink \(1006\), this replaces: 3 points/);
+    await changeTeams(firstTeams);
+    expect(await readDays()).toEqual([2, 2, 0, 1, 0, 5]);
+  });
+
+  it('wait if a team is left with two, until the teacher chooses', async () => {
+    await markBoth();
+    const { code, out } = await changeTeams('Red Red Red Red Green -');
+    expect([code, await readTotals()]).toEqual([1, ['?', '?', '?', '?', 0, 0]]);
+    expect(out.match(/What counts for/g)).toHaveLength(1);
+    const [, command] = /class override (\S+ \S+ 4 .*) --out/.exec(out)!;
+    await run('override', ...command!.split(' '));
+    expect(await readTotals()).toEqual([4, 4, 4, 4, 0, 0]);
+  });
+
+  it('stay with students who get new ids', async () => {
+    await markBoth();
+    writeTeams(firstTeams, 2001);
+    await run('grade', '--answer', 'equal names=same');
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+  });
+});
+
+describe('a merge', () => {
+  const markCopy = (team: string, points: string) =>
+    runIn('kim', 'override', team, exercise, points, '--reason', 'Read', '--no-late-penalty');
+  beforeEach(() => cpSync(join(folder, 'week-1'), join(folder, 'kim'), { recursive: true }));
+
+  it("gives a colleague's points to whoever has that work now", async () => {
+    await markCopy('red', '7');
+    await setPoints('flo', '3');
+    await changeTeams('x Blue Blue Red Red Red');
+    await changeTeams('Red Blue Blue Red Red Red');
+    await setPoints('blue', '4');
+    const { code, out } = await run('merge', 'kim');
+    expect([code, out]).toEqual([0, expect.not.stringMatching(/conflict|check these/)]);
+    expect(await readTotals()).toEqual([7, 4, 4, 7, 7, 3]);
+    expect((await run('merge', 'kim')).out).toContain('Nothing new');
+    await changeTeams(firstTeams);
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 3]);
+  });
+
+  it('finds a conflict about one piece of work, whoever had it', async () => {
+    await markCopy('red', '7');
+    await changeTeams('x Red Blue Blue Green Red');
+    await changeTeams('x Blue Blue Blue Red Red');
+    await setPoints('red', '5');
+    expect((await run('merge', 'kim')).out).toContain('1 conflict');
+    expect(await readTotals()).toEqual([0, 0, 0, 5, 5]);
+    await run('merge', 'kim', '--keep', 'theirs');
+    expect(await readTotals()).toEqual([0, 0, 0, 7, 7]);
+  });
+});
+
+describe('the work of a member who drops the class', () => {
+  const dropAda = (...args: string[]) => regrade('x Red Blue Blue Green -', ...args);
+  const countAttempts = async () => (await readRows()).map(({ cells }) => cells[0]!.attempts);
+
+  it.each<[string, () => Promise<unknown>]>([
+    ['it stays in the folder', () => dropAda()],
+    ['the teacher ignores it', () => dropAda('--answer', 'Ada Abel=ignore')],
+    [
+      'the teacher removes it',
+      () => {
+        rmSync(join(folder, 'in/Ada Abel'), { recursive: true });
+        return dropAda();
+      },
+    ],
+    [
+      'the next download lacks it',
+      async () => {
+        await writeZip(join(folder, 'new.zip'), {
+          [`Cy Cole/${exercise}.ts`]: code('Cy'),
+          [`Di Dorn/${exercise}.ts`]: code('Cy'),
+        });
+        return dropAda('new.zip');
+      },
+    ],
+  ])('stays with the team if %s', async (_, drop) => {
+    expect(await drop()).toMatchObject({ code: 0 });
+    expect(await run('grade')).toMatchObject({ code: 0 });
+    expect((await countAttempts())[0]).toBe(1);
+  });
+
+  it('stays with the team if it came by email', async () => {
+    writeFiles(folder, { 'warm-up.ts': code('Ada again') });
+    await run('add', 'ada', 'warm-up.ts', '--submitted', '2099-03-09T12:00:00Z');
+    await dropAda();
+    await run('grade');
+    expect((await countAttempts())[0]).toBe(2);
+  });
+});
+
+describe("a week's saved teams", () => {
+  const swapped = 'Red Blue Blue Red Green -';
+
+  it('only change once the teacher has seen who gets which work', async () => {
+    await markBoth();
+    const { code, err } = await regrade(swapped);
+    expect(code).toBe(2);
+    expect(err.replace(/\s+/g, ' ')).toContain(
+      `Ben Brandt (1002) would get the work in "Cy Cole" and 4 points for ${exercise}, instead of the work in "Ada Abel" and 7 points for ${exercise}.`,
+    );
+    expect(await run('grade', '--answer', 'roster=saved')).toMatchObject({ code: 0 });
+    expect(await run('grade')).toMatchObject({ code: 0 });
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+  });
+
+  it('are also kept against another file', async () => {
+    writeTeams(swapped);
+    renameSync(join(folder, 'roster.csv'), join(folder, 'other.csv'));
+    await markBoth();
+    expect(await run('grade', '--roster', 'other.csv')).toMatchObject({ code: 2 });
+    await run('grade', '--roster', 'other.csv', '--answer', 'roster=saved');
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+  });
+
+  it.each([
+    ['a team has a new name', 'Ruby Ruby Blue Blue Green -'],
+    ['a name is spelled differently', 'Red red BLUE Blue Green -'],
+    ['only students without work move', 'Red Red Blue Blue - Green'],
+    ['a student drops the class', 'Red x Blue Blue Green -'],
+  ])('raise no question if %s', async (_, teams) => {
+    await markBoth();
+    expect(await regrade(teams)).toMatchObject({ code: 0 });
+    expect((await readTotals())[0]).toBe(7);
+  });
+
+  it.each([
+    ['saved', swapped],
+    ['previous', swapped],
+    ['previous', 'Red - Blue - Green -'],
+  ])('come back with roster=%s when the file says %s', async (answer, teams) => {
+    await markBoth();
+    expect((await changeTeams(swapped)).out).toContain('roster=previous');
+    for (const _ of ['once', 'again']) {
+      await regrade(teams, '--answer', `roster=${answer}`);
+      expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+    }
+  });
+
+  it("get a late upload, although next week's teams moved no grade before it came", async () => {
+    writeTeams('Red Red Blue Blue Green Green');
+    await gradeFirst('week-2');
+    expect(await run('grade')).toMatchObject({ code: 0 });
+    writeFiles(folder, { [`in/Ed Ernst/${exercise}.ts`]: code('Ed') });
+    await run('grade');
+    expect((await readRows()).map(({ cells }) => cells[0]!.attempts)).toEqual([1, 1, 1, 1, 1, 0]);
+  });
+});

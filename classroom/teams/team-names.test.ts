@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { normalizeTeamName } from './team-names.ts';
+
+it.each(['team 1', 'Team1', 'TEAM  1', 'Team_1', 'Team-01', 'Team #1', 'Team\u00a01'])(
+  'takes "%s" for Team 1',
+  (name) => expect(normalizeTeamName(name)).toBe(normalizeTeamName('Team 1')),
+);
+
+it.each([
+  ['Team 1 2', 'Team 12'],
+  ['Team 10', 'Team 1'],
+  ['Team 100', 'Team 10'],
+  ['C++', 'C#'],
+  ['C#', 'C'],
+  ['A-', 'A'],
+  ['🐙', '🦀'],
+])('tells "%s" from "%s"', (a, b) => expect(normalizeTeamName(a)).not.toBe(normalizeTeamName(b)));
