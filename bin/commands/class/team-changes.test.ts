@@ -141,7 +141,7 @@ describe("a team's marks", () => {
     await markBoth();
     const { code, out } = await changeTeams('Red Red Red Red Green -');
     expect([code, await readTotals()]).toEqual([1, ['?', '?', '?', '?', 0, 0]]);
-    expect(out.match(/What counts for/g)).toHaveLength(1);
+    expect(out.split('Questions for you')[1]!.match(/What counts for/g)).toHaveLength(1);
     const [, command] = /class override (\S+ \S+ 4 .*) --out/.exec(out)!;
     await run('override', ...command!.split(' '));
     expect(await readTotals()).toEqual([4, 4, 4, 4, 0, 0]);
