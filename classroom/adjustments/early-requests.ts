@@ -132,11 +132,11 @@ function resolveRequest(
     async apply(course) {
       const recipients = await findRecipients(course, learner.id, isTeam);
       const members = await saveExtension(course, recipients, { ...fields, extension, text });
-      const others = [...recipients.rows, ...recipients.others].filter(
-        (row) => !members.includes(row),
-      );
-      const exception =
-        others.length > 0 ? `, but not for ${formatLearners(others)} in the same team` : '';
+      const others = isTeam
+        ? recipients.rows.filter((row) => !members.includes(row))
+        : recipients.others;
+      const why = isTeam ? ', whose own is longer' : ' in the same team';
+      const exception = others.length > 0 ? `, but not for ${formatLearners(others)}${why}` : '';
       return describe(request, formatLearners(members) || 'the team') + exception;
     },
   };

@@ -48,8 +48,9 @@ export async function readHistory(
     .map((change) => {
       const previous = previousByTarget.get(getTargetKey(change));
       previousByTarget.set(getTargetKey(change), change);
-      const scope = change.share?.status === 'left' ? ', for their former team' : '';
-      const description = describeChange(change, previous, rules) + scope;
+      const team = change.share?.status === 'left' ? 'their former team' : 'the team';
+      const description =
+        describeChange(change, previous, rules) + (change.share ? `, for ${team}` : '');
       return {
         learner: change.learner,
         exercise: 'exercise' in change ? change.exercise : null,

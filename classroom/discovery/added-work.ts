@@ -6,6 +6,7 @@ import { isTrusted, type UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { listUploadTimes } from './class-submissions.ts';
 import type { HistoryOptions } from './earlier-uploads.ts';
+import { findFormerTeam, listSuccessors } from './former-owners.ts';
 import { restoreUpload } from './upload-history.ts';
 
 /** Places the work from `class add` among the attempts of its student and their team, by time. */
@@ -14,21 +15,22 @@ export function insertAddedWork(
   assignment: Assignment,
   options: HistoryOptions,
 ): LearnerSubmissions[] {
+  const people = learners.map(({ person }) => person);
   const added = options.history.additions.flatMap(({ learner, work }) => {
-    // If the student has dropped the class, their team keeps the work.
-    const owner =
-      learners.find(({ person }) => person.id === learner) ??
-      learners.find(({ history }) =>
-        history?.uploads.some(({ relativePath }) => relativePath === `${learner}/${work!.name}`),
-      );
-    return owner ? { owner, work: work!, attempt: toAttempt(learner, work!, options) } : [];
+    const attempt = toAttempt(learner, work!, options);
+    if (people.some(({ id }) => id === learner)) return { owner: learner, work: work!, attempt };
+    // The student has dropped the class, but their team keeps the work.
+    const formerTeam = findFormerTeam(
+      options.history.learners,
+      ({ relativePath }) => relativePath === attempt.relativePath,
+    );
+    const [heir] = formerTeam ? listSuccessors(formerTeam, people) : [];
+    return heir ? { owner: heir.id, work: work!, attempt: { ...attempt, formerTeam } } : [];
   });
   const teams = new Teams(learners);
   return learners.map((learner) => {
     let { attempts } = learner;
-    const shared = added.filter(({ owner }) =>
-      teams.areTeammates(owner.person.id, learner.person.id),
-    );
+    const shared = added.filter(({ owner }) => teams.areTeammates(owner, learner.person.id));
     for (const { work, attempt } of shared) {
       attempts = attempts.flatMap((one) => withoutAddedFiles(one, work));
       const order = listUploadTimes({ ...learner, attempts }, assignment).map((time, index) =>

@@ -43,7 +43,9 @@ export interface UploadFiles extends Attempt {
 }
 
 /** An upload with the evidence for its time. Between runs, it's stored as an `UploadRecord`. */
-export interface LoadedAttempt extends UploadFiles, Pick<UploadRecord, 'unchangedSince'> {
+export interface LoadedAttempt
+  extends UploadFiles,
+    Pick<UploadRecord, 'unchangedSince' | 'formerTeam'> {
   readonly evidence: TimeEvidence;
   /** The roster's time that it had in the previous run, which may no longer hold. */
   readonly previousRosterTime?: RosterTime | undefined;

@@ -23,10 +23,11 @@ import { findAssignee, findAssignment } from './assigned-entries.ts';
 import type {
   ClassSubmissions,
   GroupMeaning,
+  KnownUploads,
   LearnerSubmissions,
   LoadedAttempt,
 } from './class-submissions.ts';
-import { type FormerOwnerFinder, matchWithFormerOwners } from './former-owners.ts';
+import { matchWithFormerOwners } from './former-owners.ts';
 import { type AttemptUploads, readUploads } from './read-uploads.ts';
 import { dropRedundantStubs } from './split-uploads.ts';
 import { attachDocuments, isIgnored, isTeacherFile, listStrayEntries } from './stray-entries.ts';
@@ -44,7 +45,8 @@ export interface DiscoveryOptions {
   readonly groups?: GroupMeaning | undefined;
   /** The teacher's answers to earlier questions. */
   readonly answers?: Answers;
-  readonly findFormerOwner?: FormerOwnerFinder | undefined;
+  /** The uploads of the last run, under this roster's ids. */
+  readonly knownUploads?: readonly KnownUploads[];
   /** Every exercise in the course, because students often submit their whole workspace. */
   readonly catalog: readonly Exercise[];
   /** The directory where submitted files are stored, by content hash. */
@@ -100,7 +102,7 @@ export async function discoverSubmissions(
   }
   const assignmentWords = [assignment.title, ...exercises].join(' ');
   const match = (people: readonly RosterLearner[] | null): MatchedLearner[] =>
-    matchWithFormerOwners(allSubmissions, people, assignmentWords, options.findFormerOwner);
+    matchWithFormerOwners(allSubmissions, people, assignmentWords, options.knownUploads);
   const groupedMatches = match(roster);
   const assumesSections = !groups && areSections(groupedMatches);
   const matchedLearners = attachDocuments(
@@ -117,7 +119,10 @@ export async function discoverSubmissions(
     { answers, groups: options.roster?.some(({ group }) => group) ? undefined : groups },
   ).map((learner): LearnerSubmissions => {
     const uploads = listAttempts(learner).map((attempt) => uploadsByAttempt.get(attempt)!);
-    const sorted = sortAttempts(uploads, learner).map((attempt) => applyLateMark(attempt, learner));
+    const sorted = sortAttempts(uploads, learner).map((attempt) => ({
+      ...applyLateMark(attempt, learner),
+      formerTeam: learner.submissions.find((one) => one.names.includes(attempt.name))?.formerTeam,
+    }));
     // An untouched starter, such as a teammate's, must not replace the work in another entry.
     const attempts = learner.submissions.length > 1 ? dropRedundantStubs(sorted) : sorted;
     return { ...learner, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };

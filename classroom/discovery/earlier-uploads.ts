@@ -6,6 +6,7 @@ import { hashTree } from '../intake/hash-tree.ts';
 import { addEvidence, getTimestamp } from '../times/time-evidence.ts';
 import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { findFormerTeam } from './former-owners.ts';
 import { compareWork } from './same-work.ts';
 import { listTeamUploads } from './team-changes.ts';
 import { getUploadKey, restoreUpload, type UploadHistory } from './upload-history.ts';
@@ -59,7 +60,11 @@ export async function mergeEarlierUploads(
       // A team keeps the work of a member who drops the class, although platforms leave it out.
       const leaver = leavers.find(({ uploads }) => uploads.some((its) => isSameUpload(its, one)));
       if (!hasWork && !leaver) continue;
-      const isLeftBehind = leaver?.group !== undefined && !present.has(one.key + one.name);
+      const hasJustLeft = leaver?.group !== undefined;
+      const isLeftBehind = hasJustLeft && !present.has(one.key + one.name);
+      const formerTeam = hasJustLeft
+        ? findFormerTeam(history.learners, (its) => isSameUpload(its, one))
+        : one.formerTeam;
       if (one.files.length === 0 || attempts.some(({ key }) => key === one.key)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);
@@ -73,7 +78,7 @@ export async function mergeEarlierUploads(
         isLeftBehind ||
         (await isRepacked(one, attempts, exercises, options))
       )
-        kept.push(restoreUpload({ ...one, origin: 'kept' }, history.trees, catalog));
+        kept.push(restoreUpload({ ...one, formerTeam, origin: 'kept' }, history.trees, catalog));
     }
     merged.push({ ...learner, attempts: interleave(kept, attempts) });
   }

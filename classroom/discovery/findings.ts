@@ -1,5 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
+import { formatTeam } from '../teams/team-names.ts';
 import { listUnused } from '../unparsed/list-unused.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import {
@@ -41,6 +42,8 @@ export interface Findings {
   readonly ignorable: readonly (readonly string[])[];
   /** Students on the roster with no submission, and no unmatched entry that could be theirs. */
   readonly noSubmission: readonly string[];
+  /** Their teams, in the form that `--answer` accepts. */
+  readonly teamsWithoutWork: readonly string[];
   readonly notes: readonly string[];
 }
 
@@ -52,6 +55,10 @@ export function listFindings(discovered: ClassSubmissions, assignment: Assignmen
   const rosterLearners = learners.filter(({ inRoster }) => inRoster);
   const ownedAttempts = groupByAttempt(learners);
   const questions = listQuestions(discovered, assignment);
+  const withoutWork = rosterLearners.filter(
+    ({ attempts, possibleMatches, person }) =>
+      attempts.length === 0 && possibleMatches.length === 0 && !person.excused,
+  );
   return {
     notGraded: ownedAttempts.flatMap((ownedAttempt) => describeNotGraded(ownedAttempt, exercises)),
     questions,
@@ -60,12 +67,10 @@ export function listFindings(discovered: ClassSubmissions, assignment: Assignmen
       .filter(({ possibleMatches }) => possibleMatches.length === 0)
       .map(formatLearnerEntries),
     ignorable: unknownLearners.map(({ submissions }) => submissions.flatMap(({ names }) => names)),
-    noSubmission: rosterLearners
-      .filter(
-        ({ attempts, possibleMatches, person }) =>
-          attempts.length === 0 && possibleMatches.length === 0 && !person.excused,
-      )
-      .map(formatLearner),
+    noSubmission: withoutWork.map(formatLearner),
+    teamsWithoutWork: [...new Set(withoutWork.flatMap(({ person }) => person.group || []))].map(
+      formatTeam,
+    ),
     notes: [
       ...ownedAttempts.flatMap((ownedAttempt) =>
         describeUnusedFiles(ownedAttempt.attempt, exercises).map(

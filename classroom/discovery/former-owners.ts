@@ -1,59 +1,69 @@
 // A team keeps its work if the name on it no longer matches anyone, because the member who handed
-// it in has dropped the class, or because the team has a new name.
+// it in has dropped the class, or because the team has a new name. The upload then remembers that
+// team, so that later changes to the roster can be undone.
 import { basename, dirname } from 'node:path';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Submission } from '../intake/submission.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
-import type { RosterChange, StoredPeople } from '../people/roster-change.ts';
-import type { Teams } from '../teams/teams.ts';
-import type { UploadHistory } from './upload-history.ts';
+import type { Team } from '../teams/teams.ts';
+import type { UploadRecord } from '../times/upload-record.ts';
+import type { KnownUploads } from './class-submissions.ts';
 
-/** Assigns an unmatched submission to the team that had it in the last run, if that's clear. */
-export type FormerOwnerFinder = (
-  submission: Submission,
+/** Returns the team that had a stored upload when its name last matched, if it was a team's. */
+export function findFormerTeam(
+  history: readonly KnownUploads[],
+  isUpload: (upload: UploadRecord) => boolean,
+): Team | undefined {
+  const sharers = history.filter((one) => one.group !== undefined && one.uploads.some(isUpload));
+  const [first] = sharers;
+  if (!first) return undefined;
+  const team = { name: first.group!, members: sharers.map(({ id }) => id) };
+  return first.uploads.find(isUpload)!.formerTeam ?? (team.name || sharers[1] ? team : undefined);
+}
+
+/**
+ * Lists who stands for a former team today: its members' team if they've stayed together, or else
+ * the team with its name. It's empty if there's neither.
+ */
+export function listSuccessors(
+  { name, members }: Team,
   roster: readonly RosterLearner[],
-) => Pick<Submission, 'assignedId' | 'assignedTeam'> | undefined;
+): RosterLearner[] {
+  const namesakes = roster.filter(({ group }) => name !== '' && group === name);
+  const remaining = roster.filter(({ id }) => members.includes(id));
+  const [group, ...others] = new Set(remaining.map((one) => one.group));
+  if (group === undefined || others.length > 0) return namesakes;
+  const team = group ? roster.filter((one) => one.group === group) : remaining;
+  const hasLeft = group === '' || team.length > remaining.length;
+  return hasLeft && namesakes.length > 0 ? namesakes : team;
+}
 
-/** Like `matchLearners`, but what matches no one goes to its former owner. */
+/** Like `matchLearners`, but what matches no one stays with its team. */
 export function matchWithFormerOwners(
   submissions: readonly Submission[],
   roster: readonly RosterLearner[] | null,
   title: string,
-  findFormerOwner?: FormerOwnerFinder,
+  history: readonly KnownUploads[] = [],
 ): MatchedLearner[] {
   const matched = matchLearners(submissions, roster, title);
   const unmatched = new Set(matched.flatMap((one) => (one.inRoster ? [] : one.submissions)));
-  const assigned = submissions.map((submission) => {
-    const owner = roster && unmatched.has(submission) && findFormerOwner?.(submission, roster);
-    return owner ? { ...submission, ...owner, isKept: true } : submission;
-  });
-  return assigned.some(({ isKept }) => isKept) ? matchLearners(assigned, roster, title) : matched;
+  const assigned = submissions.map((one) =>
+    roster && unmatched.has(one) ? assignToFormerTeam(one, roster, history) : one,
+  );
+  return assigned.some((one) => one.formerTeam) ? matchLearners(assigned, roster, title) : matched;
 }
 
-export function createFormerOwnerFinder(
-  { people, teams, uploads }: { people: StoredPeople; teams: Teams; uploads: UploadHistory },
-  change: RosterChange,
-): FormerOwnerFinder {
-  const absent = uploads.learners.filter(({ id }) => !teams.has(id));
-  const leftBehind = new Set(absent.flatMap((one) => one.uploads.map(({ name }) => name)));
-  return ({ names, attempts }, roster) => {
-    const owners = [...people.previous.values()].filter(({ entries }) =>
-      entries.some((entry) => names.includes(entry)),
-    );
-    const former = owners.map(({ id }) => teams.get(id)).find(Boolean);
-    const ids = owners.map(({ id }) => change.getCurrentId(id));
-    const members = roster.filter(({ id }) => ids.includes(id));
-    const [first] = members;
-    // The last member of a team may have no team by now.
-    if (!first || !(former || names.some((name) => leftBehind.has(name)))) return undefined;
-    const groups = new Set(members.map(({ group }) => group));
-    if (former?.name && groups.has(former.name)) return { assignedTeam: former.name };
-    if (groups.size > 1) return undefined;
-    if (first.group) return { assignedTeam: first.group };
-    // Whoever has an entry in a team's folder shares it with the others there.
-    const isInFolder = attempts.some(
-      ({ path }) => basename(dirname(path)) === basename(former?.name ?? ''),
-    );
-    return members.length === 1 || isInFolder ? { assignedId: first.id } : undefined;
-  };
+function assignToFormerTeam(
+  submission: Submission,
+  roster: readonly RosterLearner[],
+  history: readonly KnownUploads[],
+): Submission {
+  const formerTeam = findFormerTeam(history, ({ name }) => submission.names.includes(name));
+  const [first, second] = formerTeam ? listSuccessors(formerTeam, roster) : [];
+  if (!formerTeam || !first) return submission;
+  if (first.group) return { ...submission, formerTeam, assignedTeam: first.group };
+  // The others share it anyway if they're named on the entry, or have a folder together.
+  const folders = submission.attempts.map(({ path }) => basename(dirname(path)));
+  const isShared = formerTeam.name === '' || folders.includes(basename(formerTeam.name));
+  return isShared || !second ? { ...submission, formerTeam, assignedId: first.id } : submission;
 }

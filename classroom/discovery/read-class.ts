@@ -13,7 +13,6 @@ import type { ClassSubmissions, KnownUploads } from './class-submissions.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import type { DownloadRelation } from './earlier-uploads.ts';
 import { type Findings, listFindings } from './findings.ts';
-import { createFormerOwnerFinder } from './former-owners.ts';
 import { completeAttempts, type StoredTimeLookup } from './resolve-submission-times.ts';
 import { listActiveAdditions, loadUploadHistory, type UploadHistory } from './upload-history.ts';
 
@@ -62,13 +61,12 @@ export async function readClass(
   const { assignment, trees } = options;
   const change = new RosterChange(stored?.people, options.roster, options.answers);
   const roster = change.history.addFormer(options.roster);
-  const findFormerOwner = stored && createFormerOwnerFinder(stored, change);
-  const discovered = await discover({ ...options, roster, findFormerOwner }, assignment);
+  const uploads = stored?.uploads ?? { learners: [], additionLog: [], trees };
+  const knownUploads = reassignUploads(uploads, change).learners;
+  const discovered = await discover({ ...options, roster, knownUploads }, assignment);
   change.setLearners(discovered.learners);
-  const history = reassignUploads(
-    stored?.uploads ?? { learners: [], additionLog: [], trees },
-    change,
-  );
+  // Only now can the students who aren't on the roster be followed too.
+  const history = reassignUploads(uploads, change);
   const submitted = await completeAttempts(
     discovered,
     assignment,

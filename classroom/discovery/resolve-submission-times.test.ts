@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
+import { fillOutOption } from '../assignment/out-option.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { createRepository, writeFiles, writeZip } from '../testing/write-archives.ts';
@@ -58,7 +59,7 @@ it("doesn't penalize a late file time in a folder, and reports the time as unkno
   expect(notes).toEqual([
     expect.stringMatching(/Submission time unknown.*: ben\. .*class attempt ben --submitted/),
   ]);
-  expect(remarks.filter((remark) => notes.includes(remark))).toEqual(notes);
+  expect(remarks).toContain(fillOutOption(notes[0]!, join(root, 'out')));
 });
 
 it('penalizes late roster, platform and archive times, and reports the archive time as uncertain', async () => {

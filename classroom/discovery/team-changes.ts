@@ -5,6 +5,7 @@ import { joinTeamName } from '../teams/team-names.ts';
 import { areRosterTeammates } from '../teams/teams.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';
+import { listSuccessors } from './former-owners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
 
 /** Lists the stored uploads that belong to a student's present team, oldest first. */
@@ -14,8 +15,10 @@ export function listTeamUploads(
 ): readonly UploadRecord[] {
   if (!learners.some(hasMoved)) return learner.history?.uploads ?? [];
   const team = learners.filter(({ person }) => areRosterTeammates(person, learner.person));
-  const uploads = team
-    .flatMap(({ history }) => history?.uploads ?? [])
+  const uploads = learners
+    .flatMap((one) =>
+      (one.history?.uploads ?? []).filter(({ formerTeam }) => formerTeam || team.includes(one)),
+    )
     .filter((upload) => listAuthors(upload, learners).some((one) => team.includes(one)));
   const distinct = [...groupBy(uploads, identify).values()].map(([first]) => first!);
   const getSeenMs = ({ evidence }: UploadRecord) => evidence.downloadedMs ?? 0;
@@ -30,9 +33,13 @@ function listAuthors(
   const sharers = learners.filter(({ history }) =>
     history?.uploads.some((one) => one.key === upload.key && one.name === upload.name),
   );
-  if (!sharers.some(hasMoved)) return sharers;
+  if (!sharers.some(hasMoved) && !upload.formerTeam) return sharers;
   const findNamed = createDocumentOwnerFinder(sharers.map((one) => ({ ...one, submissions: [] })));
   const named = findNamed(upload.name, false);
+  const people = learners.map(({ person }) => person);
+  const successors = upload.formerTeam ? listSuccessors(upload.formerTeam, people) : [];
+  if (named.length === 0 && successors.length > 0)
+    return learners.filter(({ person }) => successors.includes(person));
   const clues: ((one: LearnerSubmissions) => boolean)[] = [
     (one) => named.some(({ person }) => person === one.person),
     (one) => !hasMoved(one) && joinTeamName(upload.name).includes(joinTeamName(one.person.group)),

@@ -139,10 +139,14 @@ function listReasons(
   const after = current.cell;
   const serializeOverrides = ({ override, groups }: GradebookCell) =>
     JSON.stringify([override, groups]);
+  const hasLeftWork =
+    after.job === null && previous.row.learner.group !== current.row.learner.group;
   const reasons = [
     before.of === after.of &&
       serializeOverrides(before) !== serializeOverrides(after) &&
-      'points were set manually',
+      (after.override || after.groups[0]
+        ? 'points were set manually'
+        : 'manual points no longer count'),
     before.held !== after.held && (after.held ? 'a question is open' : 'a question was answered'),
     before.open !== after.open &&
       (after.open
@@ -152,7 +156,7 @@ function listReasons(
     before.count !== after.count &&
       `${after.count ?? 'tests'} count instead of ${before.count ?? 'tests'}`,
     ...(before.job !== after.job ? listSubmissionChanges(previous, current) : []),
-    before.job !== after.job && describeJobChange(before, after, getJob),
+    before.job !== after.job && !hasLeftWork && describeJobChange(before, after, getJob),
     ...(before.percentOff !== after.percentOff && !after.held
       ? listLatenessChanges(previous, current)
       : []),

@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
+import type { Team } from '../teams/teams.ts';
 import type { AttemptPart, LocatedAttempt } from './attempt.ts';
 import { type EntryLabel, getOwnerKey, type Owner } from './downloads/label.ts';
 import { normalizeFileName } from './exercise-files/normalize-file-name.ts';
@@ -17,8 +18,8 @@ export interface Submission {
   /** The student or the team that the teacher's answer assigns it to. */
   readonly assignedId?: string;
   readonly assignedTeam?: string;
-  /** True if it's assigned to them without an answer, because they had it in the last run. */
-  readonly isKept?: boolean;
+  /** Set if it's assigned without an answer, because it matches no one and was this team's. */
+  readonly formerTeam?: Team;
   /** True if it only has documents or notes. Set after reading. */
   readonly isDocument?: boolean;
   /** The paths of its TypeScript files. Set after reading. */

@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
@@ -132,7 +132,8 @@ it('flags students who have the same name', async () => {
     ...one,
     name: names[i] ?? one.name,
   }));
-  vi.spyOn(data, 'learners').mockResolvedValueOnce(learners);
+  const spy = vi.spyOn(data, 'learners').mockResolvedValue(learners);
+  onTestFinished(() => spy.mockRestore());
   const flagged = (await getClassView(course)).learners.filter((one) => one.hasNamesake);
   expect(flagged.map(({ name }) => name)).toEqual(names.slice(0, 2));
 });

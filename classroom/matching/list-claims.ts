@@ -71,7 +71,7 @@ function isSortedAlone(submission: Submission, all: readonly Submission[]): bool
 
 /** The teacher's answer replaces all clues, but the partners in a joint submission keep it too. */
 function applyAssignment(claims: readonly Claim[], index: RosterIndex): readonly Claim[] {
-  const { assignedId, assignedTeam, isKept } = claims[0]?.submission ?? {};
+  const { assignedId, assignedTeam, formerTeam } = claims[0]?.submission ?? {};
   const learners = index.learners.filter(
     (one) => one.id === assignedId || one.group === assignedTeam,
   );
@@ -80,7 +80,7 @@ function applyAssignment(claims: readonly Claim[], index: RosterIndex): readonly
     learners,
     isCertain: true,
     method: assignedTeam ? 'group' : 'entry',
-    reason: isKept ? 'their team had it in the last run' : 'your answer says so',
+    reason: formerTeam ? "it was their team's before" : 'your answer says so',
   };
   const partners = claims.length > 1 ? claims.filter((one) => one.match?.isCertain) : [];
   return [...partners, { ...claims[0]!, match, assumesTeam: assignedTeam !== undefined }];

@@ -79,7 +79,11 @@ export class RosterChange {
   followUploads(uploads: KnownUploads): KnownUploads {
     const owner = uploads.owner ?? this.#getPrevious(uploads.id);
     const isListed = this.history.find(owner.roster, owner.id) !== undefined;
-    return { ...uploads, owner, isListed, id: this.#getId(owner) };
+    const records = uploads.uploads.map(({ formerTeam: team, ...record }) => {
+      const members = team?.members.map((id) => this.getCurrentId(id));
+      return team ? { ...record, formerTeam: { ...team, members: members! } } : record;
+    });
+    return { ...uploads, uploads: records, owner, isListed, id: this.#getId(owner) };
   }
 
   /** Takes all rows of an adjustment table, oldest first, and gives them this run's student ids. */

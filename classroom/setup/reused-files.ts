@@ -64,7 +64,9 @@ export function askAboutRoster(
   moves: readonly string[],
 ): ClassInputError {
   const teams = ["The roster's teams differ from this week's saved teams:", ...moves].join('\n  ');
-  const text = [doubt?.text, moves.length > 0 && teams].filter(Boolean).join('\n');
+  const text = [doubt?.text, moves.length > 0 && teams, 'Which roster applies to this week?']
+    .filter(Boolean)
+    .join('\n');
   return new ClassInputError(formatQuestion('roster', text).join('\n'), runAgain);
 }
 
@@ -167,7 +169,7 @@ function chooseSavedRoster(
 
 function formatQuestion(name: InputName, text: string | undefined): string[] {
   const answers = Object.entries(choices).map(
-    ([meaning, effect]) => `  --answer ${name}=${meaning}  ${effect}`,
+    ([meaning, effect]) => `  --answer ${name}=${meaning.padEnd('current'.length)}  ${effect}`,
   );
   return text ? [text, ...answers] : [];
 }

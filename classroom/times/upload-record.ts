@@ -25,6 +25,8 @@ const UploadRecordSchema = v.object({
   relativePath: v.string(),
   upload: v.string(),
   origin: v.optional(v.picklist(['kept', 'added', 'commit'])),
+  /** See `former-owners.ts`. */
+  formerTeam: v.optional(v.object({ name: v.string(), members: names })),
   tree: v.string(),
   /** The path and the hash of each file. */
   files: listOf(pairOf(v.string())),

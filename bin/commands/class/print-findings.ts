@@ -33,8 +33,14 @@ export function printFindings(
     'Not in the roster, so each gets its own row',
     notInRoster,
     noSubmission.length > 0
-      ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster, or add `--answer NAME=STUDENT`. That includes the teammates of a student who has dropped the class.'
+      ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster, or add `--answer NAME=STUDENT`.'
       : '',
+  );
+  const entry = ignorable.length === 1 ? ignorable[0]![0] : 'NAME';
+  const teams = notInRoster.length > 0 ? findings.teamsWithoutWork.slice(0, maxAnswers) : [];
+  printSection(
+    'If its student has dropped the class, give the work to their team',
+    teams.map((team) => `--answer ${quoteShellArg(`${entry}=${team}`)}`),
   );
   printSection(
     'To skip one of these, run the command again with the matching answer',

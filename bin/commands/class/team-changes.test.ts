@@ -176,7 +176,6 @@ describe('a merge', () => {
 
   it('finds a conflict about one piece of work, whoever had it', async () => {
     await markCopy('red', '7');
-    await changeTeams('x Red Blue Blue Green Red');
     await changeTeams('x Blue Blue Blue Red Red');
     await setPoints('red', '5');
     expect((await run('merge', 'kim')).out).toContain('1 conflict');
@@ -189,6 +188,18 @@ describe('a merge', () => {
 describe('the work of a member who drops the class', () => {
   const dropAda = (...args: string[]) => regrade('x Red Blue Blue Green -', ...args);
   const countAttempts = async () => (await readRows()).map(({ cells }) => cells[0]!.attempts);
+
+  /** Ben takes the work along if Red dissolves, and it comes back with him. */
+  async function expectToStayWithRed() {
+    const [red, blue] = await countAttempts();
+    await changeTeams('x Blue Blue Blue Green -');
+    await run('grade', '--answer', 'roster=previous');
+    expect((await countAttempts()).slice(0, 3)).toEqual([red, blue, blue]);
+    await changeTeams('x Blue Blue Red Green -');
+    expect((await countAttempts())[2]).toBe(red);
+    const [ben, cy] = await readRows();
+    expect(ben!.cells[0]!.job).toBe(cy!.cells[0]!.job);
+  }
 
   it.each<[string, () => Promise<unknown>]>([
     ['it stays in the folder', () => dropAda()],
@@ -205,7 +216,7 @@ describe('the work of a member who drops the class', () => {
       async () => {
         await writeZip(join(folder, 'new.zip'), {
           [`Cy Cole/${exercise}.ts`]: code('Cy'),
-          [`Di Dorn/${exercise}.ts`]: code('Cy'),
+          [`Flo Fink/${exercise}.ts`]: code('Flo'),
         });
         return dropAda('new.zip');
       },
@@ -214,6 +225,12 @@ describe('the work of a member who drops the class', () => {
     expect(await drop()).toMatchObject({ code: 0 });
     expect(await run('grade')).toMatchObject({ code: 0 });
     expect((await countAttempts())[0]).toBe(1);
+    await expectToStayWithRed();
+  });
+
+  it("is offered to the team if the week's first run doesn't know the member", async () => {
+    writeTeams('x Red Blue Blue Green -');
+    expect((await gradeFirst('week-2')).out).toContain("--answer 'Ada Abel=Red (team)'");
   });
 
   it('stays with the team if it came by email', async () => {
@@ -222,6 +239,7 @@ describe('the work of a member who drops the class', () => {
     await dropAda();
     await run('grade');
     expect((await countAttempts())[0]).toBe(2);
+    await expectToStayWithRed();
   });
 });
 

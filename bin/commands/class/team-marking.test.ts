@@ -207,7 +207,9 @@ describe('the marking page', () => {
     await mark(points);
     expect(await mark({ ...points, was: 7, reason: 'Good' })).toEqual(['1001', '1003']);
     expect(await readTotals()).toEqual([7, 3, 7, 0, 0, 0]);
-    expect((await view('cy')).history).toMatchObject([{ text: 'set the points to 7: Good' }]);
+    expect((await view('cy')).history).toMatchObject([
+      { text: 'set the points to 7, for the team: Good' },
+    ]);
     expect((await run('history')).out).not.toMatch(/Go$/m);
     expect(await mark({ do: 'extend', text: '2d' })).toEqual(['1001', '1002']);
     expect(await mark({ do: 'excuse', excused: true, reason: '', was: false })).toEqual(['1001']);
