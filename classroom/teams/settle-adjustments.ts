@@ -125,6 +125,8 @@ export function getStanding<Row extends TeamAttribution>(
 /** Returns whether an adjustment was made with the work in view that a team's adjustment follows. */
 function covers(row: Shared<TeamAttribution>, teams: Shared<TeamAttribution>): boolean {
   if (isUnknown(teams)) return row.share?.status !== 'inherited';
+  // In the releases that didn't record the work, a student's last adjustment replaced the others.
+  if (isUnknown(row)) return teams.share!.status === 'given';
   return isHeld(row) && teams.share!.followed.some((entry) => row.entries?.includes(entry));
 }
 
