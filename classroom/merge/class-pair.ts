@@ -1,8 +1,9 @@
+import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Adjustment } from '../store/adjustments.ts';
+import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
 import { createTranslator } from '../teams/follow-work.ts';
 import { hasHolders } from './address-rows.ts';
 import {
@@ -47,10 +48,16 @@ export function translateRows(pair: ClassPair): {
   readonly skipped: string[];
 } {
   const { mine, theirs, ids } = pair;
-  const known = new Set(mine.log.map(hashRow));
+  const known = groupBy(mine.log, hashRow);
   const lastChoices = new Map(theirs.log.filter(isChoice).map((row) => [row.learner, row]));
   const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
-  const translate = createTranslator(theirs.teams, mine.teams, getId);
+  const translateTeam = createTranslator(theirs.teams, mine.teams, getId);
+  // Each side migrates an older release's change with its own teams. If I have it too, mine count.
+  const translate = (row: Adjustment): Adjustment => {
+    const copies: readonly TeamAttribution[] = known.get(hashRow(row)) ?? [];
+    const my = copies.find(({ learner }) => learner === getId(row.learner)) ?? copies[0];
+    return my ? ({ ...row, team: my.team, entries: my.entries } as Adjustment) : translateTeam(row);
+  };
   const skipped = new Set<string>();
   const rows = theirs.log.map(translate).flatMap((row): Adjustment[] => {
     const skip = (reason: string) => {
