@@ -1,10 +1,8 @@
-import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
-import { createTranslator } from '../teams/follow-work.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import { hasHolders } from './address-rows.ts';
 import {
   type ClassSnapshot,
@@ -13,6 +11,7 @@ import {
   readSnapshot,
 } from './class-snapshot.ts';
 import { type ChoiceRow, hashRow, isChoice } from './read-entries.ts';
+import { translateTeams } from './translate-teams.ts';
 
 /** A class and a colleague's copy of it. */
 export interface ClassPair {
@@ -48,18 +47,11 @@ export function translateRows(pair: ClassPair): {
   readonly skipped: string[];
 } {
   const { mine, theirs, ids } = pair;
-  const known = groupBy(mine.log, hashRow);
+  const known = new Set(mine.log.map(hashRow));
   const lastChoices = new Map(theirs.log.filter(isChoice).map((row) => [row.learner, row]));
   const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
-  const translateTeam = createTranslator(theirs.teams, mine.teams, getId);
-  // Each side migrates an older release's change with its own teams. If I have it too, mine count.
-  const translate = (row: Adjustment): Adjustment => {
-    const copies: readonly TeamAttribution[] = known.get(hashRow(row)) ?? [];
-    const my = copies.find(({ learner }) => learner === getId(row.learner)) ?? copies[0];
-    return my ? ({ ...row, team: my.team, entries: my.entries } as Adjustment) : translateTeam(row);
-  };
   const skipped = new Set<string>();
-  const rows = theirs.log.map(translate).flatMap((row): Adjustment[] => {
+  const rows = translateTeams(mine, theirs, getId).flatMap((row): Adjustment[] => {
     const skip = (reason: string) => {
       if (!known.has(hashRow(row))) skipped.add(`${formatStudent(theirs, row.learner)}: ${reason}`);
       return [];
