@@ -1,5 +1,6 @@
 import { commonTables } from '../copy-tables.ts';
 import { type Database, insertRows } from '../database.ts';
+import { inferTeams } from '../migration/add-teams.ts';
 import type { Transaction } from './postgres-database.ts';
 
 /**
@@ -11,6 +12,9 @@ export async function copyClass(transaction: Transaction, from: string, to: stri
   for (const table of await listTables(transaction, from, [...commonTables, 'submissions']))
     await transaction.run(`insert into ${to}.${table} select * from ${from}.${table}`);
   await releaseClaimedJobs(transaction, `${to}.jobs`);
+  if (await hasTeams(transaction, from)) return;
+  await transaction.run(`set local search_path to ${to}`);
+  for (const sql of inferTeams('json_agg(mate.id)::text')) await transaction.run(sql);
 }
 
 /** Copies a class of any version into an empty SQLite store. `from` is a schema name. */
@@ -24,6 +28,14 @@ export async function exportClass(
     if (rows.length > 0)
       await insertRows(to, table, Object.keys(rows[0]!), rows.map(Object.values));
   }
+  if (await hasTeams(transaction, from)) return;
+  for (const sql of inferTeams('json_group_array(mate.id)')) await to.run(sql);
+}
+
+/** A copy skips the migrations, and the one that added teams did more than append columns. */
+async function hasTeams(database: Database, schema: string): Promise<boolean> {
+  const sql = "select 1 from pg_attribute where attrelid = to_regclass(?) and attname = 'team'";
+  return (await database.get(sql, `${schema}.overrides`)) !== undefined;
 }
 
 /** Returns those of the tables that the class's version has. */
