@@ -84,6 +84,7 @@ async function restoreWeek(release: string, kind: string) {
   };
   return {
     dir,
+    read,
     out: join(dir, 'week'),
     run,
     released: listGrades(read('grades.json')),
@@ -152,11 +153,11 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
     const week = await restoreWeek('0.10.0', kind);
     const roster = join(week.dir, 'roster.csv');
     writeFileSync(roster, readFileSync(roster, 'utf8').replace(',,,Quorum', ',,,Raft'));
-    const questions = (await week.run(regrade)).split('Questions for you')[1]!.replace(/\s+/g, ' ');
-    expect(questions.match(/Does \w+ \w+ \(\w+\) keep the \w+/g)).toEqual([
-      'Does Finn Falk (finn) keep the 8',
-      'Does Finn Falk (finn) keep the extension',
-    ]);
+    const { err } = await runCourseInProcess(week.dir, ['class', ...regrade.split(' ')]);
+    expect(err).toMatch(/Finn Falk \(finn\) would lose .* 8 points .* the extension "3d"/);
+    const answered = `${regrade} --answer roster=current`;
+    expect(await week.run(`${answered} --preview`)).toMatch(/\(finn\): 8 of 10 -> 0 of 10/);
+    expect(await week.run(answered)).toMatch(/\(finn\): 8 of 10 -> 0 of 10/);
   });
 
   it.skipIf(isMissing)('loses nothing if its migration stops at the last step', async () => {
@@ -166,5 +167,67 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
     await week.execute('drop table time_corrections');
     await (await openStore(week.out)).close();
     expect(await week.exportGrades()).toEqual(week.released);
+  });
+});
+
+// 0.11.0 gave Red 7 points, an extension and comments. Ben had his own points before that, and Cy
+// got some afterwards. Flo then joined, Kit dropped the class, and Ivy, Jo and Lu left: Ivy keeps
+// the marks, Lu doesn't, and Jo's questions are open. Max went to another team and came back. In
+// Blue, Ed is an exception, and the marking page skipped Hal in his nameless team. `copy` has a
+// colleague's marks from before the teams changed and Blue handed in again. merged.json is 0.11.0's
+// result of merging it.
+describe.for(['sqlite', 'postgres'])('the teams of a class from 0.11.0 in %s', (kind) => {
+  const test = it.skipIf(kind === 'postgres' && !hasPostgres);
+  const listMarks = (json: string) =>
+    JSON.parse(json).learners.map(
+      ({ id, total, extensionDays, comment, lineComments }: Record<string, unknown>) => {
+        return { id, total, extensionDays, comment, lineComments };
+      },
+    );
+
+  async function restoreTeams() {
+    const week = await restoreWeek('0.11.0-teams', kind);
+    const exportMarks = async (out = 'week') =>
+      listMarks(await week.run(`export --format json --out ${out}`));
+    return { ...week, exportMarks };
+  }
+
+  test.each([
+    'history',
+    'attempt ada 1',
+    'grade --sandbox auto',
+    'add flo warm-up.ts --submitted 2020-03-09T12:00:00Z --sandbox auto',
+  ])('keep their marks after `%s`', async (command) => {
+    const week = await restoreTeams();
+    writeFileSync(join(week.dir, 'warm-up.ts'), `${week.read('in/Ada Abel/start/warm-up.ts')}\n`);
+    await week.run(`${command} --out week`);
+    expect(await week.exportMarks()).toEqual(listMarks(week.read('grades.json')));
+  });
+
+  test.each(['history', 'grade --sandbox auto'])(
+    'get only the new marks of an older copy after `%s`',
+    async (command) => {
+      const week = await restoreTeams();
+      await week.run(`${command} --out week`);
+      const report = await week.run('merge copy --sandbox auto --out week');
+      expect(report).toContain('Merged 3 changes');
+      expect(report).toContain('1 conflict');
+      expect(await week.exportMarks()).toEqual(listMarks(week.read('merged.json')));
+    },
+  );
+
+  test('pass their marks to a newcomer, and take them from someone who moves', async () => {
+    const week = await restoreTeams();
+    const roster = week
+      .read('roster.csv')
+      .replace('Ben Brandt,Red', 'Ben Brandt,Blue')
+      .concat('nia,Nia Noor,Red,\n');
+    writeFileSync(join(week.dir, 'roster.csv'), roster);
+    await week.run('grade --answer roster=current --sandbox auto --out week');
+    const marks = await week.exportMarks();
+    expect([marks[1], marks.find(({ id }: ExportedLearner) => id === 'nia')]).toMatchObject([
+      { id: 'ben', total: 2.7, extensionDays: 2, comment: 'Thanks, Ben', lineComments: [] },
+      { total: 7, extensionDays: 3, comment: 'Well done', lineComments: [{ text: 'Why?' }] },
+    ]);
   });
 });
