@@ -3,7 +3,6 @@ import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
-import { createTranslator } from '../teams/follow-work.ts';
 import { hasHolders } from './address-rows.ts';
 import {
   type ClassSnapshot,
@@ -12,6 +11,7 @@ import {
   readSnapshot,
 } from './class-snapshot.ts';
 import { type ChoiceRow, hashRow, isChoice } from './read-entries.ts';
+import { translateTeams } from './translate-teams.ts';
 
 /** A class and a colleague's copy of it. */
 export interface ClassPair {
@@ -50,9 +50,8 @@ export function translateRows(pair: ClassPair): {
   const known = new Set(mine.log.map(hashRow));
   const lastChoices = new Map(theirs.log.filter(isChoice).map((row) => [row.learner, row]));
   const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
-  const translate = createTranslator(theirs.teams, mine.teams, getId);
   const skipped = new Set<string>();
-  const rows = theirs.log.map(translate).flatMap((row): Adjustment[] => {
+  const rows = translateTeams(mine, theirs, getId).flatMap((row): Adjustment[] => {
     const skip = (reason: string) => {
       if (!known.has(hashRow(row))) skipped.add(`${formatStudent(theirs, row.learner)}: ${reason}`);
       return [];
