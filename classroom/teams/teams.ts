@@ -67,8 +67,9 @@ export class Teams {
     }
     for (const { person, attempts = [] } of students) {
       this.#uploads.set(person.id, attempts);
-      for (const { relativePath, key = '' } of attempts)
-        addToGroup(this.#contents, relativePath, key);
+      // Two teams can email the same file, which doesn't make it one piece of work.
+      for (const { relativePath, key = '', origin } of attempts)
+        addToGroup(this.#contents, relativePath, origin === 'added' ? relativePath + key : key);
     }
     for (const { id } of people) {
       for (const entry of this.listEntries(id)) {

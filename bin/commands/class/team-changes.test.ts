@@ -174,6 +174,16 @@ describe('a merge', () => {
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 3]);
   });
 
+  it('keeps two teams apart that emailed the same file', async () => {
+    writeFiles(folder, { 'warm-up.ts': code('Both') });
+    const time = ['--submitted', '2099-03-09T12:00:00Z'];
+    await run('add', 'cy', 'warm-up.ts', ...time);
+    await runIn('kim', 'add', 'ada', 'warm-up.ts', ...time);
+    await markCopy('red', '7');
+    await run('merge', 'kim');
+    expect(await readTotals()).toEqual([7, 7, 0, 0, 0, 0]);
+  });
+
   it('finds a conflict about one piece of work, whoever had it', async () => {
     await markCopy('red', '7');
     await changeTeams('x Blue Blue Blue Red Red');
